@@ -53,9 +53,9 @@ test('only costs that owners pay are split, unless they agreed otherwise', () =>
 });
 
 test('a scope has the same name as in the certificate', () => {
-  const extent = [{ building: '3' }, { building: '5栋', stair: '2' }];
-  expect(extentSaid(extent).zh).toBe('3栋、5栋2单元');
-  expect(['1', '2'].map((stair) => covers(extent, { building: '5栋', stair }))).toEqual([false, true]);
+  const scope = [{ building: '3' }, { building: '5栋', stair: '2' }];
+  expect(extentSaid(scope).zh).toBe('3栋、5栋2单元');
+  expect(['1', '2'].map((stair) => covers(scope, { building: '5栋', stair }))).toEqual([false, true]);
 });
 
 test('two scopes overlap when they share a stairwell', () => {

@@ -2,7 +2,7 @@
 import { expect, it, vi } from 'vitest';
 import { createSSRApp, type Component } from 'vue';
 import { renderToString } from 'vue/server-renderer';
-import { said } from '../src/audit/said.ts';
+import { bilingual } from '../src/i18n/text.ts';
 
 // The app reads the browser's language and sets the document's.
 vi.stubGlobal('navigator', { language: 'zh-CN' });
@@ -44,7 +44,7 @@ it('does not offer owners a reminder when the provider sends only codes', async 
 
 it('suggests an alternative to staff when the provider sends only codes', async () => {
   const pages = await renderBoth(import('../src/desk/parts/CodesOnlyNote.vue'), {
-    instead: said('请上门。', 'Visit them.'),
+    instead: bilingual('请上门。', 'Visit them.'),
   });
   expect(pages.map((page) => page.includes('只能发验证码。请上门。'))).toEqual([false, true]);
 });
@@ -68,7 +68,7 @@ it('promises no reminder or code, and tells the chair, when there is no SMS prov
     const page = await renderToString(createSSRApp(reminder.default));
 
     expect(page.includes('提醒我')).toBe(available);
-    expect(office.T.rehearsalFacts.zh.includes('验证码')).toBe(available);
+    expect(office.TEXTS.rehearsalFacts.zh.includes('验证码')).toBe(available);
     expect(explainMethod(false).some(({ zh }) => zh.includes('身份证'))).toBe(!available);
   }
 });

@@ -1,27 +1,27 @@
 /** Tests the tasks, calendar and charts on the staff console's home screen. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { Schema } from '../src/base/asked.ts';
 import { buildingOf } from '../src/base/candidate.ts';
+import type { Schema } from '../src/base/query.ts';
 import { service } from '../src/base/service.ts';
 import { day } from '../src/desk/calendar.ts';
-import { writePollPost } from '../src/desk/road/post.ts';
-import { findFilingDay, findPeriodStart, listDates, listPlanned, nameDay } from '../src/desk/road/dates.ts';
-import { findNextStep } from '../src/desk/road/next-step.ts';
-import type { Progress } from '../src/desk/road/progress.ts';
-import { findRemovedBlocker } from '../src/desk/road/remedies.ts';
+import { writePollPost } from '../src/desk/timeline/post.ts';
+import { findFilingDay, findPeriodStart, listDates, listPlanned, nameDay } from '../src/desk/timeline/dates.ts';
+import { findNextStep } from '../src/desk/timeline/next-step.ts';
+import type { Progress } from '../src/desk/timeline/progress.ts';
+import { findRemovedBlocker } from '../src/desk/timeline/remedies.ts';
 import { isTermTask, type Term } from '../src/desk/term/term.ts';
 import { toTaskLine } from '../src/desk/today/task-line.ts';
 import { forecastTotals, listDays } from '../src/desk/voting/days.ts';
 import { listLevels } from '../src/desk/voting/heat.ts';
 import { nameBuilding, nameStair } from '../src/desk/words.ts';
-import { createTask } from './estate-task.ts';
+import { createTask } from './community-task.ts';
 
 const NOW = Date.parse('2027-01-12T02:00:00Z');
 beforeEach(() => void (service.clock = new Date(NOW).toISOString()));
 afterEach(() => void (service.clock = ''));
 const words = (zh: string) => ({ zh, en: 'words' });
-const createProgress = (road: Partial<Schema<'PollRoad'>>, periods: object[] = []): Progress =>
-  ({ road: { plan: [], warnings: [], ...road }, poll: { id: 'p', community: 'c', periods }, version: '' }) as Progress;
+const createProgress = (timeline: Partial<Schema<'PollRoad'>>, periods: object[] = []): Progress =>
+  ({ timeline: { plan: [], warnings: [], ...timeline }, poll: { id: 'p', community: 'c', periods }, version: '' }) as Progress;
 
 const withoutTask = (progress: Progress, role: 'chair' | 'member' | 'teller' | 'canvasser' = 'chair') =>
   findNextStep(progress, [role], undefined, []);
@@ -122,7 +122,7 @@ it('a task links to its screen and is coloured by urgency', () => {
 });
 
 it('the calendar takes the filing deadline from its task, and omits it if there is no task', () => {
-  const { poll, road } = createProgress({ state: 'final', stops: [] }, [
+  const { poll, timeline } = createProgress({ state: 'final', stops: [] }, [
     { period: 'filing', began: '2027-01-10T02:00:00Z', last_day: '2027-02-09' },
   ]);
   const tasks = [
@@ -130,7 +130,7 @@ it('the calendar takes the filing deadline from its task, and omits it if there 
     createTask('file_result', { poll: 'other', due: '2027-02-01' }),
   ];
   const daysWith = (own: typeof tasks): string[] =>
-    listDates({ ...poll, state: 'final' }, road, own).milestones.map((one) => nameDay(one.day).zh);
+    listDates({ ...poll, state: 'final' }, timeline, own).milestones.map((one) => nameDay(one.day).zh);
   expect([daysWith(tasks), daysWith([]), findFilingDay('p', tasks)]).toEqual([['1月25日'], [], '2027-01-25']);
 });
 
@@ -202,7 +202,7 @@ it('a planned period is shaded from its notice’s posting date, and a poll that
   expect(listPlanned(plan).spans.map(({ kind, first, last }) => [kind, nameDay(first).zh, last - first])).toEqual([
     ['expected', '1月21日', 7],
   ]);
-  const { poll, road } = createProgress({ state: 'announced', stops: [] }, [
+  const { poll, timeline } = createProgress({ state: 'announced', stops: [] }, [
     { period: 'notice', began: '2027-01-10T02:00:00Z', last_day: '2027-01-25' },
   ]);
   expect([findPeriodStart(poll, 'announced'), findPeriodStart(poll, 'nominating')]).toEqual([
@@ -210,9 +210,9 @@ it('a planned period is shaded from its notice’s posting date, and a poll that
     undefined,
   ]);
   const countDays = (kind: string): number =>
-    listDates(poll, road, [createTask(kind, { poll: 'p' })]).milestones.length;
+    listDates(poll, timeline, [createTask(kind, { poll: 'p' })]).milestones.length;
   expect([countDays('name_trustees'), countDays('cancel_lapsed')]).toEqual([2, 0]);
-  expect(listDates(poll, { ...road, state: 'cancelled' }, []).milestones).toEqual([]);
+  expect(listDates(poll, { ...timeline, state: 'cancelled' }, []).milestones).toEqual([]);
 });
 
 it('the result is listed after the close of voting on the same day, and a delayed start is only an estimate', () => {
@@ -220,13 +220,13 @@ it('the result is listed after the close of voting on the same day, and a delaye
   const progress = createProgress({ state: 'announced', stops: [], plan });
   const meeting = { announced_at: '', package: '', opens: '2027-01-30T01:00:00Z', closes: '2027-02-14T09:00:00Z' };
   const poll = { ...progress.poll, meeting };
-  const delayed = { ...progress.road, start_delayed: true };
-  const { spans, milestones } = listDates(poll, progress.road, []);
+  const delayed = { ...progress.timeline, start_delayed: true };
+  const { spans, milestones } = listDates(poll, progress.timeline, []);
   expect([spans.length, milestones.map(({ name }) => name.zh)]).toEqual([1, ['投票开始', '投票截止', '公布结果']]);
   expect(listDates(poll, delayed, []).spans).toEqual([]);
-  expect(writePollPost({ ...progress, poll, road: delayed })?.lines.join()).toContain('开始时间待定');
+  expect(writePollPost({ ...progress, poll, timeline: delayed })?.lines.join()).toContain('开始时间待定');
   const expected = { ...delayed, expected_start: '2027-02-03' };
-  expect(writePollPost({ ...progress, poll, road: expected })?.lines.join()).toContain('预计推迟到2月3日');
+  expect(writePollPost({ ...progress, poll, timeline: expected })?.lines.join()).toContain('预计推迟到2月3日');
   const [start] = listDates(poll, expected, []).milestones;
   expect([nameDay(start!.day).zh, start?.plan]).toEqual(['2月3日', 'proposed']);
 });

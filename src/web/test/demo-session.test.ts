@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { Schema } from '../src/base/asked.ts';
 import { signInAs } from '../src/base/demo.ts';
+import type { Schema } from '../src/base/query.ts';
 import { service } from '../src/base/service.ts';
 import { bearer, session, waitForSignIn } from '../src/desk/session.ts';
 

@@ -18,16 +18,16 @@ async function render(
 
 it('labels the day after nominations close as the start of reviews', async () => {
   const plan = [{ state: 'nominating', from: '2027-01-09', until: '2027-01-08' }];
-  const progress = { poll: { periods: [] }, road: { state: 'roll_published', stops: [{ state: 'nominating' }], plan } };
+  const progress = { poll: { periods: [] }, timeline: { state: 'roll_published', stops: [{ state: 'nominating' }], plan } };
 
-  expect(await render(import('../src/desk/road/RoadStrip.vue'), { progress })).toMatch(/审查报名.*1月9日/);
+  expect(await render(import('../src/desk/timeline/TimelineStrip.vue'), { progress })).toMatch(/审查报名.*1月9日/);
 });
 
 it.each([
   [7, '>12月24日<'],
   [15, '>24日<'],
 ])('names the month in a chart of %i days only if there is room', async (length, label) => {
-  const { dayFrom } = await import('../src/desk/road/dates.ts');
+  const { dayFrom } = await import('../src/desk/timeline/dates.ts');
   const days = Array.from({ length }, (_, index) => ({ day: dayFrom('2026-12-24') + index }));
   const props = { days, entitled: 100, today: undefined };
 

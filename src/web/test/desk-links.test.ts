@@ -1,7 +1,7 @@
 /** Checks that every blocker links to an existing screen. */
 import { describe, expect, it } from 'vitest';
 import { linkTo } from '../src/desk/link.ts';
-import { REMEDIES } from '../src/desk/road/remedies.ts';
+import { REMEDIES } from '../src/desk/timeline/remedies.ts';
 import { SCREENS } from '../src/desk/screens.ts';
 
 const paths = (of: string): readonly string[] => SCREENS.filter((screen) => screen.of === of).map(({ path }) => path);

@@ -1,8 +1,8 @@
 /** Tests the staff console's menu entries, tabs, highlighting and badges for each role. */
 import { describe, expect, it } from 'vitest';
 import { buildMenu, ENTRIES, type Viewpoint } from '../src/desk/frame/menu.ts';
-import { ESTATE_TABS, SCREENS } from '../src/desk/screens.ts';
-import { createTask } from './estate-task.ts';
+import { COMMUNITY_TABS, SCREENS } from '../src/desk/screens.ts';
+import { createTask } from './community-task.ts';
 
 const CHAIR: Viewpoint = {
   roles: ['chair'],
@@ -30,7 +30,7 @@ describe('the staff console menu', () => {
   it('groups community affairs under one entry, which exists before any poll', () => {
     expect(ENTRIES).toHaveLength(10);
     const affairs = buildMenu({ ...CHAIR, poll: undefined }).find(({ name }) => name.zh === '小区事务');
-    const own = SCREENS.filter(({ path, roles }) => ESTATE_TABS.includes(path) && roles.includes('chair')).map(
+    const own = SCREENS.filter(({ path, roles }) => COMMUNITY_TABS.includes(path) && roles.includes('chair')).map(
       ({ path }) => `/c/c1/${path}`,
     );
     expect(affairs?.tabs.map(({ to }) => to).sort()).toEqual([...own, '/c/c1/filed'].sort());
@@ -53,7 +53,7 @@ describe('the staff console menu', () => {
   });
 
   it('lets office staff edit only their own office’s communities', () => {
-    expect(tabsOf({ ...CHAIR, roles: ['supervisor', 'office', 'estate_office'] })).toContain('/c/c1/settings');
+    expect(tabsOf({ ...CHAIR, roles: ['supervisor', 'office', 'community_office'] })).toContain('/c/c1/settings');
     expect(tabsOf({ ...CHAIR, roles: ['supervisor', 'office'] })).not.toContain('/c/c1/settings');
   });
 
@@ -74,7 +74,7 @@ describe('the staff console menu', () => {
   });
 
   it('still links to the URLs that users may have bookmarked', () => {
-    const estate = [
+    const community = [
       'roll',
       'roll/import',
       'claims',
@@ -91,7 +91,7 @@ describe('the staff console menu', () => {
         ' ',
       );
     expect(tabsOf({ ...CHAIR, roles: ['chair', 'teller'] })).toEqual(
-      expect.arrayContaining(['/', '/c/c1/p/p1', ...estate, ...poll.map((path) => `/c/c1/p/p1/${path}`)]),
+      expect.arrayContaining(['/', '/c/c1/p/p1', ...community, ...poll.map((path) => `/c/c1/p/p1/${path}`)]),
     );
   });
 

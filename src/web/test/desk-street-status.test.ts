@@ -1,7 +1,7 @@
 /** Tests a community's status and link in the subdistrict office's overview. */
 import { expect, it } from 'vitest';
-import { describeStatus, type EstateRow } from '../src/desk/street/status.ts';
-import { createTask } from './estate-task.ts';
+import { describeStatus, type CommunityRow } from '../src/desk/street/status.ts';
+import { createTask } from './community-task.ts';
 
 const POLL = {
   id: 'new',
@@ -11,7 +11,7 @@ const POLL = {
   stages: 7,
   entitled: { people: 9, area: 900 },
 } as const;
-const ROW: EstateRow = {
+const ROW: CommunityRow = {
   community: 'c1',
   name: '湖光小区',
   street: '湖滨街道',
@@ -26,7 +26,7 @@ const ROW: EstateRow = {
   overdue: [],
   tasks: [],
 };
-const describeRow = (changes: Partial<EstateRow>) => describeStatus({ ...ROW, ...changes });
+const describeRow = (changes: Partial<CommunityRow>) => describeStatus({ ...ROW, ...changes });
 
 it('links to the poll that needs attention, even if the row shows another', () => {
   const inOldPoll = { mine: false, of_poll: true, poll: 'old' };

@@ -3,9 +3,9 @@ import { expect, it } from 'vitest';
 import type { Setup, Work } from '../src/audit/record/audit.ts';
 import { checkEnvelopes } from '../src/audit/record/envelopes.ts';
 import type { History } from '../src/audit/record/log.ts';
-import type { Said } from '../src/audit/said.ts';
 import { hex, utf8 } from '../src/crypto/bytes.ts';
 import { digest } from '../src/crypto/hash.ts';
+import type { Bilingual } from '../src/i18n/text.ts';
 import { vectors } from './support.ts';
 
 const { end, cases } = vectors<{ end: number; cases: { notes: object[]; faults: string[] }[] }>('envelopes-v1.json');
@@ -26,7 +26,7 @@ it.each(cases)('case %#: $faults', ({ notes, faults }) => {
   const work = {
     take: (_check: string, _file: string, read: (bytes: Uint8Array) => { value?: unknown }) =>
       read(utf8(`${lines.join('\n')}\n`)).value,
-    fail: (_check: string, _file: string, { en }: Said) => found.push(en),
+    fail: (_check: string, _file: string, { en }: Bilingual) => found.push(en),
     trays: { examine: () => undefined },
   };
   expect(checkEnvelopes(work as unknown as Work, setup, history as unknown as History)).toBeDefined();

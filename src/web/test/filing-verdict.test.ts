@@ -1,6 +1,6 @@
 /** Tests the status message at the top of the Filing screen. */
 import { expect, it, vi } from 'vitest';
-import type { Schema } from '../src/base/asked.ts';
+import type { Schema } from '../src/base/query.ts';
 import { judgeFiling } from '../src/desk/filing/verdict.ts';
 
 // The real modules read the browser's language and URL.

@@ -29,9 +29,9 @@ function findTexts(relative: string, pattern: RegExp): Set<string> {
 it('every quoted label matches a complete string in the app', () => {
   // The service writes the footer of the pages, and the tasks.
   const pages = new Set([
-    ...findTexts('../src/', /\b(?:said|chineseOnly)\(\s*'([^']*)'/g),
+    ...findTexts('../src/', /\b(?:bilingual|said|chineseOnly)\(\s*'([^']*)'/g),
     // The manual uses the preparatory group's title for the chair.
-    ...[...findTexts('../src/', /\b(?:said|chineseOnly)\(\s*`([^`]*)`/g)].map((text) =>
+    ...[...findTexts('../src/', /\b(?:bilingual|said|chineseOnly)\(\s*`([^`]*)`/g)].map((text) =>
       text.replace(/\$\{chair\.zh\}/g, '组长'),
     ),
     ...findTexts('../../../crates/api/src/render/site/', /\bselect\(\[\s*"([^"]*)"/g),

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parseArea, parseCount } from '../src/estate/petitions/parse-numbers.ts';
+import { parseArea, parseCount } from '../src/community/petitions/parse-numbers.ts';
 
 it('parses common ways of writing an area, and refuses other text', () => {
   const typed = ['89.56', ' 89.5 ', '89', '８９。５６', '89.567', '62,400㎡', '89.56 平方米'];

@@ -5,9 +5,9 @@ import { auditPair } from '../src/audit/archive/audit.ts';
 import { Writer } from '../src/audit/archive/writer.ts';
 import { HERE, type Checker } from '../src/audit/checker.ts';
 import { inputOf, sourceOf } from '../src/audit/input.ts';
-import { said } from '../src/audit/said.ts';
 import { concat, hex, textOf, utf8 } from '../src/crypto/bytes.ts';
 import { digest } from '../src/crypto/hash.ts';
+import { bilingual } from '../src/i18n/text.ts';
 import { vectors } from './support.ts';
 
 const { election } = vectors<{ attacked: { election: string } }>('ballots-by-typescript.json').attacked;
@@ -39,7 +39,7 @@ it('keeps two chunks in flight, and checks ballots shared by both archives once'
       open -= ballots.length;
       return ballots.map((bytes) =>
         textOf(bytes)?.includes('wrong')
-          ? { fault: said('假', 'false') }
+          ? { fault: bilingual('假', 'false') }
           : { credential, ciphertexts: new Uint8Array() },
       );
     },

@@ -1,7 +1,7 @@
 /** Tests how a completed request is described to the owner. */
 import { expect, it } from 'vitest';
 import { describeRequest, type OwnRequest } from '../src/base/requests/request.ts';
-import { toRequestRows } from '../src/estate/ways/thing.ts';
+import { toRequestRows } from '../src/community/ways/thing.ts';
 
 const CLOSED: OwnRequest = {
   poll: 'p',

@@ -4,13 +4,13 @@
  */
 import { expectTypeOf } from 'vitest';
 import { fetchJson } from '../src/base/api.ts';
-import { query, type Schema } from '../src/base/asked.ts';
+import { toQueryString, type Schema } from '../src/base/query.ts';
 
 declare const id: string;
 
 expectTypeOf(await fetchJson(`polls/${id}`)).toEqualTypeOf<Schema<'PublicPoll'>>();
 expectTypeOf(await fetchJson(`polls/${id}/result`)).toEqualTypeOf<Schema<'PollResult'>>();
-expectTypeOf(await fetchJson(`communities/${id}/issues${query({ limit: 2 })}`)).toEqualTypeOf<Schema<'PublicIssues'>>();
+expectTypeOf(await fetchJson(`communities/${id}/issues${toQueryString({ limit: 2 })}`)).toEqualTypeOf<Schema<'PublicIssues'>>();
 expectTypeOf(await fetchJson(`communities/${id}/issues`, { body: {} })).toEqualTypeOf<Schema<'RaisedIssue'>>();
 expectTypeOf(await fetchJson(`claims/${id}`, { method: 'DELETE' })).toBeUndefined();
 

@@ -8,9 +8,9 @@ vi.stubGlobal('navigator', { language: 'zh-CN' });
 vi.stubGlobal('document', { documentElement: {} });
 
 async function render(about: string, recent: boolean, since?: string): Promise<string> {
-  const part: { readonly default: unknown } = await import('../src/estate/parts/RestoreNote.vue');
-  const estate = { lost_periods: [{ from: '2026-02-27T19:30:00Z', until: '2026-02-28T06:00:00Z', recent }] };
-  return renderToString(createSSRApp(part.default as Component, { estate, about, since }));
+  const part: { readonly default: unknown } = await import('../src/community/parts/RestoreNote.vue');
+  const community = { lost_periods: [{ from: '2026-02-27T19:30:00Z', until: '2026-02-28T06:00:00Z', recent }] };
+  return renderToString(createSSRApp(part.default as Component, { community, about, since }));
 }
 
 it.each([
@@ -24,6 +24,6 @@ it.each([
 });
 
 it('the community page mentions only recent restores', async () => {
-  expect(await render('estate', true)).toContain('可能没有保存下来');
-  expect(await render('estate', false)).not.toContain('可能没有保存下来');
+  expect(await render('community', true)).toContain('可能没有保存下来');
+  expect(await render('community', false)).not.toContain('可能没有保存下来');
 });

@@ -1,6 +1,6 @@
 /** The result page finds the alternative count by position, whatever the titles and names are. */
 import { expect, it } from 'vitest';
-import { said } from '../src/audit/said.ts';
+import { bilingual } from '../src/i18n/text.ts';
 import { splitSentences } from '../src/public/result/sentences.ts';
 import type { Decided } from '../src/public/result/shape.ts';
 
@@ -11,9 +11,9 @@ it.each([
   { type: 'choice', people: 0, hasExtent: false, lines: ['无人参加', '对照报价：无人参加'] },
   { type: 'committee', people: 3, hasExtent: false, lines: ['参加', '当选 2 人', '对照明', '乙'] },
 ])('keeps $lines in the result of a $type', ({ type, people, hasExtent, lines }) => {
-  const result = lines.map((line) => said(line, line));
+  const result = lines.map((line) => bilingual(line, line));
 
-  for (const comparison of [[], [said('对照：参加', ''), said('对照：未通过', '')]]) {
+  for (const comparison of [[], [bilingual('对照：参加', ''), bilingual('对照：未通过', '')]]) {
     const item = {
       type,
       options: type === 'choice' ? [{}, {}, {}, {}] : [{}, {}],

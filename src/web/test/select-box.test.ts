@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Schema } from '../src/base/asked.ts';
+import type { Schema } from '../src/base/query.ts';
 import { selectBox } from '../src/desk/papers/select-box.ts';
 
 function createBox(box: string, state: 'scanning' | 'balanced', late = false): Schema<'BallotBox'> {

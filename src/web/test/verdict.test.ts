@@ -1,6 +1,6 @@
 /** Tests the one-sentence summary of a result. */
 import { describe, expect, it } from 'vitest';
-import type { Schema } from '../src/base/asked.ts';
+import type { Schema } from '../src/base/query.ts';
 import { drawn } from '../src/public/candidates/draw.ts';
 import { lotHolds } from '../src/public/result/lot.ts';
 import { rankCandidates } from '../src/public/result/ranking.ts';

@@ -1,15 +1,15 @@
 /** Checks the service's rules that the web app repeats. `crates/assembly/src/web_rules.rs` reads the same vectors. */
 import { expect, it } from 'vitest';
-import type { Schema } from '../src/base/asked.ts';
 import type { Convener } from '../src/base/conveners.ts';
 import { isShared } from '../src/base/money.ts';
 import type { NoticePart } from '../src/base/notice.ts';
+import type { Schema } from '../src/base/query.ts';
 import type { Enterer } from '../src/base/relay.ts';
 import { toNoticeParts, toSignature, type EntryText } from '../src/desk/board/paper.ts';
 import { predictMajority, RECALL } from '../src/desk/items/subjects.ts';
 import { computeVerdict, type Meeting } from '../src/desk/meetings/meeting.ts';
 import { ageBand } from '../src/desk/nominations/order.ts';
-import { isCancellable } from '../src/desk/road/cancel.ts';
+import { isCancellable } from '../src/desk/timeline/cancel.ts';
 import { overHalf, threeQuarters } from '../src/public/result/majority.ts';
 import { twoThirds } from '../src/public/turnout/quorum.ts';
 import { vectors } from './support.ts';

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
 const folder = new URL('../src/', import.meta.url);
-const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => /^(?:base|credentials|demo|desk|doors|estate|guide|participants|public|start|trustee|verify|vote)\/.*\.(?:ts|vue)$/.test(name))
+const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => /^(?:base|credentials|demo|desk|doors|community|guide|participants|public|start|trustee|verify|vote)\/.*\.(?:ts|vue)$/.test(name))
   // Slips and notices are in Chinese for everybody.
   .filter((name) => name !== 'credentials/SlipSheet.vue' && name !== 'base/notice.ts')
   // These say nothing: they hold patterns for what others write, and words that make a password weak.
@@ -12,7 +12,7 @@ const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter(
 const sources = files.map((name) => [name, readFileSync(new URL(name, folder), 'utf8').replace(/<!--[^]*?-->|\/\*[^]*?\*\/|^\s*\/\/.*$|\s\/\/ .*$/gm, '')] as const);
 
 const TEXT = /'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|`(?:[^`\\]|\\.)*`/.source;
-const SAID = new RegExp(`said\\(\\s*(${TEXT})\\s*,\\s*(${TEXT})\\s*,?\\s*\\)`, 'g');
+const SAID = new RegExp(`(?:bilingual|said)\\(\\s*(${TEXT})\\s*,\\s*(${TEXT})\\s*,?\\s*\\)`, 'g');
 const CHINESE_ONLY = new RegExp(`chineseOnly\\(\\s*(?:${TEXT})\\s*,?\\s*\\)`, 'g');
 const han = /\p{Script=Han}/u;
 /** What is put in is the other's word. */
@@ -23,7 +23,7 @@ const pairs = sources.flatMap(([name, source]) => [...source.matchAll(SAID)].map
 it('there are all of them', () => {
   expect(pairs.length).toBeGreaterThan(600);
   // As many as are written, but for the few whose English is a number or put together.
-  const written = sources.reduce((sum, [, source]) => sum + [...source.matchAll(/\bsaid\(\s*['"`]/g)].length, 0);
+  const written = sources.reduce((sum, [, source]) => sum + [...source.matchAll(/\b(?:bilingual|said)\(\s*['"`]/g)].length, 0);
   expect(written - pairs.length).toBeLessThan(6);
 });
 
@@ -41,7 +41,7 @@ it('the staff are addressed in written Chinese, by the glossary’s words', () =
   const saying = (words: RegExp): string[] => [...new Set(staff.filter(({ zh }) => words.test(zh)).map(({ name }) => name.split('/').slice(0, -1).join('/')))].sort();
   expect(saying(/不做了|凭什么|他说|已经做了|共[一二三四五六七八九]步|最晚开到|Enter/)).toEqual([]);
   // Only notices are made final, and only trustees handle the log's checkpoint.
-  expect(saying(/定稿/)).toEqual(['desk/notices', 'desk/road']);
+  expect(saying(/定稿/)).toEqual(['desk/notices', 'desk/timeline']);
   expect(saying(/防改码/)).toEqual(['trustee']);
 });
 
@@ -55,7 +55,7 @@ const MEANT = [
   // Both languages at once.
   /这一页出错了 · This page failed/,
   // Both languages on one line, in another form than `said('…', '…')`.
-  /\bsaid\(`|\bfile\('[^']*', '[^']*', '[^']*'|const \[zh, en\] = /,
+  /\b(?:bilingual|said)\(`|\bfile\('[^']*', '[^']*', '[^']*'|const \[zh, en\] = /,
   // A pattern for what others write is no word.
   /replace\(\/|\.test\(|match\(|GAP = \//,
   // What a cell of the roll says, behind its name on the page.

@@ -1,5 +1,5 @@
 /** The API's enums. A table of labels keyed by one of them fails the type check if a label is missing. */
-import type { RowOf, Schema } from '../base/asked.ts';
+import type { RowOf, Schema } from '../base/query.ts';
 
 export type Phase = Schema<'PollRoad'>['state'];
 export type StepAction = RowOf<'/api/v1/communities/{community}/polls/{poll}/steps'>['action'];

@@ -1,17 +1,17 @@
 /** Display names for the checks. They have their own module to keep them out of the audit worker's bundle. */
+import { bilingual, type Bilingual } from '../i18n/text.ts';
 import type { ArchiveCheck } from './archive/checks.ts';
 import type { RecordCheck } from './record/checks.ts';
-import { said, type Said } from './said.ts';
 
 /** A check's name, and a description of what passing it means. */
 export interface Words {
-  readonly name: Said;
-  readonly meaning: Said;
+  readonly name: Bilingual;
+  readonly meaning: Bilingual;
 }
 
 const words = (name: readonly [string, string], meaning: readonly [string, string]): Words => ({
-  name: said(...name),
-  meaning: said(...meaning),
+  name: bilingual(...name),
+  meaning: bilingual(...meaning),
 });
 
 export const ARCHIVE_CHECKS: Readonly<Record<ArchiveCheck, Words>> = {

@@ -1,7 +1,7 @@
 /** Translates cryptographic faults into Chinese. They carry only English text, which keeps the voting page small. */
 import type { DetailValues } from '../crypto/fault-detail.ts';
 import { Fault, type Code } from '../crypto/fault.ts';
-import { said, type Said } from './said.ts';
+import { bilingual, type Bilingual } from '../i18n/text.ts';
 
 const POINT_FAULTS: Partial<Record<Code, string>> = {
   'point-not-on-curve': '不是曲线上的点',
@@ -75,18 +75,18 @@ function translate({ code, detail }: Fault): string | undefined {
 }
 
 /** Faults without a translation concern the file format, so their English text is kept for programmers. */
-const quoteEnglish = (english: string): Said => said(`内容的格式不对（程序原话：${english}）`, english);
+const quoteEnglish = (english: string): Bilingual => bilingual(`内容的格式不对（程序原话：${english}）`, english);
 
 /** Describes anything that was thrown. Untrusted input can also exhaust the stack or the memory. */
-export function saidOf(error: unknown): Said {
+export function saidOf(error: unknown): Bilingual {
   if (!(error instanceof Fault))
     return quoteEnglish(`cannot be read here (${error instanceof Error ? error.name : 'unknown'})`);
 
   const chinese = translate(error);
-  return chinese === undefined ? quoteEnglish(error.message) : said(chinese, error.message);
+  return chinese === undefined ? quoteEnglish(error.message) : bilingual(chinese, error.message);
 }
 
-type Attempt<T> = { readonly value: T; readonly fault?: never } | { readonly fault: Said; readonly value?: never };
+type Attempt<T> = { readonly value: T; readonly fault?: never } | { readonly fault: Bilingual; readonly value?: never };
 
 /** Returns the result of `read`, or a description of the error that it throws. */
 export function attempt<T>(read: () => T): Attempt<T> {

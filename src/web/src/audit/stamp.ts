@@ -3,8 +3,8 @@
  * signature is not checked, because that requires its root certificate.
  */
 import { hex } from '../crypto/bytes.ts';
+import { bilingual, type Bilingual } from '../i18n/text.ts';
 import type { DigestText } from './json.ts';
-import { said, type Said } from './said.ts';
 
 export interface Stamp {
   readonly digest: DigestText;
@@ -14,14 +14,14 @@ export interface Stamp {
 
 export type StampFault = 'form' | 'not_granted' | 'other_digest';
 
-export const STAMP_FAULTS: Readonly<Record<StampFault, Said>> = {
-  form: said('不是时间戳文件（RFC 3161，DER）', 'not a DER-encoded RFC 3161 timestamp'),
-  not_granted: said('时间戳机构没有签发这个时间戳', 'the authority did not grant the timestamp'),
-  other_digest: said('这个时间戳是给别的内容盖的', 'the timestamp is for another digest'),
+export const STAMP_FAULTS: Readonly<Record<StampFault, Bilingual>> = {
+  form: bilingual('不是时间戳文件（RFC 3161，DER）', 'not a DER-encoded RFC 3161 timestamp'),
+  not_granted: bilingual('时间戳机构没有签发这个时间戳', 'the authority did not grant the timestamp'),
+  other_digest: bilingual('这个时间戳是给别的内容盖的', 'the timestamp is for another digest'),
 };
 
 /** The caveat shown next to every timestamp. */
-export const STAMP_UNCHECKED = said('没有检查时间戳机构的签名', 'the authority’s signature was not checked');
+export const STAMP_UNCHECKED = bilingual('没有检查时间戳机构的签名', 'the authority’s signature was not checked');
 
 const MAX_BYTES = 64 * 1024;
 const TAGS = {

@@ -1,4 +1,4 @@
-import { chineseOnly } from '../audit/said.ts';
+import { chineseOnly } from '../i18n/text.ts';
 
 /** The placeholder used when the roll has no building, because an election package needs one for each candidate. */
 const NO_BUILDING = chineseOnly('本小区');

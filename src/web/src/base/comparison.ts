@@ -1,5 +1,5 @@
 /** Builds the table that compares offers, and decides whether its values fit side by side. */
-import { said, type Said } from '../audit/said.ts';
+import { bilingual, type Bilingual } from '../i18n/text.ts';
 import type { Annex } from './annex.ts';
 import { money } from './money.ts';
 
@@ -14,19 +14,19 @@ export interface Offer {
 
 /** A criterion by which offers are compared. */
 export interface Point {
-  readonly name: Said;
+  readonly name: Bilingual;
   /** One value for each offer. */
-  readonly values: readonly Said[];
+  readonly values: readonly Bilingual[];
   readonly isMoney: boolean;
 }
 
-export const AMOUNT = said('金额', 'Amount');
-export const OWN_SHARE = said('您家预计分摊', 'Your estimated share');
-export const ESTIMATE = said(
+export const AMOUNT = bilingual('金额', 'Amount');
+export const OWN_SHARE = bilingual('您家预计分摊', 'Your estimated share');
+export const ESTIMATE = bilingual(
   '分摊是按面积估算的，以最后核定的金额为准。',
   'Shares are estimates by area. The final charge may differ.',
 );
-const NOT_GIVEN = said('未写明', 'not stated');
+const NOT_GIVEN = bilingual('未写明', 'not stated');
 
 /**
  * Lists the costs, then the other criteria, omitting any that no offer fills in. `shares` holds the user's share of
@@ -37,14 +37,14 @@ export function listPoints(
   offers: readonly Offer[],
   shares: readonly (number | undefined)[] = [],
 ): Point[] {
-  const formatAsMoney = (fen: number | undefined): Said | undefined => (fen === undefined ? undefined : money(fen));
-  const asWritten = (text = ''): Said | undefined => (text.trim() === '' ? undefined : said(text, text));
+  const formatAsMoney = (fen: number | undefined): Bilingual | undefined => (fen === undefined ? undefined : money(fen));
+  const asWritten = (text = ''): Bilingual | undefined => (text.trim() === '' ? undefined : bilingual(text, text));
 
   return [
     { name: AMOUNT, isMoney: true, values: offers.map(({ amount }) => formatAsMoney(amount)) },
     { name: OWN_SHARE, isMoney: true, values: offers.map((_, index) => formatAsMoney(shares[index])) },
     ...columns.map((name, index) => ({
-      name: said(name, name),
+      name: bilingual(name, name),
       isMoney: false,
       values: offers.map(({ cells }) => asWritten(cells[index])),
     })),

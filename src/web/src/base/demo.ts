@@ -1,10 +1,10 @@
 /** Calls the demo and test routes outside `/api/v1`, which sign in as any user and set the clock. */
+import { languageTag } from '../i18n/index.ts';
 import { offline, refused } from './api.ts';
-import { tag } from './lang.ts';
 
 /** Sends a POST request if there is a body, and a GET request otherwise. */
-export async function askDemo(path: string, body?: unknown): Promise<Response> {
-  const headers = { 'Accept-Language': tag() };
+export async function fetchDemo(path: string, body?: unknown): Promise<Response> {
+  const headers = { 'Accept-Language': languageTag() };
   const post = {
     method: 'POST',
     headers: { ...headers, 'Content-Type': 'application/json' },
@@ -19,4 +19,4 @@ export async function askDemo(path: string, body?: unknown): Promise<Response> {
 }
 
 /** Signs in without a password. The response sets the staff console's session cookie. */
-export const signInAs = (login: string): Promise<unknown> => askDemo('demo/sessions', { login });
+export const signInAs = (login: string): Promise<unknown> => fetchDemo('demo/sessions', { login });

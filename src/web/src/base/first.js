@@ -40,7 +40,7 @@
   if (!('noModule' in page.document.createElement('script')) || typeof page.BigInt !== 'function') tooOld();
 
   var banner;
-  function said(chinese, english) {
+  function bilingual(chinese, english) {
     return page.document.documentElement.lang === 'en' ? english : chinese;
   }
   function append(tag, className, text) {
@@ -61,8 +61,8 @@
     banner = page.document.createElement('div');
     banner.className = 'load-failed bad';
     banner.setAttribute('role', 'alert');
-    append('p', '', said('有一部分没有打开。请检查网络。', 'Part of this page did not load. Check your connection.'));
-    append('button', 'button', said('重新打开', 'Reload')).onclick = reload;
+    append('p', '', bilingual('有一部分没有打开。请检查网络。', 'Part of this page did not load. Check your connection.'));
+    append('button', 'button', bilingual('重新打开', 'Reload')).onclick = reload;
     body.insertBefore(banner, body.firstChild);
   }
   page.yepiaoOfferReload = offerReload;

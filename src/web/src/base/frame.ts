@@ -1,10 +1,10 @@
 /** Lets a step control the page header while the step is mounted. */
 import { computed, onBeforeUnmount, shallowRef } from 'vue';
-import type { Said } from '../audit/said.ts';
+import type { Bilingual } from '../i18n/text.ts';
 
 export interface Head {
   /** Shown between the Back button and the reading tools, and in the document title. */
-  readonly title?: Said | undefined;
+  readonly title?: Bilingual | undefined;
   /** Overrides the Back button, which normally leaves the screen. */
   readonly back?: (() => void) | undefined;
   /** Shows the community's name instead of the Back button, for a final screen with its own link in the footer. */

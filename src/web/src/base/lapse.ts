@@ -1,4 +1,4 @@
-import { said } from '../audit/said.ts';
+import { bilingual } from '../i18n/text.ts';
 
 /** The label for a poll that never opened and whose voting period has passed (`never_began`). */
-export const NEVER_BEGAN = said('过期未举行', 'Never opened');
+export const NEVER_BEGAN = bilingual('过期未举行', 'Never opened');

@@ -1,12 +1,12 @@
 /** Formats money. Amounts are whole numbers of fen. */
-import { said, type Said } from '../audit/said.ts';
+import { bilingual, type Bilingual } from '../i18n/text.ts';
 import { grouped } from './figures.ts';
 
 /** Formats an amount with two decimals, such as `2,620.07 元`. */
-export function money(fen: number): Said {
+export function money(fen: number): Bilingual {
   const digits = String(Math.abs(fen)).padStart(3, '0');
   const text = `${fen < 0 ? '-' : ''}${grouped(digits.slice(0, -2))}.${digits.slice(-2)}`;
-  return said(`${text} 元`, `${text} yuan`);
+  return bilingual(`${text} 元`, `${text} yuan`);
 }
 
 interface ItemWithCost {

@@ -1,7 +1,7 @@
-import type { Said } from '../audit/said.ts';
+import type { Bilingual } from '../i18n/text.ts';
 
 /** Chooses between two texts each time it is read, so a constant can depend on a later API response. */
-export const saidIf = (condition: () => boolean, yes: Said, no: Said): Said => ({
+export const saidIf = (condition: () => boolean, yes: Bilingual, no: Bilingual): Bilingual => ({
   get zh() {
     return (condition() ? yes : no).zh;
   },

@@ -1,6 +1,6 @@
-import { said } from '../audit/said.ts';
+import { bilingual } from '../i18n/text.ts';
 
-export const OPEN_IN_BROWSER = said(
+export const OPEN_IN_BROWSER = bilingual(
   '微信里存不了文件。请点右上角的“…”，选“在浏览器打开”，再保存。',
   'WeChat cannot save files. Tap “…” at the top right, choose “Open in Browser”, and save the file there.',
 );

@@ -1,13 +1,13 @@
 /** Titles for the chair and members: 组长 and 成员 in a preparatory group, 主任 and 委员 in a committee. */
-import { said, type Said } from '../audit/said.ts';
+import { bilingual, type Bilingual } from '../i18n/text.ts';
 
 interface Titles {
-  readonly chair: Said;
-  readonly member: Said;
+  readonly chair: Bilingual;
+  readonly member: Bilingual;
 }
 
-const GROUP: Titles = { chair: said('组长', 'chair'), member: said('成员', 'member') };
-const COMMITTEE: Titles = { chair: said('主任', 'director'), member: said('委员', 'member') };
+const GROUP: Titles = { chair: bilingual('组长', 'chair'), member: bilingual('成员', 'member') };
+const COMMITTEE: Titles = { chair: bilingual('主任', 'director'), member: bilingual('委员', 'member') };
 
 let getTitles = (): Titles => GROUP;
 
@@ -17,7 +17,7 @@ export function followCommittee(hasCommittee: () => boolean): void {
 }
 
 /** Wraps a text that mentions these roles. It is rebuilt on every read, because the user can switch communities. */
-export function withTitles(build: (titles: Titles) => Said): Said {
+export function withTitles(build: (titles: Titles) => Bilingual): Bilingual {
   return {
     get zh() {
       return build(getTitles()).zh;

@@ -1,11 +1,12 @@
 /** The state and actions of the registrar's page. Nothing is stored except the files that the user saves. */
 import { computed, shallowReactive } from 'vue';
-import { said, shown } from '../audit/said.ts';
+import { shown } from '../audit/said.ts';
 import { same } from '../crypto/bytes.ts';
 import { systemRandom } from '../crypto/random.ts';
 import { readFile, saveFile } from '../guide/files.ts';
 import { pause, runTask, task } from '../guide/task.ts';
 import { readSavedJson, readSavedText } from '../guide/text.ts';
+import { bilingual } from '../i18n/text.ts';
 import {
   makePrivateList,
   readPrivateList,
@@ -17,9 +18,9 @@ import {
   type Slip,
   type Voters,
 } from '../participants/registrar.ts';
-import { Trouble } from '../participants/trouble.ts';
+import { ParticipantError } from '../participants/trouble.ts';
 import { openVault, sealVault, readWorkFactor } from '../participants/vault.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 interface State {
   voters: Voters;
@@ -62,9 +63,9 @@ export const takeFile = ([file]: readonly File[], hasCredentials = false): Promi
     const bytes = await readFile(file);
     const readList = (): Voters => readVoters(readSavedJson(readSavedText(bytes)));
     if (state.list) state.renewed = renewSlips(state.list, readList());
-    else if (state.fresh && !same(bytes, state.fresh)) throw new Trouble(T.notFresh);
+    else if (state.fresh && !same(bytes, state.fresh)) throw new ParticipantError(TEXTS.notFresh);
     else if (readWorkFactor(bytes)) state.chosen = bytes;
-    else if (hasCredentials) throw new Trouble(T.noList);
+    else if (hasCredentials) throw new ParticipantError(TEXTS.noList);
     else state.voters = readList();
   });
 
@@ -86,8 +87,8 @@ export const compareNotice = (address: string): Promise<void> =>
     if (state.isAnnounced) return;
 
     const [typed, listed] = hosts.map(shown);
-    throw new Trouble(
-      said(
+    throw new ParticipantError(
+      bilingual(
         `您输的是“${typed}”，文件里却是“${listed}”。如果没有输错，请不要做通知单，先告诉监督人。`,
         `You entered “${typed}”, but the file says “${listed}”. If this is not a typing mistake, do not create any slips, and tell the supervisor.`,
       ),
@@ -118,7 +119,7 @@ export const savePoints = (): Promise<void> =>
     const points =
       state.points ??
       (await writePoints(list, (done) => {
-        task.doing = said(`正在计算：${done} / ${list.slips.length}`, `Working: ${done} of ${list.slips.length}`);
+        task.doing = bilingual(`正在计算：${done} / ${list.slips.length}`, `Working: ${done} of ${list.slips.length}`);
         return pause();
       }));
 

@@ -1,7 +1,7 @@
 /** Sorts slips into delivery order and groups them into print jobs. */
-import { said, type Said } from '../audit/said.ts';
 import { room as nameFlat } from '../base/figures.ts';
 import { translateFlat } from '../base/flat-label.ts';
+import { bilingual, type Bilingual } from '../i18n/text.ts';
 import type { Slip } from '../participants/registrar.ts';
 
 /** The limit per print job (100 sheets). Browsers take minutes to print more. */
@@ -9,7 +9,7 @@ const MAX_SLIPS_PER_JOB = 400;
 
 export interface Pile {
   /** The first and the last room. */
-  readonly name: Said;
+  readonly name: Bilingual;
   readonly slips: readonly Slip[];
 }
 
@@ -33,9 +33,9 @@ export const sortSlips = (slips: readonly Slip[]): Slip[] =>
     .sort((a, b) => ORDER.compare(a.stair, b.stair) || ORDER.compare(a.slip.room, b.slip.room))
     .map(({ slip }) => slip);
 
-function nameRange(first: Slip, last: Slip): Said {
+function nameRange(first: Slip, last: Slip): Bilingual {
   const ends = first.room === last.room ? [first] : [first, last];
-  return said(ends.map(formatFlat).join(' … '), ends.map(({ room }) => translateFlat(room).en).join(' … '));
+  return bilingual(ends.map(formatFlat).join(' … '), ends.map(({ room }) => translateFlat(room).en).join(' … '));
 }
 
 /** Divides sorted slips into print jobs; a new one begins where `groupOf` changes. */

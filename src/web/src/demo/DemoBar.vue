@@ -4,21 +4,20 @@
  */
 import { ArrowRight, ChevronDown } from 'lucide';
 import { computed, ref, watch } from 'vue';
-import type { Said } from '../audit/said.ts';
 import { moment, short } from '../base/figures.ts';
-import { lang } from '../base/lang.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
 import { service, serviceNow } from '../base/service.ts';
+import { locale, type Bilingual } from '../i18n/index.ts';
 import './demo.css';
 import { findGuidance, RESTART, type Guidance } from './guidance.ts';
 import RoleMenu from './RoleMenu.vue';
 import { dismissSimulatedSms } from './sms.ts';
 import SmsCard from './SmsCard.vue';
 import { refreshProgress, restart, tour } from './tour.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 /** Translates the tour's text, which is independent of the community that the staff console shows. */
-const say = (words: Said): string => words[lang.value];
+const t = (words: Bilingual): string => words[locale.value];
 const page = location.pathname.split('/')[1] ?? '';
 const isOpen = ref(false);
 document.documentElement.classList.add('with-demo-bar');
@@ -37,13 +36,13 @@ dismissSimulatedSms().catch(() => undefined);
 
 function loadSubtitles(): void {
   // If loading fails, the Chinese text is shown without subtitles.
-  if (lang.value === 'en') import('./subtitles.ts').then(({ showSubtitles }) => showSubtitles()).catch(() => undefined);
+  if (locale.value === 'en') import('./subtitles.ts').then(({ showSubtitles }) => showSubtitles()).catch(() => undefined);
 }
-watch(lang, loadSubtitles, { immediate: true });
+watch(locale, loadSubtitles, { immediate: true });
 
 const welcome = computed(() => {
   const isAtStart = tour.progress?.stage === 'voting' && tour.progress.candidacy?.step === 'register';
-  return isAtStart && service.ballot === '' ? T.welcome : T.welcomeBack;
+  return isAtStart && service.ballot === '' ? TEXTS.welcome : TEXTS.welcomeBack;
 });
 
 const guidance = computed((): Guidance => (tour.progress ? findGuidance(tour.progress, hash.value) : {}));
@@ -55,21 +54,21 @@ const isNextStep = computed(() => step.value !== RESTART);
 <template>
   <div class="demo-bar" :class="{ front: page === '' }" @keydown.esc="isOpen = false">
     <div class="banner demo" role="note">
-      <span class="demo-tag">{{ say(T.demo) }}</span>
+      <span class="demo-tag">{{ t(TEXTS.demo) }}</span>
       <span class="grow" :class="{ crowded: step }"
-        >{{ say(page === '' && tour.progress ? welcome : T.noVoteCounts)
+        >{{ t(page === '' && tour.progress ? welcome : TEXTS.noVoteCounts)
         }}<span v-if="service.clock" class="demo-clock"
-          >{{ say(T.clock) }} {{ say(short(moment(serviceNow()))) }}</span
+          >{{ t(TEXTS.clock) }} {{ t(short(moment(serviceNow()))) }}</span
         ></span
       >
       <button v-if="step" type="button" class="demo-button" :class="{ lit: isNextStep }" @click="step.take"
-        ><span>{{ say(step.name) }}<AppIcon v-if="isNextStep" :icon="ArrowRight" /></span></button
+        ><span>{{ t(step.name) }}<AppIcon v-if="isNextStep" :icon="ArrowRight" /></span></button
       >
       <button v-if="tour.progress" type="button" class="demo-button" :aria-expanded="isOpen" @click="isOpen = !isOpen"
-        ><span>{{ say(T.roles) }}<AppIcon :icon="ChevronDown" /></span></button
+        ><span>{{ t(TEXTS.roles) }}<AppIcon :icon="ChevronDown" /></span></button
       >
     </div>
-    <p v-if="guidance.hint" class="demo-hint" role="status">{{ say(guidance.hint) }}</p>
+    <p v-if="guidance.hint" class="demo-hint" role="status">{{ t(guidance.hint) }}</p>
     <template v-if="isOpen">
       <div class="demo-veil clear" @click="isOpen = false" />
       <RoleMenu @click="isOpen = false" />
@@ -77,9 +76,9 @@ const isNextStep = computed(() => step.value !== RESTART);
     <SmsCard />
     <div v-if="tour.problem" class="demo-problem bad row" role="alert">
       <span class="grow">{{ tour.problem }}</span>
-      <button type="button" class="demo-button" @click="tour.problem = ''"><span>{{ say(T.dismiss) }}</span></button>
-      <button type="button" class="demo-button" @click="restart"><span>{{ say(T.restart) }}</span></button>
+      <button type="button" class="demo-button" @click="tour.problem = ''"><span>{{ t(TEXTS.dismiss) }}</span></button>
+      <button type="button" class="demo-button" @click="restart"><span>{{ t(TEXTS.restart) }}</span></button>
     </div>
-    <div v-if="tour.waiting" class="demo-veil" role="status"><div>{{ say(tour.waiting) }}</div></div>
+    <div v-if="tour.waiting" class="demo-veil" role="status"><div>{{ t(tour.waiting) }}</div></div>
   </div>
 </template>

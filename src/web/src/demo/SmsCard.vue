@@ -2,10 +2,10 @@
 /** Shows the SMS that a phone would get, for as long as the page asks for a code. */
 import { MessageSquareText } from 'lucide';
 import { onBeforeUnmount, shallowRef } from 'vue';
-import { say } from '../base/lang.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
+import { t } from '../i18n/index.ts';
 import { loadSms, type Sms } from './sms.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const POLL_INTERVAL_MS = 700;
 
@@ -30,7 +30,7 @@ function fill(code: string): void {
 <template>
   <div v-if="sms" class="demo-sms row" role="status">
     <AppIcon :icon="MessageSquareText" />
-    <span class="grow" :title="sms.text">{{ say(T.sms) }} <b>{{ sms.code }}</b></span>
-    <button type="button" class="demo-button" @click="fill(sms.code)"><span>{{ say(T.fill) }}</span></button>
+    <span class="grow" :title="sms.text">{{ t(TEXTS.sms) }} <b>{{ sms.code }}</b></span>
+    <button type="button" class="demo-button" @click="fill(sms.code)"><span>{{ t(TEXTS.fill) }}</span></button>
   </div>
 </template>

@@ -2,11 +2,11 @@
 import { signInAs } from '../base/demo.ts';
 import { suggestDraft } from '../base/draft.ts';
 import { saveIdentity, toAddress } from '../base/identity/identity.ts';
-import { say } from '../base/lang.ts';
+import { t } from '../i18n/index.ts';
 import type { Answers } from '../public/nominations/answers.ts';
 import { forgetSms } from './sms.ts';
 import { lead, runJob, tour, type Candidacy } from './tour.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 /** The login of the committee's director in the community next door. */
 export const DIRECTOR = 'zhuren';
@@ -26,8 +26,8 @@ async function prepareNomination({ community, poll, owner }: Candidacy): Promise
     sex: 'female',
     year: '1980',
     month: '6',
-    resume: say(T.sampleResume),
-    plans: say(T.samplePlans),
+    resume: t(TEXTS.sampleResume),
+    plans: t(TEXTS.samplePlans),
     statements: {
       serves_property_company: 'no',
       owes_property_fee: 'no',
@@ -72,7 +72,7 @@ function prepareStep(candidacy: Candidacy): Promise<string> | string {
 
 /** Lets the simulated staff do their share of the work, and opens the visitor's next screen. */
 export const continueCandidacy = (): Promise<void> =>
-  lead(T.opening, async () => {
+  lead(TEXTS.opening, async () => {
     if (!(await runJob('paperwork'))) return undefined;
 
     const candidacy = tour.progress?.candidacy;

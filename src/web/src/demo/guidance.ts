@@ -1,6 +1,6 @@
 /** Decides what the demo's bar suggests on the current page. */
-import type { Said } from '../audit/said.ts';
 import { service } from '../base/service.ts';
+import type { Bilingual } from '../i18n/text.ts';
 import { continueCandidacy } from './candidacy.ts';
 import {
   actAsAuditor,
@@ -12,21 +12,21 @@ import {
   type Candidacy,
   type Progress,
 } from './tour.ts';
-import { CANDIDACY_ACTIONS, CANDIDACY_HINTS, T } from './words.ts';
+import { CANDIDACY_ACTIONS, CANDIDACY_HINTS, TEXTS } from './words.ts';
 
 export interface Action {
-  readonly name: Said;
+  readonly name: Bilingual;
   readonly take: () => Promise<void> | void;
 }
 
 export interface Guidance {
   /** What has just happened, or what to do on this screen. */
-  readonly hint?: Said;
+  readonly hint?: Bilingual;
   readonly action?: Action;
 }
 
-export const RESTART: Action = { name: T.restart, take: restart };
-const TRY_API: Action = { name: T.nextApi, take: () => location.assign('/api/docs') };
+export const RESTART: Action = { name: TEXTS.restart, take: restart };
+const TRY_API: Action = { name: TEXTS.nextApi, take: () => location.assign('/api/docs') };
 
 /** The screen on which the visitor takes each step. Approval is left to the simulated staff. */
 const SCREENS: Readonly<Partial<Record<Candidacy['step'], RegExp>>> = {
@@ -46,22 +46,22 @@ function guideCandidacy({ step }: Candidacy, { stage }: Progress, hash: string):
   if (step !== 'done') return { hint };
 
   // The front page has the slip to scan.
-  return { hint, action: stage === 'result' ? TRY_API : { name: T.nextVote, take: () => location.assign('/') } };
+  return { hint, action: stage === 'result' ? TRY_API : { name: TEXTS.nextVote, take: () => location.assign('/') } };
 }
 
 function findVotingAction({ stage, candidacy }: Progress, page: string, id: string): Action | undefined {
   if (stage === 'stopped') return RESTART;
   if (stage === 'result') {
-    if (page !== 'verify') return { name: T.toAuditor, take: actAsAuditor };
-    return candidacy && candidacy.step !== 'done' ? { name: T.nextCandidacy, take: continueCandidacy } : TRY_API;
+    if (page !== 'verify') return { name: TEXTS.toAuditor, take: actAsAuditor };
+    return candidacy && candidacy.step !== 'done' ? { name: TEXTS.nextCandidacy, take: continueCandidacy } : TRY_API;
   }
   if (page === 'desk') {
-    return stage === 'voting' ? { name: T.close, take: closeVoting } : { name: T.count, take: countVotes };
+    return stage === 'voting' ? { name: TEXTS.close, take: closeVoting } : { name: TEXTS.count, take: countVotes };
   }
-  if (stage === 'closed' || service.ballot) return { name: T.toChair, take: actAsChair };
+  if (stage === 'closed' || service.ballot) return { name: TEXTS.toChair, take: actAsChair };
 
   const isOnBallot = page === 'v' && id !== '';
-  return isOnBallot ? undefined : { name: T.toOwner, take: actAsOwner };
+  return isOnBallot ? undefined : { name: TEXTS.toOwner, take: actAsOwner };
 }
 
 export function findGuidance(progress: Progress, hash: string): Guidance {

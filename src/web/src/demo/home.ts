@@ -1,13 +1,13 @@
 /** Signs the visitor in as an owner who has something to see in My Home. */
-import { chineseOnly } from '../audit/said.ts';
-import { askDemo } from '../base/demo.ts';
+import { fetchDemo } from '../base/demo.ts';
 import { useSession } from '../base/identity/session.ts';
+import { chineseOnly } from '../i18n/text.ts';
 
 /** The owner who answered the demo's survey and raised its issue (see `src/cli/demo/between.rs`). */
 const OWNER = { unit: { building: '3', stair: '2', room: '102' }, name: chineseOnly('叶德怡') };
 
 export async function signInOwner(community: string): Promise<void> {
-  await askDemo('demo/owner-sessions', OWNER);
+  await fetchDemo('demo/owner-sessions', OWNER);
 
   const session = useSession(community);
   await session.renew();

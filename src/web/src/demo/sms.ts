@@ -1,5 +1,5 @@
 /** The demo sends no SMS; its pages show the newest code instead. */
-import { askDemo } from '../base/demo.ts';
+import { fetchDemo } from '../base/demo.ts';
 import { remember, remembered } from '../base/memory.ts';
 
 export interface Sms {
@@ -11,7 +11,7 @@ export interface Sms {
 /** The storage key for the ID of the last dismissed message. */
 const DISMISSED_KEY = 'yepiao.demo.sms';
 
-const loadNewest = async (): Promise<Sms | null> => (await (await askDemo('demo/sms')).json()) as Sms | null;
+const loadNewest = async (): Promise<Sms | null> => (await (await fetchDemo('demo/sms')).json()) as Sms | null;
 
 /** Dismisses all messages sent so far. */
 export async function forgetSms(): Promise<void> {

@@ -1,14 +1,13 @@
 /** Tracks the demo tour's progress and provides its shortcuts, using routes that exist only in the demo. */
 import { shallowReactive } from 'vue';
-import type { Said } from '../audit/said.ts';
-import { asRefused, type Schema } from '../base/asked.ts';
-import { askDemo, signInAs } from '../base/demo.ts';
-import { say } from '../base/lang.ts';
+import { fetchDemo, signInAs } from '../base/demo.ts';
 import { remember, remembered } from '../base/memory.ts';
+import { asRefused, type Schema } from '../base/query.ts';
 import { keepDemoBallot, service } from '../base/service.ts';
 import type { Role } from '../desk/screen.ts';
+import { t, type Bilingual } from '../i18n/index.ts';
 import { forgetSms } from './sms.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 /** The part of the tour before the vote, which takes place in another community. */
 export interface Candidacy {
@@ -34,7 +33,7 @@ export interface Progress {
   readonly stage: 'voting' | 'closed' | 'result' | 'stopped';
   readonly candidacy: Candidacy | null;
   readonly busy: boolean;
-  readonly failed: Said | null;
+  readonly failed: Bilingual | null;
 }
 
 export interface Person {
@@ -46,7 +45,7 @@ export interface Person {
 interface Tour {
   progress: Progress | undefined;
   /** The status message shown while the visitor waits. */
-  waiting: Said | undefined;
+  waiting: Bilingual | undefined;
   problem: string;
 }
 
@@ -58,7 +57,7 @@ const POLL_INTERVAL_MS = 500;
 const MAX_FAILURES = 60;
 
 const read = async <Body>(path: string, body?: unknown): Promise<Body> =>
-  (await (await askDemo(`demo/${path}`, body)).json()) as Body;
+  (await (await fetchDemo(`demo/${path}`, body)).json()) as Body;
 
 export const loadPeople = (): Promise<Person[]> => read('people');
 
@@ -110,7 +109,7 @@ function visit(address: string): void {
 
 /** Runs one shortcut at a time. `findAddress` returns the URL to open, or `undefined` to stay on the page. */
 export async function lead(
-  waiting: Said,
+  waiting: Bilingual,
   findAddress: (progress: Progress) => Promise<string | undefined> | string,
 ): Promise<void> {
   if (tour.waiting) return;
@@ -131,9 +130,9 @@ addEventListener('pageshow', () => (tour.waiting = undefined));
 
 /** Runs a demo job and returns whether it succeeded. */
 export async function runJob(job: 'paperwork' | 'close' | 'count' | 'restart'): Promise<boolean> {
-  await askDemo(`demo/${job}`, {});
+  await fetchDemo(`demo/${job}`, {});
   const { failed } = await waitUntilIdle();
-  if (failed) tour.problem = say(failed);
+  if (failed) tour.problem = t(failed);
   return !failed;
 }
 
@@ -148,50 +147,50 @@ const resultScreen = ({ community, poll }: Progress): string => `c/${community}/
 /** Reloads the tour's progress. If the demo is busy, waits for it and then reloads the page. */
 export async function refreshProgress(): Promise<void> {
   const { busy, stage } = await loadProgress();
-  if (busy) await lead(T.preparing, () => (stage === 'stopped' ? '/' : location.href));
+  if (busy) await lead(TEXTS.preparing, () => (stage === 'stopped' ? '/' : location.href));
 }
 
 export const actAsOwner = (): Promise<void> =>
-  lead(T.opening, async ({ stage, poll }) => {
+  lead(TEXTS.opening, async ({ stage, poll }) => {
     if (stage !== 'voting') return `/p/${poll}`;
     await forgetSms();
     return (await takeSlip()).url;
   });
 
 export const openSlip = ({ url }: Slip): Promise<void> =>
-  lead(T.opening, async () => {
+  lead(TEXTS.opening, async () => {
     await forgetSms();
     return url;
   });
 
 export const openOwnerHome = (): Promise<void> =>
-  lead(T.opening, async ({ community }) => {
+  lead(TEXTS.opening, async ({ community }) => {
     await (await import('./home.ts')).signInOwner(community);
     return `/e/${community}#/me`;
   });
 
 export const actAsChair = (): Promise<void> =>
-  lead(T.opening, (progress) => openStaffConsole(progress.stage === 'result' ? resultScreen(progress) : ''));
+  lead(TEXTS.opening, (progress) => openStaffConsole(progress.stage === 'result' ? resultScreen(progress) : ''));
 
 export const actAsStaff = ({ login, role }: Person): Promise<void> =>
-  lead(T.opening, async () => {
+  lead(TEXTS.opening, async () => {
     await signInAs(login);
     return role === 'canvasser' ? '/doors' : '/desk#/';
   });
 
 export const closeVoting = (): Promise<void> =>
-  lead(T.closing, async () => ((await runJob('close')) ? openStaffConsole() : undefined));
+  lead(TEXTS.closing, async () => ((await runJob('close')) ? openStaffConsole() : undefined));
 
 export const countVotes = (): Promise<void> =>
-  lead(T.counting, async (progress) =>
+  lead(TEXTS.counting, async (progress) =>
     (await runJob('count')) ? openStaffConsole(resultScreen(progress)) : undefined,
   );
 
 /** There is no record before the result, so the demo counts first. */
 export const actAsAuditor = (): Promise<void> =>
-  lead(tour.progress?.stage === 'result' ? T.opening : T.counting, async ({ stage, poll }) =>
+  lead(tour.progress?.stage === 'result' ? TEXTS.opening : TEXTS.counting, async ({ stage, poll }) =>
     stage === 'result' || (await runJob('count')) ? `/verify?poll=${poll}` : undefined,
   );
 
 export const restart = (): Promise<void> =>
-  lead(T.restarting, async () => ((await runJob('restart')) ? '/' : undefined));
+  lead(TEXTS.restarting, async () => ((await runJob('restart')) ? '/' : undefined));

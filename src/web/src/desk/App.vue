@@ -2,14 +2,13 @@
 /** The root of the staff console. Restores the session, then shows the user's work or the sign-in screen. */
 import { defineAsyncComponent, shallowRef, watch } from 'vue';
 import { RouterLink, RouterView, useRoute, useRouter } from 'vue-router';
-import { said } from '../audit/said.ts';
 import type { Refused } from '../base/api.ts';
-import { asRefused } from '../base/asked.ts';
-import { lang, say } from '../base/lang.ts';
 import ProblemNote from '../base/parts/ProblemNote.vue';
+import { asRefused } from '../base/query.ts';
 import ServiceBanner from '../base/ServiceBanner.vue';
 import { followCommittee } from '../base/titles.ts';
-import { W as SHARED } from '../base/words.ts';
+import { COMMON_TEXTS } from '../base/words.ts';
+import { bilingual, locale, t } from '../i18n/index.ts';
 import EntryFrame from './entry/EntryFrame.vue';
 import { invitation, isInvitedToCommittee } from './entry/invitation.ts';
 import { rememberLogin } from './entry/recent-logins.ts';
@@ -25,7 +24,7 @@ import type { Screen } from './screen.ts';
 import { onSignIn, resume, session, signOut } from './session.ts';
 import ClockAlert from './system/ClockAlert.vue';
 import { followPlace, isCommunityLoading, loadWork, usePlace, work } from './work.ts';
-import { W } from './words.ts';
+import { DESK_TEXTS } from './words.ts';
 
 // Most users see this screen only once, so it is loaded lazily.
 const JoinScreen = defineAsyncComponent(() => import('./entry/JoinScreen.vue'));
@@ -94,10 +93,10 @@ watch(
 );
 
 watch(
-  [() => route.meta['screen'], community, lang],
+  [() => route.meta['screen'], community, locale],
   () => {
-    const name = (route.meta['screen'] as Screen | undefined)?.name ?? W.today;
-    document.title = [say(name), community.value?.name, say(W.desk)].filter(Boolean).join(' · ');
+    const name = (route.meta['screen'] as Screen | undefined)?.name ?? DESK_TEXTS.today;
+    document.title = [t(name), community.value?.name, t(DESK_TEXTS.desk)].filter(Boolean).join(' · ');
   },
   { immediate: true },
 );
@@ -108,14 +107,14 @@ function finishInvitation(): void {
   void initialise();
 }
 
-const T = {
-  weak: said(
+const TEXTS = {
+  weak: bilingual(
     '您的密码太容易被猜到，别人可能用它看到业主的资料。',
     'Your password is too easy to guess, which puts owners’ data at risk.',
   ),
-  toAccount: said('去换一个', 'Choose a stronger password'),
-  again: said('请重新登录', 'Please sign in again'),
-  keeps: said(
+  toAccount: bilingual('去换一个', 'Choose a stronger password'),
+  again: bilingual('请重新登录', 'Please sign in again'),
+  keeps: bilingual(
     '这里的登录已经结束：可能是时间到了，也可能是在别处点了退出或者改了密码。您填的内容都还在，登录后接着做。',
     'Your session expired, or you signed out or changed your password elsewhere. What you wrote is still here. Sign in to continue.',
   ),
@@ -129,7 +128,7 @@ const T = {
     <ToldLine />
     <ClockAlert />
     <p v-if="weakAccount && weakAccount === session.me?.id" class="panel warn" role="status">
-      {{ say(T.weak) }} <RouterLink class="small-button" :to="linkTo('account')">{{ say(T.toAccount) }}</RouterLink>
+      {{ t(TEXTS.weak) }} <RouterLink class="small-button" :to="linkTo('account')">{{ t(TEXTS.toAccount) }}</RouterLink>
     </p>
     <ProblemNote v-if="problem" :problem="problem" @again="initialise" />
     <RouterView v-if="!isCommunityLoading" :key="route.path" />
@@ -139,11 +138,11 @@ const T = {
     <JoinScreen v-if="invitation && session.state !== 'unknown'" :secret="invitation" @done="finishInvitation" />
     <ProblemNote v-else-if="problem" :problem="problem" @again="initialise" />
     <SignInScreen v-else-if="session.state === 'out'" />
-    <p v-else role="status">{{ say(SHARED.waiting) }}</p>
+    <p v-else role="status">{{ t(COMMON_TEXTS.waiting) }}</p>
   </EntryFrame>
 
-  <DialogFrame v-if="session.interrupted" :heading="say(T.again)" stays>
-    <p>{{ say(T.keeps) }}</p>
+  <DialogFrame v-if="session.interrupted" :heading="t(TEXTS.again)" stays>
+    <p>{{ t(TEXTS.keeps) }}</p>
     <SignInForm :known="session.me?.login ?? ''" />
   </DialogFrame>
 </template>

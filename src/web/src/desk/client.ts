@@ -6,8 +6,8 @@ import createClient from 'openapi-fetch';
 import { ref } from 'vue';
 import type { paths } from '../api/types.ts';
 import { offline, refused, type Refused } from '../base/api.ts';
-import { tag } from '../base/lang.ts';
 import { noticeClock } from '../base/service.ts';
+import { languageTag } from '../i18n/index.ts';
 import { bearer, renew, waitForSignIn } from './session.ts';
 import { trackRequest } from './waiting.ts';
 
@@ -16,7 +16,7 @@ export const isClockDoubted = ref(false);
 
 async function sendOnce(request: Request): Promise<Response> {
   const copy = request.clone();
-  copy.headers.set('Accept-Language', tag());
+  copy.headers.set('Accept-Language', languageTag());
   copy.headers.set('Authorization', `Bearer ${bearer()}`);
 
   const response = await fetch(copy, { credentials: 'omit', redirect: 'error', cache: 'no-cache' }).catch(() =>

@@ -1,9 +1,9 @@
 // This import comes first, because it removes an invitation's secret from the URL.
+import { bilingual } from '../i18n/text.ts';
 import './entry/invitation.ts';
 // This must run before any screen loads the hashing library.
 import '../crypto/old-browsers.ts';
 import { createApp, watchEffect } from 'vue';
-import { said } from '../audit/said.ts';
 import { helpedBy, setOfflineWords } from '../base/api.ts';
 import { service } from '../base/service.ts';
 import '../base/tokens.css';
@@ -23,8 +23,8 @@ import { session } from './session.ts';
 watchEffect(() =>
   helpedBy(
     session.me?.operator
-      ? said('安装这套系统的技术人员', 'whoever installed this service')
-      : said('系统管理员', 'the operator'),
+      ? bilingual('安装这套系统的技术人员', 'whoever installed this service')
+      : bilingual('系统管理员', 'the operator'),
   ),
 );
 watchEffect(() => {

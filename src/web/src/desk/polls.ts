@@ -1,4 +1,4 @@
-import type { RowOf } from '../base/asked.ts';
+import type { RowOf } from '../base/query.ts';
 import { api, read } from './client.ts';
 
 /** Lists all of a community's polls, oldest first. Unlike the menu, this includes finished polls. */

@@ -10,4 +10,4 @@ export const SCREENS: readonly Screen[] = Object.values(
  * The tabs of the Community menu entry. Each name is also a source folder, the path of the tab's first screen, and a
  * section of the manual's `estate` page.
  */
-export const ESTATE_TABS: readonly string[] = ['lists', 'petitions', 'issues', 'board', 'meetings', 'term'];
+export const COMMUNITY_TABS: readonly string[] = ['lists', 'petitions', 'issues', 'board', 'meetings', 'term'];

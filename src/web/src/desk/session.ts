@@ -4,10 +4,10 @@
  */
 import { reactive } from 'vue';
 import { offline, refused, type Refused } from '../base/api.ts';
-import type { Schema } from '../base/asked.ts';
 import { signInAs } from '../base/demo.ts';
-import { tag } from '../base/lang.ts';
+import type { Schema } from '../base/query.ts';
 import { noticeClock, service } from '../base/service.ts';
+import { languageTag } from '../i18n/index.ts';
 import { beginAttempt, endAttempt } from './attempt.ts';
 import { forgetDrafts } from './draft.ts';
 
@@ -51,7 +51,7 @@ async function send(
   try {
     const response = await fetch(`/api/v1/${path}`, {
       method,
-      headers: { 'Accept-Language': tag(), ...type, ...headers },
+      headers: { 'Accept-Language': languageTag(), ...type, ...headers },
       body: body === undefined ? null : JSON.stringify(body),
       // Only the requests in this module send the cookie.
       credentials: 'same-origin',

@@ -1,16 +1,16 @@
 /** The status message that confirms the last action, with an optional undo. */
 import { shallowRef } from 'vue';
-import type { Said } from '../audit/said.ts';
+import type { Bilingual } from '../i18n/text.ts';
 
 export interface Told {
-  readonly words: Said;
+  readonly words: Bilingual;
   readonly undo?: () => Promise<unknown>;
 }
 
 export const told = shallowRef<Told>();
 
 /** Shows a status message until another replaces it or the screen changes. */
-export function tell(words: Said, undo?: () => Promise<unknown>): void {
+export function tell(words: Bilingual, undo?: () => Promise<unknown>): void {
   told.value = undo ? { words, undo } : { words };
 }
 

@@ -1,5 +1,5 @@
 /** Loads complete lists of a few hundred rows, for screens that count, group or search them in the browser. */
-import type { Page } from '../base/asked.ts';
+import type { Page } from '../base/query.ts';
 
 /** Fetches every page. `onProgress` receives the number of rows loaded so far. */
 export async function readWhole<Row>(

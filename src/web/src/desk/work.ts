@@ -5,10 +5,10 @@
 import { computed, shallowRef, watch } from 'vue';
 import { useRoute } from 'vue-router';
 import type { Refused } from '../base/api.ts';
-import { asRefused, type Schema } from '../base/asked.ts';
 import { remember, remembered } from '../base/memory.ts';
+import { asRefused, type Schema } from '../base/query.ts';
 import { api, read } from './client.ts';
-import { hasLapsed } from './road/lapse.ts';
+import { hasLapsed } from './timeline/lapse.ts';
 import type { Role } from './screen.ts';
 import { session } from './session.ts';
 
@@ -20,14 +20,14 @@ export type Task = Schema<'EstateTask'>;
 const taskLists = shallowRef<
   Readonly<Record<string, { readonly list?: Schema<'EstateTasks'>; readonly problem?: Refused }>>
 >({});
-export const tasksOf = (estate: Schema<'CommunityWork'> | undefined): Schema<'EstateTasks'> | undefined =>
-  estate && taskLists.value[estate.community]?.list;
-export const problemOf = (estate: Schema<'CommunityWork'> | undefined): Refused | undefined =>
-  estate && taskLists.value[estate.community]?.problem;
+export const tasksOf = (communityWork: Schema<'CommunityWork'> | undefined): Schema<'EstateTasks'> | undefined =>
+  communityWork && taskLists.value[communityWork.community]?.list;
+export const problemOf = (communityWork: Schema<'CommunityWork'> | undefined): Refused | undefined =>
+  communityWork && taskLists.value[communityWork.community]?.problem;
 
 /** Whether a poll's voting period has passed without the poll being opened. */
-export const hasLapsedIn = (estate: Schema<'CommunityWork'> | undefined, poll: string): boolean =>
-  hasLapsed(tasksOf(estate)?.tasks ?? [], poll);
+export const hasLapsedIn = (communityWork: Schema<'CommunityWork'> | undefined, poll: string): boolean =>
+  hasLapsed(tasksOf(communityWork)?.tasks ?? [], poll);
 
 /** Whether a task needs the user's attention, and so counts towards a badge. */
 export const isDue = ({ mine, urgency }: Task): boolean => mine && urgency !== 'optional';
@@ -68,7 +68,7 @@ export async function loadWork(): Promise<void> {
     ...firstPage.communities.filter((entry) => selected.every((other) => other.community !== entry.community)),
   ];
 
-  const open = findEstate(communities, community);
+  const open = findCommunity(communities, community);
   if (open) await loadTasks(open.community);
 
   // Start again if the user switched community during the requests.
@@ -109,7 +109,7 @@ export function choosePlace(community: string, poll = chosen.value.poll ?? ''): 
   remember(POLL_KEY, poll);
 }
 
-function findEstate(all: readonly Schema<'CommunityWork'>[], preferredId: string): Schema<'CommunityWork'> | undefined {
+function findCommunity(all: readonly Schema<'CommunityWork'>[], preferredId: string): Schema<'CommunityWork'> | undefined {
   const find = (id: string | undefined) => all.find((entry) => entry.community === id);
   return (
     find(preferredId) ?? find(chosen.value.community) ?? all.find((entry) => entry.rehearsal_of === undefined) ?? all[0]
@@ -129,7 +129,7 @@ function listCurrentPolls({ polls }: Schema<'CommunityWork'>): Schema<'PollWork'
 export function usePlace() {
   const route = useRoute();
   const param = (name: string): string => String(route.params[name] ?? '');
-  const community = computed(() => findEstate(work.value?.communities ?? [], param('community')));
+  const community = computed(() => findCommunity(work.value?.communities ?? [], param('community')));
   const poll = computed(() => {
     if (param('poll')) return community.value?.polls.find((entry) => entry.poll === param('poll'));
     const current = community.value ? listCurrentPolls(community.value) : [];
@@ -152,9 +152,9 @@ export const isInGroup = (community: Schema<'CommunityWork'> | undefined): boole
   rolesIn(community).some((role) => role === 'chair' || role === 'member');
 
 /** Whether the Today screen focuses on one poll, because nothing else is going on or the user only helps with polls. */
-export function isAboutOnePoll(estate: Schema<'CommunityWork'> | undefined): boolean {
-  const list = tasksOf(estate);
-  if (!estate || !list || estate.polls.length === 0) return false;
-  if (!isInGroup(estate) && !estate.roles.includes('supervisor')) return true;
-  return listCurrentPolls(estate).length === 1 && list.lists.length === 0 && list.committee === undefined;
+export function isAboutOnePoll(communityWork: Schema<'CommunityWork'> | undefined): boolean {
+  const list = tasksOf(communityWork);
+  if (!communityWork || !list || communityWork.polls.length === 0) return false;
+  if (!isInGroup(communityWork) && !communityWork.roles.includes('supervisor')) return true;
+  return listCurrentPolls(communityWork).length === 1 && list.lists.length === 0 && list.committee === undefined;
 }

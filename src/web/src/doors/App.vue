@@ -4,14 +4,14 @@ import { Check, ChevronLeft, ScanLine } from 'lucide';
 import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { room } from '../base/figures.ts';
 import { randomKey } from '../base/form.ts';
-import { say } from '../base/lang.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
 import BrandMark from '../base/parts/BrandMark.vue';
 import PhoneFrame from '../base/parts/PhoneFrame.vue';
 import ProblemNote from '../base/parts/ProblemNote.vue';
-import { W } from '../base/words.ts';
+import { COMMON_TEXTS } from '../base/words.ts';
 import SignInForm from '../desk/entry/SignInForm.vue';
 import { session } from '../desk/session.ts';
+import { t } from '../i18n/index.ts';
 import { dropSecondTap } from '../vote/taps.ts';
 import { applyVisitChanges, groupByStair, getDoorStatus, type Door, type Note, type Outcome } from './doors.ts';
 import DoorScreen from './DoorScreen.vue';
@@ -23,7 +23,7 @@ import QueuePart from './QueuePart.vue';
 import ScanScreen from './ScanScreen.vue';
 import StairScreen from './StairScreen.vue';
 import type { ListRound, Round } from './storage.ts';
-import { describeHousehold, OUTCOMES, STATUSES, T, TONES } from './words.ts';
+import { describeHousehold, OUTCOMES, STATUSES, TEXTS, TONES } from './words.ts';
 
 const hasStartFailed = ref(false);
 function start(): void {
@@ -143,20 +143,20 @@ const recordResponse = (
     <template #head>
       <BrandMark v-if="isHome" />
       <button v-else type="button" class="tool back" @click="goBack"
-        ><AppIcon :icon="ChevronLeft" /><span>{{ say(T.back) }}</span></button
+        ><AppIcon :icon="ChevronLeft" /><span>{{ t(TEXTS.back) }}</span></button
       >
     </template>
     <template #below><QueuePart v-if="phone.snapshot" /></template>
     <main ref="main" tabindex="-1" :class="{ tinted: phone.snapshot && isHome }">
       <template v-if="!phone.snapshot">
-        <h1>{{ say(T.heading) }}</h1>
+        <h1>{{ t(TEXTS.heading) }}</h1>
         <template v-if="hasStartFailed">
-          <p class="panel bad" role="alert">{{ say(T.noDatabase) }}</p>
-          <button type="button" class="button main" @click="start">{{ say(W.again) }}</button>
+          <p class="panel bad" role="alert">{{ t(TEXTS.noDatabase) }}</p>
+          <button type="button" class="button main" @click="start">{{ t(COMMON_TEXTS.again) }}</button>
         </template>
         <SignInForm v-else-if="session.state === 'out' || session.interrupted" />
         <ProblemNote v-else-if="phone.problem" :problem="phone.problem" @again="refresh" />
-        <p v-else>{{ say(W.waiting) }}</p>
+        <p v-else>{{ t(COMMON_TEXTS.waiting) }}</p>
       </template>
       <template v-else-if="round && !isHome">
         <p v-if="rounds.length > 1" class="panel" lang="zh-CN">{{ round.title }}</p>
@@ -188,18 +188,18 @@ const recordResponse = (
       </template>
       <HomeScreen v-else :rounds="rounds" :lists="lists" :scans="!onlyRound" />
       <div v-if="hasStorageFailed || (last && !door && !listRound) || onlyRound" class="foot">
-        <p v-if="hasStorageFailed" class="panel bad" role="alert">{{ say(T.noStorage) }}</p>
+        <p v-if="hasStorageFailed" class="panel bad" role="alert">{{ t(TEXTS.noStorage) }}</p>
         <p v-else-if="last && !door && !listRound" class="undo" role="status">
           <span
-            ><AppIcon class="is-good" :icon="Check" /> {{ say(room(last.door)) }}
-            {{ say(OUTCOMES[last.outcome]) }}</span
+            ><AppIcon class="is-good" :icon="Check" /> {{ t(room(last.door)) }}
+            {{ t(OUTCOMES[last.outcome]) }}</span
           >
           <button type="button" class="button" @click="withdraw(last.round, last.door, last.id)">{{
-            say(T.undo)
+            t(TEXTS.undo)
           }}</button>
         </p>
         <button v-if="onlyRound" type="button" class="button main" @click="goTo({ poll: onlyRound.poll, scans: true })"
-          ><AppIcon :icon="ScanLine" />{{ say(T.scan) }}</button
+          ><AppIcon :icon="ScanLine" />{{ t(TEXTS.scan) }}</button
         >
       </div>
     </main>

@@ -2,21 +2,20 @@
 /** Records the outcome of a visit to one flat, and lists earlier visits. */
 import { Check } from 'lucide';
 import { computed, ref } from 'vue';
-import type { Said } from '../audit/said.ts';
 import { fetchJson } from '../base/api.ts';
-import type { Schema } from '../base/asked.ts';
 import { deadline, room, short } from '../base/figures.ts';
 import { useForm } from '../base/form.ts';
-import { say } from '../base/lang.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
+import type { Schema } from '../base/query.ts';
 import { labelled } from '../desk/words.ts';
+import { t, type Bilingual } from '../i18n/index.ts';
 import AppointmentForm from './AppointmentForm.vue';
 import { findRequest, findWish, getDoorStatus, needsVisit, type Door, type Note, type Request } from './doors.ts';
 import HandOverForm from './HandOverForm.vue';
 import { phone, refresh } from './phone.ts';
 import { offersReminders } from './reminders.ts';
 import VisitText from './VisitText.vue';
-import { OUTCOMES, promisedBy, STATUSES, T, TONES } from './words.ts';
+import { OUTCOMES, promisedBy, STATUSES, TEXTS, TONES } from './words.ts';
 
 const { door, poll, photoRule } = defineProps<{ door: Door; poll: string; photoRule: Schema<'PhotoRule'> }>();
 const emit = defineEmits<{ note: [Note]; withdraw: [id: string] }>();
@@ -27,11 +26,11 @@ const mayBeWitness = computed(() => phone.snapshot?.rounds.some((round) => round
 const WISHES = ['wants_paper', 'wants_help', 'wants_reminder'] as const;
 const wishes = computed(() => WISHES.filter((wish) => wish !== 'wants_reminder' || offersReminders.value));
 
-function describeRequest(request: Request): Said {
-  if (!needsVisit(request)) return T.reportedAway;
-  if (request.wants === 'paper') return T.askedPaper;
-  if (request.state === 'ready') return T.slipReady;
-  return door.state === 'waiting' ? T.awaitsSlip : T.askedSlip;
+function describeRequest(request: Request): Bilingual {
+  if (!needsVisit(request)) return TEXTS.reportedAway;
+  if (request.wants === 'paper') return TEXTS.askedPaper;
+  if (request.state === 'ready') return TEXTS.slipReady;
+  return door.state === 'waiting' ? TEXTS.awaitsSlip : TEXTS.askedSlip;
 }
 
 const { sending, problem, send } = useForm();
@@ -50,10 +49,10 @@ function handToOwner(slip: string): void {
 </script>
 
 <template>
-  <h1>{{ say(room(door)) }}</h1>
+  <h1>{{ t(room(door)) }}</h1>
   <p
     ><span lang="zh-CN">{{ door.name }}</span>{{ ' '
-    }}<span class="tag" :class="TONES[status]">{{ say(STATUSES[status]) }}</span>{{ ' '
+    }}<span class="tag" :class="TONES[status]">{{ t(STATUSES[status]) }}</span>{{ ' '
     }}<span class="hint keep">{{ door.serial }}</span></p
   >
   <HandOverForm
@@ -67,21 +66,21 @@ function handToOwner(slip: string): void {
     @agreed="emit('note', { outcome: 'come_back', come_back_at: $event })"
   />
   <template v-else>
-    <p v-if="door.is_owner_unknown" class="panel warn">{{ say(T.ownerUnknown) }}</p>
-    <p v-if="status === 'conflict'" class="panel bad">{{ say(T.conflict) }}</p>
+    <p v-if="door.is_owner_unknown" class="panel warn">{{ t(TEXTS.ownerUnknown) }}</p>
+    <p v-if="status === 'conflict'" class="panel bad">{{ t(TEXTS.conflict) }}</p>
     <p v-for="request in door.requests" :key="request.wants" class="panel warn" role="status">
-      {{ say(describeRequest(request)) }}
-      <b v-if="needsVisit(request)">{{ say(promisedBy(short(deadline(request.due)))) }}</b>
+      {{ t(describeRequest(request)) }}
+      <b v-if="needsVisit(request)">{{ t(promisedBy(short(deadline(request.due)))) }}</b>
     </p>
-    <p v-if="status === 'no_slip'" class="panel warn">{{ say(T.noSlip) }}</p>
-    <p v-if="door.state === 'handed_over' && door.deliverer">{{ say(labelled(T.deliverer, door.deliverer)) }}</p>
-    <p v-if="isPaperOnly" class="panel">{{ say(T.paperOnly) }}</p>
+    <p v-if="status === 'no_slip'" class="panel warn">{{ t(TEXTS.noSlip) }}</p>
+    <p v-if="door.state === 'handed_over' && door.deliverer">{{ t(labelled(TEXTS.deliverer, door.deliverer)) }}</p>
+    <p v-if="isPaperOnly" class="panel">{{ t(TEXTS.paperOnly) }}</p>
     <template v-else-if="door.state === 'waiting' && door.slip">
-      <p v-if="mayBeWitness" class="panel warn">{{ say(T.witnessWarning) }}</p>
+      <p v-if="mayBeWitness" class="panel warn">{{ t(TEXTS.witnessWarning) }}</p>
       <button type="button" class="button main" @click="handToOwner(door.slip)"
-        ><AppIcon :icon="Check" />{{ say(T.quick) }}</button
+        ><AppIcon :icon="Check" />{{ t(TEXTS.quick) }}</button
       >
-      <button type="button" class="button" @click="form = 'hand_over'">{{ say(T.other) }}</button>
+      <button type="button" class="button" @click="form = 'hand_over'">{{ t(TEXTS.other) }}</button>
     </template>
     <button
       v-if="findWish(door) || (status === 'come_back' && door.state !== 'waiting')"
@@ -89,14 +88,14 @@ function handToOwner(slip: string): void {
       class="button"
       @click="emit('note', { outcome: 'wish_met' })"
       >{{
-        say(OUTCOMES.wish_met)
+        t(OUTCOMES.wish_met)
       }}</button
     >
     <div class="pair">
       <button type="button" class="button" @click="emit('note', { outcome: 'nobody_home' })">{{
-        say(OUTCOMES.nobody_home)
+        t(OUTCOMES.nobody_home)
       }}</button>
-      <button type="button" class="button" @click="form = 'appointment'">{{ say(OUTCOMES.come_back) }}</button>
+      <button type="button" class="button" @click="form = 'appointment'">{{ t(OUTCOMES.come_back) }}</button>
       <button
         v-for="outcome in wishes"
         :key="outcome"
@@ -104,7 +103,7 @@ function handToOwner(slip: string): void {
         class="button"
         @click="emit('note', { outcome })"
         >{{
-          say(OUTCOMES[outcome])
+          t(OUTCOMES[outcome])
         }}</button
       >
       <button
@@ -113,7 +112,7 @@ function handToOwner(slip: string): void {
         class="button"
         @click="emit('note', { outcome: 'refused' })"
         >{{
-          say(OUTCOMES.refused)
+          t(OUTCOMES.refused)
         }}</button
       >
       <button
@@ -123,14 +122,14 @@ function handToOwner(slip: string): void {
         :disabled="sending"
         @click="reportLostSlip"
         >{{
-          say(T.slipLost)
+          t(TEXTS.slipLost)
         }}</button
       >
     </div>
     <p v-if="problem" class="panel bad" role="alert" tabindex="-1">{{
-      problem.code === 'offline' ? say(T.slipLostNeedsSignal) : problem.message
+      problem.code === 'offline' ? t(TEXTS.slipLostNeedsSignal) : problem.message
     }}</p>
-    <h2 v-if="door.visits.length > 0">{{ say(T.history) }}</h2>
+    <h2 v-if="door.visits.length > 0">{{ t(TEXTS.history) }}</h2>
     <p v-for="visit in door.visits" :key="visit.id" class="panel visit">
       <VisitText :visit="visit" />
       <button
@@ -139,7 +138,7 @@ function handToOwner(slip: string): void {
         class="button"
         @click="emit('withdraw', visit.id)"
         >{{
-          say(T.undo)
+          t(TEXTS.undo)
         }}</button
       >
     </p>

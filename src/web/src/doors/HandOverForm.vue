@@ -2,16 +2,15 @@
 /** Records a delivery with its evidence: the recipient, their relationship to the owner, a signature and a photo. */
 import { Camera } from 'lucide';
 import { computed, ref, shallowRef } from 'vue';
-import type { Said } from '../audit/said.ts';
-import type { Schema } from '../base/asked.ts';
-import { say } from '../base/lang.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
 import ChoiceField from '../base/parts/ChoiceField.vue';
 import TextField from '../base/parts/TextField.vue';
+import type { Schema } from '../base/query.ts';
+import { t, type Bilingual } from '../i18n/index.ts';
 import type { Note } from './doors.ts';
 import { encodePhoto } from './photo.ts';
 import SignaturePad from './SignaturePad.vue';
-import { OUTCOMES, RELATIONS, SIGNATURES, T } from './words.ts';
+import { OUTCOMES, RELATIONS, SIGNATURES, TEXTS } from './words.ts';
 
 const { slip, photoRule } = defineProps<{ slip: string; photoRule: Schema<'PhotoRule'> }>();
 const emit = defineEmits<{ note: [Note] }>();
@@ -26,7 +25,7 @@ const hasRecipient = computed(() => way.value !== 'letterbox');
 const needsPhoto = computed(
   () => photoRule === 'always' || (photoRule === 'unsigned' && (!hasRecipient.value || signed.value === 'none')),
 );
-const complaint = shallowRef<Said>();
+const complaint = shallowRef<Bilingual>();
 const encoding = ref(false);
 
 async function takePhoto(event: Event): Promise<void> {
@@ -35,13 +34,13 @@ async function takePhoto(event: Event): Promise<void> {
   encoding.value = true;
   photo.value = await encodePhoto(file);
   encoding.value = false;
-  complaint.value = photo.value ? undefined : T.photoBad;
+  complaint.value = photo.value ? undefined : TEXTS.photoBad;
 }
 
 function submit(): void {
   const signsOnScreen = hasRecipient.value && signed.value === 'glass';
   complaint.value =
-    signsOnScreen && !signature.value ? T.signHere : needsPhoto.value && !photo.value ? T.photoNeeded : undefined;
+    signsOnScreen && !signature.value ? TEXTS.signHere : needsPhoto.value && !photo.value ? TEXTS.photoNeeded : undefined;
   if (complaint.value || !way.value) return;
 
   // Remove invisible characters now. The server would reject them, possibly hours later.
@@ -65,37 +64,37 @@ function submit(): void {
   <form class="fills" @submit.prevent="submit">
     <ChoiceField
       v-model="way"
-      :label="say(T.whom)"
-      :choices="DELIVERY_METHODS.map((value) => ({ value, name: say(OUTCOMES[value]) }))"
+      :label="t(TEXTS.whom)"
+      :choices="DELIVERY_METHODS.map((value) => ({ value, name: t(OUTCOMES[value]) }))"
     />
     <template v-if="way === 'household'">
       <ChoiceField
         v-model="relation"
-        :label="say(T.relation)"
-        :choices="RELATIONS.map((own) => ({ value: own.zh, name: say(own) }))"
+        :label="t(TEXTS.relation)"
+        :choices="RELATIONS.map((own) => ({ value: own.zh, name: t(own) }))"
       />
-      <TextField v-model="name" :label="say(T.name)" :most="40" optional />
+      <TextField v-model="name" :label="t(TEXTS.name)" :most="40" optional />
     </template>
     <template v-if="hasRecipient">
       <ChoiceField
         v-model="signed"
-        :label="say(T.signed)"
-        :choices="Object.entries(SIGNATURES).map(([value, own]) => ({ value, name: say(own) }))"
+        :label="t(TEXTS.signed)"
+        :choices="Object.entries(SIGNATURES).map(([value, own]) => ({ value, name: t(own) }))"
       />
       <SignaturePad v-if="signed === 'glass'" v-model="signature" />
     </template>
     <template v-if="needsPhoto || photo || !hasRecipient">
-      <p class="hint">{{ say(T.photoHint) }}</p>
+      <p class="hint">{{ t(TEXTS.photoHint) }}</p>
       <label class="button"
         ><input class="unseen" type="file" accept="image/*" capture="environment" @change="takePhoto" /><AppIcon
           :icon="Camera"
-        />{{ say(T.photo) }}</label
+        />{{ t(TEXTS.photo) }}</label
       >
       <img v-if="photo" class="view" :src="`data:image/jpeg;base64,${photo}`" alt="" />
     </template>
     <div class="foot">
-      <p v-if="complaint" class="panel bad" role="alert">{{ say(complaint) }}</p>
-      <button type="submit" class="button main" :disabled="encoding">{{ say(T.save) }}</button>
+      <p v-if="complaint" class="panel bad" role="alert">{{ t(complaint) }}</p>
+      <button type="submit" class="button main" :disabled="encoding">{{ t(TEXTS.save) }}</button>
     </div>
   </form>
 </template>

@@ -3,12 +3,12 @@
 import { Building2, ChevronRight, LogOut, RefreshCw, ScanLine, TriangleAlert, WifiOff } from 'lucide';
 import { extentSaid } from '../base/extent.ts';
 import { useForm } from '../base/form.ts';
-import { say } from '../base/lang.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
 import FormProblem from '../base/parts/FormProblem.vue';
 import { signOut } from '../desk/session.ts';
 import { nameStair } from '../desk/words.ts';
-import { describeState, PURPOSES } from '../estate/lists/headline.ts';
+import { describeState, PURPOSES } from '../community/lists/headline.ts';
+import { t } from '../i18n/index.ts';
 import CareList from './CareList.vue';
 import { findDue, groupByStair, needsFollowUp, type Door } from './doors.ts';
 import { countUnanswered } from './households.ts';
@@ -16,7 +16,7 @@ import { hasPersistentStorage, needsSafari, opensOffline } from './offline.ts';
 import { phone, refresh } from './phone.ts';
 import { goTo } from './place.ts';
 import { forgetSnapshot, type ListRound, type Round } from './storage.ts';
-import { T, toAsk, toDeliver } from './words.ts';
+import { TEXTS, toAsk, toDeliver } from './words.ts';
 
 defineProps<{
   rounds: readonly Round[];
@@ -30,28 +30,28 @@ const { problem, send } = useForm();
 </script>
 
 <template>
-  <h1>{{ say(T.heading) }}</h1>
-  <p v-if="needsSafari" class="note warn"><AppIcon :icon="TriangleAlert" />{{ say(T.useSafari) }}</p>
+  <h1>{{ t(TEXTS.heading) }}</h1>
+  <p v-if="needsSafari" class="note warn"><AppIcon :icon="TriangleAlert" />{{ t(TEXTS.useSafari) }}</p>
   <p v-if="phone.problem" class="note warn"
-    ><AppIcon :icon="WifiOff" />{{ phone.problem.code === 'offline' ? say(T.noSignal) : phone.problem.message }}</p
+    ><AppIcon :icon="WifiOff" />{{ phone.problem.code === 'offline' ? t(TEXTS.noSignal) : phone.problem.message }}</p
   >
   <p v-if="phone.taps.some(({ account }) => account !== phone.snapshot?.account)" class="note warn"
-    ><AppIcon :icon="TriangleAlert" />{{ say(T.others) }}</p
+    ><AppIcon :icon="TriangleAlert" />{{ t(TEXTS.others) }}</p
   >
   <p
     v-if="rounds.every(({ doors }) => doors.length === 0) && lists.every(({ households }) => households.length === 0)"
     class="card"
     >{{
-      say(T.none)
+      t(TEXTS.none)
     }}</p
   >
   <section v-for="{ poll, title, extent, doors } in rounds.filter((round) => round.doors.length > 0)" :key="poll">
     <p class="hint" lang="zh-CN">{{ title }}</p>
-    <p v-if="extent" class="hint">{{ say(T.extent) }}{{ say(extentSaid(extent)) }}</p>
+    <p v-if="extent" class="hint">{{ t(TEXTS.scope) }}{{ t(extentSaid(extent)) }}</p>
     <button v-if="scans" type="button" class="button main" @click="goTo({ poll, scans: true })"
-      ><AppIcon :icon="ScanLine" />{{ say(T.scan) }}</button
+      ><AppIcon :icon="ScanLine" />{{ t(TEXTS.scan) }}</button
     >
-    <CareList :heading="T.promised" :poll="poll" :doors="doors.filter((door) => findDue(door) !== '')" />
+    <CareList :heading="TEXTS.promised" :poll="poll" :doors="doors.filter((door) => findDue(door) !== '')" />
     <div class="card list">
       <button
         v-for="stair in groupByStair(doors)"
@@ -62,20 +62,20 @@ const { problem, send } = useForm();
       >
         <AppIcon :icon="Building2" />
         <span class="grow"
-          ><b>{{ say(nameStair(stair[0])) }}</b>{{ ' '
+          ><b>{{ t(nameStair(stair[0])) }}</b>{{ ' '
           }}<span class="small" :class="countWaiting(stair) > 0 ? 'soft' : 'is-good'">{{
-            say(toDeliver(countWaiting(stair)))
+            t(toDeliver(countWaiting(stair)))
           }}</span></span
         >
         <AppIcon :icon="ChevronRight" />
       </button>
     </div>
-    <CareList :heading="T.care" :poll="poll" :doors="doors.filter((door) => needsFollowUp(door) && !findDue(door))" />
+    <CareList :heading="TEXTS.care" :poll="poll" :doors="doors.filter((door) => needsFollowUp(door) && !findDue(door))" />
   </section>
   <section v-for="{ list, households } in lists.filter((round) => round.households.length > 0)" :key="list.id">
     <h2 lang="zh-CN">{{ list.title }}</h2>
-    <p class="hint">{{ say(PURPOSES[list.purpose]) }} · {{ say(describeState(list)) }}</p>
-    <p class="hint">{{ say(T.sendLinesSoon) }}</p>
+    <p class="hint">{{ t(PURPOSES[list.purpose]) }} · {{ t(describeState(list)) }}</p>
+    <p class="hint">{{ t(TEXTS.sendLinesSoon) }}</p>
     <div class="card list">
       <button
         v-for="stair in groupByStair(households)"
@@ -86,9 +86,9 @@ const { problem, send } = useForm();
       >
         <AppIcon :icon="Building2" />
         <span class="grow"
-          ><b>{{ say(nameStair(stair[0])) }}</b>{{ ' '
+          ><b>{{ t(nameStair(stair[0])) }}</b>{{ ' '
           }}<span class="small" :class="countUnanswered(stair) > 0 ? 'soft' : 'is-good'">{{
-            say(toAsk(countUnanswered(stair)))
+            t(toAsk(countUnanswered(stair)))
           }}</span></span
         >
         <AppIcon :icon="ChevronRight" />
@@ -96,15 +96,15 @@ const { problem, send } = useForm();
     </div>
   </section>
   <p class="hint"
-    >{{ say(opensOffline ? T.ready : T.keepOpen) }} {{ say(hasPersistentStorage ? T.stored : T.mayBeCleared) }}</p
+    >{{ t(opensOffline ? TEXTS.ready : TEXTS.keepOpen) }} {{ t(hasPersistentStorage ? TEXTS.stored : TEXTS.mayBeCleared) }}</p
   >
   <FormProblem :problem="problem" />
   <div class="card list">
     <button type="button" class="go" :disabled="phone.sending" @click="refresh"
-      ><AppIcon :icon="RefreshCw" /><span>{{ say(T.refresh) }}</span></button
+      ><AppIcon :icon="RefreshCw" /><span>{{ t(TEXTS.refresh) }}</span></button
     >
     <button type="button" class="go" @click="send(() => signOut(forgetSnapshot))">
-      <AppIcon :icon="LogOut" /><span><span lang="zh-CN">{{ phone.snapshot?.name }}</span> · {{ say(T.signOut) }}</span>
+      <AppIcon :icon="LogOut" /><span><span lang="zh-CN">{{ phone.snapshot?.name }}</span> · {{ t(TEXTS.signOut) }}</span>
     </button>
   </div>
 </template>

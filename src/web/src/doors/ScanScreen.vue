@@ -9,17 +9,16 @@ let previous: string | undefined;
 <script setup lang="ts">
 /** Finds a flat by scanning its stub. Other QR codes are discarded immediately, as they may hold an owner's secret. */
 import { shallowRef } from 'vue';
-import type { Said } from '../audit/said.ts';
-import { say } from '../base/lang.ts';
 import CameraView from '../base/parts/CameraView.vue';
+import { t, type Bilingual } from '../i18n/index.ts';
 import { groupedSerial, readSerial } from '../vote/serial.ts';
 import type { Door } from './doors.ts';
 import { loadDecoder } from './offline.ts';
 import { goTo } from './place.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { doors } = defineProps<{ doors: readonly Door[] }>();
-const complaint = shallowRef<Said>();
+const complaint = shallowRef<Bilingual>();
 
 function handleCode(text: string | undefined): void {
   const serial = text && readSerial(text);
@@ -28,12 +27,12 @@ function handleCode(text: string | undefined): void {
 
   const door = serial && doors.find((candidate) => candidate.serial === groupedSerial(serial));
   if (door) goTo({ door: door.number });
-  else if (text) complaint.value = serial ? T.unknown : T.secret;
+  else if (text) complaint.value = serial ? TEXTS.unknown : TEXTS.secret;
 }
 </script>
 
 <template>
-  <h1>{{ say(T.scan) }}</h1>
-  <p class="panel" :class="{ bad: complaint }" role="status">{{ say(complaint ?? T.aim) }}</p>
-  <CameraView class="view" :load-decoder="loadDecoder" @frame="handleCode" @failed="complaint = T.noCamera" />
+  <h1>{{ t(TEXTS.scan) }}</h1>
+  <p class="panel" :class="{ bad: complaint }" role="status">{{ t(complaint ?? TEXTS.aim) }}</p>
+  <CameraView class="view" :load-decoder="loadDecoder" @frame="handleCode" @failed="complaint = TEXTS.noCamera" />
 </template>

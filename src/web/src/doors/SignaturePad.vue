@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** Captures an on-screen signature as an SVG path, which takes a few kilobytes and prints sharply. */
-import { say } from '../base/lang.ts';
+import { t } from '../i18n/index.ts';
 import './pad.css';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const path = defineModel<string>({ required: true });
 /** The dimensions and the maximum path length must match the server's limits. */
@@ -38,12 +38,12 @@ function lift(): void {
 </script>
 
 <template>
-  <p class="hint" aria-hidden="true">{{ say(T.signHere) }}</p>
+  <p class="hint" aria-hidden="true">{{ t(TEXTS.signHere) }}</p>
   <svg
     class="pad"
     :viewBox="`0 0 ${WIDTH} ${HEIGHT}`"
     role="img"
-    :aria-label="say(T.signHere)"
+    :aria-label="t(TEXTS.signHere)"
     @pointerdown="draw"
     @pointermove="draw"
     @pointerup="lift"
@@ -51,5 +51,5 @@ function lift(): void {
   >
     <path :d="path" />
   </svg>
-  <button type="button" class="quiet" @click="path = ''">{{ say(T.signAgain) }}</button>
+  <button type="button" class="quiet" @click="path = ''">{{ t(TEXTS.signAgain) }}</button>
 </template>

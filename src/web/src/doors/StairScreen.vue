@@ -1,19 +1,18 @@
 <script setup lang="ts" generic="T extends Flat">
 /** Shows the flats in a stairwell, with one row per floor. */
-import type { Said } from '../audit/said.ts';
-import { say } from '../base/lang.ts';
 import { nameStair } from '../desk/words.ts';
+import { t, type Bilingual } from '../i18n/index.ts';
 import { groupByFloor, type Flat } from './doors.ts';
 import { goTo } from './place.ts';
 
 defineProps<{
   doors: readonly [T, ...T[]];
-  describe: (door: T) => { key: number | string; word: Said; tone: string };
+  describe: (door: T) => { key: number | string; word: Bilingual; tone: string };
 }>();
 </script>
 
 <template>
-  <h1>{{ say(nameStair(doors[0])) }}</h1>
+  <h1>{{ t(nameStair(doors[0])) }}</h1>
   <div v-for="floor in groupByFloor(doors)" :key="describe(floor[0]).key" class="floor">
     <button
       v-for="door in floor"
@@ -23,7 +22,7 @@ defineProps<{
       :class="describe(door).tone"
       @click="goTo({ door: describe(door).key })"
     >
-      <b lang="zh-CN">{{ door.room }}</b> {{ say(describe(door).word) }}
+      <b lang="zh-CN">{{ door.room }}</b> {{ t(describe(door).word) }}
     </button>
   </div>
 </template>

@@ -1,5 +1,5 @@
 /** Applies pending changes to flats, works out their status, and groups them by stairwell and floor. */
-import type { Schema } from '../base/asked.ts';
+import type { Schema } from '../base/query.ts';
 import { readFloor } from '../base/spelling.ts';
 import type { VisitChange } from './storage.ts';
 

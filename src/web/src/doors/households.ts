@@ -1,6 +1,6 @@
 /** The households in a consultation. The phone tracks who has responded, but deletes their answers after upload. */
 import type { paths } from '../api/types.ts';
-import type { RowOf } from '../base/asked.ts';
+import type { RowOf } from '../base/query.ts';
 
 export type Household = RowOf<'/api/v1/communities/{community}/lists/{list}/households'>;
 export type DoorResponse =

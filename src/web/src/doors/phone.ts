@@ -4,12 +4,12 @@
  */
 import { computed, shallowReactive } from 'vue';
 import type { Refused } from '../base/api.ts';
-import { asRefused, type Schema } from '../base/asked.ts';
 import { room } from '../base/figures.ts';
+import { asRefused, type Schema } from '../base/query.ts';
 import { api, read } from '../desk/client.ts';
 import { resume, session } from '../desk/session.ts';
 import { readWhole } from '../desk/whole.ts';
-import type { NamedList } from '../estate/lists/list.ts';
+import type { NamedList } from '../community/lists/list.ts';
 import type { Flat } from './doors.ts';
 import {
   addEntry,
@@ -152,7 +152,7 @@ async function readRounds({ id, name, login }: Schema<'Me'>): Promise<void> {
   const rounds: Round[] = [];
   const lists: ListRound[] = [];
   let skew = 0;
-  for (const { community, name: estate, roles, polls } of communities) {
+  for (const { community, name: communityName, roles, polls } of communities) {
     if (!roles.some((role) => ['chair', 'member', 'teller', 'canvasser'].includes(role))) continue;
 
     for (const [round, clockOffset] of roles.some((role) => ['chair', 'member', 'canvasser'].includes(role))
@@ -177,7 +177,7 @@ async function readRounds({ id, name, login }: Schema<'Me'>): Promise<void> {
         rounds.push({
           community,
           poll,
-          title: title.includes(estate) ? title : `${estate} ${title}`,
+          title: title.includes(communityName) ? title : `${communityName} ${title}`,
           extent,
           photoRule: list.photo_rule,
           isPaperOnly: list.paper_only === true,
@@ -190,7 +190,7 @@ async function readRounds({ id, name, login }: Schema<'Me'>): Promise<void> {
     }
   }
 
-  const hasCommittee = communities.every((estate) => estate.has_committee);
+  const hasCommittee = communities.every((communityName) => communityName.has_committee);
   await saveSnapshot({ account: id, name, login, skew, rounds, lists, hasCommittee });
   readAt = Date.now();
   await reload();

@@ -2,8 +2,8 @@
  * Persistent storage for the flats last loaded from the server, and for entries that the server has not yet confirmed.
  */
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
-import type { Schema } from '../base/asked.ts';
-import type { NamedList } from '../estate/lists/list.ts';
+import type { Schema } from '../base/query.ts';
+import type { NamedList } from '../community/lists/list.ts';
 import type { DoorResponse, Household } from './households.ts';
 
 /** The flats to visit for one poll. */

@@ -1,179 +1,179 @@
-import { said, type Said } from '../audit/said.ts';
 import { withTitles } from '../base/titles.ts';
+import { bilingual, type Bilingual } from '../i18n/text.ts';
 import type { Outcome, Status } from './doors.ts';
 import type { Household } from './households.ts';
 
-export const T = {
-  heading: said('我的楼栋', 'My stairwells'),
+export const TEXTS = {
+  heading: bilingual('我的楼栋', 'My stairwells'),
   none: withTitles(({ chair }) =>
-    said(
+    bilingual(
       `现在没有要送的投票通知单，也没有要上门问的事。有了任务、${chair.zh}给您分了楼栋以后，这里就有了。`,
       `No visits yet. Flats appear here once the ${chair.en} has assigned you buildings and there are slips to deliver or questions to ask.`,
     ),
   ),
-  back: said('返回', 'Back'),
-  extent: said('表决范围：', 'Who can vote: '),
-  promised: said('业主在等的', 'Owners waiting'),
-  care: said('要再去的', 'To follow up'),
-  sent: said('都已上传', 'All sent'),
-  noSignal: said('现在连不上，可以照常记。', 'No connection; carry on as usual.'),
-  refresh: said('上传并刷新', 'Send and refresh'),
-  signIn: said('要上传，请再登录一次', 'Sign in again to send'),
-  signOut: said('退出登录', 'Sign out'),
-  others: said(
+  back: bilingual('返回', 'Back'),
+  scope: bilingual('表决范围：', 'Who can vote: '),
+  promised: bilingual('业主在等的', 'Owners waiting'),
+  care: bilingual('要再去的', 'To follow up'),
+  sent: bilingual('都已上传', 'All sent'),
+  noSignal: bilingual('现在连不上，可以照常记。', 'No connection; carry on as usual.'),
+  refresh: bilingual('上传并刷新', 'Send and refresh'),
+  signIn: bilingual('要上传，请再登录一次', 'Sign in again to send'),
+  signOut: bilingual('退出登录', 'Sign out'),
+  others: bilingual(
     '这部手机里还有别人没上传的记录，请他在这里登录一次。',
     'This phone holds someone else’s unsent notes. Ask them to sign in here once.',
   ),
-  ready: said('没有信号也能打开这一页。', 'This page also works offline.'),
-  keepOpen: said('没有信号时请不要关掉这一页。', 'Keep this page open while there is no signal.'),
-  stored: said(
+  ready: bilingual('没有信号也能打开这一页。', 'This page also works offline.'),
+  keepOpen: bilingual('没有信号时请不要关掉这一页。', 'Keep this page open while there is no signal.'),
+  stored: bilingual(
     '没上传的记录只存在这个浏览器里，请当天上传。',
     'Unsent notes are only in this browser: send them the same day.',
   ),
-  mayBeCleared: said(
+  mayBeCleared: bilingual(
     '手机空间不够时，浏览器可能清掉没上传的记录：一有信号就请上传。',
     'If space runs out, the browser may clear unsent notes: send them as soon as there is signal.',
   ),
-  useSafari: said(
+  useSafari: bilingual(
     '在这里，没有信号就打不开这一页。请等上面写着“都已上传”，再改用苹果手机自带的浏览器（Safari）打开。',
     'This app cannot open the page offline. Wait until you see “All sent” above, then switch to Safari.',
   ),
-  noDatabase: said(
+  noDatabase: bilingual(
     '这个浏览器现在存不了记录。请再试一次；还不行，就关掉浏览器重新打开，不要用无痕模式。',
     'This browser cannot store notes now. Try again; if that fails, close the browser and reopen it, not in private mode.',
   ),
-  noStorage: said(
+  noStorage: bilingual(
     '手机存不下，这一条没有记上。请清理手机空间，不要用无痕模式；先记在纸上。',
     'This entry could not be saved. Free up some space and turn off private browsing. Until then, keep notes on paper.',
   ),
-  refused: said('这一条系统没有收', 'This was not accepted'),
-  retry: said('再传一次', 'Send again'),
-  discard: said('知道了，删掉', 'Delete it'),
-  undo: said('撤销', 'Undo'),
+  refused: bilingual('这一条系统没有收', 'This was not accepted'),
+  retry: bilingual('再传一次', 'Send again'),
+  discard: bilingual('知道了，删掉', 'Delete it'),
+  undo: bilingual('撤销', 'Undo'),
 
-  scan: said('扫存根', 'Scan a stub'),
-  aim: said('对准存根上的小码。', 'Aim at the small code on the stub.'),
-  secret: said(
+  scan: bilingual('扫存根', 'Scan a stub'),
+  aim: bilingual('对准存根上的小码。', 'Aim at the small code on the stub.'),
+  secret: bilingual(
     '这不是存根上的码。大码是业主投票用的，请不要扫。',
     'This is not a stub. The large code is for the owner to vote with; do not scan it.',
   ),
-  unknown: said(
+  unknown: bilingual(
     '没找到这张通知单：不是您楼栋的、已经作废，或者是补发的。补发的请返回，点房号。',
     'This slip is not for your stairwells, is void, or is a replacement. For a replacement, go back and tap the flat.',
   ),
-  noCamera: said(
+  noCamera: bilingual(
     '打不开相机。请允许使用相机；或者返回，直接点房号。',
     'The camera could not start. Allow camera access, or go back and tap the flat.',
   ),
 
-  quick: said('交给本人，已签存根', 'To the owner, stub signed'),
-  other: said('代收、信箱、手机签字', 'Other delivery options'),
-  ownerUnknown: said(
+  quick: bilingual('交给本人，已签存根', 'To the owner, stub signed'),
+  other: bilingual('代收、信箱、手机签字', 'Other delivery options'),
+  ownerUnknown: bilingual(
     '这套房的业主不详或已故，租户不能投票。请转告业主或继承人：凭产权证明办理业主登记，通过以后才能投。',
     'The owner of this flat is unknown or has died, and tenants cannot vote. The owner or an heir must register with a title document.',
   ),
   noSlip: withTitles(({ chair }) =>
-    said(
+    bilingual(
       `这一户现在没有能送的通知单，请${chair.zh}补发。`,
       `This flat has no slip. Ask the ${chair.en} for a new one.`,
     ),
   ),
-  paperOnly: said(
+  paperOnly: bilingual(
     '这次只用纸质选票。送到了的，请计票人在截止以前到“收票台”登记；没送到的，记在这里。',
     'This poll is on paper only. A teller must record each hand-over in the staff console before voting ends. Note failed visits here.',
   ),
-  witnessWarning: said(
+  witnessWarning: bilingual(
     '您核验过这一户的业主吗？核验过的，请让同事来送、来登记，不然业主要另找人再核验。',
     'If you checked this owner’s ID, let a colleague deliver the slip and record it. Otherwise the owner will need a new ID check.',
   ),
-  slipLost: said('通知单丢了', 'Slip is lost'),
-  slipLostNeedsSignal: said(
+  slipLost: bilingual('通知单丢了', 'Slip is lost'),
+  slipLostNeedsSignal: bilingual(
     '这一条要有信号才能报。没有信号，请先点“要人帮忙”。',
     'This needs a signal. If you have none, tap “Wants help” for now.',
   ),
   askedSlip: withTitles(({ chair }) =>
-    said(
+    bilingual(
       `业主要补通知单。请找${chair.zh}补发、打印，再送上门。`,
       `The owner needs a new slip. Ask the ${chair.en} to print a replacement, then deliver it.`,
     ),
   ),
   slipReady: withTitles(({ chair }) =>
-    said(
+    bilingual(
       `通知单已经补发。请找${chair.zh}领新的，旧的不能用。`,
       `The slip was replaced. Get the new one from the ${chair.en}; the old one no longer works.`,
     ),
   ),
   awaitsSlip: withTitles(({ chair }) =>
-    said(
+    bilingual(
       `业主在等通知单。补发过的，请找${chair.zh}领新的，旧的不能用。`,
       `The owner is waiting for the slip. If it was replaced, get the new one from the ${chair.en}.`,
     ),
   ),
-  askedPaper: said(
+  askedPaper: bilingual(
     '业主要纸质选票。请找计票人领，送到以后点“要求已办好”。',
     'The owner wants a paper ballot. Get one from a teller, deliver it, and tap “Request completed”.',
   ),
   reportedAway: withTitles(({ chair }) =>
-    said(
+    bilingual(
       `有人说业主在外地，留了电话，由${chair.zh}回电话。通知单照常送。`,
       `The owner is reportedly away, and the ${chair.en} will call them. Deliver the slip as usual.`,
     ),
   ),
   conflict: withTitles(({ chair }) =>
-    said(
+    bilingual(
       `两条记录对不上。请问清楚，由记错的人或${chair.zh}撤销一条。`,
       `Two entries conflict. Find out which is wrong, and ask its author or the ${chair.en} to undo it.`,
     ),
   ),
-  history: said('上门记录', 'Visits'),
-  deliverer: said('送达人', 'Delivered by'),
-  whom: said('交给了谁', 'Recipient'),
-  relation: said('是业主的', 'Relationship to the owner'),
-  name: said('代收人姓名（可以不填）', 'Their name (optional)'),
-  signed: said('签字', 'Signature'),
-  sendLinesSoon: said(
+  history: bilingual('上门记录', 'Visits'),
+  deliverer: bilingual('送达人', 'Delivered by'),
+  whom: bilingual('交给了谁', 'Recipient'),
+  relation: bilingual('是业主的', 'Relationship to the owner'),
+  name: bilingual('代收人姓名（可以不填）', 'Their name (optional)'),
+  signed: bilingual('签字', 'Signature'),
+  sendLinesSoon: bilingual(
     '签好的请当天联网上传。结束以后传不上去；最迟截止后 48 小时自动结束。',
     'Upload signatures the same day. They are rejected once the consultation closes, at most 48 hours after its deadline.',
   ),
-  signHere: said('请用手指在框里签名', 'Sign in the box with a finger'),
-  signAgain: said('擦掉重签', 'Clear'),
-  photo: said('拍一张照片', 'Take a photo'),
-  photoHint: said(
+  signHere: bilingual('请用手指在框里签名', 'Sign in the box with a finger'),
+  signAgain: bilingual('擦掉重签', 'Clear'),
+  photo: bilingual('拍一张照片', 'Take a photo'),
+  photoHint: bilingual(
     '拍门牌和存根。不要拍人脸，不要拍通知单上的大码。',
     'Include the door number and the stub. Do not include faces or the large QR code.',
   ),
-  photoNeeded: said('这样送达，按规定要拍一张照片。', 'The rules require a photo of this kind of delivery.'),
-  photoBad: said('这张照片用不了，请重拍。', 'This photo cannot be used; take another.'),
-  save: said('记下', 'Save'),
-  day: said('哪一天', 'Which day'),
-  hour: said('什么时候', 'When'),
-  today: said('今天', 'Today'),
-  line: said('签了字的回答', 'Signed response'),
-} satisfies Record<string, Said>;
+  photoNeeded: bilingual('这样送达，按规定要拍一张照片。', 'The rules require a photo of this kind of delivery.'),
+  photoBad: bilingual('这张照片用不了，请重拍。', 'This photo cannot be used; take another.'),
+  save: bilingual('记下', 'Save'),
+  day: bilingual('哪一天', 'Which day'),
+  hour: bilingual('什么时候', 'When'),
+  today: bilingual('今天', 'Today'),
+  line: bilingual('签了字的回答', 'Signed response'),
+} satisfies Record<string, Bilingual>;
 
-export const OUTCOMES: Readonly<Record<Outcome, Said>> = {
-  in_person: said('交给本人', 'To the owner'),
-  household: said('家人代收', 'To the household'),
-  letterbox: said('放进信箱', 'Into the letterbox'),
-  nobody_home: said('没人在家', 'Nobody home'),
-  refused: said('拒收', 'Refused'),
-  come_back: said('改天再来', 'Come back'),
-  wants_paper: said('要纸质选票', 'Wants paper'),
-  wants_help: said('要人帮忙', 'Wants help'),
-  wants_reminder: said('要短信提醒', 'Wants a reminder'),
-  wish_met: said('要求已办好', 'Request completed'),
+export const OUTCOMES: Readonly<Record<Outcome, Bilingual>> = {
+  in_person: bilingual('交给本人', 'To the owner'),
+  household: bilingual('家人代收', 'To the household'),
+  letterbox: bilingual('放进信箱', 'Into the letterbox'),
+  nobody_home: bilingual('没人在家', 'Nobody home'),
+  refused: bilingual('拒收', 'Refused'),
+  come_back: bilingual('改天再来', 'Come back'),
+  wants_paper: bilingual('要纸质选票', 'Wants paper'),
+  wants_help: bilingual('要人帮忙', 'Wants help'),
+  wants_reminder: bilingual('要短信提醒', 'Wants a reminder'),
+  wish_met: bilingual('要求已办好', 'Request completed'),
 };
 
-export const STATUSES: Readonly<Record<Status, Said>> = {
+export const STATUSES: Readonly<Record<Status, Bilingual>> = {
   ...OUTCOMES,
-  conflict: said('待核对', 'Conflict'),
-  slip_lost: T.slipLost,
-  slip_awaited: said('在等通知单', 'Waiting for slip'),
-  away: said('人在外地', 'Away'),
-  delivered: said('✓ 已送', '✓ Delivered'),
-  sent: said('已发短信', 'Sent by SMS'),
-  no_slip: said('没有通知单', 'No slip'),
-  waiting: said('待送', 'To deliver'),
+  conflict: bilingual('待核对', 'Conflict'),
+  slip_lost: TEXTS.slipLost,
+  slip_awaited: bilingual('在等通知单', 'Waiting for slip'),
+  away: bilingual('人在外地', 'Away'),
+  delivered: bilingual('✓ 已送', '✓ Delivered'),
+  sent: bilingual('已发短信', 'Sent by SMS'),
+  no_slip: bilingual('没有通知单', 'No slip'),
+  waiting: bilingual('待送', 'To deliver'),
 };
 
 /** The colour of each status label. */
@@ -194,28 +194,28 @@ export const TONES: Readonly<Record<Status, '' | 'good' | 'warn' | 'bad'>> = {
 };
 
 export const SIGNATURES = {
-  stub: said('签在存根上', 'On the stub'),
-  glass: said('签在手机上', 'On this phone'),
-  none: said('没有签', 'None'),
+  stub: bilingual('签在存根上', 'On the stub'),
+  glass: bilingual('签在手机上', 'On this phone'),
+  none: bilingual('没有签', 'None'),
 };
 export const RELATIONS = [
-  said('配偶', 'spouse'),
-  said('成年子女', 'adult child'),
-  said('父母', 'parent'),
-  said('其他同住人', 'housemate'),
+  bilingual('配偶', 'spouse'),
+  bilingual('成年子女', 'adult child'),
+  bilingual('父母', 'parent'),
+  bilingual('其他同住人', 'housemate'),
 ];
 /** The label for each appointment hour. */
-export const HOURS = { 10: said('上午', 'Morning'), 15: said('下午', 'Afternoon'), 19: said('晚上', 'Evening') };
+export const HOURS = { 10: bilingual('上午', 'Morning'), 15: bilingual('下午', 'Afternoon'), 19: bilingual('晚上', 'Evening') };
 
-export const promisedBy = ({ zh, en }: Said): Said => said(`${zh} 前送到`, `due by ${en}`);
-export const unsent = (taps: number): Said => said(`${taps} 条存在手机里，待上传`, `${taps} waiting to upload`);
-export const toDeliver = (doors: number): Said =>
-  doors === 0 ? said('✓ 没有待送的', '✓ none left') : said(`还有 ${doors} 户`, `${doors} to deliver`);
-export const toAsk = (doors: number): Said =>
-  doors === 0 ? said('✓ 都参加了', '✓ all took part') : said(`还有 ${doors} 户`, `${doors} to ask`);
+export const promisedBy = ({ zh, en }: Bilingual): Bilingual => bilingual(`${zh} 前送到`, `due by ${en}`);
+export const unsent = (taps: number): Bilingual => bilingual(`${taps} 条存在手机里，待上传`, `${taps} waiting to upload`);
+export const toDeliver = (doors: number): Bilingual =>
+  doors === 0 ? bilingual('✓ 没有待送的', '✓ none left') : bilingual(`还有 ${doors} 户`, `${doors} to deliver`);
+export const toAsk = (doors: number): Bilingual =>
+  doors === 0 ? bilingual('✓ 都参加了', '✓ all took part') : bilingual(`还有 ${doors} 户`, `${doors} to ask`);
 
-const ANSWERED = said('✓ 已参加', '✓ Took part');
-const UNANSWERED = said('待问', 'To ask');
+const ANSWERED = bilingual('✓ 已参加', '✓ Took part');
+const UNANSWERED = bilingual('待问', 'To ask');
 export const describeHousehold = ({ voter, answered }: Household) => ({
   key: voter,
   word: answered ? ANSWERED : UNANSWERED,

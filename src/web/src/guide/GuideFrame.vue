@@ -2,25 +2,24 @@
 /** The layout for step-by-step pages, showing the current step, any running task and any error. */
 import { Check, CircleX } from 'lucide';
 import { useTemplateRef, watch, watchEffect } from 'vue';
-import { said, type Said } from '../audit/said.ts';
-import { say } from '../base/lang.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
 import BrandMark from '../base/parts/BrandMark.vue';
 import PhoneFrame from '../base/parts/PhoneFrame.vue';
+import { bilingual, t, type Bilingual } from '../i18n/index.ts';
 import { task } from './task.ts';
 
 const { title, stages, at, heading } = defineProps<{
-  title: Said;
-  stages: readonly Said[];
+  title: Bilingual;
+  stages: readonly Bilingual[];
   at: number;
-  heading: Said;
+  heading: Bilingual;
 }>();
 const main = useTemplateRef<HTMLElement>('main');
 const top = useTemplateRef<HTMLElement>('top');
 const alert = useTemplateRef<HTMLElement>('alert');
 
 // Include the step in the title, so that a background tab shows when it is the user's turn.
-watchEffect(() => (document.title = `${say(heading)} · ${say(title)}`));
+watchEffect(() => (document.title = `${t(heading)} · ${t(title)}`));
 watch(
   () => heading,
   () => top.value?.focus(),
@@ -32,32 +31,32 @@ watch(
   { flush: 'post' },
 );
 
-const STAGES = said('步骤', 'Steps');
+const STAGES = bilingual('步骤', 'Steps');
 </script>
 
 <template>
   <PhoneFrame :reads="() => main?.innerText ?? ''">
-    <template #head><BrandMark /><h1>{{ say(title) }}</h1></template>
+    <template #head><BrandMark /><h1>{{ t(title) }}</h1></template>
     <template #below>
-      <ol class="stages" :aria-label="say(STAGES)">
+      <ol class="stages" :aria-label="t(STAGES)">
         <li
           v-for="(stage, index) in stages"
           :key="index"
           :class="{ done: index < at }"
           :aria-current="index === at ? 'step' : undefined"
         >
-          <AppIcon v-if="index < at" :icon="Check" />{{ say(stage) }}
+          <AppIcon v-if="index < at" :icon="Check" />{{ t(stage) }}
         </li>
       </ol>
     </template>
     <main ref="main" :aria-busy="task.doing !== undefined">
       <slot name="about" />
-      <h2 ref="top" tabindex="-1">{{ say(heading) }}</h2>
+      <h2 ref="top" tabindex="-1">{{ t(heading) }}</h2>
       <p v-if="task.trouble" ref="alert" class="note bad" role="alert" tabindex="-1"
-        ><AppIcon :icon="CircleX" />{{ say(task.trouble) }}</p
+        ><AppIcon :icon="CircleX" />{{ t(task.trouble) }}</p
       >
       <slot />
-      <div role="status"><div v-if="task.doing" class="doing">{{ say(task.doing) }}</div></div>
+      <div role="status"><div v-if="task.doing" class="doing">{{ t(task.doing) }}</div></div>
     </main>
   </PhoneFrame>
 </template>

@@ -1,44 +1,43 @@
 <script setup lang="ts">
 /** Asks for a passphrase, with a confirmation field if it is new. */
 import { onMounted, ref, useId, useTemplateRef } from 'vue';
-import { said, type Said } from '../audit/said.ts';
-import { say } from '../base/lang.ts';
+import { bilingual, t, type Bilingual } from '../i18n/index.ts';
 import { isTrivial } from './passphrase.ts';
 import { task } from './task.ts';
 
-const { action, fresh = false } = defineProps<{ action: Said; fresh?: boolean }>();
+const { action, fresh = false } = defineProps<{ action: Bilingual; fresh?: boolean }>();
 const emit = defineEmits<{ given: [passphrase: string] }>();
 
 /** The minimum length must match the CLI's. */
 const MIN_LENGTH = 8;
-const T = {
-  passphrase: said('口令', 'Passphrase'),
-  hint: said(
+const TEXTS = {
+  passphrase: bilingual('口令', 'Passphrase'),
+  hint: bilingual(
     '就是您自己定的密码，至少 8 个字，最好是四五个不相干的词。请先抄在纸上：忘了没有人能找回。',
     'Use at least 8 characters, ideally four or five unrelated words. Write it down first, because it cannot be recovered.',
   ),
-  again: said('再输一遍', 'Repeat the passphrase'),
-  show: said('显示我输的字（输汉字要先勾上）', 'Show what I type (needed for Chinese characters)'),
-  short: said('口令太短，至少要 8 个字。', 'The passphrase must have at least 8 characters.'),
-  easy: said(
+  again: bilingual('再输一遍', 'Repeat the passphrase'),
+  show: bilingual('显示我输的字（输汉字要先勾上）', 'Show what I type (needed for Chinese characters)'),
+  short: bilingual('口令太短，至少要 8 个字。', 'The passphrase must have at least 8 characters.'),
+  easy: bilingual(
     '口令太容易猜。不要用生日、电话、连着的数字或字母，请用四五个不相干的词。',
     'The passphrase is too easy to guess. Avoid birthdays, phone numbers and keyboard sequences. Try four or five unrelated words.',
   ),
-  differ: said('两次输的不一样。', 'The passphrases do not match.'),
-} satisfies Record<string, Said>;
+  differ: bilingual('两次输的不一样。', 'The passphrases do not match.'),
+} satisfies Record<string, Bilingual>;
 
 const id = useId();
 const first = ref('');
 const second = ref('');
 const visible = ref(false);
-const wrong = ref<Said>();
+const wrong = ref<Bilingual>();
 const field = useTemplateRef<HTMLElement>('field');
 onMounted(() => fresh || field.value?.focus());
 
-function validateNewPassphrase(): Said | undefined {
-  if ([...first.value].length < MIN_LENGTH) return T.short;
-  if (isTrivial(first.value)) return T.easy;
-  return first.value === second.value ? undefined : T.differ;
+function validateNewPassphrase(): Bilingual | undefined {
+  if ([...first.value].length < MIN_LENGTH) return TEXTS.short;
+  if (isTrivial(first.value)) return TEXTS.easy;
+  return first.value === second.value ? undefined : TEXTS.differ;
 }
 
 function submit(): void {
@@ -59,8 +58,8 @@ const PRIVATE_INPUT_ATTRIBUTES = { autocomplete: 'off', autocapitalize: 'off', s
 <template>
   <form @submit.prevent="submit">
     <div class="field">
-      <label :for="id">{{ say(T.passphrase) }}</label>
-      <p v-if="fresh" class="hint">{{ say(T.hint) }}</p>
+      <label :for="id">{{ t(TEXTS.passphrase) }}</label>
+      <p v-if="fresh" class="hint">{{ t(TEXTS.hint) }}</p>
       <input
         :id="id"
         ref="field"
@@ -70,7 +69,7 @@ const PRIVATE_INPUT_ATTRIBUTES = { autocomplete: 'off', autocapitalize: 'off', s
       />
     </div>
     <div v-if="fresh" class="field">
-      <label :for="`${id}-again`">{{ say(T.again) }}</label>
+      <label :for="`${id}-again`">{{ t(TEXTS.again) }}</label>
       <input
         :id="`${id}-again`"
         v-model="second"
@@ -78,8 +77,8 @@ const PRIVATE_INPUT_ATTRIBUTES = { autocomplete: 'off', autocapitalize: 'off', s
         v-bind="PRIVATE_INPUT_ATTRIBUTES"
       />
     </div>
-    <label class="choice"><input v-model="visible" type="checkbox" />{{ say(T.show) }}</label>
-    <p v-if="wrong" class="complaint" role="alert">✗ {{ say(wrong) }}</p>
-    <button type="submit" class="button main" :disabled="task.doing !== undefined">{{ say(action) }}</button>
+    <label class="choice"><input v-model="visible" type="checkbox" />{{ t(TEXTS.show) }}</label>
+    <p v-if="wrong" class="complaint" role="alert">✗ {{ t(wrong) }}</p>
+    <button type="submit" class="button main" :disabled="task.doing !== undefined">{{ t(action) }}</button>
   </form>
 </template>

@@ -1,15 +1,15 @@
 /** Runs the page's tasks one at a time, and tracks the current task and the last error. */
 import { nextTick, shallowReactive } from 'vue';
-import { said, type Said } from '../audit/said.ts';
-import { Trouble } from '../participants/trouble.ts';
+import { bilingual, type Bilingual } from '../i18n/text.ts';
+import { ParticipantError } from '../participants/trouble.ts';
 
-export const task = shallowReactive<{ doing: Said | undefined; trouble: Said | undefined }>({
+export const task = shallowReactive<{ doing: Bilingual | undefined; trouble: Bilingual | undefined }>({
   doing: undefined,
   trouble: undefined,
 });
 
-const WORKING = said('正在计算，请等几秒钟……', 'Working; this takes a few seconds…');
-const FAILED = said(
+const WORKING = bilingual('正在计算，请等几秒钟……', 'Working; this takes a few seconds…');
+const FAILED = bilingual(
   '这一步没有做成，可能是内存不够，或者浏览器太旧。请关掉别的窗口再试，或者换新版的 Chrome、Edge、Firefox。',
   'This step failed. Your computer may be low on memory, or your browser may be too old. Close other windows and try again, or use a recent version of Chrome, Edge or Firefox.',
 );
@@ -47,9 +47,9 @@ export function runTask(work: () => void | Promise<void>): Promise<void> {
     try {
       await work();
     } catch (error) {
-      task.trouble = error instanceof Trouble ? error.said : FAILED;
+      task.trouble = error instanceof ParticipantError ? error.said : FAILED;
       // Log only the error's name, because a library's message may contain a secret.
-      if (!(error instanceof Trouble)) console.error(error instanceof Error ? error.name : 'unknown');
+      if (!(error instanceof ParticipantError)) console.error(error instanceof Error ? error.name : 'unknown');
     }
     task.doing = undefined;
   });

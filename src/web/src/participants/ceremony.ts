@@ -18,7 +18,6 @@ import {
   type TrusteeKey,
 } from '../audit/election/trustees.ts';
 import { attempt } from '../audit/faults.ts';
-import { said, type Said } from '../audit/said.ts';
 import { proof } from '../crypto/ballot/format.ts';
 import {
   decodeMultiplied,
@@ -34,8 +33,9 @@ import { proofOfText, proofText } from '../crypto/proof.ts';
 import { randomScalar, type Random } from '../crypto/random.ts';
 import { needScalar, reduce, type Scalar } from '../crypto/scalar.ts';
 import { sign, verify } from '../crypto/signature.ts';
+import { bilingual, type Bilingual } from '../i18n/text.ts';
 import { publicKeyOf, readSealed, readText, type Member } from './member.ts';
-import { FalseMessage } from './trouble.ts';
+import { FalseMessageError } from './trouble.ts';
 
 /** n members, of whom `threshold` can decrypt. */
 export interface Shape {
@@ -51,24 +51,24 @@ export const isShape = ({ members, threshold }: Shape): boolean =>
   members <= 255 && threshold < members && 2 * threshold > members;
 
 const FAULTS = {
-  form: said('不是程序写出的原样', 'it is not in its original format'),
-  certificate: said(
+  form: bilingual('不是程序写出的原样', 'it is not in its original format'),
+  certificate: bilingual(
     '是为别的位置做的，或者里面的公钥、签名不对',
     'the certificate is for another trustee, or its keys or signature are invalid',
   ),
-  twice: said('用了另一位保管人的公钥', 'it uses another trustee’s key'),
-  polynomial: said('公开的系数或者它们的签名不对', 'the public coefficients or their signature are invalid'),
-  others: said('他看到的第 1 轮材料和您的不一样', 'the sender saw different messages in round 1 than you did'),
-  sealed: said('密封的部分不全，或者打不开', 'an encrypted part is missing or cannot be decrypted'),
-  secret: said('密封给您的那一份与公开的系数不符', 'your encrypted share does not match the public coefficients'),
-  key: said('得出的钥匙与公开的系数不符', 'the key does not match the public coefficients'),
-  keyProof: said('钥匙的证明或者签名不对', 'the key’s proof or signature is invalid'),
-} satisfies Record<string, Said>;
+  twice: bilingual('用了另一位保管人的公钥', 'it uses another trustee’s key'),
+  polynomial: bilingual('公开的系数或者它们的签名不对', 'the public coefficients or their signature are invalid'),
+  others: bilingual('他看到的第 1 轮材料和您的不一样', 'the sender saw different messages in round 1 than you did'),
+  sealed: bilingual('密封的部分不全，或者打不开', 'an encrypted part is missing or cannot be decrypted'),
+  secret: bilingual('密封给您的那一份与公开的系数不符', 'your encrypted share does not match the public coefficients'),
+  key: bilingual('得出的钥匙与公开的系数不符', 'the key does not match the public coefficients'),
+  keyProof: bilingual('钥匙的证明或者签名不对', 'the key’s proof or signature is invalid'),
+} satisfies Record<string, Bilingual>;
 
 /** Returns the result of `check`. If the check fails or throws, blames the member at this zero-based position. */
 function ensure<T>(position: number, fault: keyof typeof FAULTS, check: () => T | false | undefined): T {
   const { value } = attempt(check);
-  if (value === undefined || value === false) throw new FalseMessage(position + 1, FAULTS[fault]);
+  if (value === undefined || value === false) throw new FalseMessageError(position + 1, FAULTS[fault]);
   return value;
 }
 

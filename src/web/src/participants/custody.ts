@@ -2,16 +2,16 @@
 import { item, type Pedersen, type TrusteeGroup, type Trustees } from '../audit/election/trustees.ts';
 import { attempt } from '../audit/faults.ts';
 import { digestText, oneOf, readInOrder, wholeNumber, type DigestText } from '../audit/json.ts';
-import { said } from '../audit/said.ts';
 import { utf8 } from '../crypto/bytes.ts';
 import { Reader, writeInOrder, type Json } from '../crypto/json.ts';
 import { randomScalar, type Random } from '../crypto/random.ts';
 import { needScalar, type Scalar } from '../crypto/scalar.ts';
+import { bilingual } from '../i18n/text.ts';
 import { certify, isShape, openShare, proveKey, type Shape } from './ceremony.ts';
 import { digestOf } from './digits.ts';
 import { deriveRandom, drawBase58, isBase58 } from './draw.ts';
 import { Member, publicKeyOf, readText } from './member.ts';
-import { Trouble } from './trouble.ts';
+import { ParticipantError } from './trouble.ts';
 
 const FORMAT = 'yepiao/trustee/v1';
 /** The length of a member's seed in characters, which gives 128.9 bits. */
@@ -111,8 +111,8 @@ function custody(reader: Reader): Custody {
 export function readCustody(bytes: Uint8Array): Custody {
   const { value } = attempt(() => readInOrder(bytes, custody));
   if (!value)
-    throw new Trouble(
-      said(
+    throw new ParticipantError(
+      bilingual(
         '口令是对的，但这不是保管人的钥匙文件。请换一个文件。',
         'The passphrase is correct, but this is not a trustee’s key file. Choose another file.',
       ),
@@ -142,7 +142,7 @@ export const identityOf = ({ secret }: Custody): string =>
 function getJointKey({ joint }: Seat): Pedersen {
   const read = joint && readText(joint.item, item);
   if (read?.[0] === 'Pedersen') return read[1];
-  throw new Trouble(said('这把共管钥匙还没有做完。', 'This joint key is not finished yet.'));
+  throw new ParticipantError(bilingual('这把共管钥匙还没有做完。', 'This joint key is not finished yet.'));
 }
 
 /** A decryption key and its owner's number among the poll's trustees. */
@@ -174,8 +174,8 @@ export function findHolder({ secret }: Custody, trustees: Trustees): Holder {
   const owner = trustees.groups.map(placeIn).find((number) => trustees.owner(number)?.keyText === key);
   if (owner) return { x, owner };
 
-  throw new Trouble(
-    said(
+  throw new ParticipantError(
+    bilingual(
       '这份档案里没有您的钥匙。请看看钥匙和档案是不是同一次表决的；如果是，请告诉监督人。',
       'Your key is not in this record. Check that the key and the record belong to the same poll. If they do, tell the supervisor.',
     ),
@@ -188,13 +188,13 @@ export function lockTo(statement: string, ...earlier: readonly (Lock | undefined
   const other = earlier.find((previous) => previous && previous.statement !== lock.statement);
   if (!other) return lock;
 
-  throw new Trouble(
+  throw new ParticipantError(
     other.phi === lock.phi
-      ? said(
+      ? bilingual(
           '这把钥匙已经为这次表决的另一份档案签过名，不会再签第二份：开两次票，就可能看出某一户选了什么。请马上告诉其他保管人和监督人。',
           'This key has signed another record for this poll and will not sign a second one, because decrypting twice could reveal how a household voted. Tell the other trustees and the supervisor at once.',
         )
-      : said(
+      : bilingual(
           '这把钥匙已经在另一次表决里用过。每次表决都要做新的钥匙。',
           'This key was used in another poll. Each poll needs a new key.',
         ),

@@ -9,7 +9,6 @@ import { wholeNumber } from '../audit/json.ts';
 import { closingFaults, closingText, readClosing, type Closing } from '../audit/record/closing.ts';
 import type { Sums } from '../audit/record/report.ts';
 import { reducePairs, strongFault } from '../audit/record/strong.ts';
-import { said } from '../audit/said.ts';
 import { utf8 } from '../crypto/bytes.ts';
 import type { Ciphertext, CiphertextText } from '../crypto/elgamal.ts';
 import { decode, decodeMultiplied, encode, encodeAll, GENERATOR_BASE, type Point } from '../crypto/group.ts';
@@ -18,11 +17,12 @@ import { challengeOf, proofOfText, proofText, type ProofText } from '../crypto/p
 import { randomScalar, type Random } from '../crypto/random.ts';
 import { reduce, type Scalar } from '../crypto/scalar.ts';
 import { sign, verify } from '../crypto/signature.ts';
+import { bilingual } from '../i18n/text.ts';
 import type { Holder } from './custody.ts';
 import { digestOf } from './digits.ts';
 import { deriveRandom } from './draw.ts';
 import { publicKeyOf, readText } from './member.ts';
-import { Trouble } from './trouble.ts';
+import { ParticipantError } from './trouble.ts';
 
 type Signature = Closing['signatures'][number];
 
@@ -65,8 +65,8 @@ const readSigned = (text: string): { signature: Signature; statement: string } =
 export function addSignature(request: ToDecrypt, sender: string, text: string): ToDecrypt {
   const { value: signed } = attempt(() => readSigned(text));
   if (signed && signed.statement !== request.statement) {
-    throw new Trouble(
-      said(
+    throw new ParticipantError(
+      bilingual(
         `${sender}：签的是另一份档案，不能开票。请马上告诉其他保管人和监督人。`,
         `${sender}: this signature is for another record, so the totals cannot be decrypted. Tell the other trustees and the supervisor at once.`,
       ),
@@ -79,8 +79,8 @@ export function addSignature(request: ToDecrypt, sender: string, text: string): 
     !key ||
     !attempt(() => verify(key, closingText(request.statement, keyText), proofOfText(signed.signature))).value
   ) {
-    throw new Trouble(
-      said(`${sender}：签名不对。请打电话问他本人。`, `${sender}: the signature is invalid. Please call this trustee.`),
+    throw new ParticipantError(
+      bilingual(`${sender}：签名不对。请打电话问他本人。`, `${sender}: the signature is invalid. Please call this trustee.`),
     );
   }
 
@@ -110,7 +110,7 @@ export function decryptSums(
   ),
 ): string {
   if (!hasEnoughSignatures(request))
-    throw new Trouble(said('签名的人还不够，不能开票。', 'Not enough trustees have signed to decrypt the totals.'));
+    throw new ParticipantError(bilingual('签名的人还不够，不能开票。', 'Not enough trustees have signed to decrypt the totals.'));
 
   const { statement } = request;
   const [, phi = '', , , peopleEvent = '', areaEvent = ''] = statement.split('|');

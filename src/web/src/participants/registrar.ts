@@ -4,14 +4,14 @@
  */
 import { attempt } from '../audit/faults.ts';
 import { oneOf, readInOrder, wholeNumber } from '../audit/json.ts';
-import { said } from '../audit/said.ts';
 import { utf8 } from '../crypto/bytes.ts';
 import { CREDENTIAL, VotingKey } from '../crypto/credential.ts';
 import { Reader, writeInOrder, writeSorted, type Json } from '../crypto/json.ts';
 import type { Random } from '../crypto/random.ts';
+import { bilingual } from '../i18n/text.ts';
 import { readSerial } from '../vote/serial.ts';
 import { drawBase58, isBase58 } from './draw.ts';
-import { Trouble } from './trouble.ts';
+import { ParticipantError } from './trouble.ts';
 
 const PRIVATE = 'yepiao/credentials/v1';
 
@@ -97,9 +97,9 @@ export function readVoters(json: Json | undefined): Voters {
   });
   if (!fault) return value;
 
-  const where = json === undefined ? said('', '') : said(fault.zh, ` (${fault.en})`);
-  throw new Trouble(
-    said(
+  const where = json === undefined ? bilingual('', '') : bilingual(fault.zh, ` (${fault.en})`);
+  throw new ParticipantError(
+    bilingual(
       `这不是系统导出的业主名单 voters.json，或者被改动过。请负责人重新导出。${where.zh}`,
       `This is not voters.json, or it has been edited. Ask the chair to export it again.${where.en}`,
     ),
@@ -128,8 +128,8 @@ export function readPrivateList(bytes: Uint8Array): PrivateList {
 
   const { value } = attempt(() => readInOrder(bytes, list));
   if (!value)
-    throw new Trouble(
-      said(
+    throw new ParticipantError(
+      bilingual(
         '口令是对的，但这不是资格码文件。请选 credentials.age。',
         'The passphrase is correct, but this is not a credentials file. Choose credentials.age.',
       ),
@@ -159,8 +159,8 @@ export function renewSlips(list: PrivateList, newer: Voters): Slip[] {
   return newer.voters.map(({ voter: id, serial }) => {
     const slip = newer.uuid === list.uuid && known.get(id);
     if (!slip)
-      throw new Trouble(
-        said(
+      throw new ParticipantError(
+        bilingual(
           '这份名单和资格码文件对不上，不是同一次表决的同一批业主。请问负责人。',
           'This list does not match the credentials: the poll or the voters are different. Ask the chair.',
         ),

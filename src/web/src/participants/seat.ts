@@ -1,29 +1,29 @@
 /** Advances a member through the key ceremony by checking the available messages and creating the next one. */
 import type { DigestText } from '../audit/json.ts';
-import { said } from '../audit/said.ts';
 import { writeInOrder } from '../crypto/json.ts';
 import type { Random } from '../crypto/random.ts';
+import { bilingual } from '../i18n/text.ts';
 import { assemble, checkCertificates, checkPolynomials, deal, openShare, receive } from './ceremony.ts';
 import type { Answer, Seat } from './custody.ts';
 import { digestOf } from './digits.ts';
 import { deriveRandom } from './draw.ts';
 import { Member } from './member.ts';
-import { Trouble } from './trouble.ts';
+import { ParticipantError } from './trouble.ts';
 
 /** Looks up a member's message for a round, if it has arrived. Both numbers start at 1. */
 export type Table = (round: number, member: number) => string | undefined;
 
-export const exchangedMessages = (round: number): Trouble =>
-  new Trouble(
-    said(
+export const exchangedMessages = (round: number): ParticipantError =>
+  new ParticipantError(
+    bilingual(
       `第 ${round} 轮的材料和您上次看到的不一样，有人换过。不要再做下去，请马上告诉其他保管人和监督人。`,
       `The messages from round ${round} have changed since you last saw them, so someone has replaced one. Stop and tell the other trustees and the supervisor.`,
     ),
   );
 
-export const otherMessage = (round: number): Trouble =>
-  new Trouble(
-    said(
+export const otherMessage = (round: number): ParticipantError =>
+  new ParticipantError(
+    bilingual(
       `您名下第 ${round} 轮的材料不是这个钥匙文件做的。请换成这次表决最新的钥匙文件；如果没有别的文件，请告诉负责人和监督人。`,
       `The round ${round} message sent in your name was not made with this key file. Open your newest key file for this poll. If you have no other file, tell the chair and the supervisor.`,
     ),

@@ -2,8 +2,8 @@
  * Encrypts private files with a passphrase, in the age v1 format. Plaintext is wiped once it is encrypted or parsed.
  */
 import { Decrypter, Encrypter } from 'age-encryption';
-import { said } from '../audit/said.ts';
-import { Trouble } from './trouble.ts';
+import { bilingual } from '../i18n/text.ts';
+import { ParticipantError } from './trouble.ts';
 
 /** log2 of scrypt's N, as in `age` and the command-line tool. Each guess costs 256 MiB and a second or two. */
 const DEFAULT_WORK_FACTOR = 18;
@@ -39,14 +39,14 @@ export async function openVault<T>(file: Uint8Array, passphrase: string, read: (
   const plain = await decrypter.decrypt(file).catch((error: unknown) => {
     // Running out of memory does not mean that the file is damaged.
     if (isOutOfMemory(error)) throw error;
-    throw new Trouble(
+    throw new ParticipantError(
       // The library has no error types, so the message is the only way to tell.
       String(error).includes('no identity matched')
-        ? said(
+        ? bilingual(
             '口令不对。请注意大小写、空格和中英文标点，再输一次。',
             'The passphrase is wrong. Check capital letters, spaces and punctuation, and try again.',
           )
-        : said('这个文件损坏了。请用备份。', 'This file is damaged. Use a backup copy.'),
+        : bilingual('这个文件损坏了。请用备份。', 'This file is damaged. Use a backup copy.'),
     );
   });
 

@@ -15,16 +15,16 @@ import {
 import { ref, shallowRef, watch, watchEffect, type Component } from 'vue';
 import { wordsOf } from '../base/aloud.ts';
 import FirstAccountNote from '../base/FirstAccountNote.vue';
-import { lang, say } from '../base/lang.ts';
 import ReadingTools from '../base/ReadingTools.vue';
 import { hasPublicAddress, sendsNotices } from '../base/service.ts';
 import ServiceBanner from '../base/ServiceBanner.vue';
 import AppIcon from '../base/parts/AppIcon.vue';
 import BrandMark from '../base/parts/BrandMark.vue';
 import { actAsChair, tour } from '../demo/tour.ts';
+import { locale, t } from '../i18n/index.ts';
 import houses from './houses.svg?inline';
 import PublicLists from './PublicLists.vue';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const typed = ref('');
 /** The last submitted search. */
@@ -32,12 +32,12 @@ const words = ref('');
 const find = (): string => (words.value = typed.value.trim());
 const unknown = !/^\/(?:[pe]\/?)?$/.test(location.pathname);
 const text = (): string => wordsOf(document.querySelector('main') ?? undefined);
-watch(lang, () => (document.title = `${say(T.service)} · ${say(T.subtitle)}`), { immediate: true });
+watch(locale, () => (document.title = `${t(TEXTS.service)} · ${t(TEXTS.subtitle)}`), { immediate: true });
 
 const ENTRY_POINTS = [
-  { name: T.owner, hint: T.ownerHint, icon: House, address: '#vote' },
-  { name: T.staff, hint: T.staffHint, icon: ClipboardList, address: '/desk' },
-  { name: T.auditor, hint: T.auditorHint, icon: ShieldCheck, address: '/verify' },
+  { name: TEXTS.owner, hint: TEXTS.ownerHint, icon: House, address: '#vote' },
+  { name: TEXTS.staff, hint: TEXTS.staffHint, icon: ClipboardList, address: '/desk' },
+  { name: TEXTS.auditor, hint: TEXTS.auditorHint, icon: ShieldCheck, address: '/verify' },
 ];
 
 /** The tour has its own front page. A real service and the empty demo never load it. */
@@ -57,15 +57,15 @@ watchEffect(() => {
   <header>
     <ServiceBanner />
     <div class="wrap row head">
-      <BrandMark :subtitle="DemoFront ? '' : say(T.subtitle)" />
+      <BrandMark :subtitle="DemoFront ? '' : t(TEXTS.subtitle)" />
       <ReadingTools :reads="text">
         <template v-if="DemoFront">
-          <a class="tool how" href="#estates">{{ say(T.find) }}</a>
-          <a class="tool how" href="/desk" @click.prevent="actAsChair">{{ say(T.desk) }}</a>
-          <a class="tool how" href="/verify">{{ say(T.verify) }}</a>
-          <a class="tool how" href="/help">{{ say(T.help) }}</a>
+          <a class="tool how" href="#estates">{{ t(TEXTS.find) }}</a>
+          <a class="tool how" href="/desk" @click.prevent="actAsChair">{{ t(TEXTS.desk) }}</a>
+          <a class="tool how" href="/verify">{{ t(TEXTS.verify) }}</a>
+          <a class="tool how" href="/help">{{ t(TEXTS.help) }}</a>
         </template>
-        <a v-else class="tool how" href="#vote">{{ say(T.vote) }}</a>
+        <a v-else class="tool how" href="#vote">{{ t(TEXTS.vote) }}</a>
       </ReadingTools>
     </div>
   </header>
@@ -74,24 +74,24 @@ watchEffect(() => {
     <div class="hero">
       <div class="wrap">
         <div class="words">
-          <h1>{{ say(T.title) }}</h1>
-          <p>{{ say(T.what) }}<br />{{ say(hasPublicAddress() ? T.how : T.howOnPaper) }}</p>
+          <h1>{{ t(TEXTS.title) }}</h1>
+          <p>{{ t(TEXTS.what) }}<br />{{ t(hasPublicAddress() ? TEXTS.how : TEXTS.howOnPaper) }}</p>
           <form class="find row" role="search" @submit.prevent="find">
             <input
               v-model="typed"
               type="search"
               maxlength="60"
-              :aria-label="say(T.find)"
-              :placeholder="say(T.findHint)"
+              :aria-label="t(TEXTS.find)"
+              :placeholder="t(TEXTS.findHint)"
               @search="find"
             />
-            <button type="submit" class="button">{{ say(T.search) }}</button>
+            <button type="submit" class="button">{{ t(TEXTS.search) }}</button>
           </form>
         </div>
         <div class="houses" aria-hidden="true">
           <img :src="houses" alt="" />
           <b class="row"
-            ><span class="count solid"><AppIcon :icon="Check" /></span>{{ say(T.voted) }}</b
+            ><span class="count solid"><AppIcon :icon="Check" /></span>{{ t(TEXTS.voted) }}</b
           >
         </div>
       </div>
@@ -101,7 +101,7 @@ watchEffect(() => {
 
     <div class="wrap">
       <FirstAccountNote class="unknown" />
-      <p v-if="unknown" class="panel warn unknown" role="alert">{{ say(T.unknown) }}</p>
+      <p v-if="unknown" class="panel warn unknown" role="alert">{{ t(TEXTS.unknown) }}</p>
       <div class="columns ways">
         <a
           v-for="({ name, hint, icon, address }, index) in ENTRY_POINTS"
@@ -110,24 +110,24 @@ watchEffect(() => {
           :href="address"
         >
           <span class="tile" :class="index === 0 ? 'solid' : 'good'"><AppIcon :icon="icon" /></span>
-          <span class="grow"><b>{{ say(name) }}</b> <span class="soft">{{ say(hint) }}</span></span>
+          <span class="grow"><b>{{ t(name) }}</b> <span class="soft">{{ t(hint) }}</span></span>
           <AppIcon :icon="ChevronRight" class="soft" />
         </a>
       </div>
 
       <section id="vote" aria-labelledby="vote-title">
-        <h2 id="vote-title">{{ say(T.vote) }}</h2>
+        <h2 id="vote-title">{{ t(TEXTS.vote) }}</h2>
         <div class="columns">
           <div v-if="hasPublicAddress()" class="note"
-            ><AppIcon :icon="ScanLine" /><p><b>{{ say(T.hasSlip) }}</b>{{ say(T.slip) }}</p></div
+            ><AppIcon :icon="ScanLine" /><p><b>{{ t(TEXTS.hasSlip) }}</b>{{ t(TEXTS.slip) }}</p></div
           >
           <div v-if="sendsNotices()" class="note"
             ><AppIcon :icon="MessageSquareText" /><p
-              ><b>{{ say(T.hasSms) }}</b><a class="quiet" href="/r">{{ say(T.sent) }}</a></p
+              ><b>{{ t(TEXTS.hasSms) }}</b><a class="quiet" href="/r">{{ t(TEXTS.sent) }}</a></p
             ></div
           >
           <div class="note"
-            ><AppIcon :icon="Mail" /><p><b>{{ say(T.noSlip) }}</b>{{ say(T.lost) }}</p></div
+            ><AppIcon :icon="Mail" /><p><b>{{ t(TEXTS.noSlip) }}</b>{{ t(TEXTS.lost) }}</p></div
           >
         </div>
       </section>
@@ -136,7 +136,7 @@ watchEffect(() => {
     </div>
   </main>
   <footer class="wrap">
-    <a class="quiet" href="/doors"><AppIcon :icon="DoorOpen" />{{ say(T.doors) }}</a>
-    <p><AppIcon :icon="KeyRound" />{{ say(T.trustee) }}</p>
+    <a class="quiet" href="/doors"><AppIcon :icon="DoorOpen" />{{ t(TEXTS.doors) }}</a>
+    <p><AppIcon :icon="KeyRound" />{{ t(TEXTS.trustee) }}</p>
   </footer>
 </template>

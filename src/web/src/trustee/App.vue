@@ -2,16 +2,16 @@
 /** The trustee's page. It shows the current step, with the other trustees' progress below it. */
 import { Archive, CircleX, Download, KeyRound, TriangleAlert, WifiOff } from 'lucide';
 import { computed } from 'vue';
-import { say } from '../base/lang.ts';
 import { remembered, TRUSTEE_FROM_DESK_KEY } from '../base/memory.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
 import FoldPart from '../base/parts/FoldPart.vue';
 import OfflinePage from '../base/parts/OfflinePage.vue';
 import { canSaveFiles } from '../base/save.ts';
-import { W } from '../base/words.ts';
+import { COMMON_TEXTS } from '../base/words.ts';
 import { saveFile } from '../guide/files.ts';
 import GuideFrame from '../guide/GuideFrame.vue';
 import { task } from '../guide/task.ts';
+import { t } from '../i18n/index.ts';
 import FilePick from '../verify/parts/FilePick.vue';
 import { isSingleFile } from '../verify/work/start.ts';
 import { begin, closeKey, saveKey, takeFiles, tryAgain } from './actions.ts';
@@ -24,7 +24,7 @@ import PaperCopy from './parts/PaperCopy.vue';
 import PlaceForm from './parts/PlaceForm.vue';
 import PromiseStep from './parts/PromiseStep.vue';
 import { board, isCounting, link, me, state, step, type Step } from './state.ts';
-import { STAGES, STEPS, T } from './words.ts';
+import { STAGES, STEPS, TEXTS } from './words.ts';
 
 begin();
 const isFromStaffConsole = remembered(TRUSTEE_FROM_DESK_KEY) !== undefined;
@@ -37,50 +37,50 @@ const stage = computed(() => {
   return STEPS[isChecking ? (me.value?.signature ? 'decrypt' : 'check') : step.value][0];
 });
 const heading = computed(() => {
-  if (needsOtherBrowser.value) return T.otherBrowser;
-  if (isSingleFile && state.share) return T.lastFile;
-  return isAt('rounds') && board.value?.trustees.length === 1 ? T.prepareAlone : STEPS[step.value][1];
+  if (needsOtherBrowser.value) return TEXTS.otherBrowser;
+  if (isSingleFile && state.share) return TEXTS.lastFile;
+  return isAt('rounds') && board.value?.trustees.length === 1 ? TEXTS.prepareAlone : STEPS[step.value][1];
 });
 </script>
 
 <template>
-  <GuideFrame :title="T.title" :stages="STAGES" :at="stage" :heading="heading">
+  <GuideFrame :title="TEXTS.title" :stages="STAGES" :at="stage" :heading="heading">
     <template #about
       ><p v-if="board?.title" class="soft" lang="zh-CN"
         >{{ board.title }} · <strong>{{ me?.name }}</strong></p
       ></template
     >
-    <p v-if="state.unreached" class="note bad" role="alert"><AppIcon :icon="CircleX" />{{ say(state.unreached) }}</p>
+    <p v-if="state.unreached" class="note bad" role="alert"><AppIcon :icon="CircleX" />{{ t(state.unreached) }}</p>
     <button v-if="task.trouble && isAt('rounds', 'check')" type="button" class="button" @click="tryAgain">{{
-      say(W.again)
+      t(COMMON_TEXTS.again)
     }}</button>
 
-    <p v-if="isAt('start')">{{ say(isSingleFile ? T.offline : link && !state.unreached ? W.waiting : T.noLink) }}</p>
-    <p v-else-if="needsOtherBrowser" class="note warn"><AppIcon :icon="TriangleAlert" />{{ say(T.weChat) }}</p>
+    <p v-if="isAt('start')">{{ t(isSingleFile ? TEXTS.offline : link && !state.unreached ? COMMON_TEXTS.waiting : TEXTS.noLink) }}</p>
+    <p v-else-if="needsOtherBrowser" class="note warn"><AppIcon :icon="TriangleAlert" />{{ t(TEXTS.weChat) }}</p>
     <PromiseStep v-else-if="isAt('promise')" />
     <KeepStep v-else-if="isAt('keep') && state.fresh" :file="state.fresh" />
     <KeyOpener v-else-if="isAt('open')" />
     <CeremonySteps v-else-if="isAt('rounds', 'compare', 'ready')" />
     <CountSteps v-else-if="!isAt('cancelled')" />
     <a v-if="isFromStaffConsole && isAt('start', 'ready', 'done', 'cancelled')" class="button main" href="/desk">{{
-      say(T.toDesk)
+      t(TEXTS.toDesk)
     }}</a>
-    <p v-if="isAt('open', 'ready') && !state.chosen && me?.messages[0]" class="hint">{{ say(T.notMine) }}</p>
+    <p v-if="isAt('open', 'ready') && !state.chosen && me?.messages[0]" class="hint">{{ t(TEXTS.notMine) }}</p>
 
     <FilePick
       v-if="isSingleFile && !isAt('promise', 'keep', 'open', 'done')"
-      :label="T.take"
+      :label="TEXTS.take"
       :main="isAt('start', 'check')"
       @files="takeFiles"
     />
     <template v-if="isSingleFile && isAt('start')">
-      <FoldPart :title="say(T.have)" :icon="KeyRound"><KeyOpener /></FoldPart>
+      <FoldPart :title="t(TEXTS.have)" :icon="KeyRound"><KeyOpener /></FoldPart>
       <PlaceForm />
     </template>
     <ColleagueList v-if="board && !isAt('cancelled', 'keep')" :board="board" />
     <template v-if="state.key">
-      <FoldPart :title="say(T.more)" :icon="Archive">
-        <button type="button" class="button" @click="saveKey"><AppIcon :icon="Download" />{{ say(T.saveNow) }}</button>
+      <FoldPart :title="t(TEXTS.more)" :icon="Archive">
+        <button type="button" class="button" @click="saveKey"><AppIcon :icon="Download" />{{ t(TEXTS.saveNow) }}</button>
         <PaperCopy v-if="state.chosen && !isCounting" :file="state.chosen.bytes" />
         <button
           v-if="isSingleFile && me?.member && state.progress?.item"
@@ -88,14 +88,14 @@ const heading = computed(() => {
           class="button"
           @click="saveFile(state.progress.item, 'joint-key.json')"
           >{{
-            say(T.saveItem)
+            t(TEXTS.saveItem)
           }}</button
         >
       </FoldPart>
-      <button type="button" class="quiet" @click="closeKey">{{ say(T.close) }}</button>
+      <button type="button" class="quiet" @click="closeKey">{{ t(TEXTS.close) }}</button>
     </template>
-    <FoldPart v-if="!isSingleFile && isAt('start', 'promise')" :title="say(T.rather)" :icon="WifiOff">
-      <p>{{ say(T.ratherWhy) }}</p>
+    <FoldPart v-if="!isSingleFile && isAt('start', 'promise')" :title="t(TEXTS.rather)" :icon="WifiOff">
+      <p>{{ t(TEXTS.ratherWhy) }}</p>
       <OfflinePage name="yepiao-trustee.html" />
     </FoldPart>
   </GuideFrame>

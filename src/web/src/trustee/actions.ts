@@ -1,15 +1,15 @@
 /** The trustee's actions, and the steps that run automatically when new data arrives. */
 import { watch } from 'vue';
 import { shown } from '../audit/said.ts';
-import { say } from '../base/lang.ts';
 import { same } from '../crypto/bytes.ts';
 import { systemRandom } from '../crypto/random.ts';
 import { saveFile } from '../guide/files.ts';
 import { runTask, task } from '../guide/task.ts';
+import { t } from '../i18n/index.ts';
 import { isPlace, makeCustody, writeCustody } from '../participants/custody.ts';
 import { addSignature } from '../participants/decrypt.ts';
 import { otherMessage } from '../participants/seat.ts';
-import { FalseMessage, Trouble } from '../participants/trouble.ts';
+import { FalseMessageError, ParticipantError } from '../participants/trouble.ts';
 import { sealVault } from '../participants/vault.ts';
 import { fileOf, type Colleague } from './board.ts';
 import { plainBoard, recognizeFile } from './inbox.ts';
@@ -33,7 +33,7 @@ const TITLE_IN_NAME = 30;
 /** Names the key file after the poll, because a trustee may serve in several. */
 export function keyFileName(version: keyof typeof KEY_FILES): string {
   const title = [...(board.value?.title ?? '').replace(/[^\p{L}\p{N}]/gu, '')].slice(-TITLE_IN_NAME).join('');
-  return `${[say(KEY_FILES[version]), me.value?.name, title].filter(Boolean).join('-')}.key`;
+  return `${[t(KEY_FILES[version]), me.value?.name, title].filter(Boolean).join('-')}.key`;
 }
 
 const findMember = (number: number): Colleague | undefined =>
@@ -41,9 +41,9 @@ const findMember = (number: number): Colleague | undefined =>
 
 function checkOwner(key: Key): void {
   const first = me.value?.messages[0];
-  if (JSON.stringify(key.place) !== JSON.stringify(ownPlace.value)) throw new Trouble(TROUBLES.otherPlace);
+  if (JSON.stringify(key.place) !== JSON.stringify(ownPlace.value)) throw new ParticipantError(TROUBLES.otherPlace);
   if (first && !key.wrote(first)) throw otherMessage(1);
-  if (!first && (link ? key.wasUsed : state.receivedBoard?.poll && key.isLocked)) throw new Trouble(TROUBLES.used);
+  if (!first && (link ? key.wasUsed : state.receivedBoard?.poll && key.isLocked)) throw new ParticipantError(TROUBLES.used);
 }
 
 async function advanceCeremony(key: Key): Promise<void> {
@@ -57,8 +57,8 @@ async function advanceCeremony(key: Key): Promise<void> {
       state.compared,
     );
   } catch (error) {
-    throw error instanceof FalseMessage
-      ? new Trouble(describeInvalidMessage(findMember(error.member)?.name ?? '', error.said))
+    throw error instanceof FalseMessageError
+      ? new ParticipantError(describeInvalidMessage(findMember(error.member)?.name ?? '', error.said))
       : error;
   }
 
@@ -116,7 +116,7 @@ export const tryAgain = (): Promise<void> =>
 
 export const makeKey = (passphrase: string): Promise<void> =>
   runTask(async () => {
-    if (ownPlace.value && !isPlace(ownPlace.value)) throw new Trouble(TROUBLES.shape);
+    if (ownPlace.value && !isPlace(ownPlace.value)) throw new ParticipantError(TROUBLES.shape);
 
     const custody = makeCustody(me.value?.name ?? '', ownPlace.value, systemRandom);
     state.fresh = await guardMemory(() => sealVault(writeCustody(custody), passphrase));
@@ -132,7 +132,7 @@ export const discardNewKey = (): Promise<void> =>
 
 export function chooseKey(name: string, bytes: Uint8Array): void {
   // Otherwise the paper copy would back up a different key from the one in use.
-  if (state.fresh && !same(bytes, state.fresh)) throw new Trouble(TROUBLES.notFresh);
+  if (state.fresh && !same(bytes, state.fresh)) throw new ParticipantError(TROUBLES.notFresh);
 
   closeKey();
   // It may be another trustee's turn at the same computer.
@@ -186,7 +186,7 @@ export const fetchRecord = (): Promise<void> => act(() => guardMemory(() => reco
 export const takeFiles = (files: readonly File[]): Promise<void> =>
   act(async () => {
     const all = await Promise.all(files.map(async (file) => ({ file, ...(await recognizeFile(file)) })));
-    if (link && all.some(({ kind }) => kind !== 'key' && kind !== 'checkpoint')) throw new Trouble(TROUBLES.notNeeded);
+    if (link && all.some(({ kind }) => kind !== 'key' && kind !== 'checkpoint')) throw new ParticipantError(TROUBLES.notNeeded);
 
     state.count = undefined;
     for (const received of all) {
@@ -244,7 +244,7 @@ async function pollService(): Promise<void> {
     if (isNew) state.receivedBoard = receivedBoard;
     if (isNew && state.key) await runTask(catchUp);
   } catch (error) {
-    if (!(error instanceof Trouble)) throw error;
+    if (!(error instanceof ParticipantError)) throw error;
     state.unreached = error.said;
   }
 

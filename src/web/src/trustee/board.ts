@@ -2,7 +2,7 @@
  * The board lists a poll's trustees and what each has submitted. It is public, and comes from the service or in a file
  * from the chair. The page uses it to show progress, and verifies every message before using it.
  */
-import type { Schema } from '../base/asked.ts';
+import type { Schema } from '../base/query.ts';
 
 /** The `format` field of the {@link Board} file that the chair sends to an offline trustee. */
 export const BOARD_FORMAT = 'yepiao/board/v1';

@@ -1,13 +1,13 @@
 /** Recognises the files that a trustee receives, by their content or by their standard names. */
 import { attempt } from '../audit/faults.ts';
 import { oneOf, wholeNumber } from '../audit/json.ts';
-import { said, shown } from '../audit/said.ts';
-import { say } from '../base/lang.ts';
+import { shown } from '../audit/said.ts';
 import { Reader, writeInOrder } from '../crypto/json.ts';
 import { isZip, readFile } from '../guide/files.ts';
 import { readSavedJson, readSavedText } from '../guide/text.ts';
+import { bilingual, t } from '../i18n/index.ts';
 import type { Place } from '../participants/custody.ts';
-import { Trouble } from '../participants/trouble.ts';
+import { ParticipantError } from '../participants/trouble.ts';
 import { readWorkFactor } from '../participants/vault.ts';
 import { BOARD_FORMAT, type Board, type Colleague } from './board.ts';
 import { describeDamagedMessage } from './words.ts';
@@ -77,9 +77,9 @@ export async function recognizeFile(file: File): Promise<Received> {
 
   // The file was most likely damaged in transit, so the error does not blame the sender.
   if (round || text.includes(BOARD_FORMAT) || file.name.startsWith('signature-'))
-    throw new Trouble(describeDamagedMessage(name));
-  throw new Trouble(
-    said(
+    throw new ParticipantError(describeDamagedMessage(name));
+  throw new ParticipantError(
+    bilingual(
       `不认识 ${name} 这个文件。请看看是不是选错了；收到的文件不要改名，record.zip 不要解压。`,
       `${name} was not recognised. Check that it is the right file. Do not rename files or unzip record.zip.`,
     ),
@@ -93,7 +93,7 @@ export function plainBoard(name: string, place: Place | undefined): Board {
     ...idle,
     place: number,
     member: number,
-    name: say(said(`第 ${number} 号`, `Member ${number}`)),
+    name: t(bilingual(`第 ${number} 号`, `Member ${number}`)),
     messages: ['', '', ''],
   });
   const trustees = place

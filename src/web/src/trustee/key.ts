@@ -1,7 +1,7 @@
 /** An open key file. The key and passphrase exist only in this object's private fields, and are dropped with it. */
 import { item } from '../audit/election/trustees.ts';
 import { attempt } from '../audit/faults.ts';
-import { said } from '../audit/said.ts';
+import { bilingual } from '../i18n/text.ts';
 import {
   findHolder,
   firstMessage,
@@ -17,7 +17,7 @@ import {
 import { decryptSums, signStatement, type ToDecrypt } from '../participants/decrypt.ts';
 import { readText } from '../participants/member.ts';
 import { advanceSeat, exchangedMessages, messagesOf, type Table } from '../participants/seat.ts';
-import { Trouble } from '../participants/trouble.ts';
+import { ParticipantError } from '../participants/trouble.ts';
 import { openVault, sealVault, readWorkFactor } from '../participants/vault.ts';
 import { saveMarks, readMarks } from './marks.ts';
 
@@ -145,8 +145,8 @@ export class Key {
 
     // A page cannot tell whether a download was saved, so the new file alone is not enough.
     if (isRemembered || this.#cameLocked) return holder;
-    throw new Trouble(
-      said(
+    throw new ParticipantError(
+      bilingual(
         '这个浏览器记不住您签过什么。请点“收起钥匙”，打开刚刚存下的、名字里有“已签名”的钥匙文件，再做一次。',
         'This browser cannot remember what you sign. Press “Close the key”, open the newly saved key file with “signed” in its name, and try again.',
       ),

@@ -1,10 +1,10 @@
 /** The API client for a trustee who opened the page through a personal link. */
-import { said } from '../audit/said.ts';
 import { fetchJson, nextStep, Refused, text } from '../base/api.ts';
-import type { Schema } from '../base/asked.ts';
 import { takeFragment } from '../base/link.ts';
 import { remember, remembered } from '../base/memory.ts';
-import { Trouble } from '../participants/trouble.ts';
+import type { Schema } from '../base/query.ts';
+import { bilingual } from '../i18n/text.ts';
+import { ParticipantError } from '../participants/trouble.ts';
 import { boardOf, type Board } from './board.ts';
 
 type View = Schema<'TrusteeView'>;
@@ -15,7 +15,7 @@ function explain(reason: unknown): never {
   if (!(reason instanceof Refused)) throw reason;
   const detail = reason.fields[0]?.detail ?? reason.message;
   const next = nextStep(reason);
-  throw new Trouble(said(`${detail}。${next.zh}`, `${detail}. ${next.en}`));
+  throw new ParticipantError(bilingual(`${detail}。${next.zh}`, `${detail}. ${next.en}`));
 }
 
 /** Fetches a poll's public data. Returns `undefined` while the poll is a draft. */
@@ -76,8 +76,8 @@ export class Link {
 export const fetchCheckpoint = (poll: string): Promise<string> =>
   text(`polls/${poll}/log/checkpoint`, { fresh: true }).catch((reason: unknown) => {
     if (reason instanceof Refused && reason.status === 404)
-      throw new Trouble(
-        said(
+      throw new ParticipantError(
+        bilingual(
           '投票开始以后才有防改码，请到时再来。',
           'Checkpoints are available once voting has begun. Please come back then.',
         ),

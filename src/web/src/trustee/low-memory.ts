@@ -1,7 +1,7 @@
 /** Explains failures on devices that cannot spare the 256 MiB that a key file's encryption needs. */
 import { forget, remember, remembered } from '../base/memory.ts';
 import { task } from '../guide/task.ts';
-import { Trouble } from '../participants/trouble.ts';
+import { ParticipantError } from '../participants/trouble.ts';
 import { isOutOfMemory } from '../participants/vault.ts';
 import { TROUBLES } from './words.ts';
 
@@ -13,7 +13,7 @@ export async function guardMemory<T>(work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {
-    throw isOutOfMemory(error) ? new Trouble(TROUBLES.lowMemory) : error;
+    throw isOutOfMemory(error) ? new ParticipantError(TROUBLES.lowMemory) : error;
   } finally {
     forget(WORKING_KEY);
   }

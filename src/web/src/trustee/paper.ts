@@ -1,8 +1,8 @@
 /** Backs up an encrypted key file on paper, as QR codes in the format `YPK1.<number>.<count>.<check>.<base64url>.` */
-import { said } from '../audit/said.ts';
 import { base64url, fromBase64url } from '../crypto/bytes.ts';
+import { bilingual } from '../i18n/text.ts';
 import { digestOf } from '../participants/digits.ts';
-import { Trouble } from '../participants/trouble.ts';
+import { ParticipantError } from '../participants/trouble.ts';
 
 /** Small enough for a QR code to be readable in a handheld photo. */
 const CHARACTERS_PER_CODE = 450;
@@ -32,15 +32,15 @@ export function readCodes(scanned: string): Uint8Array | number[] {
   const codes = [...scanned.replace(/\s/g, '').matchAll(/YPK1\.([1-9])\.([1-9])\.([0-9a-f]{8})\.([\w-]+)\./g)];
   const [, , count, check] = codes[0] ?? [];
   if (!count)
-    throw new Trouble(
-      said(
+    throw new ParticipantError(
+      bilingual(
         '这不是备份纸上的码。每个码以 YPK1 开头，以一个点结尾。',
         'This code is not from the paper copy. Each begins with YPK1 and ends with a full stop.',
       ),
     );
   if (codes.some((code) => code[3] !== check))
-    throw new Trouble(
-      said(
+    throw new ParticipantError(
+      bilingual(
         '这些码不是同一张备份纸上的。请清空下面的框，重新来。',
         'These codes come from different sheets. Clear the box below and start again.',
       ),
@@ -54,8 +54,8 @@ export function readCodes(scanned: string): Uint8Array | number[] {
   const text = numbers.map((number) => pieces.get(number)).join('');
   const file = checksumOf(text) === check && fromBase64url(text);
   if (!file)
-    throw new Trouble(
-      said(
+    throw new ParticipantError(
+      bilingual(
         '有的字输错了。请对着备份纸再看一遍，或者改用照片。',
         'A character is wrong. Compare with the sheet, or use photos.',
       ),

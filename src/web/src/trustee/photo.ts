@@ -1,8 +1,9 @@
 /** Reads a QR code from a photo, on this computer. */
 import decodeQR from 'qr/decode.js';
 import { attempt } from '../audit/faults.ts';
-import { said, shown } from '../audit/said.ts';
-import { Trouble } from '../participants/trouble.ts';
+import { shown } from '../audit/said.ts';
+import { bilingual } from '../i18n/text.ts';
+import { ParticipantError } from '../participants/trouble.ts';
 
 /** The sizes to try, in pixels along the longer side. The decoder often fails at one size and succeeds at another. */
 const SIZES = [1400, 1000, 2200, 700];
@@ -10,8 +11,8 @@ const SIZES = [1400, 1000, 2200, 700];
 export async function readPhoto(file: File): Promise<string> {
   const name = shown(file.name);
   const picture = await createImageBitmap(file).catch(() => {
-    throw new Trouble(
-      said(`${name} 打不开。请用 JPG 或 PNG 格式的照片。`, `${name} could not be opened. Use a JPG or PNG photo.`),
+    throw new ParticipantError(
+      bilingual(`${name} 打不开。请用 JPG 或 PNG 格式的照片。`, `${name} could not be opened. Use a JPG or PNG photo.`),
     );
   });
 
@@ -28,8 +29,8 @@ export async function readPhoto(file: File): Promise<string> {
     if (code) return code;
   }
 
-  throw new Trouble(
-    said(
+  throw new ParticipantError(
+    bilingual(
       `${name} 里的码看不清。请把纸放平，正对着拍，一张照片只拍一个码。`,
       `No code could be read in ${name}. Lay the sheet flat and photograph one code at a time, from directly above.`,
     ),

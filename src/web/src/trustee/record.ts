@@ -1,20 +1,21 @@
 /** Verifies the whole record with the auditor's workers, and compares it with the trustee's saved checkpoints. */
 import { computed } from 'vue';
-import { said, shown, type Said } from '../audit/said.ts';
+import { shown } from '../audit/said.ts';
 import { task } from '../guide/task.ts';
+import { bilingual, type Bilingual } from '../i18n/text.ts';
 import { toDecrypt } from '../participants/decrypt.ts';
-import { Trouble } from '../participants/trouble.ts';
+import { ParticipantError } from '../participants/trouble.ts';
 import { fetchRecord } from '../verify/service.ts';
 import { useSession } from '../verify/session.ts';
 
-const NO_RECORD = said('这不是选举档案 record.zip。', 'This is not the election record (record.zip).');
-const OTHER_ZIP = said(
+const NO_RECORD = bilingual('这不是选举档案 record.zip。', 'This is not the election record (record.zip).');
+const OTHER_ZIP = bilingual(
   '这个压缩包不是选举档案。record.zip 要原样放进来，不要解压再压缩；别的压缩包请先解压，再选里面的文件。',
   'This zip file is not the record. Add record.zip exactly as you received it, without unzipping it. For any other zip file, unzip it first and choose the files inside.',
 );
-const CANCELLED = said('这次表决已经取消，不开票。', 'The poll was cancelled, so there is nothing to decrypt.');
-const OTHER_POLL = said('这是另一次表决的档案。', 'This is the record of another poll.');
-const NOT_FETCHED = said(
+const CANCELLED = bilingual('这次表决已经取消，不开票。', 'The poll was cancelled, so there is nothing to decrypt.');
+const OTHER_POLL = bilingual('这是另一次表决的档案。', 'This is the record of another poll.');
+const NOT_FETCHED = bilingual(
   '档案没有下载下来。请检查网络，再试一次。',
   'The record could not be downloaded. Check your connection and try again.',
 );
@@ -25,7 +26,7 @@ export function useRecord(poll: () => string) {
   const report = computed(() => (audit.opened.value?.kind === 'record' ? audit.opened.value.report : undefined));
 
   /** The reason why the record must not be signed, if there is one. */
-  const objection = computed((): Said | undefined => {
+  const objection = computed((): Bilingual | undefined => {
     const opened = audit.opened.value;
     const held = audit.held.value;
     if (!opened) return undefined;
@@ -40,20 +41,20 @@ export function useRecord(poll: () => string) {
     const name = shown(broken.name);
     const { zh, en } = broken.said;
     const needs = broken.needs ?? '';
-    return said(`${name}：${zh} ${needs}`, `${name}: ${en} ${needs}`);
+    return bilingual(`${name}：${zh} ${needs}`, `${name}: ${en} ${needs}`);
   });
 
   function throwProblem(): void {
-    if (audit.state.problem) throw new Trouble(audit.state.problem);
+    if (audit.state.problem) throw new ParticipantError(audit.state.problem);
   }
 
   /** These are compared with every record opened in this tab, so that checking again does not clear an objection. */
   const checkpoints: File[] = [];
 
   async function check(file: File): Promise<void> {
-    task.doing = said('正在核对每一张选票，请不要关掉这一页……', 'Checking every ballot; keep this page open…');
+    task.doing = bilingual('正在核对每一张选票，请不要关掉这一页……', 'Checking every ballot; keep this page open…');
     await audit.open([file]);
-    if (audit.state.isOtherZip) throw new Trouble(OTHER_ZIP);
+    if (audit.state.isOtherZip) throw new ParticipantError(OTHER_ZIP);
     throwProblem();
     if (report.value && checkpoints.length > 0) await audit.keep(checkpoints).then(throwProblem);
   }
@@ -70,16 +71,16 @@ export function useRecord(poll: () => string) {
     check,
     async fetch(): Promise<void> {
       const showProgress = (percent: number): void =>
-        void (task.doing = said(`正在下载档案：${percent}%`, `Fetching the record: ${percent}%`));
+        void (task.doing = bilingual(`正在下载档案：${percent}%`, `Fetching the record: ${percent}%`));
       const record = await fetchRecord(poll(), new AbortController().signal, (part) =>
         showProgress(Math.floor(100 * part)),
       );
-      if (!record) throw new Trouble(NOT_FETCHED);
+      if (!record) throw new ParticipantError(NOT_FETCHED);
       await check(new File([record], 'record.zip'));
     },
     hold(files: readonly File[]): Promise<void> {
       if (!report.value)
-        throw new Trouble(said('请先核对档案，再放防改码。', 'Check the record first, then add the checkpoints.'));
+        throw new ParticipantError(bilingual('请先核对档案，再放防改码。', 'Check the record first, then add the checkpoints.'));
       checkpoints.push(...files);
       return audit.keep(files).then(throwProblem);
     },

@@ -3,7 +3,7 @@
  * board.
  */
 import { computed, shallowReactive } from 'vue';
-import type { Said } from '../audit/said.ts';
+import type { Bilingual } from '../i18n/text.ts';
 import type { Place } from '../participants/custody.ts';
 import { hasEnoughSignatures, type ToDecrypt } from '../participants/decrypt.ts';
 import { isSingleFile } from '../verify/work/start.ts';
@@ -19,7 +19,7 @@ interface State {
   /** The board as received from the service or the chair. */
   receivedBoard: Board;
   /** The error from the last attempt to reach the service. */
-  unreached: Said;
+  unreached: Bilingual;
   /** A new key file. It is used only after the trustee has saved and reopened it. */
   fresh: Uint8Array;
   /** The key file that was chosen, encrypted. */

@@ -1,13 +1,13 @@
 /** Separates a file's failed checks, which are always visible, from those that can be collapsed. */
 import { isWrong, type Ran } from '../audit/report.ts';
-import { said, type Said } from '../audit/said.ts';
 import { ARCHIVE_CHECKS, RECORD_CHECKS, type Words } from '../audit/check-words.ts';
-import { W } from './words.ts';
+import { bilingual, type Bilingual } from '../i18n/text.ts';
+import { W as TEXTS } from './words.ts';
 import type { Audited } from './work/messages.ts';
 
 /** A problem and its location in the record or archive. */
 export interface Finding {
-  readonly said: Said;
+  readonly said: Bilingual;
   readonly file?: string;
   readonly offset?: number;
   readonly height?: number | undefined;
@@ -15,7 +15,7 @@ export interface Finding {
 
 export interface CheckGroup {
   /** The heading, if the checks belong to an archive within a record. */
-  readonly title?: Said;
+  readonly title?: Bilingual;
   readonly checks: readonly Ran<string, Finding>[];
   readonly words: Readonly<Record<string, Words>>;
 }
@@ -25,8 +25,8 @@ function groupsOf(opened: Audited): CheckGroup[] {
   const [people, area] = opened.report.archives;
   return [
     { checks: opened.report.checks, words: RECORD_CHECKS },
-    { title: W.byPeople, checks: people.checks, words: ARCHIVE_CHECKS },
-    { title: W.byArea, checks: area.checks, words: ARCHIVE_CHECKS },
+    { title: TEXTS.byPeople, checks: people.checks, words: ARCHIVE_CHECKS },
+    { title: TEXTS.byArea, checks: area.checks, words: ARCHIVE_CHECKS },
   ];
 }
 
@@ -41,9 +41,9 @@ export function sortChecks(opened: Audited, isDamaged: boolean): Record<'failed'
   return { failed: selectGroups(true), others: selectGroups(false) };
 }
 
-export const nameChecks = (groups: readonly CheckGroup[]): Said[] =>
+export const nameChecks = (groups: readonly CheckGroup[]): Bilingual[] =>
   groups.flatMap(({ title, checks, words }) =>
     checks
       .flatMap(({ check }) => words[check]?.name ?? [])
-      .map((name) => (title ? said(title.zh + ' ' + name.zh, title.en + ' ' + name.en) : name)),
+      .map((name) => (title ? bilingual(title.zh + ' ' + name.zh, title.en + ' ' + name.en) : name)),
   );

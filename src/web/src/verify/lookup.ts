@@ -1,17 +1,18 @@
 /** Finds a ballot in an audited record and reports its status, without contacting the server. */
 import type { LoggedBallot } from '../audit/record/log.ts';
-import { said, shown, type Said } from '../audit/said.ts';
+import { shown } from '../audit/said.ts';
 import { moment, short } from '../base/figures.ts';
 import { parseShortCode, shortCode } from '../base/short-code.ts';
 import { base64, fromHex } from '../crypto/bytes.ts';
+import { bilingual, type Bilingual } from '../i18n/text.ts';
 import type { RecordView } from './work/messages.ts';
 
 export type Searched = Pick<RecordView, 'ballots' | 'voids' | 'stage' | 'losses'>;
 
 export interface Answer {
   readonly tone: 'good' | 'warn' | 'bad';
-  readonly headline: Said;
-  readonly detail: Said;
+  readonly headline: Bilingual;
+  readonly detail: Bilingual;
 }
 
 /** The length of a SHA-256 digest in unpadded base64. */
@@ -30,42 +31,42 @@ function findBallots(ballots: readonly LoggedBallot[], input: string): LoggedBal
 
 const INVALID_CODE: Answer = {
   tone: 'warn',
-  headline: said('这不是查票码', 'This is not a valid tracker'),
-  detail: said('查票码在回执上，是 12 位字母和数字。', 'It is on your receipt: 12 letters and digits.'),
+  headline: bilingual('这不是查票码', 'This is not a valid tracker'),
+  detail: bilingual('查票码在回执上，是 12 位字母和数字。', 'It is on your receipt: 12 letters and digits.'),
 };
 
-function describeMissing({ losses }: Searched, ballot: Said): Answer {
+function describeMissing({ losses }: Searched, ballot: Bilingual): Answer {
   const detail =
     losses.length > 0
-      ? said(
+      ? bilingual(
           '请再看一遍查票码。服务器丢过记录，这张票可能在其中：请保留回执，提出异议。',
           'Check the code for typos. The service lost entries, perhaps this one: keep the receipt and raise an objection.',
         )
-      : said(
+      : bilingual(
           '请再看一遍查票码。没有输错的话，请保留回执，提出异议。',
           'Check the code for typos. If it is right, keep the receipt and raise an objection.',
         );
   return {
     tone: 'bad',
-    headline: said(`这份档案里没有${ballot.zh}`, `This record does not contain ${ballot.en}`),
+    headline: bilingual(`这份档案里没有${ballot.zh}`, `This record does not contain ${ballot.en}`),
     detail,
   };
 }
 
 /** Explains why a ballot was not counted. Returns undefined if it counts. */
-function reasonOf({ fate }: LoggedBallot, { voids, stage }: Searched): Said | undefined {
-  if (stage === 'cancelled') return said('表决已取消，所有选票都不计。', 'The poll was cancelled; no ballot counts.');
+function reasonOf({ fate }: LoggedBallot, { voids, stage }: Searched): Bilingual | undefined {
+  if (stage === 'cancelled') return bilingual('表决已取消，所有选票都不计。', 'The poll was cancelled; no ballot counts.');
 
   switch (fate.became) {
     case 'counts':
       return undefined;
     case 'replaced':
-      return said(
+      return bilingual(
         `同一位业主后来又投了一次（第 ${fate.by} 条），这张被替换了。`,
         `It was replaced: the same owner voted again (entry ${fate.by}).`,
       );
     case 'paper':
-      return said(
+      return bilingual(
         `同一位业主交了纸质选票（第 ${fate.by} 条），以纸质选票为准。`,
         `The same owner voted on paper (entry ${fate.by}), which counts instead.`,
       );
@@ -73,7 +74,7 @@ function reasonOf({ fate }: LoggedBallot, { voids, stage }: Searched): Said | un
       const decision = voids.find(({ index }) => index === fate.by);
       const reason = shown(decision?.reason ?? '');
       const authority = shown(decision?.authority ?? '');
-      return said(
+      return bilingual(
         `这张票已作废（第 ${fate.by} 条）。理由：${reason}。决定人：${authority}`,
         `It was declared void (entry ${fate.by}). Reason: ${reason}. Decided by: ${authority}`,
       );
@@ -81,9 +82,9 @@ function reasonOf({ fate }: LoggedBallot, { voids, stage }: Searched): Said | un
   }
 }
 
-function describeFound(logged: LoggedBallot, record: Searched, ballot: Said): Answer {
+function describeFound(logged: LoggedBallot, record: Searched, ballot: Bilingual): Answer {
   const time = short(moment(logged.time));
-  const place = said(
+  const place = bilingual(
     `${time.zh} 投出，在公开记录第 ${logged.index} 条。`,
     `Cast on ${time.en}; entry ${logged.index} of the log.`,
   );
@@ -92,14 +93,14 @@ function describeFound(logged: LoggedBallot, record: Searched, ballot: Said): An
   if (reason)
     return {
       tone: 'warn',
-      headline: said(`找到了${ballot.zh}，但没有计入`, `Found ${ballot.en}, but it does not count`),
-      detail: said(place.zh + reason.zh, place.en + ' ' + reason.en),
+      headline: bilingual(`找到了${ballot.zh}，但没有计入`, `Found ${ballot.en}, but it does not count`),
+      detail: bilingual(place.zh + reason.zh, place.en + ' ' + reason.en),
     };
 
   const headline =
     record.stage === 'counted'
-      ? said(`找到了${ballot.zh}，已计入结果`, `Found ${ballot.en}: it is counted`)
-      : said(`找到了${ballot.zh}，开票时会计入`, `Found ${ballot.en}: it will be counted`);
+      ? bilingual(`找到了${ballot.zh}，已计入结果`, `Found ${ballot.en}: it is counted`)
+      : bilingual(`找到了${ballot.zh}，开票时会计入`, `Found ${ballot.en}: it will be counted`);
   return { tone: 'good', headline, detail: place };
 }
 
@@ -108,7 +109,7 @@ export function lookUp(record: Searched, input: string, whose: 'own' | 'any'): A
   const ballots = findBallots(record.ballots, input);
   if (!ballots) return [INVALID_CODE];
 
-  const ballot = whose === 'own' ? said('您的票', 'your ballot') : said('这张票', 'this ballot');
+  const ballot = whose === 'own' ? bilingual('您的票', 'your ballot') : bilingual('这张票', 'this ballot');
   return ballots.length === 0
     ? [describeMissing(record, ballot)]
     : ballots.map((logged) => describeFound(logged, record, ballot));

@@ -4,8 +4,8 @@ import { compare } from '../audit/outcome/committee.ts';
 import type { Weight } from '../audit/outcome/weight.ts';
 import type { ChoiceResult, CommitteeResult, ItemResult } from '../audit/record/decide.ts';
 import { findReservation, RECORD_STAGE_WORDS } from '../audit/record/report.ts';
-import { said, type Said } from '../audit/said.ts';
 import { CAUSES } from '../base/struck.ts';
+import { bilingual, type Bilingual } from '../i18n/text.ts';
 import { verdictOf, type Outcome } from '../public/result/verdict.ts';
 import type { Audited } from './work/messages.ts';
 
@@ -24,11 +24,11 @@ export function outcomeOf(item: ItemResult): Outcome {
     : { type: 'committee', verdict, seats: item.committee.seats, elected: seated(item).length };
 }
 
-export const stageOf = (opened: Audited): Said =>
+export const stageOf = (opened: Audited): Bilingual =>
   opened.kind === 'record' ? RECORD_STAGE_WORDS[opened.report.stage] : STAGE_WORDS[opened.report.stage];
 
 /** Returns the result's headline and details, or the poll's stage if it has no result yet. */
-export function summarize(opened: Audited): [headline: Said, ...detail: Said[]] {
+export function summarize(opened: Audited): [headline: Bilingual, ...detail: Bilingual[]] {
   if (opened.kind !== 'record' || !opened.report.items) return [stageOf(opened)];
 
   const { items, disclosure } = opened.report;
@@ -44,23 +44,23 @@ export interface RankedCandidate {
   readonly name: string;
   readonly votes: Weight;
   readonly isElected: boolean;
-  readonly standing: Said;
+  readonly standing: Bilingual;
 }
 
 const STATUS_LABELS = {
-  elected: said('当选', 'Elected'),
-  tied: said('得票相同', 'Tied'),
-  alternate: said('候补', 'Alternate'),
-  neither: said('都未过半', 'No majority'),
-  people: said('人数未过半', 'Too few voters'),
-  area: said('面积未过半', 'Too little area'),
-  chosen: said('选定', 'Chosen'),
-  runOff: said('可进入第二轮', 'Eligible for run-off'),
-  annulled: said('已撤销', 'Annulled'),
-  noSeat: said('未当选', 'Not elected'),
+  elected: bilingual('当选', 'Elected'),
+  tied: bilingual('得票相同', 'Tied'),
+  alternate: bilingual('候补', 'Alternate'),
+  neither: bilingual('都未过半', 'No majority'),
+  people: bilingual('人数未过半', 'Too few voters'),
+  area: bilingual('面积未过半', 'Too little area'),
+  chosen: bilingual('选定', 'Chosen'),
+  runOff: bilingual('可进入第二轮', 'Eligible for run-off'),
+  annulled: bilingual('已撤销', 'Annulled'),
+  noSeat: bilingual('未当选', 'Not elected'),
 };
 
-function getOptionStatus(item: CommitteeResult, position: number): Said {
+function getOptionStatus(item: CommitteeResult, position: number): Bilingual {
   if (item.isAnnulled) return STATUS_LABELS.annulled;
 
   const { approvals, alternates, ties, verdict } = item.readings.byRule;
@@ -91,7 +91,7 @@ export function listOffers({ options, isAnnulled, readings: { byRule } }: Choice
         ? STATUS_LABELS.chosen
         : !isAnnulled && byRule.runOff.includes(position)
           ? STATUS_LABELS.runOff
-          : said('', ''),
+          : bilingual('', ''),
     };
   });
 }

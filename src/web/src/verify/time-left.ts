@@ -1,12 +1,12 @@
 /** Estimates an audit's remaining time from its progress so far. */
-import { said, type Said } from '../audit/said.ts';
+import { bilingual, type Bilingual } from '../i18n/text.ts';
 import type { Progress } from './work/team.ts';
 
 /**
  * Creates an estimator for one audit. Call it with each progress update and the current time in milliseconds. It
  * returns undefined until it has enough data.
  */
-export function watchPace(): (progress: Progress, now: number) => Said | undefined {
+export function watchPace(): (progress: Progress, now: number) => Bilingual | undefined {
   let first: { readonly part: number; readonly now: number } | undefined;
   return ({ part, ballots }, now) => {
     // Ignore the setup phase, which does not predict how fast ballots are checked.
@@ -19,10 +19,10 @@ export function watchPace(): (progress: Progress, now: number) => Said | undefin
 }
 
 /** Rounds the estimate so that the text does not change too quickly to read. */
-function formatTimeLeft(exact: number): Said {
+function formatTimeLeft(exact: number): Bilingual {
   const seconds = 5 * Math.max(Math.ceil(exact / 5), 1);
-  if (seconds <= 90) return said(`大约还要 ${seconds} 秒`, `About ${seconds} seconds left`);
+  if (seconds <= 90) return bilingual(`大约还要 ${seconds} 秒`, `About ${seconds} seconds left`);
 
   const minutes = Math.round(seconds / 60);
-  return said(`大约还要 ${minutes} 分钟`, `About ${minutes} minutes left`);
+  return bilingual(`大约还要 ${minutes} 分钟`, `About ${minutes} minutes left`);
 }

@@ -1,114 +1,114 @@
 /** The sentence for each kind of incident. */
-import { said, type Said } from '../said.ts';
+import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import type { Incident } from './incident.ts';
 
 /** `delay` is the incident's count as a duration, for the kind that counts minutes. */
-export function summarizeIncident({ kind, count, names: staff, box = '' }: Incident, delay: Said): Said {
-  const names = said(staff.join('、'), staff.join(staff.length === 2 ? ' and ' : ', '));
+export function summarizeIncident({ kind, count, names: staff, box = '' }: Incident, delay: Bilingual): Bilingual {
+  const names = bilingual(staff.join('、'), staff.join(staff.length === 2 ? ' and ' : ', '));
 
-  const sentences: Record<Incident['kind'], Said> = {
-    staff_invited: said(
+  const sentences: Record<Incident['kind'], Bilingual> = {
+    staff_invited: bilingual(
       `${names.zh}的账号是会议公告发出后才邀请的，没有其他工作人员当面确认，不能排除由邀请人操作。`,
       `These accounts were invited after the meeting notice, and no colleague confirmed who uses them, so the inviter could have used them: ${names.en}.`,
     ),
-    staff_reset: said(
+    staff_reset: bilingual(
       `${names.zh}的密码由他人重置过，已经公告，但没有其他工作人员当面确认，不能排除由重置的人操作。`,
       `Somebody else reset the passwords of these accounts. This was announced, but no colleague confirmed who uses them, so that person could have used them: ${names.en}.`,
     ),
-    owners_changed: said(
+    owners_changed: bilingual(
       `有 ${count} 套房屋在名册锁定后变更了业主，都经两人核准。`,
       `Flats whose owners changed after the roll was locked, with the approval of two people: ${count}.`,
     ),
-    weights_kept: said(
+    weights_kept: bilingual(
       `有 ${count} 套房屋换了业主，可能涉及表决权拆分或合并，人数和面积仍按原名册计算。`,
       `Flats that kept their weight although a change of owner may have split or merged voters: ${count}.`,
     ),
-    boxes_unchecked: said(
+    boxes_unchecked: bilingual(
       '计票以前没有核对票箱里的信封是否全部登记。',
       'The count began without a check that every envelope in the boxes was recorded.',
     ),
-    boxes_delayed: said(
+    boxes_delayed: bilingual(
       `投票截止 ${count} 小时以后，票箱里的信封才登记完。`,
       `The envelopes in the boxes were not all recorded until ${count} hours after voting ended.`,
     ),
-    box_sealed_late: said(
+    box_sealed_late: bilingual(
       `票箱“${box}”在投票截止以后才封箱，内有 ${count} 个信封，由${names.zh}确认。`,
       `The box “${box}” was sealed after voting ended, as confirmed by ${names.en}. Envelopes in it: ${count}.`,
     ),
-    box_raised: said(
+    box_raised: bilingual(
       `${names.zh}更正了票箱“${box}”的信封数，比原来登记的多 ${count} 个。`,
       `${names.en} raised the number of envelopes in the box “${box}” by ${count}.`,
     ),
-    box_lowered: said(
+    box_lowered: bilingual(
       `${names.zh}更正了票箱“${box}”的信封数，比原来登记的少 ${count} 个。`,
       `${names.en} lowered the number of envelopes in the box “${box}” by ${count}.`,
     ),
-    box_retimed: said(
+    box_retimed: bilingual(
       `${names.zh}更正了票箱“${box}”的封箱时间。`,
       `${names.en} corrected the time at which the box “${box}” was sealed.`,
     ),
-    seal_broken: said(
+    seal_broken: bilingual(
       '开箱时发现封条破损，详见开箱记录。',
       'A seal was found broken when the boxes were opened. See the record of the opening.',
     ),
-    rejection_reversed: said(
+    rejection_reversed: bilingual(
       `有 ${count} 个信封先被判为作废，经${names.zh}复核，撤销了作废。`,
       `Rejections of envelopes that ${names.en} reversed: ${count}.`,
     ),
-    double_settled: said(
+    double_settled: bilingual(
       `有 ${count} 户交回了不止一个信封，由${names.zh}认定哪一个是业主的。`,
       `Voters with several envelopes for whom ${names.en} decided which one counts: ${count}.`,
     ),
-    envelope_unsigned: said(
+    envelope_unsigned: bilingual(
       `有 ${count} 个信封没有计入，因为没有签名。`,
       `Envelopes not counted because they were not signed: ${count}.`,
     ),
-    envelope_not_the_voter: said(
+    envelope_not_the_voter: bilingual(
       `有 ${count} 个信封没有计入，因为不是业主本人或代理人交的。`,
       `Envelopes not counted because they came from neither the voter nor a proxy: ${count}.`,
     ),
-    envelope_torn: said(
+    envelope_torn: bilingual(
       `有 ${count} 个信封没有计入，因为已经拆开或破损。`,
       `Envelopes not counted because they were open or torn: ${count}.`,
     ),
-    envelope_spoiled: said(
+    envelope_spoiled: bilingual(
       `有 ${count} 个信封没有计入，因为业主写错了。`,
       `Envelopes not counted because the voter had spoiled the ballot: ${count}.`,
     ),
-    envelope_faulty: said(
+    envelope_faulty: bilingual(
       `有 ${count} 个信封没有计入，因为有别的问题。`,
       `Envelopes not counted because of another defect: ${count}.`,
     ),
-    envelope_late: said(
+    envelope_late: bilingual(
       `有 ${count} 个信封没有计入，因为迟交或没有按时封箱。`,
       `Envelopes not counted because they arrived late or their box was sealed late: ${count}.`,
     ),
-    envelope_superseded: said(
+    envelope_superseded: bilingual(
       `有 ${count} 个信封没有计入，因为已经补发了新票。`,
       `Envelopes not counted because a replacement had been issued: ${count}.`,
     ),
-    envelope_duplicate: said(
+    envelope_duplicate: bilingual(
       `有 ${count} 个信封没有计入，因为同一户已经有一张票计入。`,
       `Envelopes not counted because another ballot of the same voter counts: ${count}.`,
     ),
-    unlisted: said(
+    unlisted: bilingual(
       `另有 ${count} 项情况没有列出，详见开箱记录。`,
       `Further incidents that are not listed here: ${count}. See the record of the opening.`,
     ),
-    opened_late: said(
+    opened_late: bilingual(
       `纸质投票按公告的时间开始。电脑里“投票开始”的记录晚了 ${delay.zh}，投票期仍从公告的时间算起。`,
       `Paper voting began at the announced time, but the service recorded this ${delay.en} later.`,
     ),
-    staff_added: said(
+    staff_added: bilingual(
       `会议公告发出后增加的工作人员：${names.zh}。`,
       `Staff added after the meeting notice: ${names.en}.`,
     ),
-    service_trustee: said(
+    service_trustee: bilingual(
       '本次只用纸质选票，由人工计票。存档的计票记录只有本系统的电子签名，没有另请他人加签。',
       'This poll used only paper ballots, which were counted by hand. Only the service signed the electronic record.',
     ),
   };
 
   const { zh, en } = sentences[kind];
-  return said(zh.replace(/\n/g, ' '), en.replace(/\n/g, ' '));
+  return bilingual(zh.replace(/\n/g, ' '), en.replace(/\n/g, ' '));
 }

@@ -21,7 +21,7 @@ import { areTotalsEqual, tallyResponses, decideConsultation, type Conduct, type 
 import type { Disclosure } from './disclosure.ts';
 import { agreesWithResponses, isPossibleElectorate } from './electorate.ts';
 import { isConsistentEntry, readEntry, type Entry } from './entry.ts';
-import { Refusal, type EvidenceFault } from './fault.ts';
+import { EvidenceError, type EvidenceFault } from './fault.ts';
 import * as F from './files.ts';
 import { findImpossibleResponse } from './lines.ts';
 import {
@@ -94,7 +94,7 @@ export function auditEvidence(source: Source): EvidenceReport | undefined {
   try {
     return container && { evidence: checkAll(new F.Files(container)) };
   } catch (error) {
-    if (error instanceof Refusal) return { fault: error.fault };
+    if (error instanceof EvidenceError) return { fault: error.fault };
     throw error;
   }
 }
@@ -114,7 +114,7 @@ function checkAll(files: F.Files): Evidence {
   const stamps = checkStamps(files, key, board, list);
 
   checkSeal(files, key, index);
-  if (!isInOrder(list?.end.endedAt ?? board?.leaf.at ?? 0, index.madeAt)) throw new Refusal('impossible_time', F.INDEX);
+  if (!isInOrder(list?.end.endedAt ?? board?.leaf.at ?? 0, index.madeAt)) throw new EvidenceError('impossible_time', F.INDEX);
 
   return { form: index.form, key: index.key, madeAt: index.madeAt, board, list, stamps };
 }
@@ -133,7 +133,7 @@ function checkPresence(files: F.Files, { entry, form, files: named }: F.Index, h
     ...(hasConsultation && isFull ? [F.LINES] : []),
   ];
   const missing = [...required, ...named.keys()].find((name) => !files.has(name));
-  if (missing !== undefined) throw new Refusal('file_missing', missing);
+  if (missing !== undefined) throw new EvidenceError('file_missing', missing);
 
   const isAllowed = (name: string): boolean => {
     if (name === F.ENTRY || F.BOARD_STAMP.test(name)) return hasBoard;
@@ -144,28 +144,28 @@ function checkPresence(files: F.Files, { entry, form, files: named }: F.Index, h
   const unknown = files.names.find(
     (name) => !isAllowed(name) || !(named.has(name) || name === F.INDEX || name === F.SEAL),
   );
-  if (unknown !== undefined) throw new Refusal('file_unknown', unknown);
+  if (unknown !== undefined) throw new EvidenceError('file_unknown', unknown);
 }
 
 /** Checks the board against its checkpoint, and the post against its leaf (step 3). */
 function checkBoard(files: F.Files, key: NoteKey, number: number): BoardEvidence {
   const signed = files.readNote(F.CHECKPOINT, key, (text) => text);
   const board = files.read(F.LEAVES, readBoard);
-  if (deriveCheckpointText(key.name, board) !== signed) throw new Refusal('board_rewritten', F.LEAVES);
+  if (deriveCheckpointText(key.name, board) !== signed) throw new EvidenceError('board_rewritten', F.LEAVES);
 
   const leaf = board.leaves.find((item): item is EntryLeaf => item.type === 'entry' && item.number === number);
-  if (!leaf || !areNumbersConsecutive(board.leaves)) throw new Refusal('entry_dropped', F.LEAVES);
+  if (!leaf || !areNumbersConsecutive(board.leaves)) throw new EvidenceError('entry_dropped', F.LEAVES);
   if (!files.has(F.ENTRY)) return { ...board, leaf, entry: undefined, attachments: [], hasEveryAttachment: false };
 
   const entry = files.digests.get(F.ENTRY) === leaf.digest ? files.read(F.ENTRY, readEntry) : undefined;
   if (entry?.number !== number || entry.kind !== leaf.kind || !key.name.endsWith(`/${entry.community}`)) {
-    throw new Refusal('entry_rewritten', F.ENTRY, number);
+    throw new EvidenceError('entry_rewritten', F.ENTRY, number);
   }
 
   const attachments = files.names.filter((name) => F.ATTACHMENT.test(name));
   const foreign = attachments.find((name) => !entry.names.includes(files.digests.get(name) ?? ''));
-  if (foreign !== undefined) throw new Refusal('other_attachment', foreign);
-  if (!isConsistentEntry(entry, leaf.at)) throw new Refusal('entry_contradicts', F.ENTRY);
+  if (foreign !== undefined) throw new EvidenceError('other_attachment', foreign);
+  if (!isConsistentEntry(entry, leaf.at)) throw new EvidenceError('entry_contradicts', F.ENTRY);
 
   const attached = new Set(attachments.map((name) => files.digests.get(name)));
   const hasEveryAttachment = entry.names.every((digest) => attached.has(digest));
@@ -185,19 +185,19 @@ function readConsultation(files: F.Files, key: NoteKey, isFull: boolean): Consul
 
   const isRecounted = isFull && end.state === 'closed';
   const misplaced = [F.VOTERS, F.TABLE].find((name) => files.has(name) !== isRecounted);
-  if (misplaced !== undefined) throw new Refusal(isRecounted ? 'file_missing' : 'file_unknown', misplaced);
+  if (misplaced !== undefined) throw new EvidenceError(isRecounted ? 'file_missing' : 'file_unknown', misplaced);
 
-  if (end.list !== opening.list) throw new Refusal('other_end', F.END);
-  if (hex(openingHash) !== end.opening) throw new Refusal('text_changed', F.OPENING);
+  if (end.list !== opening.list) throw new EvidenceError('other_end', F.END);
+  if (hex(openingHash) !== end.opening) throw new EvidenceError('text_changed', F.OPENING);
   if (files.has(F.WORDING) && files.digests.get(F.WORDING) !== opening.text)
-    throw new Refusal('text_changed', F.WORDING);
+    throw new EvidenceError('text_changed', F.WORDING);
   const wording = files.has(F.WORDING) ? files.read(F.WORDING, readWording) : undefined;
 
   const listed = files.read(F.HASHES, readHashes);
   checkNumbers(listed, end.size, F.HASHES);
   const hashes = listed.map(({ hash }) => hash);
   if (hex(rootOf([openingHash, ...hashes.flatMap((hash) => fromHex(hash) ?? [])])) !== end.root)
-    throw new Refusal('line_changed', F.HASHES);
+    throw new EvidenceError('line_changed', F.HASHES);
 
   const lines = isFull ? checkResponses(files, hashes) : undefined;
   return {
@@ -222,15 +222,15 @@ function checkNumbers(
 ): void {
   const isPresent = new Map<number, boolean>();
   for (const { number, hash } of items) {
-    if (number < 1 || number >= size || isPresent.has(number)) throw new Refusal('line_added', file, number);
+    if (number < 1 || number >= size || isPresent.has(number)) throw new EvidenceError('line_added', file, number);
     isPresent.set(number, hash !== MISSING_RESPONSE_HASH);
   }
 
   for (let number = 1; number < size; number += 1)
-    if (!isPresent.get(number)) throw new Refusal('line_dropped', file, number);
+    if (!isPresent.get(number)) throw new EvidenceError('line_dropped', file, number);
 
   const moved = items.find(({ number }, index) => number !== index + 1);
-  if (moved) throw new Refusal('line_reordered', file, moved.number);
+  if (moved) throw new EvidenceError('line_reordered', file, moved.number);
 }
 
 /** Reads the responses and checks each one against its hash (step 6). */
@@ -242,7 +242,7 @@ function checkResponses(files: F.Files, hashes: readonly DigestText[]): Line[] {
   checkNumbers(lines, hashes.length + 1, F.LINES);
 
   const changed = read.find(({ hash }, index) => hash !== hashes[index]);
-  if (changed) throw new Refusal('line_changed', F.LINES, changed.line.number);
+  if (changed) throw new EvidenceError('line_changed', F.LINES, changed.line.number);
   return lines;
 }
 
@@ -255,50 +255,50 @@ function checkConsultation(
   const { opening, wording, end } = list;
   const electorate = files.has(F.VOTERS) ? readSignedElectorate(files, end) : undefined;
 
-  if (!isPossibleOpening(opening, wording)) throw new Refusal('impossible_opening', F.OPENING);
-  if (!isPossibleEnd(opening, end)) throw new Refusal('impossible_end', F.END);
+  if (!isPossibleOpening(opening, wording)) throw new EvidenceError('impossible_opening', F.OPENING);
+  if (!isPossibleEnd(opening, end)) throw new EvidenceError('impossible_end', F.END);
   checkParts(files, list);
   const impossible = findImpossibleResponse(list);
-  if (impossible) throw new Refusal('impossible_line', F.LINES, impossible.number);
-  if (!areRestoresPossible(list, board)) throw new Refusal('false_restore', F.END);
+  if (impossible) throw new EvidenceError('impossible_line', F.LINES, impossible.number);
+  if (!areRestoresPossible(list, board)) throw new EvidenceError('false_restore', F.END);
   checkTotals(opening, end);
 
   const counted = electorate ? checkCount(files, list, electorate) : list;
   const checked = { ...counted, disclosure: board && checkResult(board, counted) };
-  if (electorate && !agreesWithResponses(electorate, checked)) throw new Refusal('impossible_electorate', F.VOTERS);
+  if (electorate && !agreesWithResponses(electorate, checked)) throw new EvidenceError('impossible_electorate', F.VOTERS);
   return checked;
 }
 
 function readSignedElectorate(files: F.Files, end: End): Electorate {
-  if (files.digests.get(F.VOTERS) !== end.voters) throw new Refusal('other_electorate', F.VOTERS);
+  if (files.digests.get(F.VOTERS) !== end.voters) throw new EvidenceError('other_electorate', F.VOTERS);
   const electorate = files.read(F.VOTERS, readElectorate);
-  if (files.digests.get(F.TABLE) !== end.table) throw new Refusal('other_table', F.TABLE);
+  if (files.digests.get(F.TABLE) !== end.table) throw new EvidenceError('other_table', F.TABLE);
   return electorate;
 }
 
 /** Requires the board whenever a result must have been posted, so that a forger cannot skip checks by omitting it. */
 function checkParts(files: F.Files, { opening: { purpose }, end }: ConsultationEvidence): void {
   const isPosted = end.state === 'closed' ? purpose !== 'petition' : purpose === 'signed_vote' && end.size > 1;
-  if (files.has(F.LEAVES) !== isPosted) throw new Refusal(isPosted ? 'file_missing' : 'file_unknown', F.LEAVES);
-  if (purpose === 'petition' && !files.has(F.LINES)) throw new Refusal('file_missing', F.LINES);
+  if (files.has(F.LEAVES) !== isPosted) throw new EvidenceError(isPosted ? 'file_missing' : 'file_unknown', F.LEAVES);
+  if (purpose === 'petition' && !files.has(F.LINES)) throw new EvidenceError('file_missing', F.LINES);
 }
 
 function checkTotals(opening: Opening, { totals, size }: End): void {
   if (!totals) return;
-  if (!areTotalsPossible(opening, totals, size - 1)) throw new Refusal('other_totals', F.END);
+  if (!areTotalsPossible(opening, totals, size - 1)) throw new EvidenceError('other_totals', F.END);
   if (totals.verdict !== (opening.subject && decideConsultation(opening.subject, totals)))
-    throw new Refusal('other_verdict', F.END);
+    throw new EvidenceError('other_verdict', F.END);
 }
 
 /** Recounts the responses, checks the totals and the table, and adds the findings to the returned evidence. */
 function checkCount(files: F.Files, list: ConsultationEvidence, electorate: Electorate): ConsultationEvidence {
   const { opening, end, lines = [] } = list;
-  if (!isPossibleElectorate(electorate, opening)) throw new Refusal('impossible_electorate', F.VOTERS);
+  if (!isPossibleElectorate(electorate, opening)) throw new EvidenceError('impossible_electorate', F.VOTERS);
 
   const { totals, statuses, counted, conduct } = tallyResponses(opening, lines, electorate);
-  if (!end.totals || !areTotalsEqual(totals, end.totals)) throw new Refusal('other_totals', F.END);
+  if (!end.totals || !areTotalsEqual(totals, end.totals)) throw new EvidenceError('other_totals', F.END);
   if (!files.read(F.TABLE, (csv) => agreesWithCount(csv, list, counted)))
-    throw new Refusal('table_contradicts', F.TABLE);
+    throw new EvidenceError('table_contradicts', F.TABLE);
   return { ...list, statuses, conduct, hasRoll: electorate.hasRoll };
 }
 
@@ -319,7 +319,7 @@ function checkStamps(
     .filter((file) => file.startsWith('stamps/'))
     .map((file) => {
       const stamp = files.read(file, (bytes) => openStamp(bytes, findDigest(file) ?? ''));
-      if (typeof stamp === 'string') throw new Refusal('other_stamp', file);
+      if (typeof stamp === 'string') throw new EvidenceError('other_stamp', file);
       return { file, ...stamp };
     });
 }
@@ -335,5 +335,5 @@ function checkSeal(files: F.Files, key: NoteKey, index: F.Index): void {
   const changed = [[F.INDEX, sealed] as const, ...index.files].find(
     ([name, digest]) => files.digests.get(name) !== digest,
   );
-  if (changed) throw new Refusal('file_changed', changed[0]);
+  if (changed) throw new EvidenceError('file_changed', changed[0]);
 }

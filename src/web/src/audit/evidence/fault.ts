@@ -40,7 +40,7 @@ export interface EvidenceFault {
 }
 
 /** Ends the audit at the first check that fails. */
-export class Refusal extends Error {
+export class EvidenceError extends Error {
   readonly fault: EvidenceFault;
 
   constructor(check: EvidenceCheck, file?: string, number?: number) {

@@ -6,7 +6,7 @@ import { Note, type NoteKey } from '../../crypto/log/note.ts';
 import type { Source } from '../input.ts';
 import { digestText, oneOf, readCanonical, wholeNumber, type DigestText } from '../json.ts';
 import { Container, NotAZip } from '../zip/container.ts';
-import { Refusal } from './fault.ts';
+import { EvidenceError } from './fault.ts';
 import { orNull } from './list.ts';
 
 export const INDEX = 'evidence.json';
@@ -81,14 +81,14 @@ export class Files {
     this.container = container;
 
     const unknown = [...container.listed].find((name) => findLimit(name) === undefined);
-    if (unknown !== undefined) throw new Refusal('file_unknown', unknown);
+    if (unknown !== undefined) throw new EvidenceError('file_unknown', unknown);
     const [doubled] = container.doubled;
-    if (doubled !== undefined) throw new Refusal('file_doubled', doubled);
-    if (container.faults.length > 0) throw new Refusal('container');
+    if (doubled !== undefined) throw new EvidenceError('file_doubled', doubled);
+    if (container.faults.length > 0) throw new EvidenceError('container');
 
     for (const name of container.names) {
       const finished = container.stream(name)?.finish();
-      if (!finished || finished.fault) throw new Refusal('container', name);
+      if (!finished || finished.fault) throw new EvidenceError('container', name);
       this.digests.set(name, finished.digest);
     }
   }
@@ -105,12 +105,12 @@ export class Files {
   /** Parses a file with `read`. If it throws a `Fault`, the file is reported as `malformed`. */
   read<T>(name: string, read: (bytes: Uint8Array) => T): T {
     const bytes = this.container.stream(name)?.undigested.take(Number.MAX_SAFE_INTEGER);
-    if (!bytes) throw new Refusal('file_missing', name);
+    if (!bytes) throw new EvidenceError('file_missing', name);
 
     try {
       return read(bytes);
     } catch (error) {
-      throw error instanceof Fault ? new Refusal('malformed', name) : error;
+      throw error instanceof Fault ? new EvidenceError('malformed', name) : error;
     }
   }
 
@@ -123,9 +123,9 @@ export class Files {
       try {
         note.verifyBy(key);
       } catch {
-        throw new Refusal('signature', name);
+        throw new EvidenceError('signature', name);
       }
-      if (signatures.length > 1) throw new Refusal('signature', name);
+      if (signatures.length > 1) throw new EvidenceError('signature', name);
 
       return read(note.text, hex(digestOfText(note.text)));
     });

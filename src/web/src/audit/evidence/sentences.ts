@@ -1,6 +1,6 @@
 /** Reads a posted result, whose sentences are fixed by docs/spec/evidence.md. */
 import type { MatterVerdict } from '../outcome/matter.ts';
-import { Refusal } from './fault.ts';
+import { EvidenceError } from './fault.ts';
 import { ENTRY } from './files.ts';
 
 export const VERDICT_NAMES: Readonly<Record<MatterVerdict, string>> = {
@@ -12,7 +12,7 @@ export const VERDICT_NAMES: Readonly<Record<MatterVerdict, string>> = {
 
 /** Refuses the entry unless the condition holds. */
 export function ensure(condition: unknown): asserts condition {
-  if (!condition) throw new Refusal('entry_contradicts', ENTRY);
+  if (!condition) throw new EvidenceError('entry_contradicts', ENTRY);
 }
 
 /** The lines of a text, which are consumed in order. */

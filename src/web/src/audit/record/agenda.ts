@@ -43,15 +43,15 @@ export interface ChoiceItem {
 /**
  * Formats a scope as `3栋、5栋2单元`, adding any missing suffixes. Certificates contain this text, so it must never change.
  */
-export function labelExtent(extent: readonly Part[]): string {
+export function labelExtent(scope: readonly Part[]): string {
   const addSuffix = (name: string, suffix: string): string => (/[0-9A-Za-z]$/.test(name) ? name + suffix : name);
-  return extent.map(({ building, stair = '' }) => addSuffix(building, '栋') + addSuffix(stair, '单元')).join('、');
+  return scope.map(({ building, stair = '' }) => addSuffix(building, '栋') + addSuffix(stair, '单元')).join('、');
 }
 
 /** "None of these" and "abstain", which follow the options on the ballot and in the totals. */
 export const NONE_ABSTAIN: readonly string[] = ['都不同意', '弃权'];
 
 /** Whether a unit is in scope. An empty scope covers the whole community. */
-export const covers = (extent: readonly Part[], unit: Part): boolean =>
-  extent.length === 0 ||
-  extent.some(({ building, stair }) => building === unit.building && (stair === undefined || stair === unit.stair));
+export const covers = (scope: readonly Part[], unit: Part): boolean =>
+  scope.length === 0 ||
+  scope.some(({ building, stair }) => building === unit.building && (stair === undefined || stair === unit.stair));

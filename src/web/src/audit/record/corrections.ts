@@ -4,8 +4,9 @@
  */
 import { utf8 } from '../../crypto/bytes.ts';
 import type { Json } from '../../crypto/json.ts';
+import type { Bilingual } from '../../i18n/text.ts';
 import { attempt } from '../faults.ts';
-import { at, nth, type Said } from '../said.ts';
+import { at, nth } from '../said.ts';
 import type { Work } from './audit.ts';
 import { certificateFaults } from './certificate.ts';
 import { DecideFault, type ItemResult } from './decide.ts';
@@ -26,7 +27,7 @@ export interface Basis {
   readonly keys: Opening['keys'];
   /** Adds a sheet to the decrypted totals. Throws a `DecideFault`. */
   decideWith(sheet: Sheet): readonly ItemResult[];
-  listSheetFaults(sheet: Sheet): readonly Said[];
+  listSheetFaults(sheet: Sheet): readonly Bilingual[];
   /** Builds the payload of an ordinary certificate for these items. */
   buildCertificate(items: readonly ItemResult[]): Readonly<Record<string, Json>>;
 }
@@ -41,7 +42,7 @@ export function findCertificate(
   return { file: CERTIFICATE, bytes: work.files.get(CERTIFICATE) ?? new Uint8Array() };
 }
 
-function applyRemedy(remedy: Remedy, before: Count, basis: Basis): Count | Said {
+function applyRemedy(remedy: Remedy, before: Count, basis: Basis): Count | Bilingual {
   if (remedy.type !== 'recount') return before;
 
   const { value: sheet, fault } = attempt(() => readSheet(utf8(remedy.sheet), basis.keys.paper));

@@ -3,8 +3,9 @@
  * late (protocol.md Part I section 19).
  */
 import type { Reader } from '../../crypto/json.ts';
+import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { digestText, wholeNumber, type DigestText } from '../json.ts';
-import { nth, said, type Said } from '../said.ts';
+import { nth } from '../said.ts';
 import { MAX_NAME, minute } from './annex.ts';
 import type { Setup, Work } from './audit.ts';
 import { ENVELOPES } from './files.ts';
@@ -46,11 +47,11 @@ function findFault(
   loggedAt: number | undefined,
   items: number,
   { from, end }: { readonly from: number; readonly end: number },
-): Said | undefined {
-  if (loggedAt === undefined) return said('公开记录的这一条不是纸质选票', 'the log has no paper ballot at this index');
+): Bilingual | undefined {
+  if (loggedAt === undefined) return bilingual('公开记录的这一条不是纸质选票', 'the log has no paper ballot at this index');
   const methodCount = [proxy, guardian, help].filter(Boolean).length;
   if (methodCount > 1 || (methodCount === 0 && !afterwards))
-    return said('没有写清是哪一种情况', 'expected exactly one return method');
+    return bilingual('没有写清是哪一种情况', 'expected exactly one return method');
 
   const agent = proxy ?? guardian;
   if (
@@ -59,21 +60,21 @@ function findFault(
       agent.items.length === 0 ||
       agent.items.some((item, at) => item >= (agent.items[at + 1] ?? items)))
   ) {
-    return said('代理没有扫描件，或者事项不对', 'a vote through an agent needs a scan and agenda items from this poll');
+    return bilingual('代理没有扫描件，或者事项不对', 'a vote through an agent needs a scan and agenda items from this poll');
   }
 
   if (help && (help.scans.length === 0 || !areTwoDistinctNames(help.witnesses)))
-    return said('帮扶没有扫描件，或者不是两人见证', 'an assisted vote needs a scan and two witnesses');
+    return bilingual('帮扶没有扫描件，或者不是两人见证', 'an assisted vote needs a scan and two witnesses');
   if (box !== undefined && !(afterwards && isPlainName(box, MAX_NAME)))
-    return said('票箱没有名称，或者没有封箱的记录', 'a ballot box needs a name and a sealing record');
+    return bilingual('票箱没有名称，或者没有封箱的记录', 'a ballot box needs a name and a sealing record');
 
   if (!afterwards) return undefined;
-  if (!areTwoDistinctNames(afterwards.tellers)) return said('不是两名计票人补录的', 'not entered by two tellers');
+  if (!areTwoDistinctNames(afterwards.tellers)) return bilingual('不是两名计票人补录的', 'not entered by two tellers');
   const { received } = afterwards;
   // A ballot box may be sealed exactly at the deadline, since its ballots arrived earlier.
   const isLate = box === undefined ? received >= end : received > end;
   return received < from || isLate || received > loggedAt
-    ? said('不是在投票期间、补录以前收到的', 'must be received during voting and before it is logged')
+    ? bilingual('不是在投票期间、补录以前收到的', 'must be received during voting and before it is logged')
     : undefined;
 }
 
@@ -97,11 +98,11 @@ export function checkEnvelopes(
       if (note.proxy) principals.set(note.proxy.agent, represented);
       const fault =
         (notes[at - 1]?.index ?? -1) >= note.index
-          ? said('序号没有大于前一行', 'must come after the previous entry')
+          ? bilingual('序号没有大于前一行', 'must come after the previous entry')
           : history.notices.get(note.digest) !== note.index + 1
-            ? said('公开记录里，没有紧跟在这张纸质选票后面', 'not logged immediately after its paper ballot')
+            ? bilingual('公开记录里，没有紧跟在这张纸质选票后面', 'not logged immediately after its paper ballot')
             : represented > rules.proxyCap
-              ? said('一个人代理的户数超过规则的上限', 'a proxy represents more voters than the rule set allows')
+              ? bilingual('一个人代理的户数超过规则的上限', 'a proxy represents more voters than the rule set allows')
               : findFault(note, times.get(note.index), announced.items.length, voting);
       if (fault) work.fail('log', ENVELOPES, inLine(nth(at), fault));
     });

@@ -6,8 +6,9 @@ import { moment } from '../../base/figures.ts';
 import { textOf, utf8 } from '../../crypto/bytes.ts';
 import { readSorted } from '../../crypto/json.ts';
 import { Note } from '../../crypto/log/note.ts';
+import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { attempt } from '../faults.ts';
-import { said, shown, type Said } from '../said.ts';
+import { shown } from '../said.ts';
 import { noteAsSent } from '../saved.ts';
 import { readStamp, STAMP_FAULTS, STAMP_UNCHECKED, toOpensslCommand } from '../stamp.ts';
 import { CERTIFICATE, OPENING } from './files.ts';
@@ -17,15 +18,15 @@ import type { RecordReport } from './report.ts';
 /** Whether a file belongs to the record, and what it says. */
 export interface Verdict {
   readonly holds: boolean;
-  readonly said: Said;
+  readonly said: Bilingual;
   /** The command that checks a time stamp's signature. */
   readonly command?: string;
 }
 
 const FIRST_LINE = 'yepiao/extract/v1';
-const STATEMENT = said('这一户有一张表决票计入了结果。', 'A ballot of this household was counted.');
+const STATEMENT = bilingual('这一户有一张表决票计入了结果。', 'A ballot of this household was counted.');
 
-const refuse = (fault: Said): Verdict => ({ holds: false, said: fault });
+const refuse = (fault: Bilingual): Verdict => ({ holds: false, said: fault });
 
 /** A ruling changes nobody's participation, so proofs and timestamps for a superseded certificate remain valid. */
 const hasCertificate = ({ digests, rulings }: Pick<RecordReport, 'digests' | 'rulings'>, digest: string): boolean =>
@@ -49,14 +50,14 @@ export function holdExtract(
     /^(?:0|[1-9]\d{0,17})$/.test(voter) &&
     statement === STATEMENT.zh + STATEMENT.en;
   if (!isWellFormed || rest.length !== 1 || !isStringArray(flats))
-    return refuse(said('参加证明不完整，或者被改过', 'not a proof of participation: expected six lines'));
+    return refuse(bilingual('参加证明不完整，或者被改过', 'not a proof of participation: expected six lines'));
 
-  if (!opening || origin !== opening.origin) return refuse(said('这是另一次表决的参加证明', 'belongs to another poll'));
+  if (!opening || origin !== opening.origin) return refuse(bilingual('这是另一次表决的参加证明', 'belongs to another poll'));
   const { fault } = attempt(() => note.value.verifyBy(receiptKey(opening)));
   if (fault) return refuse(fault);
   if (!hasCertificate(record, certificate)) {
     return refuse(
-      said(
+      bilingual(
         '参加证明写的结果证书不在这份档案里',
         'the proof of participation refers to a certificate that is not in the record',
       ),
@@ -67,7 +68,7 @@ export function holdExtract(
   const en = shown(flats.join(', '));
   return {
     holds: true,
-    said: said(
+    said: bilingual(
       `系统签名证明：${zh}（名册第 ${voter} 号）有一张表决票计入了这个结果。它不说明是谁投的、怎么投的、选了什么`,
       `the service certified that a ballot from ${en} (no. ${voter} on the roll) was counted in this result. It does not say who cast it, how, or for what`,
     ),
@@ -93,13 +94,13 @@ export function holdStamp(
   if (!stamped && !hasCertificate(record, stamp.digest)) return refuse(STAMP_FAULTS.other_digest);
 
   const certificate = stamped
-    ? said('结果证书', 'the certificate')
-    : said('更正以前的结果证书', 'a superseded certificate');
-  const what = stamped === OPENING ? said('投票开始时锁定的内容', 'the opening') : certificate;
+    ? bilingual('结果证书', 'the certificate')
+    : bilingual('更正以前的结果证书', 'a superseded certificate');
+  const what = stamped === OPENING ? bilingual('投票开始时锁定的内容', 'the opening') : certificate;
   const time = new Date(stamp.time + 8 * 3_600_000).toISOString().slice(0, 19).replace('T', ' ');
   return {
     holds: true,
-    said: said(
+    said: bilingual(
       `时间戳写着：${what.zh}在北京时间 ${time} 已经存在；${STAMP_UNCHECKED.zh}`,
       `the time stamp says that ${what.en} existed on ${moment(stamp.time).en} Beijing time; ${STAMP_UNCHECKED.en}`,
     ),

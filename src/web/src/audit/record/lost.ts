@@ -5,9 +5,9 @@ import { digest } from '../../crypto/hash.ts';
 import { Reader, reread, writeSorted } from '../../crypto/json.ts';
 import { Note } from '../../crypto/log/note.ts';
 import { openReceipt } from '../../crypto/log/receipt.ts';
+import { bilingual } from '../../i18n/text.ts';
 import { attempt } from '../faults.ts';
 import { sumOf, type Weight } from '../outcome/weight.ts';
-import { said } from '../said.ts';
 import { weightOf } from './annex.ts';
 import type { Setup, Sides, Work } from './audit.ts';
 import { LOST_RECEIPTS } from './files.ts';
@@ -47,7 +47,7 @@ export function checkLostReceipts(
       work.fail(
         'log',
         LOST_RECEIPTS,
-        said(
+        bilingual(
           `[${at}]：不是公开记录接下来写明的丢失选票的回执`,
           `[${at}]: the receipt does not match the next lost ballot in the log`,
         ),

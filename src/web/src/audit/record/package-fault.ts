@@ -1,5 +1,6 @@
 /** Validation shared by all parts of a package. Each check throws on the first error and reports its path. */
-import { nth, said, type Said } from '../said.ts';
+import { bilingual, type Bilingual } from '../../i18n/text.ts';
+import { nth } from '../said.ts';
 import { lineFault, textFault } from './text.ts';
 
 /** The maximum lengths of a title and a name, in characters. */
@@ -8,11 +9,11 @@ export const NAME = 60;
 
 /** An invalid value and its path in the package. */
 export class PackageFault extends Error {
-  readonly said: Said;
+  readonly said: Bilingual;
 
   constructor(path: string, zh: string, en: string) {
     super(en);
-    this.said = said(`${path}：${zh}`, `${path}: ${en}`);
+    this.said = bilingual(`${path}：${zh}`, `${path}: ${en}`);
   }
 }
 

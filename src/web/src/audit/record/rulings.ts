@@ -2,9 +2,10 @@
 import { hex } from '../../crypto/bytes.ts';
 import { digestOfText } from '../../crypto/hash.ts';
 import type { Reader } from '../../crypto/json.ts';
+import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { readFacts, type Facts } from '../disclosure/facts.ts';
 import { digestText, oneOf, wholeNumber, type DigestText } from '../json.ts';
-import { at, said, type Said } from '../said.ts';
+import { at } from '../said.ts';
 import { readLines } from './lines.ts';
 import { lineFault, textFault } from './text.ts';
 
@@ -76,10 +77,10 @@ function readRuling(reader: Reader): Omit<Ruling, 'digest'> {
 }
 
 /** Reads the rulings without checking them against a poll. */
-export function readRulings(bytes: Uint8Array): { readonly value: readonly Ruling[] } | { readonly fault: Said } {
+export function readRulings(bytes: Uint8Array): { readonly value: readonly Ruling[] } | { readonly fault: Bilingual } {
   const lineCount = bytes.subarray(0, -1).reduce((count, byte) => count + Number(byte === 0x0a), 1);
   if (bytes.length === 0 || lineCount > MAX_RULINGS) {
-    return { fault: said(`应有 1 到 ${MAX_RULINGS} 个处理决定`, `.: expected 1 to ${MAX_RULINGS} rulings`) };
+    return { fault: bilingual(`应有 1 到 ${MAX_RULINGS} 个处理决定`, `.: expected 1 to ${MAX_RULINGS} rulings`) };
   }
   return readLines(bytes, readRuling);
 }
@@ -97,42 +98,42 @@ export function listAnnulled(rulings: readonly Ruling[]): number[] {
   return [...new Set(inForce.flatMap(({ remedy }) => findAnnulledBy(remedy) ?? []))].sort((a, b) => a - b);
 }
 
-function findTextFault({ by, reason, remedy }: Ruling): Said | undefined {
-  const inField = ({ zh, en }: Said, fault: Said | undefined): Said | undefined => fault && at(zh, en, fault);
+function findTextFault({ by, reason, remedy }: Ruling): Bilingual | undefined {
+  const inField = ({ zh, en }: Bilingual, fault: Bilingual | undefined): Bilingual | undefined => fault && at(zh, en, fault);
   // A reason may have several lines, but must not be empty.
   const reasonFault = reason === '' ? lineFault(reason, MAX_REASON_LENGTH) : textFault(reason, MAX_REASON_LENGTH);
 
-  const faults = by.map((name) => inField(said('决定人', 'by'), lineFault(name, MAX_NAME_LENGTH)));
-  faults.push(inField(said('理由', 'reason'), reasonFault));
+  const faults = by.map((name) => inField(bilingual('决定人', 'by'), lineFault(name, MAX_NAME_LENGTH)));
+  faults.push(inField(bilingual('理由', 'reason'), reasonFault));
   if (remedy.type === 'order') {
-    faults.push(inField(said('机关', 'issuer'), lineFault(remedy.issuer, MAX_NAME_LENGTH)));
-    faults.push(inField(said('文号', 'number'), lineFault(remedy.number, MAX_NAME_LENGTH)));
+    faults.push(inField(bilingual('机关', 'issuer'), lineFault(remedy.issuer, MAX_NAME_LENGTH)));
+    faults.push(inField(bilingual('文号', 'number'), lineFault(remedy.number, MAX_NAME_LENGTH)));
   }
   return faults.find(Boolean);
 }
 
-function findRemedyFault(remedy: Remedy, earlier: readonly Ruling[], itemCount: number): Said | undefined {
+function findRemedyFault(remedy: Remedy, earlier: readonly Ruling[], itemCount: number): Bilingual | undefined {
   if (remedy.type === 'recount') return undefined;
 
   if (remedy.type === 'revoke') {
     const isInForce = findAnnulledBy(earlier[remedy.ruling]?.remedy) && !isRevoked(earlier, remedy.ruling);
     return isInForce
       ? undefined
-      : said('收回的不是仍然有效的撤销决定', 'ruling: not an earlier annulment or order that is still in force');
+      : bilingual('收回的不是仍然有效的撤销决定', 'ruling: not an earlier annulment or order that is still in force');
   }
 
   const { items } = remedy;
   const isValid = items.length > 0 && items.every((item, index) => item < (items[index + 1] ?? itemCount));
   return isValid
     ? undefined
-    : said('撤销的不是本次表决的事项，或顺序不对', 'items: expected agenda items of this poll in ascending order');
+    : bilingual('撤销的不是本次表决的事项，或顺序不对', 'items: expected agenda items of this poll in ascending order');
 }
 
 /** Says why a ruling cannot follow the `earlier` ones. A recount's sheet is checked separately. */
-export function findRulingFault(ruling: Ruling, earlier: readonly Ruling[], itemCount: number): Said | undefined {
+export function findRulingFault(ruling: Ruling, earlier: readonly Ruling[], itemCount: number): Bilingual | undefined {
   const { by } = ruling;
   if (new Set(by).size !== by.length || by.length < 2 || by.length > 3) {
-    return said('要有两位或三位不同的决定人', 'by: expected two or three different names');
+    return bilingual('要有两位或三位不同的决定人', 'by: expected two or three different names');
   }
   return findTextFault(ruling) ?? findRemedyFault(ruling.remedy, earlier, itemCount);
 }

@@ -3,8 +3,9 @@
  * seats go to the next candidates by rank. Each removal must be logged before the paper tally sheet.
  */
 import type { Reader } from '../../crypto/json.ts';
+import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { oneOf, wholeNumber, type DigestText } from '../json.ts';
-import { nth, said, type Said } from '../said.ts';
+import { nth } from '../said.ts';
 import type { Setup, Work } from './audit.ts';
 import { STRIKES } from './files.ts';
 import { inLine, readLines } from './lines.ts';
@@ -45,7 +46,7 @@ function readStrike(reader: Reader): Omit<Strike, 'digest'> {
   };
 }
 
-const findInvalidText = ({ reason, authority }: Omit<Strike, 'digest'>): Said | undefined =>
+const findInvalidText = ({ reason, authority }: Omit<Strike, 'digest'>): Bilingual | undefined =>
   (reason !== undefined && lineFault(reason, MAX_REASON_LENGTH)) || lineFault(authority, MAX_AUTHORITY_LENGTH);
 
 /** Checks the strikes of the record against what was announced and logged, and returns them. */
@@ -59,7 +60,7 @@ export function checkStrikes(
 
   work.trays.examine('log', strikes.length);
   if (!opening || !announced || !history) return strikes;
-  if (strikes.length === 0) work.fail('log', STRIKES, said('没有人退出或被除名', '.: nobody was struck off'));
+  if (strikes.length === 0) work.fail('log', STRIKES, bilingual('没有人退出或被除名', '.: nobody was struck off'));
 
   const until = history.sheet?.size ?? history.leafHashes.length;
   strikes.forEach((strike, at) => {
@@ -68,13 +69,13 @@ export function checkStrikes(
     const index = history.notices.get(strike.digest);
     const fault =
       strike.uuid !== opening.uuid
-        ? said('是另一次表决的', 'another poll')
+        ? bilingual('是另一次表决的', 'another poll')
         : label !== strike.name
-          ? said('公告的候选人里，这个位置不是这个人', 'does not match the candidate announced at this position')
+          ? bilingual('公告的候选人里，这个位置不是这个人', 'does not match the candidate announced at this position')
           : strikes.slice(0, at).some((other) => other.item === strike.item && other.candidate === strike.candidate)
-            ? said('前面已经写过', 'already struck off')
+            ? bilingual('前面已经写过', 'already struck off')
             : index === undefined || index >= until
-              ? said('公开记录里没有，或在计票单以后', 'not logged before the paper tally sheet')
+              ? bilingual('公开记录里没有，或在计票单以后', 'not logged before the paper tally sheet')
               : undefined;
     if (fault) work.fail('log', STRIKES, inLine(nth(at), fault));
   });

@@ -1,7 +1,7 @@
 /** Reads a zip entry's headers and checks that they are unambiguous. */
 import { same } from '../../crypto/bytes.ts';
+import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import type { Source } from '../input.ts';
-import { said, type Said } from '../said.ts';
 import { Crc } from './crc.ts';
 import type { Role } from './paths.ts';
 
@@ -156,13 +156,13 @@ export function readLocal(source: Source, central: Central): Local | undefined {
   return isDescribed ? { data, end: data + packed + DESCRIPTOR_LENGTH, fields } : undefined;
 }
 
-const refuseField = (zh: string, en: string): Said =>
-  said(`${zh}不是选举档案该有的`, `${en}: this value is not allowed in a record`);
+const refuseField = (zh: string, en: string): Bilingual =>
+  bilingual(`${zh}不是选举档案该有的`, `${en}: this value is not allowed in a record`);
 
 export const EXTRA_FAULT = refuseField('附加字段', 'Extra');
 
 /** Returns the fields of a directory entry whose values are not allowed. */
-export function listHeaderFaults(central: Central, role: Role): Said[] {
+export function listHeaderFaults(central: Central, role: Role): Bilingual[] {
   const { needed, flags, method, fields, comment, disk, attributes, packed, size } = central;
   // A streaming reader would have to guess where stored data with a descriptor ends.
   const allowedFlags = method === DEFLATED || size === 0 ? HARMLESS_FLAGS | HAS_DESCRIPTOR : HARMLESS_FLAGS;
@@ -172,7 +172,7 @@ export function listHeaderFaults(central: Central, role: Role): Said[] {
       ? kind === 0 || kind === UNIX_FOLDER
       : (kind === 0 || kind === UNIX_FILE) && (attributes & DOS_FOLDER) === 0;
 
-  const checks: readonly (readonly [boolean, Said])[] = [
+  const checks: readonly (readonly [boolean, Bilingual])[] = [
     // The upper byte names an operating system.
     [(needed & 0xff) <= MAX_VERSION_NEEDED, refuseField('格式版本', 'Version')],
     [(flags & ~allowedFlags) === 0, refuseField('标志（加密等）', 'Flags')],

@@ -1,8 +1,7 @@
 <script setup lang="ts">
 /** An input for a verification code. The boxes are decorative: a single input handles typing, pasting and autofill. */
 import { computed, onBeforeUnmount, ref, useId, useTemplateRef, watch } from 'vue';
-import { said } from '../../audit/said.ts';
-import { say } from '../lang.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import './code.css';
 
 const { inputId, label, wrong, sentAt, isIdNumber } = defineProps<{
@@ -20,9 +19,9 @@ const { inputId, label, wrong, sentAt, isIdNumber } = defineProps<{
 defineEmits<{ again: [] }>();
 const code = defineModel<string>({ required: true });
 
-const T = {
-  code: said('短信里的六位数字', '6-digit SMS code'),
-  again: said('没收到，再发一次', 'Resend code'),
+const TEXTS = {
+  code: bilingual('短信里的六位数字', '6-digit SMS code'),
+  again: bilingual('没收到，再发一次', 'Resend code'),
 };
 const RESEND_AFTER_MS = 61_000;
 
@@ -55,7 +54,7 @@ watch(
 
 <template>
   <div class="code-field" :class="{ wrong }">
-    <label :for="id" :class="{ unseen: !label }">{{ label ?? say(T.code) }}</label>
+    <label :for="id" :class="{ unseen: !label }">{{ label ?? t(TEXTS.code) }}</label>
     <div class="digits">
       <span
         v-for="place in length"
@@ -83,9 +82,9 @@ watch(
     <p v-if="wrong" :id="`${id}-wrong`" class="complaint" role="alert"><span aria-hidden="true">✗ </span>{{ wrong }}</p>
     <template v-if="sentAt !== undefined">
       <p v-if="secondsLeft > 0" class="small soft">{{
-        say(said(`${secondsLeft} 秒后可以重新发送`, `Resend in ${secondsLeft} s`))
+        t(bilingual(`${secondsLeft} 秒后可以重新发送`, `Resend in ${secondsLeft} s`))
       }}</p>
-      <button v-else type="button" class="quiet" @click="$emit('again')">{{ say(T.again) }}</button>
+      <button v-else type="button" class="quiet" @click="$emit('again')">{{ t(TEXTS.again) }}</button>
     </template>
   </div>
 </template>

@@ -4,11 +4,10 @@
  * that are not on the roll are accepted too.
  */
 import { computed, nextTick, ref, shallowReactive, shallowRef, useId, useTemplateRef, watch } from 'vue';
-import { said } from '../../audit/said.ts';
+import { bilingual, locale, t } from '../../i18n/index.ts';
 import { fetchJson } from '../api.ts';
-import { query } from '../asked.ts';
 import { building as nameBuilding, room } from '../figures.ts';
-import { lang, say } from '../lang.ts';
+import { toQueryString } from '../query.ts';
 import './flat.css';
 import { findLoneFlat, matchBuildings, matchFlats, readAddress } from './flats.ts';
 import { toAddress, type Address } from './identity.ts';
@@ -22,15 +21,15 @@ const { community, label, wrong, optional } = defineProps<{
 }>();
 const address = defineModel<Address>({ required: true });
 
-const T = {
-  flat: said('房号', 'Flat'),
-  example: said('如 3-2-501', 'e.g. 3-2-501'),
-  choose: said('按楼栋选', 'Choose'),
-  building: said('楼栋', 'Building'),
-  whichFlat: said('哪一户', 'Which one'),
-  unnamed: said('不分楼栋', 'No building'),
-  needsBuilding: said('请连楼栋、单元一起写，如 3-2-501', 'Include the building and stairwell, e.g. 3-2-501'),
-  suggestions: said('可能是这几户', 'Suggestions'),
+const TEXTS = {
+  flat: bilingual('房号', 'Flat'),
+  example: bilingual('如 3-2-501', 'e.g. 3-2-501'),
+  choose: bilingual('按楼栋选', 'Choose'),
+  building: bilingual('楼栋', 'Building'),
+  whichFlat: bilingual('哪一户', 'Which one'),
+  unnamed: bilingual('不分楼栋', 'No building'),
+  needsBuilding: bilingual('请连楼栋、单元一起写，如 3-2-501', 'Include the building and stairwell, e.g. 3-2-501'),
+  suggestions: bilingual('可能是这几户', 'Suggestions'),
 };
 const MAX_SUGGESTIONS = 3;
 const MAX_MATCHED_BUILDINGS = 3;
@@ -59,7 +58,7 @@ async function loadFlats(building: string): Promise<void> {
 
   flatsByBuilding.set(building, []);
   // `query` would leave out the empty name of a roll without buildings.
-  const answer = await fetchJson(`${route}${query({ building }) || '?building='}`).catch(() => undefined);
+  const answer = await fetchJson(`${route}${toQueryString({ building }) || '?building='}`).catch(() => undefined);
   if (answer) flatsByBuilding.set(building, answer.flats.map(toAddress));
   else flatsByBuilding.delete(building);
 }
@@ -79,13 +78,13 @@ const toLabel = (flat: Address): string => room(flat).zh;
 watch(
   () => toLabel(address.value),
   (given) => {
-    if (given !== toLabel(readText())) text.value = say(room(address.value));
+    if (given !== toLabel(readText())) text.value = t(room(address.value));
   },
   { immediate: true },
 );
-watch(lang, (_current, previous) => {
+watch(locale, (_current, previous) => {
   const name = room(address.value);
-  if (text.value === name[previous]) text.value = say(name);
+  if (text.value === name[previous]) text.value = t(name);
 });
 
 watch(matchedBuildings, (names) => isSuggesting.value && names.forEach((name) => void loadFlats(name)));
@@ -115,7 +114,7 @@ function type(event: Event): void {
 
 function pick(flat: Address | undefined): void {
   if (!flat) return;
-  text.value = say(room(flat));
+  text.value = t(room(flat));
   address.value = flat;
   isSuggesting.value = false;
 }
@@ -140,7 +139,7 @@ async function toggleChoice(): Promise<void> {
 
 <template>
   <div class="field flat-field" :class="{ wrong }">
-    <label :for="id">{{ label ?? say(T.flat) }}</label>
+    <label :for="id">{{ label ?? t(TEXTS.flat) }}</label>
     <div class="flat-input" :class="{ long: text.length > MAX_SHORT_LENGTH }">
       <input
         :id="id"
@@ -151,7 +150,7 @@ async function toggleChoice(): Promise<void> {
         autocomplete="off"
         maxlength="40"
         aria-autocomplete="list"
-        :placeholder="say(T.example)"
+        :placeholder="t(TEXTS.example)"
         :required="!optional"
         :aria-expanded="suggestions.length > 0"
         :aria-controls="`${id}-list`"
@@ -171,7 +170,7 @@ async function toggleChoice(): Promise<void> {
         :aria-expanded="isChoosing"
         @click="toggleChoice"
         >{{
-          say(T.choose)
+          t(TEXTS.choose)
         }}</button
       >
     </div>
@@ -180,7 +179,7 @@ async function toggleChoice(): Promise<void> {
       :id="`${id}-list`"
       class="flat-suggestions"
       role="listbox"
-      :aria-label="say(T.suggestions)"
+      :aria-label="t(TEXTS.suggestions)"
     >
       <li
         v-for="(flat, index) in suggestions"
@@ -190,22 +189,22 @@ async function toggleChoice(): Promise<void> {
         :aria-selected="index === activeIndex"
         @click="pick(flat)"
         >{{
-          say(room(flat))
+          t(room(flat))
         }}</li
       >
     </ul>
-    <p v-if="isBuildingMissing" class="small is-warn" role="status">{{ say(T.needsBuilding) }}</p>
+    <p v-if="isBuildingMissing" class="small is-warn" role="status">{{ t(TEXTS.needsBuilding) }}</p>
     <div v-if="isChoosing" class="pair">
       <label
-        >{{ say(T.building) }}
+        >{{ t(TEXTS.building) }}
         <select ref="buildingSelect" v-model="chosenBuilding">
           <option v-for="name in buildings" :key="name" :value="name">{{
-            say(name ? nameBuilding(name) : T.unnamed)
+            t(name ? nameBuilding(name) : TEXTS.unnamed)
           }}</option>
         </select>
       </label>
       <label
-        >{{ say(T.whichFlat) }}
+        >{{ t(TEXTS.whichFlat) }}
         <select
           :key="chosenBuilding ?? ''"
           :disabled="flatsToChoose.length === 0"
@@ -213,7 +212,7 @@ async function toggleChoice(): Promise<void> {
         >
           <option value="" />
           <option v-for="(flat, index) in flatsToChoose" :key="index">{{
-            say(room({ ...flat, building: '' }))
+            t(room({ ...flat, building: '' }))
           }}</option>
         </select>
       </label>

@@ -7,12 +7,11 @@
  * during an SMS outage, and `alternative` at the end of both screens.
  */
 import { computed, defineAsyncComponent, reactive, ref, useId, useTemplateRef, watch } from 'vue';
-import { said, type Said } from '../../audit/said.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { Refused } from '../api.ts';
 import { keepDraft } from '../draft.ts';
 import { room } from '../figures.ts';
 import { useForm, type Form } from '../form.ts';
-import { say } from '../lang.ts';
 import FormProblem from '../parts/FormProblem.vue';
 import OutageNote from '../parts/OutageNote.vue';
 import PrivacyNote from '../parts/PrivacyNote.vue';
@@ -51,9 +50,9 @@ const {
   /** The storage key under which the tab saves the input. */
   draft: string;
   /** Overrides the title in the page header. */
-  title?: Said | undefined;
+  title?: Bilingual | undefined;
   /** Overrides the first screen's heading. */
-  heading?: Said | undefined;
+  heading?: Bilingual | undefined;
   /** Overrides the first button's label. */
   sendLabel?: string | undefined;
   /** Overrides the last button's label. */
@@ -81,16 +80,16 @@ defineSlots<{
 
 const NoSmsNote = defineAsyncComponent(() => import('./NoSmsNote.vue'));
 
-const T = {
-  seeStaff: said('办这件事，请找工作人员', 'Please see the staff for this'),
-  whichFlat: said('您是哪一户？', 'Which flat is yours?'),
-  name: said('业主姓名', 'Owner’s name'),
-  nameHint: said('和房产证上的一样', 'As on the title deed'),
-  sendCode: said('发验证码', 'Send the code'),
-  enterCode: said('请填短信验证码', 'Enter the code from the SMS'),
-  change: said('修改', 'Change'),
-  onlyIfOnRoll: said('短信只发到名册上登记的手机', 'Codes are only sent to the phone number on the roll'),
-  next: said('下一步', 'Next'),
+const TEXTS = {
+  seeStaff: bilingual('办这件事，请找工作人员', 'Please see the staff for this'),
+  whichFlat: bilingual('您是哪一户？', 'Which flat is yours?'),
+  name: bilingual('业主姓名', 'Owner’s name'),
+  nameHint: bilingual('和房产证上的一样', 'As on the title deed'),
+  sendCode: bilingual('发验证码', 'Send the code'),
+  enterCode: bilingual('请填短信验证码', 'Enter the code from the SMS'),
+  change: bilingual('修改', 'Change'),
+  onlyIfOnRoll: bilingual('短信只发到名册上登记的手机', 'Codes are only sent to the phone number on the roll'),
+  next: bilingual('下一步', 'Next'),
 };
 /** If the owner goes back and forward again within this time, no new code is sent. */
 const CODE_REUSE_MS = 5 * 60_000;
@@ -120,10 +119,10 @@ function goBack(): void {
 }
 const canSendCodes = computed(hasSms);
 const step = computed((): Step => {
-  if (!canSendCodes.value) return { title, heading: T.seeStaff };
+  if (!canSendCodes.value) return { title, heading: TEXTS.seeStaff };
   return fields.asksForCode
-    ? { title, heading: T.enterCode, back: goBack }
-    : { title, heading: heading ?? T.whichFlat };
+    ? { title, heading: TEXTS.enterCode, back: goBack }
+    : { title, heading: heading ?? TEXTS.whichFlat };
 });
 useStep(step, useTemplateRef<HTMLElement>('headingElement'));
 
@@ -162,20 +161,20 @@ async function submitCode(): Promise<void> {
 
 <template>
   <div v-if="!canSendCodes" class="task identity">
-    <h1 ref="headingElement" tabindex="-1">{{ say(step.heading) }}</h1>
+    <h1 ref="headingElement" tabindex="-1">{{ t(step.heading) }}</h1>
     <NoSmsNote :community="community" />
   </div>
   <form v-else-if="fields.asksForCode" class="task identity" @submit.prevent="send(submitCode)">
-    <h1 ref="headingElement" class="above-claim" tabindex="-1">{{ say(step.heading) }}</h1>
+    <h1 ref="headingElement" class="above-claim" tabindex="-1">{{ t(step.heading) }}</h1>
     <p class="row small claim">
       <b class="grow"
         ><template v-if="!isPhoneOnly"
-          >{{ say(room(unit)) }}&emsp;<span class="owner-name" lang="zh-CN">{{ claim.name }}</span></template
+          >{{ t(room(unit)) }}&emsp;<span class="owner-name" lang="zh-CN">{{ claim.name }}</span></template
         > {{ phone }}</b
       >
-      <button type="button" class="quiet" @click="goBack">{{ say(T.change) }}</button>
+      <button type="button" class="quiet" @click="goBack">{{ t(TEXTS.change) }}</button>
     </p>
-    <p v-if="phone === undefined" class="small soft">{{ say(T.onlyIfOnRoll) }}</p>
+    <p v-if="phone === undefined" class="small soft">{{ t(TEXTS.onlyIfOnRoll) }}</p>
     <CodeField
       v-model="code"
       hint-id="check-typed"
@@ -191,24 +190,24 @@ async function submitCode(): Promise<void> {
     >
     <slot name="alternative" />
     <div class="foot"
-      ><button type="submit" class="button main" :disabled="sending">{{ label ?? say(T.next) }}</button></div
+      ><button type="submit" class="button main" :disabled="sending">{{ label ?? t(TEXTS.next) }}</button></div
     >
   </form>
   <form v-else class="task identity" @submit.prevent="send(goToCode)">
-    <h1 ref="headingElement" tabindex="-1">{{ say(step.heading) }}</h1>
+    <h1 ref="headingElement" tabindex="-1">{{ t(step.heading) }}</h1>
     <OutageNote :when="['estate_codes_out']"><slot name="outage" /></OutageNote>
     <slot :wrong="wrong" />
     <template v-if="!isPhoneOnly">
       <FlatField v-model="unit" :community="community" :wrong="findFlatError(wrong)" />
       <div class="field" :class="{ wrong: wrong['name'] }">
-        <label :for="nameId">{{ say(T.name) }}</label>
+        <label :for="nameId">{{ t(TEXTS.name) }}</label>
         <input
           :id="nameId"
           v-model="name"
           type="text"
           autocomplete="name"
           required
-          :placeholder="say(T.nameHint)"
+          :placeholder="t(TEXTS.nameHint)"
           :aria-invalid="wrong['name'] ? true : undefined"
           :aria-describedby="wrong['name'] && `${nameId}-wrong`"
         />
@@ -222,7 +221,7 @@ async function submitCode(): Promise<void> {
     <PrivacyNote />
     <slot name="alternative" />
     <div class="foot"
-      ><button type="submit" class="button main" :disabled="sending">{{ sendLabel ?? say(T.sendCode) }}</button></div
+      ><button type="submit" class="button main" :disabled="sending">{{ sendLabel ?? t(TEXTS.sendCode) }}</button></div
     >
   </form>
 </template>

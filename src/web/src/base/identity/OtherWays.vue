@@ -2,11 +2,10 @@
 /** The fallback options for when no SMS code arrives. Every code screen shows them, and can add advice in the slot. */
 import { ChevronRight, Mail, MapPin, Smartphone } from 'lucide';
 import { computed, useId } from 'vue';
-import { said, type Said } from '../../audit/said.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { fetchJson } from '../api.ts';
-import { ask, type Schema } from '../asked.ts';
-import { say } from '../lang.ts';
 import AppIcon from '../parts/AppIcon.vue';
+import { useQuery, type Schema } from '../query.ts';
 import type { FallbackOption } from './identity.ts';
 import './other-ways.css';
 
@@ -24,21 +23,21 @@ const { community, typed, ways, poll, contact } = defineProps<{
 }>();
 defineSlots<{ default?(): unknown }>();
 
-const T = {
-  title: said('收不到？', 'No code?'),
-  identity: said(
+const TEXTS = {
+  title: bilingual('收不到？', 'No code?'),
+  identity: bilingual(
     '先核对房号、姓名，写错就不发短信',
     'Check the flat and name first: if either is wrong, no SMS is sent',
   ),
-  phone: said('先核对上面的手机号', 'Check the number above first'),
-  call: (name: string): Said => said(`打电话问${name}`, `Call ${name}`),
+  phone: bilingual('先核对上面的手机号', 'Check the number above first'),
+  call: (name: string): Bilingual => bilingual(`打电话问${name}`, `Call ${name}`),
 };
-const CHANGE_PHONE = { screen: 'phone', icon: Smartphone, name: said('换手机号', 'Change my number') };
+const CHANGE_PHONE = { screen: 'phone', icon: Smartphone, name: bilingual('换手机号', 'Change my number') };
 const LINKS = {
   phone: { ...CHANGE_PHONE, hint: undefined },
-  later_phone: { ...CHANGE_PHONE, hint: said('下次才生效', 'for future polls') },
-  away: { screen: 'away', icon: MapPin, name: said('人在外地', 'I am away'), hint: said('可以委托', 'use a proxy') },
-  paper: { screen: 'paper', icon: Mail, name: said('用纸质', 'On paper'), hint: said('送上门', 'at your door') },
+  later_phone: { ...CHANGE_PHONE, hint: bilingual('下次才生效', 'for future polls') },
+  away: { screen: 'away', icon: MapPin, name: bilingual('人在外地', 'I am away'), hint: bilingual('可以委托', 'use a proxy') },
+  paper: { screen: 'paper', icon: Mail, name: bilingual('用纸质', 'On paper'), hint: bilingual('送上门', 'at your door') },
 };
 
 const offered: readonly FallbackOption[] =
@@ -53,7 +52,7 @@ async function findRunningContact(): Promise<Schema<'PollContact'> | undefined> 
   return running && (await fetchJson(`polls/${encodeURIComponent(running.id)}`)).contact;
 }
 
-const runningContact = ask(findRunningContact);
+const runningContact = useQuery(findRunningContact);
 const helper = computed(() => contact ?? runningContact.value);
 const titleId = useId();
 const linkTo = (screen: string): string =>
@@ -62,15 +61,15 @@ const linkTo = (screen: string): string =>
 
 <template>
   <section class="panel other-ways" :aria-labelledby="titleId">
-    <h2 :id="titleId">{{ say(T.title) }}</h2>
-    <p v-if="typed" id="check-typed" class="small typed">{{ say(T[typed]) }}</p>
+    <h2 :id="titleId">{{ t(TEXTS.title) }}</h2>
+    <p v-if="typed" id="check-typed" class="small typed">{{ t(TEXTS[typed]) }}</p>
     <slot />
     <a v-for="{ screen, icon, name, hint } in links" :key="screen" class="go" :href="linkTo(screen)">
-      <AppIcon :icon="icon" /><span class="grow">{{ say(name) }}</span
-      ><span v-if="hint" class="soft small">{{ say(hint) }}</span><AppIcon :icon="ChevronRight" />
+      <AppIcon :icon="icon" /><span class="grow">{{ t(name) }}</span
+      ><span v-if="hint" class="soft small">{{ t(hint) }}</span><AppIcon :icon="ChevronRight" />
     </a>
   </section>
   <a v-if="helper" class="other-ways-call small" :href="`tel:${helper.phone.replace(/[^+\d]/g, '')}`">{{
-    say(T.call(helper.name))
+    t(TEXTS.call(helper.name))
   }}</a>
 </template>

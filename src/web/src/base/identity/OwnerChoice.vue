@@ -2,9 +2,8 @@
 /** Asks which owner is using the phone, when it remembers several family members. */
 import { ChevronRight, UserPlus } from 'lucide';
 import { shallowRef, useTemplateRef } from 'vue';
-import { said } from '../../audit/said.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { room } from '../figures.ts';
-import { say } from '../lang.ts';
 import AppIcon from '../parts/AppIcon.vue';
 import type { SignedInOwner } from './session.ts';
 import { useStep } from './step.ts';
@@ -12,24 +11,24 @@ import { useStep } from './step.ts';
 defineProps<{ owners: readonly SignedInOwner[] }>();
 defineEmits<{ choose: [id: string]; add: [] }>();
 
-const HEADING = said('您是哪一位？', 'Who are you?');
-const SOMEBODY_ELSE = said('另一位业主', 'Another owner');
+const HEADING = bilingual('您是哪一位？', 'Who are you?');
+const SOMEBODY_ELSE = bilingual('另一位业主', 'Another owner');
 useStep(shallowRef({ heading: HEADING }), useTemplateRef<HTMLElement>('title'));
 </script>
 
 <template>
   <div class="identity">
-    <h1 ref="title" tabindex="-1">{{ say(HEADING) }}</h1>
+    <h1 ref="title" tabindex="-1">{{ t(HEADING) }}</h1>
     <slot />
     <div class="card lines">
       <button v-for="owner in owners" :key="owner.id" type="button" class="go" @click="$emit('choose', owner.id)">
         <span class="grow"
-          ><b lang="zh-CN">{{ owner.name }}</b><br /><span class="small soft">{{ say(room(owner.unit)) }}</span></span
+          ><b lang="zh-CN">{{ owner.name }}</b><br /><span class="small soft">{{ t(room(owner.unit)) }}</span></span
         >
         <AppIcon :icon="ChevronRight" />
       </button>
       <button type="button" class="go" @click="$emit('add')">
-        <AppIcon :icon="UserPlus" /><span class="grow">{{ say(SOMEBODY_ELSE) }}</span><AppIcon :icon="ChevronRight" />
+        <AppIcon :icon="UserPlus" /><span class="grow">{{ t(SOMEBODY_ELSE) }}</span><AppIcon :icon="ChevronRight" />
       </button>
     </div>
   </div>

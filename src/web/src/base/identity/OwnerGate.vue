@@ -1,15 +1,14 @@
 <script setup lang="ts">
 /** Shows its slot once an owner is signed in. Until then, it shows the sign-in step, which has its own heading. */
 import { computed, defineAsyncComponent, nextTick, reactive, ref, watch, watchEffect } from 'vue';
-import { said, type Said } from '../../audit/said.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { fetchJson, Refused } from '../api.ts';
-import type { Schema } from '../asked.ts';
 import { keepDraft } from '../draft.ts';
 import { day, moment, room, short } from '../figures.ts';
 import type { Form } from '../form.ts';
-import { say } from '../lang.ts';
+import type { Schema } from '../query.ts';
 import { hasPublicAddress, hasSms } from '../service.ts';
-import { W } from '../words.ts';
+import { COMMON_TEXTS } from '../words.ts';
 import { describeEndedCheck } from './check/state.ts';
 import { toAddress, type Address, type ClaimedIdentity, type IdentityProof, type FallbackOption } from './identity.ts';
 import IdentityForm from './IdentityForm.vue';
@@ -28,7 +27,7 @@ const { community, needs, label, ways, advice } = defineProps<{
   /** Overrides the fallback options offered when no code arrives. */
   ways?: readonly FallbackOption[] | undefined;
   /** Advice shown above the fallback options. */
-  advice?: Said | undefined;
+  advice?: Bilingual | undefined;
 }>();
 const emit = defineEmits<{
   otherOwner: [];
@@ -47,16 +46,16 @@ defineSlots<{
 
 const CheckFlow = defineAsyncComponent(() => import('./check/CheckFlow.vue'));
 
-const T = {
-  byCheck: said('不用短信，改用当面核验', 'Show staff your ID instead'),
-  remember: said('记住这部手机', 'Remember this phone'),
-  notIfBorrowed: said('借别人的手机，不要勾', 'Do not choose this on a borrowed phone'),
-  expired: said(
+const TEXTS = {
+  byCheck: bilingual('不用短信，改用当面核验', 'Show staff your ID instead'),
+  remember: bilingual('记住这部手机', 'Remember this phone'),
+  notIfBorrowed: bilingual('借别人的手机，不要勾', 'Do not choose this on a borrowed phone'),
+  expired: bilingual(
     '时间久了，请再验证一次。您填的内容还在。',
     'Your session has expired. Please sign in again. What you wrote is still here.',
   ),
-  needsCode: said('这件事要再收一次验证码', 'You need a new code'),
-  outage: said('可以过一会儿再试，或者找工作人员当面办。', 'Try again later, or see the staff in person.'),
+  needsCode: bilingual('这件事要再收一次验证码', 'You need a new code'),
+  outage: bilingual('可以过一会儿再试，或者找工作人员当面办。', 'Try again later, or see the staff in person.'),
 };
 
 const session = useSession(community);
@@ -102,20 +101,20 @@ function closeCheck(): void {
   options.isAdding = false;
 }
 
-function describeEndedSignIn({ name, unit, reason, changed_at, check }: Session['ended'][number]): Said {
+function describeEndedSignIn({ name, unit, reason, changed_at, check }: Session['ended'][number]): Bilingual {
   if (check) return describeEndedCheck(name, check);
   if (changed_at) {
     const { zh, en } = day(changed_at);
-    return said(
+    return bilingual(
       `${name}在名册上的手机号，${zh}改过，请重新验证。不是您要改的，请马上找居委会或街道。`,
       `${name}’s phone number was changed on ${en}. Please sign in again. If you did not request this, tell the residents’ committee or the subdistrict office at once.`,
     );
   }
   if (reason !== 'roll_changed')
-    return said(`${name}已经退出，请重新验证。`, `${name} was signed out. Please sign in again.`);
+    return bilingual(`${name}已经退出，请重新验证。`, `${name} was signed out. Please sign in again.`);
 
   const flat = room(toAddress(unit));
-  return said(
+  return bilingual(
     `名册上${flat.zh}的业主有变动，${name}要重新验证。`,
     `The owners of ${flat.en} have changed, so ${name} must sign in again.`,
   );
@@ -126,17 +125,17 @@ const isRemembered = ({ unit, name }: ClaimedIdentity): boolean =>
 
 const route = `communities/${encodeURIComponent(community)}/owner/code` as const;
 
-function describeLimit(until: string): Said {
+function describeLimit(until: string): Bilingual {
   // The time is shown without seconds, so it is rounded up.
   const { zh, en } = short(moment(Date.parse(until) + 60_000));
-  return said(
+  return bilingual(
     `您的手机号收的验证码太多，这次没有发。可能有人填了您的房号和姓名。请在 ${zh} 以后再试，或者找工作人员当面办。`,
     `No code was sent, because too many have been sent to your phone. Someone else may have entered your flat and name. Try again after ${en}, or see the staff in person.`,
   );
 }
 
 function checkSent(sent: Schema<'OwnerCodeSent'>): Schema<'OwnerCodeSent'> {
-  if (sent.limited_until) throw new Refused('phone_busy', say(describeLimit(sent.limited_until)), 429);
+  if (sent.limited_until) throw new Refused('phone_busy', t(describeLimit(sent.limited_until)), 429);
   return sent;
 }
 
@@ -181,7 +180,7 @@ watch(
 </script>
 
 <template>
-  <p v-if="isRenewing || (session.isLoading && !owner)" class="soft" role="status">{{ say(W.waiting) }}</p>
+  <p v-if="isRenewing || (session.isLoading && !owner)" class="soft" role="status">{{ t(COMMON_TEXTS.waiting) }}</p>
   <CheckFlow
     v-else-if="isChecking"
     :community="community"
@@ -190,7 +189,7 @@ watch(
     @done="closeCheck"
   >
     <p v-for="ended in session.ended" :key="ended.id" class="panel warn small" role="status">{{
-      say(describeEndedSignIn(ended))
+      t(describeEndedSignIn(ended))
     }}</p>
   </CheckFlow>
   <template v-else-if="owner">
@@ -206,14 +205,14 @@ watch(
     @add="options.isAdding = true"
   >
     <p v-for="ended in session.ended" :key="ended.id" class="panel warn small" role="status">{{
-      say(describeEndedSignIn(ended))
+      t(describeEndedSignIn(ended))
     }}</p>
   </OwnerChoice>
   <IdentityForm
     v-else
     draft="owner"
     :community="community"
-    :heading="session.owner && T.needsCode"
+    :heading="session.owner && TEXTS.needsCode"
     :label="label"
     :ways="ways"
     :send-code="sendCode"
@@ -221,19 +220,19 @@ watch(
     :submit="signIn"
   >
     <p v-for="ended in session.ended" :key="ended.id" class="panel warn small" role="status">{{
-      say(describeEndedSignIn(ended))
+      t(describeEndedSignIn(ended))
     }}</p>
-    <p v-if="hasExpired && session.ended.length === 0" class="panel warn small" role="status">{{ say(T.expired) }}</p>
+    <p v-if="hasExpired && session.ended.length === 0" class="panel warn small" role="status">{{ t(TEXTS.expired) }}</p>
     <template #after="{ claim }">
       <label v-if="!isRemembered(claim)" class="remember">
         <input v-model="options.shouldRemember" type="checkbox" />
-        <span><b>{{ say(T.remember) }}</b> <span class="small soft">{{ say(T.notIfBorrowed) }}</span></span>
+        <span><b>{{ t(TEXTS.remember) }}</b> <span class="small soft">{{ t(TEXTS.notIfBorrowed) }}</span></span>
       </label>
     </template>
-    <template v-if="advice" #no-code><p class="small">{{ say(advice) }}</p></template>
+    <template v-if="advice" #no-code><p class="small">{{ t(advice) }}</p></template>
     <template v-if="offersCheck" #alternative>
-      <button type="button" class="quiet" @click="isChecking = true">{{ say(T.byCheck) }}</button>
+      <button type="button" class="quiet" @click="isChecking = true">{{ t(TEXTS.byCheck) }}</button>
     </template>
-    <template #outage>{{ say(T.outage) }}</template>
+    <template #outage>{{ t(TEXTS.outage) }}</template>
   </IdentityForm>
 </template>

@@ -4,9 +4,9 @@
  */
 import { computed, reactive, ref, shallowRef } from 'vue';
 import { fetchJson, Refused } from '../api.ts';
-import type { Schema } from '../asked.ts';
 import type { Form } from '../form.ts';
 import { forget, remember, remembered } from '../memory.ts';
+import type { Schema } from '../query.ts';
 import { clearIdentity, saveIdentity, toAddress, type ClaimedIdentity, type IdentityProof } from './identity.ts';
 
 /** Flat and name are spelled as on the roll. */

@@ -3,19 +3,18 @@
  * heading.
  */
 import { nextTick, watch, type Ref } from 'vue';
-import { said, type Said } from '../../audit/said.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { useHead } from '../frame.ts';
-import { say } from '../lang.ts';
 
 export interface Step {
-  readonly heading: Said;
+  readonly heading: Bilingual;
   /** Overrides the title in the page header. */
-  readonly title?: Said | undefined;
+  readonly title?: Bilingual | undefined;
   /** Overrides the Back button, which normally leaves the screen. */
   readonly back?: () => void;
 }
 
-const TITLE = said('确认是您本人', 'Confirm it is you');
+const TITLE = bilingual('确认是您本人', 'Confirm it is you');
 
 export function useStep(step: Readonly<Ref<Step>>, heading: Readonly<Ref<HTMLElement | null>>): void {
   useHead(() => ({ title: step.value.title ?? TITLE, back: step.value.back }));
@@ -23,7 +22,7 @@ export function useStep(step: Readonly<Ref<Step>>, heading: Readonly<Ref<HTMLEle
     step,
     async (current) => {
       await nextTick();
-      document.title = `${say(current.heading)} · ${say(current.title ?? TITLE)}`;
+      document.title = `${t(current.heading)} · ${t(current.title ?? TITLE)}`;
       scrollTo(0, 0);
       (
         heading.value?.closest('form')?.querySelector<HTMLElement>('[autocomplete=one-time-code]') ?? heading.value

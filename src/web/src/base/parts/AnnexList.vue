@@ -5,10 +5,9 @@
  */
 import { ChevronRight, FileText } from 'lucide';
 import { computed, ref } from 'vue';
-import { said } from '../../audit/said.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { annexPath, type Annex } from '../annex.ts';
 import { size } from '../figures.ts';
-import { say } from '../lang.ts';
 import '../styles/annexes.css';
 import AppIcon from './AppIcon.vue';
 
@@ -29,11 +28,11 @@ const {
   /** The files were erased together with the poll's record. */
   erased?: boolean;
 }>();
-const T = {
-  annex: said('附件', 'Attachment'),
-  pending: said('会议公告发布后可以打开', 'opens once the meeting is announced'),
-  erased: said('保存期限已满，已经删除', 'erased after the retention period'),
-  inWeChat: said(
+const TEXTS = {
+  annex: bilingual('附件', 'Attachment'),
+  pending: bilingual('会议公告发布后可以打开', 'opens once the meeting is announced'),
+  erased: bilingual('保存期限已满，已经删除', 'erased after the retention period'),
+  inWeChat: bilingual(
     '微信里打不开的，请长按下面的网址，复制到手机浏览器里打开。',
     'If WeChat does not open it, press and hold this address and copy it into the phone’s browser.',
   ),
@@ -59,13 +58,13 @@ const tapped = ref('');
         <span class="grow">
           <strong lang="zh-CN">{{ annex.title }}</strong><br />
           <span class="soft"
-            >{{ say(T.annex) }} · {{ isClosed ? say(erased ? T.erased : T.pending) : size(annex.bytes) }}</span
+            >{{ t(TEXTS.annex) }} · {{ isClosed ? t(erased ? TEXTS.erased : TEXTS.pending) : size(annex.bytes) }}</span
           >
         </span>
         <AppIcon v-if="!isClosed" :icon="ChevronRight" />
       </component>
       <p v-if="isWeChat && !isClosed && tapped === annex.sha256" class="small soft" role="status">
-        {{ say(T.inWeChat) }} <span class="annex-address">{{ origin + addressOf(annex) }}</span>
+        {{ t(TEXTS.inWeChat) }} <span class="annex-address">{{ origin + addressOf(annex) }}</span>
       </p>
     </li>
   </ul>

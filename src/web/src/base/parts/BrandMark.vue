@@ -1,10 +1,9 @@
 <script setup lang="ts">
 /** The logo with the community's or product's name. The SVG is inline so that it also works in single-file pages. */
-import { said } from '../../audit/said.ts';
-import { say } from '../lang.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 
 const { name = '', subtitle = '' } = defineProps<{ name?: string | undefined; subtitle?: string }>();
-const PRODUCT = said('业票', 'Yepiao');
+const PRODUCT = bilingual('业票', 'Yepiao');
 </script>
 
 <template>
@@ -22,7 +21,7 @@ const PRODUCT = said('业票', 'Yepiao');
       />
       <rect x="5.5" y="23.4" width="21" height="2.8" rx="1.4" fill="#f2b84b" />
     </svg>
-    <span :lang="name ? 'zh-CN' : undefined">{{ name || say(PRODUCT) }}</span>
+    <span :lang="name ? 'zh-CN' : undefined">{{ name || t(PRODUCT) }}</span>
     <small v-if="subtitle">{{ subtitle }}</small>
   </span>
 </template>

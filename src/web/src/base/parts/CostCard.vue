@@ -1,9 +1,8 @@
 <script setup lang="ts">
 /** Shows a proposal's cost, its funding and, if known, the user's share. */
 import { computed } from 'vue';
-import { said, type Said } from '../../audit/said.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { AMOUNT, ESTIMATE, OWN_SHARE } from '../comparison.ts';
-import { say } from '../lang.ts';
 import { money } from '../money.ts';
 import '../styles/cost.css';
 
@@ -13,11 +12,11 @@ const { subject } = defineProps<{
   amount: number;
   share?: number | undefined;
 }>();
-const NAMES: Readonly<Record<string, Said>> = {
-  use_of_fund: said('使用维修资金', 'From the fund'),
-  raising_of_fund: said('筹集维修资金', 'To be raised'),
+const NAMES: Readonly<Record<string, Bilingual>> = {
+  use_of_fund: bilingual('使用维修资金', 'From the fund'),
+  raising_of_fund: bilingual('筹集维修资金', 'To be raised'),
 };
-const FROM_ACCOUNT = said(
+const FROM_ACCOUNT = bilingual(
   '从您家的维修资金账户里扣；余额不够的，可能要补交。',
   'This comes from your flat’s repair fund. If the balance is too low, you may have to top it up. ',
 );
@@ -26,10 +25,10 @@ const name = computed(() => NAMES[subject] ?? AMOUNT);
 
 <template>
   <div class="panel cost">
-    <p><span class="soft">{{ say(name) }}</span> <b>{{ say(money(amount)) }}</b></p>
+    <p><span class="soft">{{ t(name) }}</span> <b>{{ t(money(amount)) }}</b></p>
     <template v-if="share !== undefined">
-      <p><span class="soft">{{ say(OWN_SHARE) }}</span> <b class="own-share">{{ say(money(share)) }}</b></p>
-      <p class="soft">{{ subject === 'use_of_fund' ? say(FROM_ACCOUNT) : '' }}{{ say(ESTIMATE) }}</p>
+      <p><span class="soft">{{ t(OWN_SHARE) }}</span> <b class="own-share">{{ t(money(share)) }}</b></p>
+      <p class="soft">{{ subject === 'use_of_fund' ? t(FROM_ACCOUNT) : '' }}{{ t(ESTIMATE) }}</p>
     </template>
   </div>
 </template>

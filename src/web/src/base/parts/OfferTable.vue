@@ -4,9 +4,8 @@
  * are stacked instead, because horizontal scrolling would hide some of them.
  */
 import { computed, onBeforeUnmount, onMounted, ref, watch } from 'vue';
-import { said } from '../../audit/said.ts';
+import { bilingual, langOf, t } from '../../i18n/index.ts';
 import { fitSideBySide, listPoints, type Offer } from '../comparison.ts';
-import { langOf, say } from '../lang.ts';
 import { large } from '../size.ts';
 import '../styles/offers.css';
 
@@ -50,13 +49,13 @@ const hasColumns = computed(() =>
 );
 const isSideBySide = (texts: readonly string[]): boolean => hasColumns.value && fitSideBySide(texts, width.value);
 const points = computed(() =>
-  listPoints(columns, offers, shares).map((point) => ({ ...point, isSideBySide: isSideBySide(point.values.map(say)) })),
+  listPoints(columns, offers, shares).map((point) => ({ ...point, isSideBySide: isSideBySide(point.values.map(t)) })),
 );
 const titles = computed(() => offers.map(({ annexes = [] }) => annexes.map(({ title }) => title).join('\n')));
 const hasHead = computed(
   () => points.value.some((point) => point.isSideBySide) || (titles.value.some(Boolean) && isSideBySide(titles.value)),
 );
-const T = { annexes: said('附件', 'Attachments'), none: said('没有', 'none') };
+const TEXTS = { annexes: bilingual('附件', 'Attachments'), none: bilingual('没有', 'none') };
 </script>
 
 <template>
@@ -68,21 +67,21 @@ const T = { annexes: said('附件', 'Attachments'), none: said('没有', 'none')
       <li v-for="({ name }, index) in offers" :key="index">{{ name }}</li>
     </ul>
     <template v-for="(point, row) in points" :key="row">
-      <p class="point" :lang="langOf(point.name)">{{ say(point.name) }}</p>
+      <p class="point" :lang="langOf(point.name)">{{ t(point.name) }}</p>
       <dl :class="{ abreast: point.isSideBySide, money: point.isMoney }">
         <div v-for="(value, index) in point.values" :key="index">
           <dt :class="{ unseen: point.isSideBySide }" lang="zh-CN">{{ offers[index]?.name }}</dt>
-          <dd :lang="langOf(value)">{{ say(value) }}</dd>
+          <dd :lang="langOf(value)">{{ t(value) }}</dd>
         </div>
       </dl>
     </template>
     <template v-if="$slots['annexes'] && titles.some(Boolean)">
-      <p class="point">{{ say(T.annexes) }}</p>
+      <p class="point">{{ t(TEXTS.annexes) }}</p>
       <dl class="documents" :class="{ abreast: isSideBySide(titles) }">
         <div v-for="(offer, index) in offers" :key="index">
           <dt :class="{ unseen: isSideBySide(titles) }" lang="zh-CN">{{ offer.name }}</dt>
           <dd v-if="offer.annexes?.length"><slot name="annexes" :offer="offer" /></dd>
-          <dd v-else>{{ say(T.none) }}</dd>
+          <dd v-else>{{ t(TEXTS.none) }}</dd>
         </div>
       </dl>
     </template>

@@ -1,13 +1,12 @@
 <script setup lang="ts">
 /** Shows a warning during a service-wide SMS outage. The slot describes the alternatives. */
 import { onBeforeUnmount, ref } from 'vue';
-import { said } from '../../audit/said.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { fetchJson } from '../api.ts';
-import type { Schema } from '../asked.ts';
-import { say } from '../lang.ts';
+import type { Schema } from '../query.ts';
 import { hasSms, serviceKnown } from '../service.ts';
 
-const HEADING = said('系统的短信出了故障，现在可能收不到。', 'SMS is down, so messages may not arrive. ');
+const HEADING = bilingual('系统的短信出了故障，现在可能收不到。', 'SMS is down, so messages may not arrive. ');
 /** The second check comes sooner, because the code that was just requested may be the first to fail. */
 const FIRST_PAUSE_MS = 4_000;
 const PAUSE_MS = 20_000;
@@ -34,5 +33,5 @@ onBeforeUnmount(() => {
 </script>
 
 <template>
-  <p v-if="hasOutage" class="panel warn" role="alert"><b>{{ say(HEADING) }}</b><slot /></p>
+  <p v-if="hasOutage" class="panel warn" role="alert"><b>{{ t(HEADING) }}</b><slot /></p>
 </template>

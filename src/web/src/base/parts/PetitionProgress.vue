@@ -4,9 +4,8 @@
  * omitted.
  */
 import { computed } from 'vue';
-import { said, type Said } from '../../audit/said.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { area, people, shortPercent } from '../figures.ts';
-import { say } from '../lang.ts';
 import {
   DEFAULT_PERIOD_NOTES,
   describeDue,
@@ -19,47 +18,47 @@ import ShareMeter from './ShareMeter.vue';
 import '../styles/petition.css';
 
 const { petition } = defineProps<{ petition: Petition }>();
-const T = {
-  people: said('人数', 'People'),
-  area: said('面积', 'Area'),
-  enough: said('已够', 'enough'),
-  needed: said('要达到', 'needed:'),
-  suggested: said('建议达到', 'suggested:'),
-  areaWithheld: said(
+const TEXTS = {
+  people: bilingual('人数', 'People'),
+  area: bilingual('面积', 'Area'),
+  enough: bilingual('已够', 'enough'),
+  needed: bilingual('要达到', 'needed:'),
+  suggested: bilingual('建议达到', 'suggested:'),
+  areaWithheld: bilingual(
     '签名的面积由系统按名册计算，不显示，免得有人借联名查邻居的面积。',
     'The area is added up but not shown, so that nobody can look up a neighbour’s floor area.',
   ),
-  isEnough: said('签名已经够了。', 'There are enough signatures.'),
-  areaShort: said(
+  isEnough: bilingual('签名已经够了。', 'There are enough signatures.'),
+  areaShort: bilingual(
     '人数已够，面积还不够，请再找几户。',
     'Enough people have signed, but their total area is too small. Ask a few more owners.',
   ),
-  wasCancelled: said(
+  wasCancelled: bilingual(
     '按这份联名发起的表决已经取消，要重新发起。',
     'The poll on this petition was cancelled, and must be restarted.',
   ),
-  seeReason: said('看取消的原因', 'See why'),
-  notCounted: said('不看这一项', 'does not count here'),
-  uncheckedNote: said(
+  seeReason: bilingual('看取消的原因', 'See why'),
+  notCounted: bilingual('不看这一项', 'does not count here'),
+  uncheckedNote: bilingual(
     '未核对：发起时小区还没有业主名册，总数、姓名和面积都是各人自己填的。',
     'Not checked: the community had no roll when this petition began, so totals, names and areas are self-reported.',
   ),
 };
 
-function formatAtLeast(value: number): Said {
-  return said(`至少 ${area(value).zh}`, `at least ${area(value).en}`);
+function formatAtLeast(value: number): Bilingual {
+  return bilingual(`至少 ${area(value).zh}`, `at least ${area(value).en}`);
 }
 
-function describeShortfall(part: number, needed: number | undefined, format: (value: number) => Said): Said {
-  if (needed === undefined) return T.notCounted;
-  return part >= needed ? T.enough : said(`还差 ${format(needed - part).zh}`, `${format(needed - part).en} short`);
+function describeShortfall(part: number, needed: number | undefined, format: (value: number) => Bilingual): Bilingual {
+  if (needed === undefined) return TEXTS.notCounted;
+  return part >= needed ? TEXTS.enough : bilingual(`还差 ${format(needed - part).zh}`, `${format(needed - part).en} short`);
 }
 
 const measures = computed(() => {
   const { signers, signed, entitled, threshold } = petition;
   const all = [
     {
-      name: T.people,
+      name: TEXTS.people,
       part: signers,
       whole: entitled.people,
       needed: threshold.people,
@@ -67,7 +66,7 @@ const measures = computed(() => {
       formatPart: people,
     },
     {
-      name: T.area,
+      name: TEXTS.area,
       part: petition.area_is_withheld ? undefined : signed?.area,
       whole: entitled.area,
       needed: threshold.area,
@@ -85,14 +84,14 @@ const measures = computed(() => {
 const areaVerdict = computed(() => {
   const { area_is_withheld, reached, signers = 0, state, threshold } = petition;
   if (!area_is_withheld || reached === undefined || threshold.area === undefined || state !== 'open') return undefined;
-  if (reached) return T.isEnough;
-  return signers >= (threshold.people ?? 0) ? T.areaShort : said('', '');
+  if (reached) return TEXTS.isEnough;
+  return signers >= (threshold.people ?? 0) ? TEXTS.areaShort : bilingual('', '');
 });
 const thresholdText = computed(() => {
   const { zh, en } = describeThreshold(petition.threshold);
   const peopleText = people(petition.entitled.people);
   const areaText = area(petition.entitled.area);
-  return said(
+  return bilingual(
     `全体业主 ${peopleText.zh}、${areaText.zh}。${zh}。`,
     `All owners: ${peopleText.en}, ${areaText.en}. ${en}.`,
   );
@@ -104,11 +103,11 @@ const lateness = computed(() => describeLateness(petition));
   <div v-for="{ name, part, whole, needed, format, formatPart, shortfall } in measures" :key="name.en">
     <p class="row small">
       <span class="grow"
-        >{{ say(name) }} <b>{{ say(formatPart(part)) }}</b>{{ ' '
+        >{{ t(name) }} <b>{{ t(formatPart(part)) }}</b>{{ ' '
         }}<span class="soft">{{ shortPercent(part, whole) }}</span></span
       >
       <b class="keep" :class="needed === undefined ? 'soft' : part < needed ? 'is-warn' : 'is-good'">{{
-        say(shortfall)
+        t(shortfall)
       }}</b>
     </p>
     <ShareMeter
@@ -118,22 +117,22 @@ const lateness = computed(() => describeLateness(petition));
       :pale="needed === undefined"
     />
     <p v-if="needed !== undefined" class="small soft" :class="{ threshold: part <= needed }"
-      >{{ say(isBinding(petition.threshold) ? T.needed : T.suggested) }} {{ say(format(needed)) }}</p
+      >{{ t(isBinding(petition.threshold) ? TEXTS.needed : TEXTS.suggested) }} {{ t(format(needed)) }}</p
     >
   </div>
-  <p v-if="areaVerdict" class="small"><b>{{ say(areaVerdict) }}</b> {{ say(T.areaWithheld) }}</p>
+  <p v-if="areaVerdict" class="small"><b>{{ t(areaVerdict) }}</b> {{ t(TEXTS.areaWithheld) }}</p>
   <p class="small"
-    >{{ say(thresholdText) }}<br /><span class="soft" lang="zh-CN">{{ petition.threshold.citation.source }}</span></p
+    >{{ t(thresholdText) }}<br /><span class="soft" lang="zh-CN">{{ petition.threshold.citation.source }}</span></p
   >
-  <p v-if="!petition.has_roll" class="panel warn small">{{ say(T.uncheckedNote) }}</p>
+  <p v-if="!petition.has_roll" class="panel warn small">{{ t(TEXTS.uncheckedNote) }}</p>
   <p v-if="petition.cancelled_poll" class="panel warn small">
-    {{ say(T.wasCancelled) }} <a :href="`/p/${encodeURIComponent(petition.cancelled_poll)}`">{{ say(T.seeReason) }}</a>
+    {{ t(TEXTS.wasCancelled) }} <a :href="`/p/${encodeURIComponent(petition.cancelled_poll)}`">{{ t(TEXTS.seeReason) }}</a>
   </p>
   <p v-if="petition.due">
-    <b>{{ say(describeDue(petition, petition.due.day)) }}</b>{{ ' '
-    }}<b v-if="lateness" :class="{ 'is-warn': petition.days_late }">{{ say(lateness) }}</b><br />
+    <b>{{ t(describeDue(petition, petition.due.day)) }}</b>{{ ' '
+    }}<b v-if="lateness" :class="{ 'is-warn': petition.days_late }">{{ t(lateness) }}</b><br />
     <span v-if="petition.due.citation.basis === 'A'" class="soft small">{{
-      say(DEFAULT_PERIOD_NOTES[petition.kind === 'first_meeting' ? 'form_group' : 'answer_petition'])
+      t(DEFAULT_PERIOD_NOTES[petition.kind === 'first_meeting' ? 'form_group' : 'answer_petition'])
     }}</span>
     <span v-else class="soft small" lang="zh-CN">{{ petition.due.citation.source }}</span>
   </p>

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** A tag (代录) showing that someone entered an item on behalf of another organisation. */
-import { say } from '../lang.ts';
+import { t } from '../../i18n/index.ts';
 import { describeRelay, type Enterer } from '../relay.ts';
 
 defineProps<{ by: Enterer | undefined }>();
 </script>
 
 <template>
-  <span v-if="by" class="tag warn">{{ say(describeRelay(by)) }}</span>
+  <span v-if="by" class="tag warn">{{ t(describeRelay(by)) }}</span>
 </template>

@@ -1,14 +1,13 @@
 <script setup lang="ts">
 /** Names the SMS sender. Code-only providers send under their own name, which owners would not recognise. */
-import { said } from '../../audit/said.ts';
-import { say } from '../lang.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { service } from '../service.ts';
 
-const SENDER = said('短信的开头是', 'The message begins with ');
+const SENDER = bilingual('短信的开头是', 'The message begins with ');
 </script>
 
 <template>
   <p v-if="service.sms?.codes_only" class="small"
-    >{{ say(SENDER) }}<b lang="zh-CN">【{{ service.sms.signature }}】</b></p
+    >{{ t(SENDER) }}<b lang="zh-CN">【{{ service.sms.signature }}】</b></p
   >
 </template>

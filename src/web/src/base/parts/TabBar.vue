@@ -3,8 +3,7 @@
  * The five tabs at the bottom of the owners' pages. `page` is the community page's URL, or empty on that page itself.
  */
 import { Building2, House, Megaphone, MessagesSquare, Vote, type IconNode } from 'lucide';
-import { said } from '../../audit/said.ts';
-import { say } from '../lang.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import '../styles/tab-bar.css';
 import { TAB_NAMES, TABS, type Tab } from '../tabs.ts';
 import AppIcon from './AppIcon.vue';
@@ -18,13 +17,13 @@ const ICONS: Readonly<Record<Tab, IconNode>> = {
   issues: MessagesSquare,
   me: House,
 };
-const LABEL = said('小区的各个栏目', 'Community sections');
+const LABEL = bilingual('小区的各个栏目', 'Community sections');
 </script>
 
 <template>
-  <nav class="tab-bar" :aria-label="say(LABEL)">
+  <nav class="tab-bar" :aria-label="t(LABEL)">
     <a v-for="tab in TABS" :key="tab" :href="`${page}#/${tab}`" :aria-current="tab === current ? 'page' : undefined"
-      ><AppIcon :icon="ICONS[tab]" />{{ say(TAB_NAMES[tab]) }}</a
+      ><AppIcon :icon="ICONS[tab]" />{{ t(TAB_NAMES[tab]) }}</a
     >
   </nav>
 </template>

@@ -4,25 +4,25 @@
  * so a request changes nothing by itself.
  */
 import { computed, nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue';
+import { t } from '../../i18n/index.ts';
 import { fetchJson } from '../api.ts';
-import { ask, type Schema } from '../asked.ts';
 import { deadline, room, short } from '../figures.ts';
 import { useForm } from '../form.ts';
 import HelperPart from '../HelperPart.vue';
 import FlatField from '../identity/FlatField.vue';
 import { findFlatError, loadIdentity } from '../identity/identity.ts';
-import { say } from '../lang.ts';
 import ChoiceField from '../parts/ChoiceField.vue';
 import FormProblem from '../parts/FormProblem.vue';
 import PrivacyNote from '../parts/PrivacyNote.vue';
 import ProblemNote from '../parts/ProblemNote.vue';
 import TextField from '../parts/TextField.vue';
+import { useQuery, type Schema } from '../query.ts';
 import { PAPER_MAY_SHOW, PAPER_ONLY_MAY_SHOW } from '../secrecy.ts';
 import { isNotifiedBySms } from '../sms-promise.ts';
 import { isForPaper, isPending, isRemote, type OwnRequest, type Way } from './request.ts';
 import RequestCard from './RequestCard.vue';
 import { saveTicket, loadSavedRequests, type SavedRequest } from './tickets.ts';
-import { CHOICES, listSteps, OFFICE, W } from './words.ts';
+import { CHOICES, listSteps, OFFICE, REQUEST_TEXTS } from './words.ts';
 
 const {
   poll,
@@ -36,7 +36,7 @@ const {
 }>();
 
 const choices = computed(() =>
-  ways.filter((way) => way !== 'sms' || poll.slip_by_sms).map((value) => ({ value, name: say(CHOICES[value]) })),
+  ways.filter((way) => way !== 'sms' || poll.slip_by_sms).map((value) => ({ value, name: t(CHOICES[value]) })),
 );
 const way = ref<Way | ''>(ways.length === 1 ? (ways[0] ?? '') : '');
 const isAway = computed(() => ways.some(isRemote));
@@ -45,7 +45,7 @@ const phone = ref('');
 const { sending, problem, wrong, clear, send } = useForm();
 watch([unit, phone, way], clear);
 
-const savedRequests = ask(async (): Promise<SavedRequest[]> => {
+const savedRequests = useQuery(async (): Promise<SavedRequest[]> => {
   const localRequests = await loadSavedRequests(poll.id, ways);
   if (localRequests.some(({ request }) => isPending(request))) return localRequests;
 
@@ -66,14 +66,14 @@ const isBuildingMissing = computed(
 function listStepsOf(chosen: Way | ''): string[] {
   const place = poll.contact ? { zh: poll.contact.place, en: poll.contact.place } : OFFICE;
   const end = poll.meeting?.closes;
-  return chosen && end ? listSteps(chosen, place, short(deadline(end))).map(say) : [];
+  return chosen && end ? listSteps(chosen, place, short(deadline(end))).map(t) : [];
 }
 const nextSteps = computed(() => {
   const request = shown.value[0]?.request;
-  if (request?.state === 'waiting') return { heading: W.whoDoesWhat, steps: listStepsOf(request.way) };
+  if (request?.state === 'waiting') return { heading: REQUEST_TEXTS.whoDoesWhat, steps: listStepsOf(request.way) };
   // The request is closed, but a ballot may still be in the post.
   return request?.way === 'post' && !isPending(request) && !request.voting_over
-    ? { heading: W.ifBallotCame, steps: listStepsOf('post').slice(1) }
+    ? { heading: REQUEST_TEXTS.ifBallotCame, steps: listStepsOf('post').slice(1) }
     : undefined;
 });
 
@@ -103,7 +103,7 @@ async function askAgain(): Promise<void> {
   <ProblemNote v-if="savedRequests.problem" :problem="savedRequests.problem" @again="savedRequests.again()" />
   <template v-if="shown.length > 0">
     <div ref="answer" tabindex="-1">
-      <h2 v-if="created">{{ say(W.taken) }}</h2>
+      <h2 v-if="created">{{ t(REQUEST_TEXTS.taken) }}</h2>
       <RequestCard
         v-for="{ flat, request } in shown"
         :key="`${flat}/${request.way}`"
@@ -113,20 +113,20 @@ async function askAgain(): Promise<void> {
       />
     </div>
     <template v-if="nextSteps && nextSteps.steps.length > 0">
-      <h2>{{ say(nextSteps.heading) }}</h2>
+      <h2>{{ t(nextSteps.heading) }}</h2>
       <ol class="request-steps">
         <li v-for="step in nextSteps.steps" :key="step">{{ step }}</li>
       </ol>
     </template>
-    <p v-if="shown[0]?.request.due" class="small soft">{{ say(W.lookAgain) }}</p>
+    <p v-if="shown[0]?.request.due" class="small soft">{{ t(REQUEST_TEXTS.lookAgain) }}</p>
     <HelperPart :poll="poll" />
-    <button v-if="poll.takes_requests" type="button" class="button" @click="askAgain">{{ say(W.askAgain) }}</button>
+    <button v-if="poll.takes_requests" type="button" class="button" @click="askAgain">{{ t(REQUEST_TEXTS.askAgain) }}</button>
     <div class="foot">
-      <a class="button main" :href="`/e/${poll.community}#/`">{{ say(W.toEstate) }}</a>
+      <a class="button main" :href="`/e/${poll.community}#/`">{{ t(REQUEST_TEXTS.toCommunity) }}</a>
     </div>
   </template>
   <template v-else-if="!poll.takes_requests">
-    <p class="panel warn">{{ say(poll.state === 'announced' && !poll.never_began ? W.tooEarly : W.tooLate) }}</p>
+    <p class="panel warn">{{ t(poll.state === 'announced' && !poll.never_began ? REQUEST_TEXTS.tooEarly : REQUEST_TEXTS.tooLate) }}</p>
     <HelperPart :poll="poll" />
   </template>
   <form v-else-if="!savedRequests.waiting" ref="form" class="task" @submit.prevent="submit">
@@ -134,7 +134,7 @@ async function askAgain(): Promise<void> {
     <ChoiceField
       v-if="ways.length > 1"
       v-model="way"
-      :label="say(isAway ? W.how : W.what)"
+      :label="t(isAway ? REQUEST_TEXTS.how : REQUEST_TEXTS.what)"
       :choices="choices"
       :wrong="wrong['way']"
     />
@@ -143,32 +143,32 @@ async function askAgain(): Promise<void> {
         <li v-for="step in listStepsOf(way)" :key="step">{{ step }}</li>
       </ol>
       <p v-if="way && isForPaper(way)" class="panel warn small">{{
-        say(poll.paper_only ? PAPER_ONLY_MAY_SHOW : PAPER_MAY_SHOW)
+        t(poll.paper_only ? PAPER_ONLY_MAY_SHOW : PAPER_MAY_SHOW)
       }}</p>
     </div>
     <FlatField
       v-model="unit"
       :community="poll.community"
-      :wrong="isBuildingMissing ? say(W.wholeFlat) : findFlatError(wrong)"
+      :wrong="isBuildingMissing ? t(REQUEST_TEXTS.wholeFlat) : findFlatError(wrong)"
     />
     <template v-if="isAway">
       <TextField
         v-model="phone"
-        :label="say(W.phone)"
-        :hint="say(W.phoneHint)"
+        :label="t(REQUEST_TEXTS.phone)"
+        :hint="t(REQUEST_TEXTS.phoneHint)"
         type="tel"
         inputmode="tel"
         autocomplete="tel"
         :most="24"
         :wrong="wrong['phone']"
       />
-      <p v-if="isNotifiedBySms('request') && !phone.trim().startsWith('+')" class="small">{{ say(W.toldBySms) }}</p>
+      <p v-if="isNotifiedBySms('request') && !phone.trim().startsWith('+')" class="small">{{ t(REQUEST_TEXTS.toldBySms) }}</p>
     </template>
     <FormProblem :problem="isBuildingMissing ? undefined : problem" />
     <PrivacyNote />
     <HelperPart :poll="poll" />
     <div class="foot">
-      <button type="submit" class="button main" :disabled="sending">{{ say(W.send) }}</button>
+      <button type="submit" class="button main" :disabled="sending">{{ t(REQUEST_TEXTS.send) }}</button>
     </div>
   </form>
 </template>

@@ -3,7 +3,7 @@
  * request for the same flat issues a new ticket.
  */
 import { fetchJson } from '../api.ts';
-import { orNone } from '../asked.ts';
+import { orNone } from '../query.ts';
 import type { OwnRequest, Way } from './request.ts';
 
 interface Ticket {

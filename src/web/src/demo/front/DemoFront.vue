@@ -1,21 +1,21 @@
 <script setup lang="ts">
 /** The demo's front page: both parts of the tour, the API and the polls. */
 import { computed } from 'vue';
-import { say } from '../../base/lang.ts';
 import { DEMO_VERIFIED_KEY, remembered } from '../../base/memory.ts';
 import QrCode from '../../base/QrCode.vue';
 import CopyButton from '../../desk/parts/CopyButton.vue';
+import { t } from '../../i18n/index.ts';
 import houses from '../../start/houses.svg?inline';
 import PublicLists from '../../start/PublicLists.vue';
 import { continueCandidacy } from '../candidacy.ts';
 import { RESTART, type Action } from '../guidance.ts';
 import { actAsAuditor, actAsChair, actAsOwner, openSlip, tour } from '../tour.ts';
-import { CANDIDACY_ACTIONS, T as DEMO } from '../words.ts';
+import { CANDIDACY_ACTIONS, TEXTS as DEMO } from '../words.ts';
 import CurrentVotes from './CurrentVotes.vue';
 import './front.css';
 import { useSlip } from './slip.ts';
 import TourPart from './TourPart.vue';
-import { CANDIDACY_STEPS, T, VOTING_STEPS } from './words.ts';
+import { CANDIDACY_STEPS, TEXTS, VOTING_STEPS } from './words.ts';
 
 interface PartState {
   readonly done: number;
@@ -46,7 +46,7 @@ const voting = computed((): PartState => {
   }
   if (stage === 'closed' || hasVoted.value) return { done: 1, action: { name: DEMO.toChair, take: actAsChair } };
 
-  return { done: 0, action: { name: T.startVoting, take: () => (slip.value ? openSlip(slip.value) : actAsOwner()) } };
+  return { done: 0, action: { name: TEXTS.startVoting, take: () => (slip.value ? openSlip(slip.value) : actAsOwner()) } };
 });
 
 const suggestsCandidacy = computed(() => {
@@ -60,8 +60,8 @@ const suggestsCandidacy = computed(() => {
     <div class="hero">
       <div class="wrap">
         <div class="words">
-          <h1>{{ say(T.title) }}</h1>
-          <p>{{ say(T.lead) }}</p>
+          <h1>{{ t(TEXTS.title) }}</h1>
+          <p>{{ t(TEXTS.lead) }}</p>
         </div>
         <div class="houses"><img :src="houses" alt="" /></div>
       </div>
@@ -71,44 +71,44 @@ const suggestsCandidacy = computed(() => {
       <div class="tour">
         <TourPart
           v-bind="candidacy"
-          :title="T.beforeVote"
+          :title="TEXTS.beforeVote"
           :steps="CANDIDACY_STEPS"
           :is-suggested="suggestsCandidacy"
-          :note="tour.progress.candidacy ? undefined : T.noNominations"
+          :note="tour.progress.candidacy ? undefined : TEXTS.noNominations"
         />
         <TourPart
           v-bind="voting"
-          :title="T.vote"
-          :steps="[canScan ? T.scanStep : T.openStep, ...VOTING_STEPS]"
+          :title="TEXTS.vote"
+          :steps="[canScan ? TEXTS.scanStep : TEXTS.openStep, ...VOTING_STEPS]"
           :is-suggested="!suggestsCandidacy"
-          :note="tour.progress.stage === 'stopped' ? T.cancelled : undefined"
+          :note="tour.progress.stage === 'stopped' ? TEXTS.cancelled : undefined"
         >
           <figure v-if="slip" class="tour-slip">
             <figcaption>
-              <b>{{ say(hasVoted ? T.anotherSlip : T.slip) }}</b>
-              <p class="soft">{{ say(T.flat(slip.room)) }}</p>
+              <b>{{ t(hasVoted ? TEXTS.anotherSlip : TEXTS.slip) }}</b>
+              <p class="soft">{{ t(TEXTS.flat(slip.room)) }}</p>
             </figcaption>
             <a :href="slip.url" @click.prevent="openSlip(slip)">
-              <QrCode :text="slip.url" :label="say(T.qrCode)" />
-              <b>{{ say(canScan ? T.scan : T.click) }}</b>
+              <QrCode :text="slip.url" :label="t(TEXTS.qrCode)" />
+              <b>{{ t(canScan ? TEXTS.scan : TEXTS.click) }}</b>
             </a>
           </figure>
         </TourPart>
 
         <section class="card tour-api">
-          <h2>{{ say(T.api) }}</h2>
-          <p class="soft">{{ say(T.apiHint) }}</p>
+          <h2>{{ t(TEXTS.api) }}</h2>
+          <p class="soft">{{ t(TEXTS.apiHint) }}</p>
           <code>{{ command }}</code>
           <p class="row">
-            <a class="quiet" href="/api/docs">{{ say(T.apiDocs) }}</a>
-            <CopyButton class="quiet" :text="command">{{ say(T.copy) }}</CopyButton>
+            <a class="quiet" href="/api/docs">{{ t(TEXTS.apiDocs) }}</a>
+            <CopyButton class="quiet" :text="command">{{ t(TEXTS.copy) }}</CopyButton>
           </p>
         </section>
         <CurrentVotes :key="`${tour.progress.stage} ${tour.progress.candidacy?.step}`" />
       </div>
 
-      <p v-if="!canScan" class="soft">{{ say(T.phoneHint(port)) }}</p>
-      <PublicLists estates-only />
+      <p v-if="!canScan" class="soft">{{ t(TEXTS.phoneHint(port)) }}</p>
+      <PublicLists communities-only />
     </div>
   </main>
 </template>

@@ -1,27 +1,26 @@
 <script setup lang="ts">
 /** One part of the tour: its steps, and a button for the next one. The slot goes beside them. */
 import { ArrowRight, Check } from 'lucide';
-import type { Said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
+import { t, type Bilingual } from '../../i18n/index.ts';
 import type { Action } from '../guidance.ts';
 
 defineProps<{
-  title: Said;
-  steps: readonly { name: Said; hint: Said }[];
+  title: Bilingual;
+  steps: readonly { name: Bilingual; hint: Bilingual }[];
   /** How many steps are done. */
   done: number;
   action: Action;
   /** Whether this is the part that we suggest taking now. */
   isSuggested: boolean;
-  note?: Said | undefined;
+  note?: Bilingual | undefined;
 }>();
 </script>
 
 <template>
   <section class="card tour-part" :class="{ suggested: isSuggested }">
     <div class="grow">
-      <h2>{{ say(title) }}</h2>
+      <h2>{{ t(title) }}</h2>
       <ol>
         <li
           v-for="({ name, hint }, index) in steps"
@@ -34,14 +33,14 @@ defineProps<{
             <template v-else>{{ index + 1 }}</template>
           </span>
           <div>
-            <h3>{{ say(name) }}</h3>
-            <p class="soft">{{ say(hint) }}</p>
+            <h3>{{ t(name) }}</h3>
+            <p class="soft">{{ t(hint) }}</p>
           </div>
         </li>
       </ol>
-      <p v-if="note" class="panel warn">{{ say(note) }}</p>
+      <p v-if="note" class="panel warn">{{ t(note) }}</p>
       <button type="button" class="button" :class="{ main: isSuggested }" @click="action.take()">
-        {{ say(action.name) }}<AppIcon :icon="ArrowRight" class="after" />
+        {{ t(action.name) }}<AppIcon :icon="ArrowRight" class="after" />
       </button>
     </div>
     <slot />

@@ -1,11 +1,10 @@
 <script setup lang="ts">
 /** My account (我的账号): the user's name, phone number, password, authenticator, sign-in history and API tokens. */
 import { ref } from 'vue';
-import { said } from '../../audit/said.ts';
-import { ask } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
+import { useQuery } from '../../base/query.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { api, read, readVersion } from '../client.ts';
 import AuthenticatorCard from './authenticator/AuthenticatorCard.vue';
 import { findSecondFactor } from './codes.ts';
@@ -15,7 +14,7 @@ import SignInsCard from './SignInsCard.vue';
 import TokenDialog from './TokenDialog.vue';
 import TokenList from './TokenList.vue';
 
-const account = ask(async () => {
+const account = useQuery(async () => {
   const [profile, security] = await Promise.all([
     readVersion(api.GET('/api/v1/me/profile')),
     read(api.GET('/api/v1/me/security')),
@@ -24,20 +23,20 @@ const account = ask(async () => {
 });
 const isCreatingToken = ref(false);
 const createdCount = ref(0);
-const T = {
-  heading: said('我的账号', 'My account'),
-  tokens: said('程序令牌', 'API tokens'),
-  tokensHint: said('不写程序的人用不到', 'for developers only'),
-  tokensNote: said(
+const TEXTS = {
+  heading: bilingual('我的账号', 'My account'),
+  tokens: bilingual('程序令牌', 'API tokens'),
+  tokensHint: bilingual('不写程序的人用不到', 'for developers only'),
+  tokensNote: bilingual(
     '程序凭令牌使用您的账号，不用密码和验证码。改了密码，令牌照样能用；这里有您不认识的，请作废。',
     'API clients use a token instead of a password and code. Tokens stay valid when you change your password, so revoke any that you do not recognise.',
   ),
-  make: said('生成程序令牌', 'Create a token'),
+  make: bilingual('生成程序令牌', 'Create a token'),
 };
 </script>
 
 <template>
-  <h1>{{ say(T.heading) }}</h1>
+  <h1>{{ t(TEXTS.heading) }}</h1>
   <AskedPart v-slot="{ value: { profile, security } }" :asked="account">
     <SignInsCard :other-sessions="security.other_sessions" :reload="account.again">
       <div class="grid halves">
@@ -46,10 +45,10 @@ const T = {
       </div>
       <AuthenticatorCard :security="security" @changed="account.again()" />
     </SignInsCard>
-    <FoldPart :title="say(T.tokens)" :hint="say(T.tokensHint)">
-      <p>{{ say(T.tokensNote) }}</p>
+    <FoldPart :title="t(TEXTS.tokens)" :hint="t(TEXTS.tokensHint)">
+      <p>{{ t(TEXTS.tokensNote) }}</p>
       <TokenList :key="createdCount" path="/api/v1/me/tokens" />
-      <button type="button" class="button" @click="isCreatingToken = true">{{ say(T.make) }}</button>
+      <button type="button" class="button" @click="isCreatingToken = true">{{ t(TEXTS.make) }}</button>
     </FoldPart>
     <TokenDialog
       v-if="isCreatingToken"

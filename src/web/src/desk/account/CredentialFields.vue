@@ -1,10 +1,9 @@
 <script setup lang="ts">
 /** Asks for the password and second factor that confirm a change to the account, and shows the form's error. */
 import { computed } from 'vue';
-import { said } from '../../audit/said.ts';
 import type { Refused } from '../../base/api.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import { bilingual, t } from '../../i18n/index.ts';
 import AppCodeField from '../entry/AppCodeField.vue';
 import CodeField from '../entry/CodeField.vue';
 import PasswordField from '../entry/PasswordField.vue';
@@ -20,24 +19,24 @@ const code = defineModel<string>('code', { required: true });
 
 const isPasswordWrong = computed<boolean>(() => problem?.code === 'sign_in_failed');
 
-const T = {
-  password: said('您的密码', 'Your password'),
-  passwordWrong: said('密码不对，请再输一次。', 'Incorrect password. Please try again.'),
+const TEXTS = {
+  password: bilingual('您的密码', 'Your password'),
+  passwordWrong: bilingual('密码不对，请再输一次。', 'Incorrect password. Please try again.'),
 };
 </script>
 
 <template>
   <PasswordField
     v-model="password"
-    :label="say(T.password)"
-    :wrong="isPasswordWrong ? say(T.passwordWrong) : undefined"
+    :label="t(TEXTS.password)"
+    :wrong="isPasswordWrong ? t(TEXTS.passwordWrong) : undefined"
     autocomplete="current-password"
   />
   <AppCodeField v-if="factor === 'app'" v-model="code" />
   <CodeField
     v-else-if="factor === 'sms'"
     v-model="code"
-    :label="say(CODE_LABEL)"
+    :label="t(CODE_LABEL)"
     :request="() => requestOwnCode()"
     :wrong="codeError"
   />

@@ -1,12 +1,11 @@
 <script setup lang="ts">
 /** The form for changing the user's own password. */
 import { computed, ref } from 'vue';
-import { said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import type { Schema } from '../../base/query.ts';
 import { withTitles } from '../../base/titles.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import PasswordField from '../entry/PasswordField.vue';
 import { forgetWeakPassword, rejectWeakPassword } from '../entry/weak-password.ts';
@@ -33,25 +32,25 @@ const changePassword = (): Promise<void> =>
     forgetWeakPassword();
     // The account's version has changed, and the profile form needs the new one.
     await reload();
-    tell(T.changed);
+    tell(TEXTS.changed);
   });
 
-const T = {
-  heading: said('密码', 'Password'),
-  old: said('现在的密码', 'Current password'),
+const TEXTS = {
+  heading: bilingual('密码', 'Password'),
+  old: bilingual('现在的密码', 'Current password'),
   oldWrong: withTitles(({ chair }) =>
-    said(
+    bilingual(
       `现在的密码不对。忘了的话，请${chair.zh}或系统管理员发一个重设密码的链接。`,
       `Incorrect password. If you have forgotten it, ask the ${chair.en} or the operator for a reset link.`,
     ),
   ),
-  password: said('新密码', 'New password'),
-  passwordHint: said(
+  password: bilingual('新密码', 'New password'),
+  passwordHint: bilingual(
     '至少 10 个字，里面不要有登录名；一句好记的话最好。',
     'Use at least 10 characters, and do not include your login. A memorable sentence works best.',
   ),
-  change: said('修改密码', 'Change the password'),
-  changed: said(
+  change: bilingual('修改密码', 'Change the password'),
+  changed: bilingual(
     '密码已修改。在别的电脑和手机上要重新登录。',
     'Your password has been changed. You will need to sign in again on other devices.',
   ),
@@ -60,21 +59,21 @@ const T = {
 
 <template>
   <form class="card" novalidate @submit.prevent="changePassword">
-    <header><h2>{{ say(T.heading) }}</h2></header>
+    <header><h2>{{ t(TEXTS.heading) }}</h2></header>
     <FormProblem v-if="!isCurrentPasswordWrong" :problem="problem" />
     <PasswordField
       v-model="currentPassword"
-      :label="say(T.old)"
-      :wrong="isCurrentPasswordWrong ? say(T.oldWrong) : undefined"
+      :label="t(TEXTS.old)"
+      :wrong="isCurrentPasswordWrong ? t(TEXTS.oldWrong) : undefined"
       autocomplete="current-password"
     />
     <PasswordField
       v-model="password"
-      :label="say(T.password)"
-      :hint="say(T.passwordHint)"
+      :label="t(TEXTS.password)"
+      :hint="t(TEXTS.passwordHint)"
       :wrong="wrong['password']"
       autocomplete="new-password"
     />
-    <button type="submit" class="button" :disabled="sending">{{ say(T.change) }}</button>
+    <button type="submit" class="button" :disabled="sending">{{ t(TEXTS.change) }}</button>
   </form>
 </template>

@@ -1,17 +1,16 @@
 <script setup lang="ts">
 /** The form for changing the user's own name and phone number. */
 import { computed, ref } from 'vue';
-import { said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
+import type { Schema } from '../../base/query.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { api, read, type Versioned } from '../client.ts';
 import CodeField from '../entry/CodeField.vue';
 import { learnWhoIAm, session } from '../session.ts';
 import { tell } from '../told.ts';
-import { W } from '../words.ts';
+import { DESK_TEXTS } from '../words.ts';
 import { requestOwnCode } from './codes.ts';
 
 const { profile, needsCode, reload } = defineProps<{
@@ -42,46 +41,46 @@ const save = (): Promise<void> =>
     newCode.value = '';
 
     await learnWhoIAm();
-    tell(T.saved);
+    tell(TEXTS.saved);
   });
 
-const T = {
-  heading: said('姓名和手机号', 'Name and phone'),
-  login: said('登录名：', 'Login: '),
-  name: said('姓名', 'Name'),
-  nameHint: said('同事看到的名字。修改会记入操作记录。', 'The name your colleagues see. Changes are logged.'),
-  phone: said('手机号（可以不填）', 'Mobile phone (optional)'),
-  phoneHint: said('加密保存；同事查看会留下记录。', 'Stored encrypted. Each access is logged.'),
-  codePhone: said('手机号（用来收登录验证码）', 'Mobile phone (for sign-in codes)'),
-  twoCodes: said(
+const TEXTS = {
+  heading: bilingual('姓名和手机号', 'Name and phone'),
+  login: bilingual('登录名：', 'Login: '),
+  name: bilingual('姓名', 'Name'),
+  nameHint: bilingual('同事看到的名字。修改会记入操作记录。', 'The name your colleagues see. Changes are logged.'),
+  phone: bilingual('手机号（可以不填）', 'Mobile phone (optional)'),
+  phoneHint: bilingual('加密保存；同事查看会留下记录。', 'Stored encrypted. Each access is logged.'),
+  codePhone: bilingual('手机号（用来收登录验证码）', 'Mobile phone (for sign-in codes)'),
+  twoCodes: bilingual(
     '换手机号，原来的号码和新号码各要一个验证码。原来的号码不用了，请找系统管理员。',
     'To change your phone number, enter the codes sent to both the old and new numbers. If you no longer have the old one, ask the operator.',
   ),
-  oldCode: said('原来的号码收到的验证码', 'Code sent to the old number'),
-  newCode: said('新号码收到的验证码', 'Code sent to the new number'),
-  saved: said('姓名和手机号已保存。', 'Your name and phone number have been saved.'),
+  oldCode: bilingual('原来的号码收到的验证码', 'Code sent to the old number'),
+  newCode: bilingual('新号码收到的验证码', 'Code sent to the new number'),
+  saved: bilingual('姓名和手机号已保存。', 'Your name and phone number have been saved.'),
 };
 </script>
 
 <template>
   <form class="card" novalidate @submit.prevent="save">
     <header>
-      <h2>{{ say(T.heading) }}</h2>
-      <p>{{ say(T.login) }}<span lang="zh-CN">{{ session.me?.login }}</span></p>
+      <h2>{{ t(TEXTS.heading) }}</h2>
+      <p>{{ t(TEXTS.login) }}<span lang="zh-CN">{{ session.me?.login }}</span></p>
     </header>
     <FormProblem :problem="problem" />
     <TextField
       v-model="name"
-      :label="say(T.name)"
-      :hint="say(T.nameHint)"
+      :label="t(TEXTS.name)"
+      :hint="t(TEXTS.nameHint)"
       :most="40"
       :wrong="wrong['name']"
       autocomplete="name"
     />
     <TextField
       v-model="phone"
-      :label="say(needsCode ? T.codePhone : T.phone)"
-      :hint="say(T.phoneHint)"
+      :label="t(needsCode ? TEXTS.codePhone : TEXTS.phone)"
+      :hint="t(TEXTS.phoneHint)"
       :most="20"
       type="tel"
       inputmode="tel"
@@ -91,11 +90,11 @@ const T = {
     />
     <template v-if="asksForCodes">
       <template v-if="profile.value.phone">
-        <p>{{ say(T.twoCodes) }}</p>
-        <CodeField v-model="oldCode" :label="say(T.oldCode)" :request="() => requestOwnCode()" />
+        <p>{{ t(TEXTS.twoCodes) }}</p>
+        <CodeField v-model="oldCode" :label="t(TEXTS.oldCode)" :request="() => requestOwnCode()" />
       </template>
-      <CodeField v-model="newCode" :label="say(T.newCode)" :request="() => requestOwnCode(phone.trim())" />
+      <CodeField v-model="newCode" :label="t(TEXTS.newCode)" :request="() => requestOwnCode(phone.trim())" />
     </template>
-    <button type="submit" class="button main" :disabled="sending">{{ say(W.save) }}</button>
+    <button type="submit" class="button main" :disabled="sending">{{ t(DESK_TEXTS.save) }}</button>
   </form>
 </template>

@@ -1,17 +1,16 @@
 <script setup lang="ts">
 /** Creates an API token and shows it once. */
 import { ref } from 'vue';
-import { said } from '../../audit/said.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { serviceNow } from '../../base/service.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { DAY } from '../local-time.ts';
 import CopyButton from '../parts/CopyButton.vue';
 import DialogFrame from '../parts/DialogFrame.vue';
-import { W } from '../words.ts';
+import { DESK_TEXTS } from '../words.ts';
 import type { SecondFactor } from './codes.ts';
 import CredentialFields from './CredentialFields.vue';
 import { TOKEN_WORDS } from './token-words.ts';
@@ -48,54 +47,54 @@ const create = (): Promise<void> =>
     emit('made');
   });
 
-const T = {
-  heading: said('生成程序令牌', 'Create an API token'),
-  warning: said(
+const TEXTS = {
+  heading: bilingual('生成程序令牌', 'Create an API token'),
+  warning: bilingual(
     '拿到令牌的人不用验证码就能使用您的账号。别人向您要令牌，请不要给。',
     'Anyone with this token can use your account without a code. Never give it to someone who asks for it.',
   ),
-  name: said('给哪个程序用', 'Application name'),
-  access: said('权限', 'Access'),
-  accessHint: said(
+  name: bilingual('给哪个程序用', 'Application name'),
+  access: bilingual('权限', 'Access'),
+  accessHint: bilingual(
     '只能查看的令牌不能修改、打印或导出，也不能代替密码登录。',
     'A read-only token cannot change, print or export anything, or be used as a password.',
   ),
-  lifetime: said('有效期', 'Expiry'),
-  create: said('生成', 'Create'),
-  once: said(
+  lifetime: bilingual('有效期', 'Expiry'),
+  create: bilingual('生成', 'Create'),
+  once: bilingual(
     '令牌只显示这一次。请现在复制，填到程序里。',
     'The token is shown only once. Copy it now, and send it as a bearer token.',
   ),
-  token: said('程序令牌', 'Token'),
-  copy: said('复制令牌', 'Copy the token'),
+  token: bilingual('程序令牌', 'Token'),
+  copy: bilingual('复制令牌', 'Copy the token'),
 };
 </script>
 
 <template>
-  <DialogFrame :heading="say(T.heading)" @close="$emit('close')">
+  <DialogFrame :heading="t(TEXTS.heading)" @close="$emit('close')">
     <template v-if="token">
       <div class="field">
-        <p class="panel warn">{{ say(T.once) }}</p>
-        <textarea :value="token" rows="2" readonly :aria-label="say(T.token)" />
+        <p class="panel warn">{{ t(TEXTS.once) }}</p>
+        <textarea :value="token" rows="2" readonly :aria-label="t(TEXTS.token)" />
       </div>
       <div class="actions">
-        <CopyButton class="button main" :text="token">{{ say(T.copy) }}</CopyButton>
-        <button type="button" class="button" @click="$emit('close')">{{ say(W.close) }}</button>
+        <CopyButton class="button main" :text="token">{{ t(TEXTS.copy) }}</CopyButton>
+        <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.close) }}</button>
       </div>
     </template>
     <form v-else @submit.prevent="create">
-      <p class="panel warn">{{ say(T.warning) }}</p>
-      <TextField v-model="name" :label="say(T.name)" :most="40" :wrong="wrong['name']" />
+      <p class="panel warn">{{ t(TEXTS.warning) }}</p>
+      <TextField v-model="name" :label="t(TEXTS.name)" :most="40" :wrong="wrong['name']" />
       <ChoiceField
         v-model="access"
-        :label="say(T.access)"
-        :hint="say(T.accessHint)"
-        :choices="ACCESS_LEVELS.map((value) => ({ value, name: say(TOKEN_WORDS[value]) }))"
+        :label="t(TEXTS.access)"
+        :hint="t(TEXTS.accessHint)"
+        :choices="ACCESS_LEVELS.map((value) => ({ value, name: t(TOKEN_WORDS[value]) }))"
       />
       <ChoiceField
         v-model="lifetime"
-        :label="say(T.lifetime)"
-        :choices="LIFETIMES.map((value) => ({ value, name: say(TOKEN_WORDS[value]) }))"
+        :label="t(TEXTS.lifetime)"
+        :choices="LIFETIMES.map((value) => ({ value, name: t(TOKEN_WORDS[value]) }))"
         :wrong="wrong['expires_at']"
       />
       <CredentialFields
@@ -106,8 +105,8 @@ const T = {
         :code-error="wrong['code']"
       />
       <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">{{ say(T.create) }}</button>
-        <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
+        <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.create) }}</button>
+        <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
       </div>
     </form>
   </DialogFrame>

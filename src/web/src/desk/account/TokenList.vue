@@ -1,12 +1,11 @@
 <script setup lang="ts">
 /** Lists the active API tokens of the user or of all users, each with a revoke button. */
 import { ref } from 'vue';
-import { said, type Said } from '../../audit/said.ts';
-import type { RowOf } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import MoreRows from '../../base/parts/MoreRows.vue';
+import type { RowOf } from '../../base/query.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import { tell } from '../told.ts';
@@ -25,28 +24,28 @@ const revoke = ({ id }: Token): Promise<void> =>
   send(async () => {
     await read(api.DELETE('/api/v1/tokens/{token}', { params: { path: { token: id } } }));
     revokedCount.value += 1;
-    tell(T.revoked);
+    tell(TEXTS.revoked);
   });
-const describeUse = ({ used_at: usedAt }: Token): Said => (usedAt ? labelled(T.used, moment(usedAt)) : T.unused);
-const describeExpiry = ({ expires_at: expiresAt }: Token): Said =>
-  expiresAt ? labelled(T.expires, moment(expiresAt)) : TOKEN_WORDS.unlimited;
+const describeUse = ({ used_at: usedAt }: Token): Bilingual => (usedAt ? labelled(TEXTS.used, moment(usedAt)) : TEXTS.unused);
+const describeExpiry = ({ expires_at: expiresAt }: Token): Bilingual =>
+  expiresAt ? labelled(TEXTS.expires, moment(expiresAt)) : TOKEN_WORDS.unlimited;
 
-function describeAccess(token: Token): Said {
+function describeAccess(token: Token): Bilingual {
   if (token.sign_in_only) {
     return TOKEN_WORDS.signInOnly;
   }
   return token.read_only ? TOKEN_WORDS.readOnly : TOKEN_WORDS.full;
 }
 
-const T = {
-  expires: said('到期', 'Expires'),
-  made: said('生成', 'Created'),
-  used: said('最近使用', 'Last used'),
-  unused: said('还没有用过', 'Not used yet'),
-  revoke: said('作废', 'Revoke'),
-  sure: said('确定作废，不能恢复', 'Revoke permanently'),
-  revoked: said('程序令牌已作废，不能再用。', 'The token has been revoked and no longer works.'),
-  none: said('现在没有程序令牌。', 'There are no API tokens.'),
+const TEXTS = {
+  expires: bilingual('到期', 'Expires'),
+  made: bilingual('生成', 'Created'),
+  used: bilingual('最近使用', 'Last used'),
+  unused: bilingual('还没有用过', 'Not used yet'),
+  revoke: bilingual('作废', 'Revoke'),
+  sure: bilingual('确定作废，不能恢复', 'Revoke permanently'),
+  revoked: bilingual('程序令牌已作废，不能再用。', 'The token has been revoked and no longer works.'),
+  none: bilingual('现在没有程序令牌。', 'There are no API tokens.'),
 };
 </script>
 
@@ -58,8 +57,8 @@ const T = {
         <li v-for="token in rows" :key="token.id">
           <div class="grow">
             <strong lang="zh-CN">{{ token.name }}</strong> <small>{{ token.login }}</small>
-            <p>{{ say(describeAccess(token)) }} · {{ say(describeExpiry(token)) }}</p>
-            <p>{{ say(labelled(T.made, moment(token.created_at))) }} · {{ say(describeUse(token)) }}</p>
+            <p>{{ t(describeAccess(token)) }} · {{ t(describeExpiry(token)) }}</p>
+            <p>{{ t(labelled(TEXTS.made, moment(token.created_at))) }} · {{ t(describeUse(token)) }}</p>
           </div>
           <button
             type="button"
@@ -67,12 +66,12 @@ const T = {
             :disabled="sending"
             @click="tokenToConfirm === token.id ? revoke(token) : (tokenToConfirm = token.id)"
             >{{
-              say(tokenToConfirm === token.id ? T.sure : T.revoke)
+              t(tokenToConfirm === token.id ? TEXTS.sure : TEXTS.revoke)
             }}</button
           >
         </li>
       </ul>
     </template>
-    <template #none><p class="soft">{{ say(T.none) }}</p></template>
+    <template #none><p class="soft">{{ t(TEXTS.none) }}</p></template>
   </MoreRows>
 </template>

@@ -1,9 +1,9 @@
 /** The signed-in user's second factor. */
-import { said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
+import { bilingual } from '../../i18n/text.ts';
 import { api, read } from '../client.ts';
 
-export const CODE_LABEL = said('短信验证码', 'SMS code');
+export const CODE_LABEL = bilingual('短信验证码', 'SMS code');
 
 /** Sends a code to the account's phone, or to the new number if one is given. */
 export const requestOwnCode = (phone?: string): Promise<Schema<'StaffCodeSent'>> =>

@@ -1,12 +1,11 @@
 <script setup lang="ts">
 /** A form field for uploading, renaming, downloading and removing attachments. */
 import { ref, useId, useTemplateRef, watchPostEffect } from 'vue';
-import { said } from '../../audit/said.ts';
 import type { Annex } from '../../base/annex.ts';
-import { asRefused } from '../../base/asked.ts';
 import { size } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
+import { asRefused } from '../../base/query.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { usePlace } from '../work.ts';
 import './annexes.css';
 import { MAX_TITLE, saveAnnex, uploadAnnex } from './annexes.ts';
@@ -28,19 +27,19 @@ const {
 }>();
 const annexes = defineModel<readonly Annex[] | undefined>({ required: true });
 
-const T = {
-  annexes: said('附件', 'Attachments'),
-  add: said('添加附件', 'Attach a file'),
-  kinds: said(
+const TEXTS = {
+  annexes: bilingual('附件', 'Attachments'),
+  add: bilingual('添加附件', 'Attach a file'),
+  kinds: bilingual(
     'PDF 或照片，每份最大 10 MB。Word、WPS、Excel 文件请先另存为 PDF。',
     'PDFs or images, up to 10 MB each. Save Word, WPS and Excel files as PDF first.',
   ),
-  title: said('附件名称', 'Attachment title'),
-  look: said('下载查看', 'Download to view'),
-  remove: said('移除', 'Remove'),
-  sending: said('附件正在上传，请稍候。', 'Uploading the attachment. Please wait.'),
-  twice: said('这份文件已经添加过了。', 'This file is already attached.'),
-  published: said(
+  title: bilingual('附件名称', 'Attachment title'),
+  look: bilingual('下载查看', 'Download to view'),
+  remove: bilingual('移除', 'Remove'),
+  sending: bilingual('附件正在上传，请稍候。', 'Uploading the attachment. Please wait.'),
+  twice: bilingual('这份文件已经添加过了。', 'This file is already attached.'),
+  published: bilingual(
     '会议公告发布后，任何人都能打开附件，不能再更换或撤下。PDF 按原样公开，包括批注和作者信息；请先下载查看，确认没有身份证号、手机号等个人信息。',
     'Once the meeting is announced, the attachments are public and cannot be changed or withdrawn. PDFs keep their comments and author details, so download each one and check that it contains no ID numbers, phone numbers or other personal data.',
   ),
@@ -55,7 +54,7 @@ const errors = ref<string[]>([]);
 
 // Block submission during an upload, or the form would be saved without the attachment.
 const picker = useTemplateRef<HTMLInputElement>('picker');
-watchPostEffect(() => picker.value?.setCustomValidity(sending.value ? say(T.sending) : ''));
+watchPostEffect(() => picker.value?.setCustomValidity(sending.value ? t(TEXTS.sending) : ''));
 
 async function attach(input: HTMLInputElement): Promise<void> {
   const files = [...(input.files ?? [])];
@@ -67,7 +66,7 @@ async function attach(input: HTMLInputElement): Promise<void> {
     try {
       const annex = await uploadAnnex(communityId(), file);
       const others = annexes.value ?? [];
-      if (others.some(({ sha256 }) => sha256 === annex.sha256)) errors.value.push(`${file.name}: ${say(T.twice)}`);
+      if (others.some(({ sha256 }) => sha256 === annex.sha256)) errors.value.push(`${file.name}: ${t(TEXTS.twice)}`);
       else annexes.value = [...others, annex];
     } catch (reason) {
       errors.value.push(`${file.name}: ${asRefused(reason).message}`);
@@ -98,36 +97,36 @@ const findError = (index: number): string | undefined =>
 
 <template>
   <div class="annex-field" role="group" :aria-labelledby="id">
-    <p :id="id" class="annex-label">{{ label || say(T.annexes) }}</p>
+    <p :id="id" class="annex-label">{{ label || t(TEXTS.annexes) }}</p>
     <p v-if="hint" class="soft small">{{ hint }}</p>
     <div v-for="(annex, index) in annexes" :key="annex.sha256" class="annex-row">
       <TextField
         :model-value="annex.title"
-        :label="`${say(T.title)} ${index + 1}`"
+        :label="`${t(TEXTS.title)} ${index + 1}`"
         :most="MAX_TITLE"
         :wrong="findError(index)"
         @update:model-value="rename(annex, $event)"
       />
       <p>
         <button type="button" class="small-button" @click="downloadAttachment(annex)"
-          >{{ say(T.look) }} · {{ size(annex.bytes) }}</button
+          >{{ t(TEXTS.look) }} · {{ size(annex.bytes) }}</button
         >
         <button
           type="button"
           class="small-button"
-          :aria-label="`${say(T.remove)} ${annex.title}`"
+          :aria-label="`${t(TEXTS.remove)} ${annex.title}`"
           @click="remove(annex)"
           >{{
-            say(T.remove)
+            t(TEXTS.remove)
           }}</button
         >
       </p>
     </div>
-    <p v-if="annexes?.length" class="panel warn small">{{ warning || say(T.published) }}</p>
+    <p v-if="annexes?.length" class="panel warn small">{{ warning || t(TEXTS.published) }}</p>
     <p>
       <!-- There is no `accept` filter, so that users who pick a Word file are told how to convert it. -->
       <label class="small-button file"
-        >+ {{ say(T.add)
+        >+ {{ t(TEXTS.add)
         }}<input
           ref="picker"
           type="file"
@@ -136,7 +135,7 @@ const findError = (index: number): string | undefined =>
           @change="attach($event.target as HTMLInputElement)"
         /></label
       >
-      <small class="soft" role="status">{{ ' ' }}{{ say(sending ? T.sending : T.kinds) }}</small>
+      <small class="soft" role="status">{{ ' ' }}{{ t(sending ? TEXTS.sending : TEXTS.kinds) }}</small>
     </p>
     <p v-if="wrong('annexes')" class="complaint">✗ {{ wrong('annexes') }}</p>
     <p v-for="error in errors" :key="error" class="complaint" role="alert">✗ {{ error }}</p>

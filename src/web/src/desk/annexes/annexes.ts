@@ -1,9 +1,8 @@
 /** Uploads and downloads attachments. They belong to the community, so any of its polls can refer to them. */
-import { said, type Said } from '../../audit/said.ts';
 import type { Annex } from '../../base/annex.ts';
 import { Refused } from '../../base/api.ts';
 import { size } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { prepared } from '../../public/parts/photo.ts';
 import { api, download, read } from '../client.ts';
 import { saveBytes } from '../file.ts';
@@ -17,8 +16,8 @@ export const MAX_TITLE = 200;
 const tooLarge = (bytes: number): Refused =>
   new Refused(
     'annex_too_large',
-    say(
-      said(
+    t(
+      bilingual(
         `文件有 ${size(bytes)}，附件最大 10 MB。扫描件请用黑白或 150 dpi 重新扫描，或者分成几份；Word、WPS 文件请先另存为 PDF。`,
         `The file is ${size(bytes)}, and the limit is 10 MB. Scan it again in black and white or at 150 dpi, or split it; save a Word or WPS file as PDF first.`,
       ),
@@ -55,13 +54,13 @@ export async function saveAnnex(community: string, { title, sha256 }: Annex): Pr
 }
 
 /** Reminds staff to provide the printed copies that paper ballots refer to. */
-export const describePrintedCopies = (place: string | undefined): Said =>
+export const describePrintedCopies = (place: string | undefined): Bilingual =>
   place === undefined
-    ? said(
+    ? bilingual(
         '请把每份附件打印一份：纸质选票和公告都告诉业主，可以向工作人员索取。',
         'Print each attachment. The paper ballots and the meeting notice tell owners to ask staff for a copy.',
       )
-    : said(
+    : bilingual(
         `请把每份附件打印一份，放在${place}：纸质选票和公告都告诉业主到那里查阅。`,
         `Print each attachment and put it at ${place}. The paper ballots and the meeting notice tell owners to read it there.`,
       );

@@ -2,8 +2,6 @@
 /** The notice board (公告栏): the QR poster for the stairwells, and all posted entries. */
 import { QrCode } from 'lucide';
 import { computed } from 'vue';
-import { chineseOnly } from '../../audit/said.ts';
-import type { Page } from '../../base/asked.ts';
 import {
   OVER_APPROVED_AMOUNT,
   CORRECTED,
@@ -14,14 +12,15 @@ import {
   TAKEN_DOWN,
   type BoardItem,
 } from '../../base/board.ts';
-import { say } from '../../base/lang.ts';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import RelayedTag from '../../base/parts/RelayedTag.vue';
+import type { Page } from '../../base/query.ts';
 import { hasPublicAddress } from '../../base/service.ts';
+import { chineseOnly, t } from '../../i18n/index.ts';
 import { day } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
-import { T as MEETINGS } from '../meetings/words.ts';
+import { TEXTS as MEETINGS } from '../meetings/words.ts';
 import GroupPostButton from '../parts/GroupPostButton.vue';
 import PageActions from '../parts/PageActions.vue';
 import VerdictCard from '../term/VerdictCard.vue';
@@ -29,7 +28,7 @@ import TaskLines from '../today/TaskLines.vue';
 import { listTasks } from '../today/tasks.ts';
 import { isInGroup, usePlace } from '../work.ts';
 import PrintButton from './PrintButton.vue';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const context = usePlace();
@@ -49,50 +48,50 @@ const loadPage = (cursor: string | undefined): Promise<Page<BoardItem>> =>
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.board) }}</h1>
+  <h1 class="unseen">{{ t(TEXTS.board) }}</h1>
   <PageActions v-if="isInGroup(context.community.value)">
-    <RouterLink class="button main" :to="linkTo('board/new', community)">{{ say(T.writeNotice) }}</RouterLink>
+    <RouterLink class="button main" :to="linkTo('board/new', community)">{{ t(TEXTS.writeNotice) }}</RouterLink>
   </PageActions>
-  <p v-if="isRehearsal" class="panel">{{ say(T.noPage) }}</p>
-  <VerdictCard v-else-if="hasPublicAddress()" :icon="QrCode" :heading="say(T.estatePage)" :note="say(T.pageHint)">
+  <p v-if="isRehearsal" class="panel">{{ t(TEXTS.noPage) }}</p>
+  <VerdictCard v-else-if="hasPublicAddress()" :icon="QrCode" :heading="t(TEXTS.communityPage)" :note="t(TEXTS.pageHint)">
     <div>
-      <PrintButton :path="`/api/v1/communities/${community}/board/poster`" :name="say(T.printPoster)" />
-      <a class="button" :href="communityChatMessage.path" target="_blank" rel="noopener">{{ say(T.openPage) }}</a>
+      <PrintButton :path="`/api/v1/communities/${community}/board/poster`" :name="t(TEXTS.printPoster)" />
+      <a class="button" :href="communityChatMessage.path" target="_blank" rel="noopener">{{ t(TEXTS.openPage) }}</a>
       <GroupPostButton :post="communityChatMessage" />
     </div>
   </VerdictCard>
   <section v-if="tasks.length > 0" class="card">
-    <h2>{{ say(MEETINGS.nextSteps) }}</h2>
+    <h2>{{ t(MEETINGS.nextSteps) }}</h2>
     <TaskLines :tasks="tasks" />
   </section>
   <section class="card">
-    <h2>{{ say(T.postedEntries) }}</h2>
+    <h2>{{ t(TEXTS.postedEntries) }}</h2>
     <MoreRows :page="loadPage">
       <template #default="{ rows }">
         <ul class="list">
           <li v-for="entry in rows" :key="entry.digest">
             <div class="grow">
               <RouterLink v-if="entry.id" :to="linkTo(`board/${entry.id}`, community)">{{
-                entry.title || say(TAKEN_DOWN)
+                entry.title || t(TAKEN_DOWN)
               }}</RouterLink>
               <a v-else :href="pollNoticeUrl(entry)" target="_blank" rel="noopener" lang="zh-CN">{{
                 getItemTitle(entry)
               }}</a>
               <small class="apart">{{
-                say(entry.id ? KINDS[entry.kind] : entry.poll_result ? KINDS.decision : T.pollNotice)
+                t(entry.id ? KINDS[entry.kind] : entry.poll_result ? KINDS.decision : TEXTS.pollNotice)
               }}</small>
-              <span v-if="entry.origin === 'result'" class="tag good apart">{{ say(tagResult(entry)) }}</span>
+              <span v-if="entry.origin === 'result'" class="tag good apart">{{ t(tagResult(entry)) }}</span>
               <span v-if="entry.relayed_by" class="apart"><RelayedTag :by="entry.relayed_by" /></span>
-              <span v-if="entry.state === 'taken_down' && entry.title" class="tag apart">{{ say(TAKEN_DOWN) }}</span>
-              <span v-if="entry.state === 'files_taken_down'" class="tag apart">{{ say(T.filesTakenDown) }}</span>
-              <span v-if="entry.above_vote" class="tag warn apart">{{ say(OVER_APPROVED_AMOUNT) }}</span>
-              <span v-if="entry.corrected" class="tag warn apart">{{ say(CORRECTED) }}</span>
+              <span v-if="entry.state === 'taken_down' && entry.title" class="tag apart">{{ t(TAKEN_DOWN) }}</span>
+              <span v-if="entry.state === 'files_taken_down'" class="tag apart">{{ t(TEXTS.filesTakenDown) }}</span>
+              <span v-if="entry.above_vote" class="tag warn apart">{{ t(OVER_APPROVED_AMOUNT) }}</span>
+              <span v-if="entry.corrected" class="tag warn apart">{{ t(CORRECTED) }}</span>
             </div>
-            <small class="apart keep">{{ say(day(entry.posted_at)) }}</small>
+            <small class="apart keep">{{ t(day(entry.posted_at)) }}</small>
           </li>
         </ul>
       </template>
-      <template #none><p class="soft">{{ say(T.noEntries) }}</p></template>
+      <template #none><p class="soft">{{ t(TEXTS.noEntries) }}</p></template>
     </MoreRows>
   </section>
 </template>

@@ -15,13 +15,13 @@ import {
 import { CONVENERS } from '../../base/conveners.ts';
 import { day } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import { money } from '../../base/money.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { describeRelay } from '../../base/relay.ts';
 import { serviceNow } from '../../base/service.ts';
 import { describeExcess } from '../../base/settlement.ts';
+import { t } from '../../i18n/index.ts';
 import { W as FORM } from '../../public/objections/words.ts';
 import AnnexField from '../annexes/AnnexField.vue';
 import AnnexLinks from '../annexes/AnnexLinks.vue';
@@ -34,7 +34,7 @@ import { addDays } from '../meetings/meeting.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import NoticeText from '../parts/NoticeText.vue';
 import { tell } from '../told.ts';
-import { readProgress } from '../road/progress.ts';
+import { readProgress } from '../timeline/progress.ts';
 import { loadWork, usePlace } from '../work.ts';
 import './board.css';
 import {
@@ -49,7 +49,7 @@ import {
 } from './fields.ts';
 import { toNoticeParts, toSignature } from './paper.ts';
 import { completeNews, draftPollNews, findLinkedNews, type PollNews } from './poll-news.ts';
-import { CONTRACT_WORDS, DRAFTS, KIND_HINTS, T } from './words.ts';
+import { CONTRACT_WORDS, DRAFTS, KIND_HINTS, TEXTS } from './words.ts';
 
 const { community, defaults, entryToCorrect } = defineProps<{
   community: string;
@@ -92,7 +92,7 @@ const showsPeriod = computed(
   () => wantsPeriod.value || KINDS_WITH_PERIOD.includes(fields.kind) || body.value.period !== undefined,
 );
 
-const estate = usePlace().community;
+const communityWork = usePlace().community;
 const lastAccounts = entryToCorrect ? undefined : defaults.last_accounts;
 const duePeriod = entryToCorrect ? undefined : defaults.due_accounts;
 const defaultAccounts = initialAccounts(lastAccounts, duePeriod);
@@ -169,7 +169,7 @@ const parts = computed(() => {
   const entry = {
     ...body.value,
     text: fields.text,
-    signature: toSignature(fields.signer, estate.value?.name ?? '', defaults.street_signature, relayedBy.value),
+    signature: toSignature(fields.signer, communityWork.value?.name ?? '', defaults.street_signature, relayedBy.value),
     date,
     ...(settlement.value && { settlement: settlement.value }),
   };
@@ -185,8 +185,8 @@ const preview = (): Promise<void> =>
     const errors = Object.entries(
       validateEntry(fields, repair.value, lastAccounts, toLocal(new Date(serviceNow()).toISOString()).day),
     );
-    const fieldErrors = errors.map(([field, message]) => ({ pointer: `/${field}`, detail: say(message) }));
-    if (fieldErrors.length > 0) throw new Refused('fields', say(FORM.fix), 422, 0, '', fieldErrors);
+    const fieldErrors = errors.map(([field, message]) => ({ pointer: `/${field}`, detail: t(message) }));
+    if (fieldErrors.length > 0) throw new Refused('fields', t(FORM.fix), 422, 0, '', fieldErrors);
 
     if (news.value) fields.text = completeNews(news.value, fields.title, fields.text);
     const words = { text: `${fields.title}\n${fields.text}` };
@@ -208,7 +208,7 @@ const post = (): Promise<void> =>
 
     clear();
     await router.push(linkTo(`board/${entry.id}`, community));
-    tell(entry.relayed_by ? T.relayedPosted : T.entryPosted);
+    tell(entry.relayed_by ? TEXTS.relayedPosted : TEXTS.entryPosted);
     await loadWork();
   });
 </script>
@@ -216,31 +216,31 @@ const post = (): Promise<void> =>
 <template>
   <form class="card entry-form" @submit.prevent="preview">
     <p v-if="entryToCorrect" class="panel">{{
-      say(entryToCorrect.content ? T.correctionNote(entryToCorrect.number) : T.repostNote(entryToCorrect.number))
+      t(entryToCorrect.content ? TEXTS.correctionNote(entryToCorrect.number) : TEXTS.repostNote(entryToCorrect.number))
     }}</p>
     <div v-else class="field">
-      <label :for="`${id}-kind`">{{ say(T.kind) }}</label>
+      <label :for="`${id}-kind`">{{ t(TEXTS.kind) }}</label>
       <select :id="`${id}-kind`" v-model="fields.kind" :aria-describedby="`${id}-hint`">
-        <option v-for="(name, value) in KINDS" :key="value" :value="value">{{ say(name) }}</option>
+        <option v-for="(name, value) in KINDS" :key="value" :value="value">{{ t(name) }}</option>
       </select>
-      <p :id="`${id}-hint`" class="hint">{{ say(KIND_HINTS[fields.kind]) }}</p>
+      <p :id="`${id}-hint`" class="hint">{{ t(KIND_HINTS[fields.kind]) }}</p>
     </div>
-    <TextField v-model="fields.title" :label="say(T.title)" :wrong="wrong['title']" />
-    <p v-if="news" class="panel">{{ say(news.note) }}</p>
-    <p v-if="fields.text === adoptedRules?.text" class="panel">{{ say(T.rulesFilledIn) }}</p>
+    <TextField v-model="fields.title" :label="t(TEXTS.title)" :wrong="wrong['title']" />
+    <p v-if="news" class="panel">{{ t(news.note) }}</p>
+    <p v-if="fields.text === adoptedRules?.text" class="panel">{{ t(TEXTS.rulesFilledIn) }}</p>
     <p v-if="looksLikeContract" class="panel warn"
-      >{{ say(T.maybeContract) }}
+      >{{ t(TEXTS.maybeContract) }}
       <button type="button" class="small-button" @click="fields.kind = 'service_contract'">{{
-        say(T.makeContract)
+        t(TEXTS.makeContract)
       }}</button></p
     >
 
     <p v-if="showsPeriod && !isAccounts" class="hint">{{
-      say(fields.kind === 'service_contract' ? T.contractPeriod : T.periodOptional)
+      t(fields.kind === 'service_contract' ? TEXTS.contractPeriod : TEXTS.periodOptional)
     }}</p>
     <div v-if="showsPeriod" class="side-by-side">
       <div v-for="end in PERIOD_ENDS" :key="end" class="field" :class="{ wrong: wrong[`period/${end}`] }">
-        <label :for="`${id}-${end}`">{{ say(T[end]) }}</label>
+        <label :for="`${id}-${end}`">{{ t(TEXTS[end]) }}</label>
         <input
           :id="`${id}-${end}`"
           v-model="fields[end]"
@@ -254,55 +254,55 @@ const post = (): Promise<void> =>
           v-for="{ figure, name } in EDITABLE_FIGURES"
           :key="figure"
           v-model="fields[figure]"
-          :label="say(name)"
+          :label="t(name)"
           :wrong="wrong[`accounts/${figure}`]"
           :signed="figure === 'opening'"
           balance
         />
         <div class="field">
-          <label :for="`${id}-closing`">{{ say(CLOSING_BALANCE) }}</label>
-          <p class="hint">{{ say(T.closingHint) }}</p>
+          <label :for="`${id}-closing`">{{ t(CLOSING_BALANCE) }}</label>
+          <p class="hint">{{ t(TEXTS.closingHint) }}</p>
           <output :id="`${id}-closing`" class="closing-balance">{{
-            closing === undefined ? '—' : say(money(closing))
+            closing === undefined ? '—' : t(money(closing))
           }}</output>
         </div>
       </template>
     </div>
 
     <p v-if="isAccounts && wrong['accounts']" class="complaint">✗ {{ wrong['accounts'] }}</p>
-    <p v-if="isOverdrawn && !showsPreview" class="panel warn">{{ say(T.overdrawn) }}</p>
-    <p v-if="uncoveredPeriod" class="panel warn">{{ say(T.uncoveredPeriod(describePeriod(uncoveredPeriod))) }}</p>
+    <p v-if="isOverdrawn && !showsPreview" class="panel warn">{{ t(TEXTS.overdrawn) }}</p>
+    <p v-if="uncoveredPeriod" class="panel warn">{{ t(TEXTS.uncoveredPeriod(describePeriod(uncoveredPeriod))) }}</p>
 
     <template v-if="fields.kind === 'fund'">
-      <p v-if="defaults.works.length === 0" class="panel">{{ say(T.noRepairsYet) }}</p>
+      <p v-if="defaults.works.length === 0" class="panel">{{ t(TEXTS.noRepairsYet) }}</p>
       <div v-else class="field">
-        <label :for="`${id}-work`">{{ say(T.repair) }}</label>
+        <label :for="`${id}-work`">{{ t(TEXTS.repair) }}</label>
         <select :id="`${id}-work`" v-model="fields.work">
-          <option value="">{{ say(T.noRepair) }}</option>
+          <option value="">{{ t(TEXTS.noRepair) }}</option>
           <option v-for="candidate in defaults.works" :key="toRepairKey(candidate)" :value="toRepairKey(candidate)"
-            >{{ candidate.poll_title }} · {{ candidate.name }} · {{ say(money(candidate.voted_sum)) }}</option
+            >{{ candidate.poll_title }} · {{ candidate.name }} · {{ t(money(candidate.voted_sum)) }}</option
           >
         </select>
       </div>
       <AmountField
         v-if="repair"
         v-model="fields.finalSum"
-        :label="say(T.finalSum)"
+        :label="t(TEXTS.finalSum)"
         :wrong="wrong['final_sum']"
         balance
       />
       <div v-if="excess" class="panel warn">
-        <p>{{ say(excess) }}</p>
+        <p>{{ t(excess) }}</p>
         <label class="tick"
-          ><input v-model="fields.isAboveVote" type="checkbox" /><span>{{ say(T.confirmExcess) }}</span></label
+          ><input v-model="fields.isAboveVote" type="checkbox" /><span>{{ t(TEXTS.confirmExcess) }}</span></label
         >
       </div>
     </template>
 
     <TextField
       v-model="fields.text"
-      :label="say(T.text)"
-      :hint="say(T.textHint)"
+      :label="t(TEXTS.text)"
+      :hint="t(TEXTS.textHint)"
       :lines="isAccounts ? 3 : 8"
       :most="20000"
       :optional="isAccounts || !!repair || fields.annexes.length > 0"
@@ -310,37 +310,37 @@ const post = (): Promise<void> =>
     />
     <AnnexField
       :model-value="fields.annexes"
-      :label="isAccounts ? say(T.details) : ''"
-      :warning="say(T.filesPublic)"
+      :label="isAccounts ? t(TEXTS.details) : ''"
+      :warning="t(TEXTS.filesPublic)"
       :wrong="(field) => wrong[field]"
       @update:model-value="fields.annexes = $event ?? []"
     />
     <p v-if="!showsPeriod"
-      ><button type="button" class="small-button" @click="wantsPeriod = true">+ {{ say(T.addPeriod) }}</button></p
+      ><button type="button" class="small-button" @click="wantsPeriod = true">+ {{ t(TEXTS.addPeriod) }}</button></p
     >
     <div class="field">
-      <label :for="`${id}-signer`">{{ say(T.signer) }}</label>
+      <label :for="`${id}-signer`">{{ t(TEXTS.signer) }}</label>
       <select :id="`${id}-signer`" v-model="fields.signer">
-        <option v-for="(name, value) in CONVENERS" :key="value" :value="value">{{ say(name) }}</option>
+        <option v-for="(name, value) in CONVENERS" :key="value" :value="value">{{ t(name) }}</option>
       </select>
-      <p v-if="relayedBy" class="hint">{{ say(T.relayedSigner(describeRelay(relayedBy))) }}</p>
+      <p v-if="relayedBy" class="hint">{{ t(TEXTS.relayedSigner(describeRelay(relayedBy))) }}</p>
     </div>
     <FormProblem :problem="problem" />
     <div class="actions">
-      <button class="button main">{{ say(T.previewEntry) }}</button>
-      <RouterLink class="button" :to="linkTo('board', community)" @click="clear">{{ say(T.cancel) }}</RouterLink>
+      <button class="button main">{{ t(TEXTS.previewEntry) }}</button>
+      <RouterLink class="button" :to="linkTo('board', community)" @click="clear">{{ t(TEXTS.cancel) }}</RouterLink>
     </div>
   </form>
 
-  <DialogFrame v-if="showsPreview" :heading="say(T.previewEntry)" :icon="Stamp" @close="showsPreview = false">
-    <p v-if="personalNumbers.length > 0" class="panel bad" role="alert">{{ say(T.hasNumbers(personalNumbers)) }}</p>
-    <p v-if="isOverdrawn" class="panel bad" role="alert">{{ say(T.overdrawn) }}</p>
-    <p class="panel warn"><strong>{{ say(T.permanentWarning) }}</strong></p>
+  <DialogFrame v-if="showsPreview" :heading="t(TEXTS.previewEntry)" :icon="Stamp" @close="showsPreview = false">
+    <p v-if="personalNumbers.length > 0" class="panel bad" role="alert">{{ t(TEXTS.hasNumbers(personalNumbers)) }}</p>
+    <p v-if="isOverdrawn" class="panel bad" role="alert">{{ t(TEXTS.overdrawn) }}</p>
+    <p class="panel warn"><strong>{{ t(TEXTS.permanentWarning) }}</strong></p>
     <AnnexLinks :community="community" :annexes="fields.annexes" />
     <NoticeText kind="correction" :parts="parts" />
     <div class="actions">
-      <button type="button" class="button main" :disabled="sending" @click="post">{{ say(T.postEntry) }}</button>
-      <button type="button" class="button" @click="showsPreview = false">{{ say(T.backToForm) }}</button>
+      <button type="button" class="button main" :disabled="sending" @click="post">{{ t(TEXTS.postEntry) }}</button>
+      <button type="button" class="button" @click="showsPreview = false">{{ t(TEXTS.backToForm) }}</button>
     </div>
   </DialogFrame>
 </template>

@@ -2,13 +2,12 @@
 /** Shows one board entry, with buttons to print it, correct it or take it down. */
 import { Megaphone } from 'lucide';
 import { computed } from 'vue';
-import type { Said } from '../../audit/said.ts';
-import { ask } from '../../base/asked.ts';
 import { KINDS, TAKEN_DOWN, type BoardEntry } from '../../base/board.ts';
-import { say } from '../../base/lang.ts';
 import { money } from '../../base/money.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import TakenDownNote from '../../base/parts/TakenDownNote.vue';
+import { useQuery } from '../../base/query.ts';
+import { t, type Bilingual } from '../../i18n/index.ts';
 import AnnexLinks from '../annexes/AnnexLinks.vue';
 import { day } from '../calendar.ts';
 import { api, read } from '../client.ts';
@@ -23,7 +22,7 @@ import { isInGroup, usePlace } from '../work.ts';
 import './board.css';
 import { formatNoticeBody, toNoticeParts } from './paper.ts';
 import PrintButton from './PrintButton.vue';
-import { DRAFTS, T } from './words.ts';
+import { DRAFTS, TEXTS } from './words.ts';
 
 const { community, id } = defineProps<{ community: string; id: string }>();
 const context = usePlace();
@@ -31,9 +30,9 @@ const canEdit = computed(() => isInGroup(context.community.value));
 
 /** These entries cannot be changed, because the server generated them and they contain no names. */
 const isPermanent = ({ origin }: BoardEntry): boolean => origin === 'result' || origin === 'setting';
-function describeState({ number, content, corrected_by: correction }: BoardEntry): Said {
-  if (correction) return T.entryIsCorrected(number);
-  return content ? T.entryIsPublic(number) : T.entryIsDown(number);
+function describeState({ number, content, corrected_by: correction }: BoardEntry): Bilingual {
+  if (correction) return TEXTS.entryIsCorrected(number);
+  return content ? TEXTS.entryIsPublic(number) : TEXTS.entryIsDown(number);
 }
 
 function writePost({
@@ -53,27 +52,27 @@ function writePost({
 
 const readEntry = (entry: string) =>
   read(api.GET('/api/v1/communities/{community}/board/{entry}', { params: { path: { community, entry } } }));
-const entryQuery = ask(async () => {
+const entryQuery = useQuery(async () => {
   const entry = await readEntry(id);
   return { ...entry, correctedNumber: entry.corrects ? (await readEntry(entry.corrects)).number : undefined };
 });
 </script>
 
 <template>
-  <p class="back"><RouterLink :to="linkTo('board', community)">← {{ say(T.board) }}</RouterLink></p>
+  <p class="back"><RouterLink :to="linkTo('board', community)">← {{ t(TEXTS.board) }}</RouterLink></p>
   <AskedPart v-slot="{ value: entry }" :asked="entryQuery">
-    <h1>{{ (entry.content ?? entry.remainder)?.title || say(TAKEN_DOWN) }}</h1>
+    <h1>{{ (entry.content ?? entry.remainder)?.title || t(TAKEN_DOWN) }}</h1>
     <VerdictCard
       :icon="Megaphone"
-      :heading="say(describeState(entry))"
-      :note="`${say(KINDS[entry.kind])} · ${say(day(entry.posted_at))}`"
+      :heading="t(describeState(entry))"
+      :note="`${t(KINDS[entry.kind])} · ${t(day(entry.posted_at))}`"
       :is-warning="!entry.content || !!entry.corrected_by"
     >
       <div>
         <PrintButton
           v-if="entry.content"
           :path="`/api/v1/communities/${community}/board/${id}/print`"
-          :name="say(T.printNotice)"
+          :name="t(TEXTS.printNotice)"
           :main="!entry.corrected_by"
         />
         <a
@@ -83,7 +82,7 @@ const entryQuery = ask(async () => {
           target="_blank"
           rel="noopener"
           >{{
-            say(T.onPage)
+            t(TEXTS.onPage)
           }}</a
         >
         <GroupPostButton :post="writePost(entry)" />
@@ -92,16 +91,16 @@ const entryQuery = ask(async () => {
           class="button"
           :to="linkTo(`board/${id}/correct`, community)"
           >{{
-            say(T.postCorrection)
+            t(TEXTS.postCorrection)
           }}</RouterLink
         >
       </div>
     </VerdictCard>
     <p v-if="entry.corrected_by" class="panel warn"
-      ><RouterLink :to="linkTo(`board/${entry.corrected_by}`, community)">{{ say(T.toCorrection) }}</RouterLink></p
+      ><RouterLink :to="linkTo(`board/${entry.corrected_by}`, community)">{{ t(TEXTS.toCorrection) }}</RouterLink></p
     >
     <p v-else-if="entry.content?.previous_closing !== undefined" class="panel warn">{{
-      say(T.openingMismatch(money(entry.content.previous_closing)))
+      t(TEXTS.openingMismatch(money(entry.content.previous_closing)))
     }}</p>
     <TakenDownNote :mark="entry.taken_down" />
     <div v-if="!isPermanent(entry)" class="entry-take-down">
@@ -116,14 +115,14 @@ const entryQuery = ask(async () => {
         @done="entryQuery.again()"
       />
     </div>
-    <p v-if="entry.origin === 'result'" class="panel">{{ say(T.resultStays) }}</p>
-    <p v-else-if="entry.origin === 'term' && entry.content && canEdit" class="hint">{{ say(T.termStays) }}</p>
+    <p v-if="entry.origin === 'result'" class="panel">{{ t(TEXTS.resultStays) }}</p>
+    <p v-else-if="entry.origin === 'term' && entry.content && canEdit" class="hint">{{ t(TEXTS.termStays) }}</p>
     <template v-if="entry.content">
       <AnnexLinks :community="community" :annexes="entry.content.annexes" />
       <NoticeText kind="correction" :parts="toNoticeParts(entry.content, entry.correctedNumber)" />
     </template>
     <section v-else-if="entry.remainder?.text || entry.remainder?.period || entry.remainder?.settlement" class="card">
-      <h2>{{ say(T.remainder) }}</h2>
+      <h2>{{ t(TEXTS.remainder) }}</h2>
       <p class="text" lang="zh-CN">{{ formatNoticeBody(entry.remainder) }}</p>
     </section>
   </AskedPart>

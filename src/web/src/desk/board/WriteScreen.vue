@@ -1,18 +1,18 @@
 <script setup lang="ts">
 /** Loads the default values for a new entry or a correction, then shows the form. */
-import { ask } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { useQuery } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import EntryForm from './EntryForm.vue';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community, id = '' } = defineProps<{
   community: string;
   /** The entry to correct. */
   id?: string;
 }>();
-const formQuery = ask(() =>
+const formQuery = useQuery(() =>
   Promise.all([
     read(api.GET('/api/v1/communities/{community}/board/defaults', { params: { path: { community } } })),
     id
@@ -23,7 +23,7 @@ const formQuery = ask(() =>
 </script>
 
 <template>
-  <h1>{{ say(id ? T.postCorrection : T.writeNotice) }}</h1>
+  <h1>{{ t(id ? TEXTS.postCorrection : TEXTS.writeNotice) }}</h1>
   <AskedPart v-slot="{ value: [defaults, entryToCorrect] }" :asked="formQuery">
     <EntryForm :community="community" :defaults="defaults" :entry-to-correct="entryToCorrect" />
   </AskedPart>

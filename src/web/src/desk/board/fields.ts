@@ -1,12 +1,12 @@
 /** The form for a board entry: its initial values, its validation and its request body. */
-import { chineseOnly, type Said } from '../../audit/said.ts';
 import type { Annex } from '../../base/annex.ts';
-import type { Schema } from '../../base/asked.ts';
 import type { Accounts, BoardEntry, EntryKind } from '../../base/board.ts';
 import { CONVENERS, type Convener } from '../../base/conveners.ts';
 import { dayNamed } from '../../base/figures.ts';
 import { money } from '../../base/money.ts';
+import type { Schema } from '../../base/query.ts';
 import { withRelay } from '../../base/relay.ts';
+import { chineseOnly, type Bilingual } from '../../i18n/text.ts';
 import { addDays } from '../meetings/meeting.ts';
 import { VALIDATION_ERRORS } from './words.ts';
 
@@ -82,7 +82,7 @@ export const initialAccounts = (
 export const computeClosing = ({ opening, income, spent }: Fields): number | undefined =>
   opening === null || income === null || spent === null ? undefined : opening + income - spent;
 
-type FieldErrors = Record<string, Said>;
+type FieldErrors = Record<string, Bilingual>;
 
 function validateAccounts(fields: Fields, lastAccounts: Defaults['last_accounts'], today: string): FieldErrors {
   const errors: FieldErrors = {};

@@ -1,12 +1,12 @@
 /** Lays out a board entry as a notice, in the same way as the service prints it (`crates/assembly/src/board.rs`). */
-import { chineseOnly, said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
 import { describePeriod, ACCOUNT_FIGURES } from '../../base/board.ts';
 import { CONVENERS, type Convener } from '../../base/conveners.ts';
 import { money } from '../../base/money.ts';
 import type { NoticePart } from '../../base/notice.ts';
+import type { Schema } from '../../base/query.ts';
 import { withRelay, type Enterer } from '../../base/relay.ts';
 import { describeExcess } from '../../base/settlement.ts';
+import { bilingual, chineseOnly } from '../../i18n/text.ts';
 
 export type EntryText = Pick<Schema<'BoardContent'>, 'title' | 'text' | 'signature' | 'date' | 'settlement' | 'link'> &
   Pick<Schema<'NewBoardEntry'>, 'period' | 'accounts'>;
@@ -18,9 +18,9 @@ const SIGNER_INFIXES: Readonly<Partial<Record<Convener, string>>> = {
   residents_committee: chineseOnly('所在社区'),
 };
 
-export function toSignature(signer: Convener, estate: string, street: string, relayedBy: Enterer | undefined): string {
-  const name = signer === 'street_office' ? street : `${estate}${SIGNER_INFIXES[signer] ?? ''}${CONVENERS[signer].zh}`;
-  return withRelay(said(name, name), relayedBy).zh;
+export function toSignature(signer: Convener, communityName: string, street: string, relayedBy: Enterer | undefined): string {
+  const name = signer === 'street_office' ? street : `${communityName}${SIGNER_INFIXES[signer] ?? ''}${CONVENERS[signer].zh}`;
+  return withRelay(bilingual(name, name), relayedBy).zh;
 }
 
 /** Builds the body of the notice from the entry's figures, followed by its text. */

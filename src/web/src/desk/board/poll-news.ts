@@ -3,11 +3,11 @@
  * `?delayed=ID`.
  */
 import type { LocationQuery } from 'vue-router';
-import type { Said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
 import { dayNamed, deadline, moment } from '../../base/figures.ts';
-import type { Progress } from '../road/progress.ts';
-import { DRAFTS, T } from './words.ts';
+import type { Schema } from '../../base/query.ts';
+import type { Bilingual } from '../../i18n/text.ts';
+import type { Progress } from '../timeline/progress.ts';
+import { DRAFTS, TEXTS } from './words.ts';
 
 export interface PollNews {
   readonly title: string;
@@ -16,7 +16,7 @@ export interface PollNews {
   readonly marks: readonly string[];
   /** A sentence that contains all the required phrases. */
   readonly gist: string;
-  readonly note: Said;
+  readonly note: Bilingual;
 }
 
 /** The change that a task's link asks the user to announce. */
@@ -26,7 +26,7 @@ export function findLinkedNews({ cancelled, delayed }: LocationQuery): Schema<'N
   return undefined;
 }
 
-export function draftPollNews({ poll, road }: Progress): PollNews | undefined {
+export function draftPollNews({ poll, timeline }: Progress): PollNews | undefined {
   const name = `《${poll.title}》`;
   if (poll.cancelled !== undefined) {
     return {
@@ -34,15 +34,15 @@ export function draftPollNews({ poll, road }: Progress): PollNews | undefined {
       text: DRAFTS.cancelledText(poll.title, poll.cancelled),
       marks: [name, DRAFTS.cancelledWord],
       gist: DRAFTS.isCancelled(poll.title),
-      note: T.cancelledNote,
+      note: TEXTS.cancelledNote,
     };
   }
 
-  if (!road.expected_start || !poll.meeting) return undefined;
+  if (!timeline.expected_start || !poll.meeting) return undefined;
   const text = DRAFTS.delayedText(
     poll.title,
     moment(poll.meeting.opens).zh,
-    dayNamed(road.expected_start).zh,
+    dayNamed(timeline.expected_start).zh,
     deadline(poll.meeting.closes).zh,
   );
   return {
@@ -50,7 +50,7 @@ export function draftPollNews({ poll, road }: Progress): PollNews | undefined {
     text,
     marks: [name, DRAFTS.delayedWord],
     gist: DRAFTS.isDelayed(poll.title),
-    note: T.delayedNote,
+    note: TEXTS.delayedNote,
   };
 }
 

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** ID checks (核验记录): lists the advance identity checks and who performed them. The chair can revoke checks here. */
 import { ref, shallowRef } from 'vue';
-import type { Page, RowOf } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import { describeCheckState } from '../../base/identity/check/state.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import type { Page, RowOf } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import type { ListQuery } from '../pages.ts';
@@ -15,7 +15,7 @@ import ListFrame from '../parts/ListFrame.vue';
 import RollTabs from '../roll/RollTabs.vue';
 import { tell } from '../told.ts';
 import { rolesIn, usePlace } from '../work.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 
@@ -43,42 +43,42 @@ const revoke = ({ check }: Row): Promise<void> =>
     const { count } = await read(api.POST(`${ROUTE}/revoke`, { params: { path, header: key(body) }, body }));
     chosen.value = undefined;
     listVersion.value += 1;
-    tell(T.revoked(count));
+    tell(TEXTS.revoked(count));
   });
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.list) }}</h1>
+  <h1 class="unseen">{{ t(TEXTS.list) }}</h1>
   <RollTabs :community="community" />
   <ListFrame
     :key="listVersion"
     :page="loadPage"
-    :search="say(T.find)"
-    :sheet="{ path: `/api/v1/communities/${community}/identity-checks`, name: say(T.list) }"
+    :search="t(TEXTS.find)"
+    :sheet="{ path: `/api/v1/communities/${community}/identity-checks`, name: t(TEXTS.list) }"
   >
     <template #default="{ rows }">
       <div class="scroll">
         <table class="list">
           <thead>
             <tr>
-              <th scope="col">{{ say(T.flat) }}</th>
-              <th scope="col">{{ say(T.witness) }}</th>
-              <th scope="col">{{ say(T.state) }}</th>
+              <th scope="col">{{ t(TEXTS.flat) }}</th>
+              <th scope="col">{{ t(TEXTS.witness) }}</th>
+              <th scope="col">{{ t(TEXTS.state) }}</th>
             </tr>
           </thead>
           <tbody>
             <tr v-for="row in rows" :key="row.check.id">
-              <td>{{ say(room(row.unit)) }}<br />{{ row.name }}</td>
-              <td>{{ row.check.witness }}<br />{{ say(moment(row.check.checked_at)) }}</td>
+              <td>{{ t(room(row.unit)) }}<br />{{ row.name }}</td>
+              <td>{{ row.check.witness }}<br />{{ t(moment(row.check.checked_at)) }}</td>
               <td>
-                {{ say(describeCheckState(row.check)) }}
+                {{ t(describeCheckState(row.check)) }}
                 <button
                   v-if="isChair && row.check.state === 'valid'"
                   type="button"
                   class="small-button"
                   @click="choose(row)"
                   >{{
-                    say(T.revoke)
+                    t(TEXTS.revoke)
                   }}</button
                 >
               </td>
@@ -87,24 +87,24 @@ const revoke = ({ check }: Row): Promise<void> =>
         </table>
       </div>
     </template>
-    <template #none><p class="empty">{{ say(T.none) }}</p></template>
+    <template #none><p class="empty">{{ t(TEXTS.none) }}</p></template>
   </ListFrame>
   <DialogFrame
     v-if="chosen"
-    :heading="say(T.revokeCheck)"
-    :hint="`${say(room(chosen.unit))} ${chosen.name}`"
+    :heading="t(TEXTS.revokeCheck)"
+    :hint="`${t(room(chosen.unit))} ${chosen.name}`"
     @close="chosen = undefined"
   >
-    <p>{{ say(T.revokeEffect) }}</p>
+    <p>{{ t(TEXTS.revokeEffect) }}</p>
     <p
       ><label class="row"
-        ><input v-model="revokesAll" type="checkbox" />{{ say(T.revokeAll(chosen.check.witness)) }}</label
+        ><input v-model="revokesAll" type="checkbox" />{{ t(TEXTS.revokeAll(chosen.check.witness)) }}</label
       ></p
     >
     <FormProblem :problem="problem" />
     <div class="actions">
       <button type="button" class="button danger" :disabled="sending" @click="revoke(chosen)">{{
-        say(T.revokeCheck)
+        t(TEXTS.revokeCheck)
       }}</button>
     </div>
   </DialogFrame>

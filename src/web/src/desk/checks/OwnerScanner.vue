@@ -2,23 +2,22 @@
 /** The staff screen for advance identity checks. The camera reopens after each owner, so a check takes one tap. */
 import { IdCard, Info, ScanLine, Smartphone, UserRound } from 'lucide';
 import { nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue';
-import type { Said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import { groupSerial } from '../../base/identity/check/offer.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import CameraView from '../../base/parts/CameraView.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import QrCode from '../../base/QrCode.vue';
+import type { Schema } from '../../base/query.ts';
+import { t, type Bilingual } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import OwnerChangeHelp from '../owner-changes/OwnerChangeHelp.vue';
 import { quiet, tell } from '../told.ts';
 import './checks.css';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 defineSlots<{ default?(): unknown }>();
@@ -31,7 +30,7 @@ const ownersLink = `${location.origin}/e/${community}#/check`;
 const loadDecoder = (): Promise<typeof import('../../doors/decoder.ts')> => import('../../doors/decoder.ts');
 
 const isScanning = ref(false);
-const cameraProblem = shallowRef<Said>();
+const cameraProblem = shallowRef<Bilingual>();
 const enteredSerial = ref('');
 const pendingOwner = shallowRef<Schema<'OwnerToCheck'> & { serial: string }>();
 const heading = useTemplateRef<HTMLElement>('heading');
@@ -56,7 +55,7 @@ function readFrame(code: string | undefined): void {
 
   // Any other code is dropped, because it may be the credential on a slip.
   if (!SERIAL.test(code)) {
-    cameraProblem.value = T.otherCode;
+    cameraProblem.value = TEXTS.otherCode;
     return;
   }
   lastScanned = code;
@@ -77,7 +76,7 @@ function toggleCamera(): void {
 
 function reportNoCamera(): void {
   isScanning.value = false;
-  cameraProblem.value = T.noCamera;
+  cameraProblem.value = TEXTS.noCamera;
 }
 
 function startOver(): void {
@@ -91,48 +90,48 @@ const decide = (decision: 'confirm' | 'decline', serial: string): Promise<void> 
     const params = { path: { community }, header: key([decision, serial]) };
     const { name } = await read(api.POST(`${ROUTE}/${decision}`, { params, body: { serial } }));
     startOver();
-    tell(decision === 'confirm' ? T.confirmed(name) : T.declined);
+    tell(decision === 'confirm' ? TEXTS.confirmed(name) : TEXTS.declined);
   });
 </script>
 
 <template>
   <section v-if="pendingOwner" class="card owner-scanner">
-    <h2 ref="heading" tabindex="-1">{{ say(T.isOwner) }}</h2>
+    <h2 ref="heading" tabindex="-1">{{ t(TEXTS.isOwner) }}</h2>
     <p class="panel good centre owner-on-roll">
-      <span>{{ say(T.onRoll) }}</span>
-      <b>{{ say(room(pendingOwner.unit)) }}</b>
+      <span>{{ t(TEXTS.onRoll) }}</span>
+      <b>{{ t(room(pendingOwner.unit)) }}</b>
       <strong lang="zh-CN">{{ pendingOwner.name }}</strong>
       <span>{{ groupSerial(pendingOwner.serial) }}</span>
     </p>
-    <p v-if="pendingOwner.owner_note" class="panel warn" role="alert">{{ say(pendingOwner.owner_note) }}</p>
-    <p class="row"><AppIcon :icon="IdCard" />{{ say(T.sameName) }}</p>
-    <p class="row"><AppIcon :icon="UserRound" />{{ say(T.sameFace) }}</p>
-    <p class="row"><AppIcon :icon="Smartphone" />{{ say(T.ownPhone) }}</p>
-    <p class="note"><AppIcon :icon="Info" />{{ say(T.doNotDeliver) }}</p>
+    <p v-if="pendingOwner.owner_note" class="panel warn" role="alert">{{ t(pendingOwner.owner_note) }}</p>
+    <p class="row"><AppIcon :icon="IdCard" />{{ t(TEXTS.sameName) }}</p>
+    <p class="row"><AppIcon :icon="UserRound" />{{ t(TEXTS.sameFace) }}</p>
+    <p class="row"><AppIcon :icon="Smartphone" />{{ t(TEXTS.ownPhone) }}</p>
+    <p class="note"><AppIcon :icon="Info" />{{ t(TEXTS.doNotDeliver) }}</p>
     <FormProblem :problem="problem" />
     <div class="decisions">
       <button type="button" class="button" :disabled="sending" @click="decide('decline', pendingOwner.serial)">{{
-        say(T.decline)
+        t(TEXTS.decline)
       }}</button>
       <button type="button" class="button main" :disabled="sending" @click="decide('confirm', pendingOwner.serial)">{{
-        say(T.confirm)
+        t(TEXTS.confirm)
       }}</button>
     </div>
-    <button type="button" class="quiet" @click="startOver">{{ say(T.cancel) }}</button>
+    <button type="button" class="quiet" @click="startOver">{{ t(TEXTS.cancel) }}</button>
   </section>
   <template v-else>
     <section class="card owner-scanner">
-      <p>{{ say(T.how) }}</p>
-      <p v-if="cameraProblem" class="panel warn" role="status">{{ say(cameraProblem) }}</p>
+      <p>{{ t(TEXTS.how) }}</p>
+      <p v-if="cameraProblem" class="panel warn" role="status">{{ t(cameraProblem) }}</p>
       <FormProblem :problem="problem" />
       <CameraView v-if="isScanning" :load-decoder="loadDecoder" @frame="readFrame" @failed="reportNoCamera" />
       <button type="button" class="button" :class="{ main: !isScanning }" @click="toggleCamera"
-        ><AppIcon :icon="ScanLine" />{{ say(isScanning ? T.stopScanning : T.scan) }}</button
+        ><AppIcon :icon="ScanLine" />{{ t(isScanning ? TEXTS.stopScanning : TEXTS.scan) }}</button
       >
       <form @submit.prevent="lookUpEnteredSerial">
-        <TextField v-model="enteredSerial" :label="say(T.serial)" :most="16" inputmode="numeric" />
+        <TextField v-model="enteredSerial" :label="t(TEXTS.serial)" :most="16" inputmode="numeric" />
       </form>
-      <FoldPart :title="say(T.ownersEntry)">
+      <FoldPart :title="t(TEXTS.ownersEntry)">
         <QrCode :text="ownersLink" :label="ownersLink" />
       </FoldPart>
       <OwnerChangeHelp :open="NOT_ON_ROLL.includes(problem?.code ?? '') || undefined" />

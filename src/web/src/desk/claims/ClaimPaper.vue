@@ -1,15 +1,15 @@
 <script setup lang="ts">
 /** Shows a photo or document attached to an owner registration. */
 import { computed, onBeforeUnmount, ref } from 'vue';
-import { ask, type Schema } from '../../base/asked.ts';
 import { size } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { download } from '../client.ts';
 import { saveBytes } from '../file.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community, claim, file, name } = defineProps<{
   community: string;
@@ -23,7 +23,7 @@ const path = `/api/v1/communities/${community}/claims/${claim}/files/${file.id}`
 const isPhoto = file.media.startsWith('image/');
 let objectUrl = '';
 /** Photos load immediately, while other documents are downloaded on request. */
-const photo = ask(async () => (isPhoto ? (objectUrl = URL.createObjectURL(await download(path))) : ''));
+const photo = useQuery(async () => (isPhoto ? (objectUrl = URL.createObjectURL(await download(path))) : ''));
 onBeforeUnmount(() => URL.revokeObjectURL(objectUrl));
 
 const isEnlarged = ref(false);
@@ -37,18 +37,18 @@ const save = (): Promise<void> => send(async () => saveBytes(await download(path
 <template>
   <template v-if="!isPhoto">
     <button type="button" class="button" :disabled="saving" @click="save"
-      >{{ say(T.downloadPdf) }} ({{ size(file.bytes) }})</button
+      >{{ t(TEXTS.downloadPdf) }} ({{ size(file.bytes) }})</button
     >
     <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>
   </template>
   <AskedPart v-else v-slot="{ value }" :asked="photo">
-    <button type="button" class="photo" :aria-label="`${name}: ${say(T.enlarge)}`" @click="isEnlarged = true"
+    <button type="button" class="photo" :aria-label="`${name}: ${t(TEXTS.enlarge)}`" @click="isEnlarged = true"
       ><img :src="value" alt="" /></button
     >
     <DialogFrame v-if="isEnlarged" class="large" :heading="name" @close="isEnlarged = false">
       <img :src="value" :alt="name" :class="rotationClasses" />
       <div class="actions"
-        ><button type="button" class="button" @click="quarterTurns += 1">{{ say(T.rotate) }}</button></div
+        ><button type="button" class="button" @click="quarterTurns += 1">{{ t(TEXTS.rotate) }}</button></div
       >
     </DialogFrame>
   </AskedPart>

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** Compares an owner registration with the roll, and shows its documents and the decision. */
 import { computed, onMounted, ref, useTemplateRef } from 'vue';
-import { ask } from '../../base/asked.ts';
 import { area, dayNamed, groupedSerial, room } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { useQuery } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { BASES, REASONS } from '../../public/claims/words.ts';
 import { moment } from '../calendar.ts';
 import { api, readVersion } from '../client.ts';
@@ -13,7 +13,7 @@ import SecondReview from '../owner-changes/SecondReview.vue';
 import ClaimPaper from './ClaimPaper.vue';
 import { flatOf, type Claim } from './claims.ts';
 import DecisionForm from './DecisionForm.vue';
-import { STATES, T } from './words.ts';
+import { STATES, TEXTS } from './words.ts';
 import './claims.css';
 
 const { community, claim, mayDecide } = defineProps<{
@@ -24,7 +24,7 @@ const { community, claim, mayDecide } = defineProps<{
 }>();
 defineEmits<{ decided: [] }>();
 
-const claimQuery = ask(() =>
+const claimQuery = useQuery(() =>
   readVersion(
     api.POST('/api/v1/communities/{community}/claims/{claim}/look', {
       params: { path: { community, claim: claim.id } },
@@ -45,13 +45,13 @@ onMounted(() => heading.value?.focus());
 
 <template>
   <h1 ref="heading" tabindex="-1"
-    >{{ say(room(flatOf(claim))) }}
-    <small>{{ groupedSerial(claim.number) }} · {{ say(moment(claim.created_at)) }}</small></h1
+    >{{ t(room(flatOf(claim))) }}
+    <small>{{ groupedSerial(claim.number) }} · {{ t(moment(claim.created_at)) }}</small></h1
   >
   <p v-if="claim.is_phone_change">
-    <span class="tag warn">{{ say(T.phoneChange) }}</span>{{ ' '
+    <span class="tag warn">{{ t(TEXTS.phoneChange) }}</span>{{ ' '
     }}<template v-if="claim.due_on"
-      >{{ say(T.promised) }}{{ say(dayNamed(claim.due_on)) }} · <strong>{{ say(T.checkPapers) }}</strong></template
+      >{{ t(TEXTS.promised) }}{{ t(dayNamed(claim.due_on)) }} · <strong>{{ t(TEXTS.checkPapers) }}</strong></template
     >
   </p>
   <AskedPart v-slot="{ value: { value: details, version } }" :asked="claimQuery">
@@ -61,75 +61,75 @@ onMounted(() => heading.value?.focus());
           <thead>
             <tr>
               <td></td>
-              <th scope="col">{{ say(T.claimed) }}</th>
-              <th scope="col">{{ say(T.onRoll) }}</th>
+              <th scope="col">{{ t(TEXTS.claimed) }}</th>
+              <th scope="col">{{ t(TEXTS.onRoll) }}</th>
             </tr>
           </thead>
           <tbody>
             <tr>
-              <th scope="row">{{ say(T.name) }}</th>
+              <th scope="row">{{ t(TEXTS.name) }}</th>
               <td>
                 <template v-if="details.claimant">
                   <strong lang="zh-CN">{{ details.claimant.name }}</strong><br />
-                  <small v-if="details.on_roll">{{ isNameOnRoll ? `✓ ${say(T.sameName)}` : say(T.otherName) }}</small>
+                  <small v-if="details.on_roll">{{ isNameOnRoll ? `✓ ${t(TEXTS.sameName)}` : t(TEXTS.otherName) }}</small>
                 </template>
-                <template v-else>{{ say(T.erased) }}</template>
+                <template v-else>{{ t(TEXTS.erased) }}</template>
               </td>
-              <td v-if="details.is_owner_unknown">{{ say(T.ownerUnknown) }}</td>
+              <td v-if="details.is_owner_unknown">{{ t(TEXTS.ownerUnknown) }}</td>
               <td v-else>
                 <p v-for="holder in details.on_roll" :key="holder.name">
                   <strong lang="zh-CN">{{ holder.name }}</strong>
-                  <small v-if="holder.last_four"> · {{ say(T.lastFour) }} {{ holder.last_four }}</small>
-                  <small v-if="holder.share"> · {{ say(T.share) }} {{ holder.share }}</small>
-                  <small v-if="holder.certificate"> · {{ say(T.certificate) }} {{ holder.certificate }}</small>
+                  <small v-if="holder.last_four"> · {{ t(TEXTS.lastFour) }} {{ holder.last_four }}</small>
+                  <small v-if="holder.share"> · {{ t(TEXTS.share) }} {{ holder.share }}</small>
+                  <small v-if="holder.certificate"> · {{ t(TEXTS.certificate) }} {{ holder.certificate }}</small>
                 </p>
-                <template v-if="!details.on_roll">{{ say(T.notOnRoll) }}</template>
+                <template v-if="!details.on_roll">{{ t(TEXTS.notOnRoll) }}</template>
               </td>
             </tr>
             <tr v-if="details.claimant">
-              <th scope="row">{{ say(T.phone) }}</th>
+              <th scope="row">{{ t(TEXTS.phone) }}</th>
               <td>
                 <a :href="`tel:${details.claimant.phone}`">{{ details.claimant.phone }}</a><br />
-                <small v-if="details.is_phone_proven">✓ {{ say(T.phoneProven) }}</small>
-                <small v-else-if="claim.is_phone_change">{{ say(T.phoneUnproven) }}</small>
+                <small v-if="details.is_phone_proven">✓ {{ t(TEXTS.phoneProven) }}</small>
+                <small v-else-if="claim.is_phone_change">{{ t(TEXTS.phoneUnproven) }}</small>
               </td>
               <td
                 ><RouterLink v-if="details.on_roll" :to="linkToFlat(community, flatOf(claim))">{{
-                  say(T.flat)
+                  t(TEXTS.flat)
                 }}</RouterLink></td
               >
             </tr>
             <tr>
-              <th scope="row">{{ say(T.basis) }}</th>
-              <td>{{ say(BASES[claim.basis] ?? T.basis) }}</td>
+              <th scope="row">{{ t(TEXTS.basis) }}</th>
+              <td>{{ t(BASES[claim.basis] ?? TEXTS.basis) }}</td>
               <td
                 ><template v-if="details.area_centi_m2 !== undefined"
-                  >{{ say(T.area) }} {{ say(area(details.area_centi_m2)) }}</template
+                  >{{ t(TEXTS.area) }} {{ t(area(details.area_centi_m2)) }}</template
                 ></td
               >
             </tr>
             <tr v-if="details.claimant?.note">
-              <th scope="row">{{ say(T.note) }}</th>
+              <th scope="row">{{ t(TEXTS.note) }}</th>
               <td colspan="2" class="text" lang="zh-CN">{{ details.claimant.note }}</td>
             </tr>
           </tbody>
         </table>
       </section>
       <section class="card papers">
-        <h2>{{ say(T.files) }}</h2>
-        <p v-if="details.files.length === 0">{{ say(T.noFiles) }}</p>
+        <h2>{{ t(TEXTS.files) }}</h2>
+        <p v-if="details.files.length === 0">{{ t(TEXTS.noFiles) }}</p>
         <ClaimPaper
           v-for="(file, index) in details.files"
           :key="file.id"
           :community="community"
           :claim="claim.id"
           :file="file"
-          :name="`${say(T.photo)} ${index + 1}`"
+          :name="`${t(TEXTS.photo)} ${index + 1}`"
         />
       </section>
       <section class="card">
         <p v-if="wasChangedElsewhere && details.claim.state === 'open'" class="panel warn" role="alert">{{
-          say(T.changed)
+          t(TEXTS.changed)
         }}</p>
         <DecisionForm
           v-if="mayDecide && details.claim.state === 'open'"
@@ -142,12 +142,12 @@ onMounted(() => heading.value?.focus());
         />
         <template v-else>
           <p>
-            <strong>{{ say(STATES[details.claim.state]) }}</strong>
-            <template v-if="details.claim.reason"> · {{ say(REASONS[details.claim.reason] ?? T.state) }}</template>
-            <small v-if="details.claim.decided_at">{{ ' ' }}{{ say(moment(details.claim.decided_at)) }}</small>
+            <strong>{{ t(STATES[details.claim.state]) }}</strong>
+            <template v-if="details.claim.reason"> · {{ t(REASONS[details.claim.reason] ?? TEXTS.state) }}</template>
+            <small v-if="details.claim.decided_at">{{ ' ' }}{{ t(moment(details.claim.decided_at)) }}</small>
           </p>
           <p v-if="details.claimant?.answer"
-            >{{ say(T.answered) }} <span class="text" lang="zh-CN">{{ details.claimant.answer }}</span></p
+            >{{ t(TEXTS.answered) }} <span class="text" lang="zh-CN">{{ details.claimant.answer }}</span></p
           >
           <SecondReview
             v-if="details.second_review"

@@ -2,11 +2,10 @@
 /** Owner registrations (登记与更正): a list, and a review queue that advances after each decision. */
 import { computed, ref, watch } from 'vue';
 import { useRoute, useRouter } from 'vue-router';
-import { said } from '../../audit/said.ts';
-import { ask } from '../../base/asked.ts';
 import { groupedSerial, room } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { useQuery } from '../../base/query.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { BASES } from '../../public/claims/words.ts';
 import { moment } from '../calendar.ts';
 import { useKeys } from '../keys.ts';
@@ -16,7 +15,7 @@ import PageActions from '../parts/PageActions.vue';
 import { isInGroup, loadWork, usePlace } from '../work.ts';
 import ClaimReview from './ClaimReview.vue';
 import { findClaim, claimsPage, flatOf, linkToClaim, openClaims, type Claim } from './claims.ts';
-import { STATES, T } from './words.ts';
+import { STATES, TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const route = useRoute();
@@ -31,13 +30,13 @@ const formLink = computed(() => {
   return poll && `/p/${poll.poll}#/claims`;
 });
 
-const queueQuery = ask(() => openClaims(community));
+const queueQuery = useQuery(() => openClaims(community));
 const queue = computed(() => queueQuery.value ?? []);
 /** The registration number in the URL. */
 const selectedNumber = computed(() => String(route.query['claim'] ?? ''));
 const queueIndex = computed(() => queue.value.findIndex(({ number }) => number === selectedNumber.value));
 /** A registration that has been decided is not in the queue, so it is fetched separately. */
-const linkedClaimQuery = ask(async () => ({
+const linkedClaimQuery = useQuery(async () => ({
   claim: selectedNumber.value ? await findClaim(community, selectedNumber.value) : undefined,
 }));
 watch(selectedNumber, () => queueIndex.value < 0 && void linkedClaimQuery.again());
@@ -68,7 +67,7 @@ async function showNext(): Promise<void> {
 }
 
 const position = computed(() =>
-  said(
+  bilingual(
     `第 ${queueIndex.value + 1} 份，共 ${queue.value.length} 份`,
     `${queueIndex.value + 1} of ${queue.value.length}`,
   ),
@@ -79,14 +78,14 @@ const position = computed(() =>
   <AskedPart :asked="queueQuery">
     <template v-if="claim">
       <p class="filters">
-        <RouterLink :to="{ query: {} }">← {{ say(T.list) }}</RouterLink>
+        <RouterLink :to="{ query: {} }">← {{ t(TEXTS.list) }}</RouterLink>
         <template v-if="queueIndex >= 0">
-          <span>{{ say(position) }}</span>
+          <span>{{ t(position) }}</span>
           <button type="button" class="small-button" :disabled="queueIndex === 0" @click="step(-1)"
-            >{{ say(T.previous) }}<KeyHint name="K" /></button
+            >{{ t(TEXTS.previous) }}<KeyHint name="K" /></button
           >
           <button type="button" class="small-button" :disabled="queueIndex === queue.length - 1" @click="step(1)"
-            >{{ say(T.next) }}<KeyHint name="J" /></button
+            >{{ t(TEXTS.next) }}<KeyHint name="J" /></button
           >
         </template>
       </p>
@@ -99,31 +98,31 @@ const position = computed(() =>
         @decided="showNext"
       />
       <template v-else>
-        <h1>{{ say(room(flatOf(claim))) }}</h1>
-        <p class="panel">{{ say(T.logged) }}</p>
-        <button type="button" class="button main" @click="isReviewing = true">{{ say(T.openIt) }}</button>
+        <h1>{{ t(room(flatOf(claim))) }}</h1>
+        <p class="panel">{{ t(TEXTS.logged) }}</p>
+        <button type="button" class="button main" @click="isReviewing = true">{{ t(TEXTS.openIt) }}</button>
       </template>
     </template>
 
-    <AskedPart v-else-if="selectedNumber" :asked="linkedClaimQuery"><p class="empty">{{ say(T.none) }}</p></AskedPart>
+    <AskedPart v-else-if="selectedNumber" :asked="linkedClaimQuery"><p class="empty">{{ t(TEXTS.none) }}</p></AskedPart>
     <template v-else>
-      <h1 class="unseen">{{ say(T.heading) }}</h1>
+      <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
       <PageActions
         ><button v-if="mayDecide && queue.length > 0" type="button" class="button main" @click="startReview"
-          >{{ say(T.start) }} ({{ queue.length }})</button
+          >{{ t(TEXTS.start) }} ({{ queue.length }})</button
         ></PageActions
       >
-      <p class="soft">{{ say(T.logged) }}</p>
+      <p class="soft">{{ t(TEXTS.logged) }}</p>
       <p v-if="mayDecide && formLink">
-        <a class="button" :href="formLink" target="_blank" rel="noopener">{{ say(T.enterForOwner) }}</a>
+        <a class="button" :href="formLink" target="_blank" rel="noopener">{{ t(TEXTS.enterForOwner) }}</a>
       </p>
       <ListFrame
         :page="(query) => claimsPage(community, query)"
-        :search="say(T.find)"
-        :sheet="{ path: `/api/v1/communities/${community}/claims`, name: say(T.heading) }"
+        :search="t(TEXTS.find)"
+        :sheet="{ path: `/api/v1/communities/${community}/claims`, name: t(TEXTS.heading) }"
         :states="[
-          ...Object.entries(STATES).map(([value, name]) => ({ value, name: say(name) })),
-          { value: 'all', name: say(T.all) },
+          ...Object.entries(STATES).map(([value, name]) => ({ value, name: t(name) })),
+          { value: 'all', name: t(TEXTS.all) },
         ]"
       >
         <template #default="{ rows }">
@@ -131,25 +130,25 @@ const position = computed(() =>
             <table class="list">
               <thead>
                 <tr>
-                  <th>{{ say(T.unit) }}</th>
-                  <th>{{ say(T.filed) }}</th>
-                  <th>{{ say(T.basis) }}</th>
-                  <th>{{ say(T.state) }}</th>
-                  <th>{{ say(T.number) }}</th>
+                  <th>{{ t(TEXTS.unit) }}</th>
+                  <th>{{ t(TEXTS.filed) }}</th>
+                  <th>{{ t(TEXTS.basis) }}</th>
+                  <th>{{ t(TEXTS.state) }}</th>
+                  <th>{{ t(TEXTS.number) }}</th>
                 </tr>
               </thead>
               <tbody>
                 <tr v-for="entry in rows" :key="entry.id">
                   <td
                     ><RouterLink :to="linkToClaim(community, entry)" @click="isReviewing = true">{{
-                      say(room(flatOf(entry)))
+                      t(room(flatOf(entry)))
                     }}</RouterLink></td
                   >
-                  <td>{{ say(moment(entry.created_at)) }}</td>
-                  <td>{{ say(entry.is_phone_change ? T.phoneChange : (BASES[entry.basis] ?? T.basis)) }}</td>
+                  <td>{{ t(moment(entry.created_at)) }}</td>
+                  <td>{{ t(entry.is_phone_change ? TEXTS.phoneChange : (BASES[entry.basis] ?? TEXTS.basis)) }}</td>
                   <td
                     ><span class="tag" :class="{ warn: entry.state === 'open', good: entry.state === 'confirmed' }">{{
-                      say(STATES[entry.state])
+                      t(STATES[entry.state])
                     }}</span></td
                   >
                   <td>{{ groupedSerial(entry.number) }}</td>
@@ -160,9 +159,9 @@ const position = computed(() =>
         </template>
         <template #none>
           <p v-if="(route.query['state'] ?? 'open') === 'open' && queue.length === 0" class="empty">{{
-            say(T.allDone)
+            t(TEXTS.allDone)
           }}</p>
-          <p v-else class="empty">{{ say(T.none) }}</p>
+          <p v-else class="empty">{{ t(TEXTS.none) }}</p>
         </template>
       </ListFrame>
     </template>

@@ -5,14 +5,13 @@
  */
 import { computed, nextTick, onMounted, ref, useTemplateRef } from 'vue';
 import { Refused } from '../../base/api.ts';
-import type { Schema } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
-import { said } from '../../audit/said.ts';
+import type { Schema } from '../../base/query.ts';
 import { hasSms } from '../../base/service.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { useKeys } from '../keys.ts';
@@ -25,7 +24,7 @@ import { flatOf } from './claims.ts';
 import { CONFIRMATIONS, isRejection, REJECTIONS, type Decision } from './decisions.ts';
 import OwnerFields from './OwnerFields.vue';
 import { confirmation, EMPTY_OWNER } from './owner.ts';
-import { D, STATES } from './words.ts';
+import { DECISION_TEXTS, STATES } from './words.ts';
 
 const { community, details, version, isNameOnRoll } = defineProps<{
   community: string;
@@ -88,14 +87,14 @@ onMounted(() => {
 
 const isPhoneChange = computed(() => details.claim.is_phone_change && fields.value === 'contact');
 const sendLabel = computed(() => {
-  if (isRejecting.value) return D.sendReject;
-  return isPhoneChange.value ? D.sendPhoneChange : D.sendConfirm;
+  if (isRejecting.value) return DECISION_TEXTS.sendReject;
+  return isPhoneChange.value ? DECISION_TEXTS.sendPhoneChange : DECISION_TEXTS.sendConfirm;
 });
 
 const context = usePlace();
 const consequences = computed(() => {
-  if (isRejecting.value) return [D.final];
-  if (fields.value === 'contact') return hasSms() ? [D.phoneUse] : [];
+  if (isRejecting.value) return [DECISION_TEXTS.final];
+  if (fields.value === 'contact') return hasSms() ? [DECISION_TEXTS.phoneUse] : [];
 
   const states = context.community.value?.polls.map(({ state }) => state) ?? [];
   const isRollOnDisplay = states.some((state) =>
@@ -104,14 +103,14 @@ const consequences = computed(() => {
   const isRollFrozen = states.some((state) => ['announced', 'open', 'closed', 'counted', 'published'].includes(state));
   const canStillVote = fields.value !== 'new_unit' && states.some((state) => ['announced', 'open'].includes(state));
 
-  const afterFreeze = canStillVote ? D.secondReview : D.frozen;
-  const voidedResponseWarnings = fields.value === 'replaces' ? [D.answersLapse] : [];
+  const afterFreeze = canStillVote ? DECISION_TEXTS.secondReview : DECISION_TEXTS.frozen;
+  const voidedResponseWarnings = fields.value === 'replaces' ? [DECISION_TEXTS.answersLapse] : [];
   return [
-    D.newRoll,
+    DECISION_TEXTS.newRoll,
     ...voidedResponseWarnings,
-    ...(isRollOnDisplay ? [D.shownAsCorrected] : []),
+    ...(isRollOnDisplay ? [DECISION_TEXTS.shownAsCorrected] : []),
     ...(isRollFrozen ? [afterFreeze] : []),
-    D.final,
+    DECISION_TEXTS.final,
   ];
 });
 
@@ -147,7 +146,7 @@ const decide = (): Promise<void> =>
 
     const flat = room(flatOf(details.claim));
     const outcome = STATES[isRejecting.value ? 'rejected' : 'confirmed'];
-    tell(said(`${flat.zh} ${outcome.zh}`, `${flat.en}: ${outcome.en}`));
+    tell(bilingual(`${flat.zh} ${outcome.zh}`, `${flat.en}: ${outcome.en}`));
     clear();
     emit('decided');
   });
@@ -155,18 +154,18 @@ const decide = (): Promise<void> =>
 
 <template>
   <form ref="form" @submit.prevent="decide">
-    <h2>{{ say(D.heading) }}</h2>
+    <h2>{{ t(DECISION_TEXTS.heading) }}</h2>
     <div
       v-for="group in [
-        { name: D.confirm, all: CONFIRMATIONS },
-        { name: D.reject, all: REJECTIONS },
+        { name: DECISION_TEXTS.confirm, all: CONFIRMATIONS },
+        { name: DECISION_TEXTS.reject, all: REJECTIONS },
       ]"
       :key="group.name.zh"
       class="decisions"
       role="group"
-      :aria-label="say(group.name)"
+      :aria-label="t(group.name)"
     >
-      <p>{{ say(group.name) }}</p>
+      <p>{{ t(group.name) }}</p>
       <button
         v-for="option in group.all.filter(isApplicable)"
         :key="option.value"
@@ -175,11 +174,11 @@ const decide = (): Promise<void> =>
         :aria-pressed="fields.value === option.value"
         @click="choose(option)"
       >
-        {{ say(option.name) }}<KeyHint :name="option.key" />
+        {{ t(option.name) }}<KeyHint :name="option.key" />
       </button>
       <small v-if="group.all === CONFIRMATIONS && details.on_roll"
         >{{ ' '
-        }}<RouterLink :to="linkToFlat(community, flatOf(details.claim))">{{ say(D.areaElsewhere) }}</RouterLink></small
+        }}<RouterLink :to="linkToFlat(community, flatOf(details.claim))">{{ t(DECISION_TEXTS.areaElsewhere) }}</RouterLink></small
       >
     </div>
     <!-- This wrapper confines the sticky bar, so that it never covers the choices above. -->
@@ -193,17 +192,17 @@ const decide = (): Promise<void> =>
         :holders="details.on_roll?.map(({ name }) => name) ?? []"
         :wrong="wrong"
       />
-      <TextField v-model="fields.answer" :label="say(D.answer)" :lines="2" :most="500" :wrong="wrong['answer']" />
-      <p v-if="!isPhoneChange" class="panel warn">{{ consequences.map(say).join(' ') }}</p>
+      <TextField v-model="fields.answer" :label="t(DECISION_TEXTS.answer)" :lines="2" :most="500" :wrong="wrong['answer']" />
+      <p v-if="!isPhoneChange" class="panel warn">{{ consequences.map(t).join(' ') }}</p>
       <PhoneChangeNote v-if="!isRejecting" :is-first-number="details.is_owner_unknown || !details.on_roll" />
       <div class="kept">
         <FormProblem :problem="problem" />
         <div class="decide">
           <button type="submit" class="button" :class="isRejecting ? 'danger' : 'main'" :disabled="sending">{{
-            say(sendLabel)
+            t(sendLabel)
           }}</button>
           <!-- The decision is preselected, so the warning must be visible next to the button. -->
-          <p v-if="isPhoneChange" class="panel warn">{{ consequences.map(say).join(' ') }}</p>
+          <p v-if="isPhoneChange" class="panel warn">{{ consequences.map(t).join(' ') }}</p>
         </div>
       </div>
     </div>

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** Fields for the new owner's details, and for the flat if it is missing from the roll. */
 import { useId } from 'vue';
-import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
+import { t } from '../../i18n/index.ts';
 import { USES } from '../roll/words.ts';
 import type { OwnerInput } from './owner.ts';
-import { AREA_BASES, D } from './words.ts';
+import { AREA_BASES, DECISION_TEXTS } from './words.ts';
 
 defineProps<{
   /** The parent form's fields, which this component edits in place. */
@@ -25,42 +25,42 @@ const id = useId();
   <div class="details">
     <template v-if="becomes === 'new_unit'">
       <p class="field">
-        <label :for="`${id}-use`">{{ say(D.use) }}</label>
+        <label :for="`${id}-use`">{{ t(DECISION_TEXTS.use) }}</label>
         <select :id="`${id}-use`" v-model="fields.use">
-          <option v-for="(name, value) in USES" :key="value" :value="value">{{ say(name) }}</option>
+          <option v-for="(name, value) in USES" :key="value" :value="value">{{ t(name) }}</option>
         </select>
       </p>
-      <TextField v-model="fields.area" :label="say(D.area)" :wrong="wrong['unit/area_centi_m2'] && say(D.areaWrong)" />
+      <TextField v-model="fields.area" :label="t(DECISION_TEXTS.area)" :wrong="wrong['unit/area_centi_m2'] && t(DECISION_TEXTS.areaWrong)" />
       <p class="field">
-        <label :for="`${id}-basis`">{{ say(D.areaBasis) }}</label>
+        <label :for="`${id}-basis`">{{ t(DECISION_TEXTS.areaBasis) }}</label>
         <select :id="`${id}-basis`" v-model="fields.areaBasis">
-          <option v-for="basis in AREA_BASES" :key="basis.value" :value="basis.value">{{ say(basis.name) }}</option>
+          <option v-for="basis in AREA_BASES" :key="basis.value" :value="basis.value">{{ t(basis.name) }}</option>
         </select>
       </p>
     </template>
     <p v-if="becomes === 'replaces' && holders.length > 1" class="field">
-      <label :for="`${id}-instead`">{{ say(D.insteadOf) }}</label>
+      <label :for="`${id}-instead`">{{ t(DECISION_TEXTS.insteadOf) }}</label>
       <select :id="`${id}-instead`" v-model="fields.insteadOf">
-        <option value="">{{ say(D.everybody) }}</option>
+        <option value="">{{ t(DECISION_TEXTS.everybody) }}</option>
         <option v-for="name in holders" :key="name" :value="name">{{ name }}</option>
       </select>
     </p>
     <TextField
       v-model="idNumber"
-      :label="say(D.idNumber)"
-      :hint="say(D.idHint)"
+      :label="t(DECISION_TEXTS.idNumber)"
+      :hint="t(DECISION_TEXTS.idHint)"
       :most="40"
       optional
-      :wrong="wrong['id_number'] && say(D.idWrong)"
+      :wrong="wrong['id_number'] && t(DECISION_TEXTS.idWrong)"
     />
     <TextField
       v-model="fields.certificate"
-      :label="say(needsCertificate ? D.requiredCertificate : D.certificate)"
+      :label="t(needsCertificate ? DECISION_TEXTS.requiredCertificate : DECISION_TEXTS.certificate)"
       :most="60"
       :optional="!needsCertificate"
       :wrong="wrong['certificate']"
     />
-    <TextField v-model="fields.share" :label="say(D.share)" :most="60" optional :wrong="wrong['share']" />
-    <TextField v-model="fields.guardian" :label="say(D.guardian)" :most="60" optional :wrong="wrong['guardian']" />
+    <TextField v-model="fields.share" :label="t(DECISION_TEXTS.share)" :most="60" optional :wrong="wrong['share']" />
+    <TextField v-model="fields.guardian" :label="t(DECISION_TEXTS.guardian)" :most="60" optional :wrong="wrong['guardian']" />
   </div>
 </template>

@@ -1,5 +1,5 @@
 /** Requests and links for owner registrations, which the API calls claims. */
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import type { ListQuery } from '../pages.ts';

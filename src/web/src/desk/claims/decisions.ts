@@ -1,46 +1,46 @@
 /** The possible decisions on a registration, each with a keyboard shortcut and a default reply. */
-import { said, type Said } from '../../audit/said.ts';
+import { bilingual, type Bilingual } from '../../i18n/text.ts';
 
 export interface Decision {
   /** Sent as `becomes` in a confirmation, or as `reason` in a rejection. */
   readonly value: string;
   readonly key: string;
-  readonly name: Said;
+  readonly name: Bilingual;
   /** The default reply to the owner. */
-  readonly answer: Said;
+  readonly answer: Bilingual;
 }
 
 export const CONFIRMATIONS: readonly Decision[] = [
   {
     value: 'contact',
     key: '1',
-    name: said('人没变，只换电话', 'Same owner, new phone'),
-    answer: said('已经核对，您的手机号登记好了。', 'Your phone number has been verified and registered.'),
+    name: bilingual('人没变，只换电话', 'Same owner, new phone'),
+    answer: bilingual('已经核对，您的手机号登记好了。', 'Your phone number has been verified and registered.'),
   },
   {
     value: 'joins',
     key: '2',
-    name: said('加一位共有人', 'Add a co-owner'),
-    answer: said('已经核对，您已经登记为这套房的共有人。', 'You are now registered as a co-owner.'),
+    name: bilingual('加一位共有人', 'Add a co-owner'),
+    answer: bilingual('已经核对，您已经登记为这套房的共有人。', 'You are now registered as a co-owner.'),
   },
   {
     value: 'replaces',
     key: '3',
-    name: said('房子换了业主', 'Change of owner'),
-    answer: said('已经核对，这套房已经登记在您名下。', 'The flat is now registered in your name.'),
+    name: bilingual('房子换了业主', 'Change of owner'),
+    answer: bilingual('已经核对，这套房已经登记在您名下。', 'The flat is now registered in your name.'),
   },
   {
     // It shares its key with `replaces`, because the two are never offered together.
     value: 'identifies',
     key: '3',
-    name: said('查明了业主，补上姓名', 'This is the unknown owner'),
-    answer: said('已经核对，这套房已经登记在您名下。', 'The flat is now registered in your name.'),
+    name: bilingual('查明了业主，补上姓名', 'This is the unknown owner'),
+    answer: bilingual('已经核对，这套房已经登记在您名下。', 'The flat is now registered in your name.'),
   },
   {
     value: 'new_unit',
     key: '4',
-    name: said('名册漏了这户，补上', 'Add the missing flat'),
-    answer: said('已经核对，这套房补进了名册，登记在您名下。', 'The flat has been added to the roll in your name.'),
+    name: bilingual('名册漏了这户，补上', 'Add the missing flat'),
+    answer: bilingual('已经核对，这套房补进了名册，登记在您名下。', 'The flat has been added to the roll in your name.'),
   },
 ];
 
@@ -48,8 +48,8 @@ export const REJECTIONS: readonly Decision[] = [
   {
     value: 'not_proven',
     key: '5',
-    name: said('证明不够', 'Not enough proof'),
-    answer: said(
+    name: bilingual('证明不够', 'Not enough proof'),
+    answer: bilingual(
       '材料看不出房子是您的。请拍不动产权证或者购房合同，重新登记一次。',
       'The documents do not show that the flat is yours. Register again with the title deed or the contract.',
     ),
@@ -57,8 +57,8 @@ export const REJECTIONS: readonly Decision[] = [
   {
     value: 'unreadable',
     key: '6',
-    name: said('照片看不清', 'Photos not legible'),
-    answer: said(
+    name: bilingual('照片看不清', 'Photos not legible'),
+    answer: bilingual(
       '照片看不清。请在亮的地方把整页拍下来，重新登记一次。',
       'The photos are not legible. Take the whole page in good light and register again.',
     ),
@@ -66,8 +66,8 @@ export const REJECTIONS: readonly Decision[] = [
   {
     value: 'other_holder',
     key: '7',
-    name: said('产权人是别人', 'Somebody else owns it'),
-    answer: said(
+    name: bilingual('产权人是别人', 'Somebody else owns it'),
+    answer: bilingual(
       '材料上写的产权人不是您。请产权人本人来登记。',
       'The documents name somebody else as the owner. That person has to register.',
     ),
@@ -75,8 +75,8 @@ export const REJECTIONS: readonly Decision[] = [
   {
     value: 'unit_unknown',
     key: '8',
-    name: said('没有这个房号', 'No such flat'),
-    answer: said(
+    name: bilingual('没有这个房号', 'No such flat'),
+    answer: bilingual(
       '小区里没有这个房号。请照权证上的地址重新登记一次。',
       'There is no such flat. Register again with the address on the title deed.',
     ),
@@ -84,8 +84,8 @@ export const REJECTIONS: readonly Decision[] = [
   {
     value: 'repeated',
     key: '9',
-    name: said('已经登记过', 'Already registered'),
-    answer: said(
+    name: bilingual('已经登记过', 'Already registered'),
+    answer: bilingual(
       '您已经登记过，请看前一份的结果。',
       'You have already registered. See the answer to your earlier request.',
     ),
@@ -94,8 +94,8 @@ export const REJECTIONS: readonly Decision[] = [
     // This reply reveals to the applicant that the name is on the roll.
     value: 'nothing_to_change',
     key: '0',
-    name: said('名册已经是对的（先确认是本人）', 'The roll is already correct (check their identity first)'),
-    answer: said('名册上已经是对的，不用改。', 'The roll is already correct.'),
+    name: bilingual('名册已经是对的（先确认是本人）', 'The roll is already correct (check their identity first)'),
+    answer: bilingual('名册上已经是对的，不用改。', 'The roll is already correct.'),
   },
 ];
 

@@ -1,5 +1,5 @@
 /** The details sent when a registration is approved: the new owner and, if it is missing from the roll, the flat. */
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
 
 export interface OwnerInput {
   share: string;

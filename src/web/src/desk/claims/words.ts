@@ -1,131 +1,131 @@
 import type { ClaimState } from '../../api/enums.ts';
-import { said, type Said } from '../../audit/said.ts';
+import { bilingual, type Bilingual } from '../../i18n/text.ts';
 
-export const STATES: Readonly<Record<ClaimState, Said>> = {
-  open: said('等待审核', 'Awaiting review'),
-  confirmed: said('已经确认', 'Confirmed'),
-  rejected: said('没有通过', 'Rejected'),
-  withdrawn: said('本人撤回', 'Withdrawn'),
+export const STATES: Readonly<Record<ClaimState, Bilingual>> = {
+  open: bilingual('等待审核', 'Awaiting review'),
+  confirmed: bilingual('已经确认', 'Confirmed'),
+  rejected: bilingual('没有通过', 'Rejected'),
+  withdrawn: bilingual('本人撤回', 'Withdrawn'),
 };
 
-export const T = {
-  heading: said('业主登记与更正', 'Owner registrations'),
-  enterForOwner: said('替业主填登记表', 'Fill in the form for an owner'),
-  start: said('开始审核', 'Start reviewing'),
-  logged: said(
+export const TEXTS = {
+  heading: bilingual('业主登记与更正', 'Owner registrations'),
+  enterForOwner: bilingual('替业主填登记表', 'Fill in the form for an owner'),
+  start: bilingual('开始审核', 'Start reviewing'),
+  logged: bilingual(
     '打开登记能看到姓名、电话和证件照片。谁打开过，都会记下来。',
     'A request contains names, phone numbers and documents. Opening it is logged.',
   ),
-  openIt: said('打开这份登记', 'Open this request'),
-  find: said('房号或登记号', 'Address or number'),
-  all: said('全部', 'All'),
-  none: said('没有这样的登记。', 'No matching requests.'),
-  allDone: said('都审完了。', 'All requests have been reviewed.'),
-  unit: said('房号', 'Address'),
-  filed: said('登记时间', 'Submitted'),
-  state: said('情况', 'Status'),
-  number: said('登记号', 'Number'),
-  phoneChange: said('换手机号', 'New phone number'),
-  promised: said('答应业主的答复期限：', 'Answer promised by '),
-  phoneProven: said('这个号码收到过验证码', 'verified by SMS code'),
-  checkPapers: said(
+  openIt: bilingual('打开这份登记', 'Open this request'),
+  find: bilingual('房号或登记号', 'Address or number'),
+  all: bilingual('全部', 'All'),
+  none: bilingual('没有这样的登记。', 'No matching requests.'),
+  allDone: bilingual('都审完了。', 'All requests have been reviewed.'),
+  unit: bilingual('房号', 'Address'),
+  filed: bilingual('登记时间', 'Submitted'),
+  state: bilingual('情况', 'Status'),
+  number: bilingual('登记号', 'Number'),
+  phoneChange: bilingual('换手机号', 'New phone number'),
+  promised: bilingual('答应业主的答复期限：', 'Answer promised by '),
+  phoneProven: bilingual('这个号码收到过验证码', 'verified by SMS code'),
+  checkPapers: bilingual(
     '谁都能填这份申请。请先对照证件，确认是业主本人。',
     'Anyone can submit a request. Check the documents to confirm that the applicant is the owner.',
   ),
-  phoneUnproven: said('这个号码没有验证过，请打一下', 'not verified; call to check'),
-  list: said('全部登记', 'All registrations'),
-  next: said('下一份', 'Next'),
-  previous: said('上一份', 'Previous'),
-  claimed: said('业主登记的', 'Submitted details'),
-  onRoll: said('名册上现在的', 'Current roll'),
-  name: said('姓名', 'Name'),
-  phone: said('电话', 'Phone'),
-  basis: said('产权依据', 'Proof of ownership'),
-  area: said('面积', 'Area'),
-  note: said('业主留言', 'Owner’s note'),
-  lastFour: said('证件尾号', 'ID ends in'),
-  certificate: said('权证号', 'certificate'),
-  share: said('份额', 'share'),
-  notOnRoll: said(
+  phoneUnproven: bilingual('这个号码没有验证过，请打一下', 'not verified; call to check'),
+  list: bilingual('全部登记', 'All registrations'),
+  next: bilingual('下一份', 'Next'),
+  previous: bilingual('上一份', 'Previous'),
+  claimed: bilingual('业主登记的', 'Submitted details'),
+  onRoll: bilingual('名册上现在的', 'Current roll'),
+  name: bilingual('姓名', 'Name'),
+  phone: bilingual('电话', 'Phone'),
+  basis: bilingual('产权依据', 'Proof of ownership'),
+  area: bilingual('面积', 'Area'),
+  note: bilingual('业主留言', 'Owner’s note'),
+  lastFour: bilingual('证件尾号', 'ID ends in'),
+  certificate: bilingual('权证号', 'certificate'),
+  share: bilingual('份额', 'share'),
+  notOnRoll: bilingual(
     '名册上没有这一户。请先看房号是不是写错了。',
     'This flat is not on the roll. Check first whether the address is mistyped.',
   ),
-  ownerUnknown: said('业主不详', 'Owner unknown'),
-  sameName: said('和名册上同名', 'same name as on the roll'),
-  otherName: said('名册上没有这个名字', 'this name is not on the roll'),
-  flat: said('原来的电话在这里看', 'See the old phone number here'),
-  erased: said('登记人的资料已经按期删除。', 'The applicant’s data was erased after the retention period.'),
-  answered: said('给业主的答复', 'Reply to the owner'),
-  files: said('证明材料', 'Documents'),
-  noFiles: said(
+  ownerUnknown: bilingual('业主不详', 'Owner unknown'),
+  sameName: bilingual('和名册上同名', 'same name as on the roll'),
+  otherName: bilingual('名册上没有这个名字', 'this name is not on the roll'),
+  flat: bilingual('原来的电话在这里看', 'See the old phone number here'),
+  erased: bilingual('登记人的资料已经按期删除。', 'The applicant’s data was erased after the retention period.'),
+  answered: bilingual('给业主的答复', 'Reply to the owner'),
+  files: bilingual('证明材料', 'Documents'),
+  noFiles: bilingual(
     '没有传照片。可以打电话请业主补，或者选“证明不够”。',
     'No photos were uploaded. Call the applicant to ask for them, or choose “Not enough proof”.',
   ),
-  photo: said('照片', 'Photo'),
-  enlarge: said('放大', 'Enlarge'),
-  rotate: said('转一下', 'Rotate'),
-  downloadPdf: said('下载 PDF 文件', 'Download the PDF'),
-  changed: said(
+  photo: bilingual('照片', 'Photo'),
+  enlarge: bilingual('放大', 'Enlarge'),
+  rotate: bilingual('转一下', 'Rotate'),
+  downloadPdf: bilingual('下载 PDF 文件', 'Download the PDF'),
+  changed: bilingual(
     '名册或者这份登记刚刚在别处改过。上面已经换成现在的内容，请再看一眼，再按一次。您填的都还在。',
     'The roll or this request was just changed elsewhere. Check the latest version above and submit again. What you wrote is still here.',
   ),
-} satisfies Record<string, Said>;
+} satisfies Record<string, Bilingual>;
 
 /** Strings for the decision form. */
-export const D = {
-  heading: said('您的决定', 'Your decision'),
-  confirm: said('属实，名册这样改：', 'Approve and update the roll:'),
-  reject: said('不通过，因为：', 'Reject because:'),
-  areaElsewhere: said('面积写错了？到这一户更正', 'Wrong area? Edit the flat'),
-  idNumber: said('证件号码', 'ID number'),
-  idHint: said(
+export const DECISION_TEXTS = {
+  heading: bilingual('您的决定', 'Your decision'),
+  confirm: bilingual('属实，名册这样改：', 'Approve and update the roll:'),
+  reject: bilingual('不通过，因为：', 'Reject because:'),
+  areaElsewhere: bilingual('面积写错了？到这一户更正', 'Wrong area? Edit the flat'),
+  idNumber: bilingual('证件号码', 'ID number'),
+  idHint: bilingual(
     '可以不填。号码相同的几套房自动合成一票。号码本身不保存，只留尾号和比对用的加密值。',
     'Optional. Flats with the same owner ID number share one vote. Only the last digits and a keyed hash are stored.',
   ),
-  idWrong: said('证件号码不对，请对着证件再看一遍。', 'This ID number is invalid. Check it against the document.'),
-  share: said('份额（没写就不填）', 'Share (if stated)'),
-  certificate: said('权证号（没有就不填）', 'Certificate number (if there is one)'),
-  requiredCertificate: said(
+  idWrong: bilingual('证件号码不对，请对着证件再看一遍。', 'This ID number is invalid. Check it against the document.'),
+  share: bilingual('份额（没写就不填）', 'Share (if stated)'),
+  certificate: bilingual('权证号（没有就不填）', 'Certificate number (if there is one)'),
+  requiredCertificate: bilingual(
     '权证号（没有传照片，请看过原件后填写）',
     'Certificate number (no photo was sent, so copy it from the original)',
   ),
-  guardian: said('监护人（业主未成年才填）', 'Guardian (only if the owner is a minor)'),
-  insteadOf: said('换掉哪位产权人？', 'Whom does the new owner replace?'),
-  everybody: said('原来的产权人全部换掉', 'All former owners'),
-  use: said('用途', 'Use'),
-  area: said('面积（平方米）', 'Area (m²)'),
-  areaWrong: said('请填数字，例如 89.56', 'Enter a number, such as 89.56'),
-  areaBasis: said('面积从哪里来？', 'Where does the area come from?'),
-  answer: said('给业主的答复', 'Reply to the owner (in Chinese)'),
-  sendConfirm: said('确认，看下一份', 'Confirm and continue'),
-  sendPhoneChange: said('换成新号码，看下一份', 'Change the number and continue'),
-  sendReject: said('不通过，看下一份', 'Reject and continue'),
-  final: said('按了以后不能撤回。', 'This cannot be undone.'),
-  phoneUse: said(
+  guardian: bilingual('监护人（业主未成年才填）', 'Guardian (only if the owner is a minor)'),
+  insteadOf: bilingual('换掉哪位产权人？', 'Whom does the new owner replace?'),
+  everybody: bilingual('原来的产权人全部换掉', 'All former owners'),
+  use: bilingual('用途', 'Use'),
+  area: bilingual('面积（平方米）', 'Area (m²)'),
+  areaWrong: bilingual('请填数字，例如 89.56', 'Enter a number, such as 89.56'),
+  areaBasis: bilingual('面积从哪里来？', 'Where does the area come from?'),
+  answer: bilingual('给业主的答复', 'Reply to the owner (in Chinese)'),
+  sendConfirm: bilingual('确认，看下一份', 'Confirm and continue'),
+  sendPhoneChange: bilingual('换成新号码，看下一份', 'Change the number and continue'),
+  sendReject: bilingual('不通过，看下一份', 'Reject and continue'),
+  final: bilingual('按了以后不能撤回。', 'This cannot be undone.'),
+  phoneUse: bilingual(
     '以后的验证码都发到这个新号码；已经锁定名册的表决除外。请先确认是本人：看证件，或者打原来的电话问。',
     'SMS codes will be sent to the new number, except in polls whose roll is already frozen. First confirm the owner’s identity by checking their ID or calling the old number.',
   ),
-  answersLapse: said(
+  answersLapse: bilingual(
     '原业主在还没截止的记名表决、调查里作过的答复，会随之失效，请新业主重新填写。',
     'The former owner’s responses to open recorded votes and surveys will no longer count. Ask the new owner to respond.',
   ),
-  newRoll: said('名册会出新的一版。', 'This creates a new version of the roll.'),
-  shownAsCorrected: said(
+  newRoll: bilingual('名册会出新的一版。', 'This creates a new version of the roll.'),
+  shownAsCorrected: bilingual(
     '公开页上马上标明这处更正，不用重新公示。',
     'The correction appears on the public page immediately. You do not need to republish the roll.',
   ),
-  secondReview: said(
+  secondReview: bilingual(
     '会议已经公告。您确认以后，还要另一位同事复核，这位业主才能参加这次投票。',
     'The meeting has been announced, so a colleague must also review this request before the owner can vote.',
   ),
-  frozen: said(
+  frozen: bilingual(
     '会议已经公告，这次投票用的名册不再改。系统会替这位业主记一条异议，写明涉及 1 人和多少平方米。',
     'The meeting has been announced, so the roll for this poll cannot change. An objection will be recorded for this owner and their floor area.',
   ),
-} satisfies Record<string, Said>;
+} satisfies Record<string, Bilingual>;
 
 export const AREA_BASES = [
-  { value: 'register', name: said('不动产登记簿或权证', 'Property register or certificate') },
-  { value: 'survey', name: said('实测报告', 'Survey') },
-  { value: 'contract', name: said('购房合同', 'Contract of sale') },
+  { value: 'register', name: bilingual('不动产登记簿或权证', 'Property register or certificate') },
+  { value: 'survey', name: bilingual('实测报告', 'Survey') },
+  { value: 'contract', name: bilingual('购房合同', 'Contract of sale') },
 ] as const;

@@ -1,14 +1,13 @@
 <script setup lang="ts">
 /** A field for a code from the authenticator app, or a recovery code. */
-import { said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
+import { bilingual, t } from '../../i18n/index.ts';
 
 const code = defineModel<string>({ required: true });
 
-const T = {
-  label: said('验证器里的 6 位数字', 'Code from your authenticator app'),
-  hint: said(
+const TEXTS = {
+  label: bilingual('验证器里的 6 位数字', 'Code from your authenticator app'),
+  hint: bilingual(
     '手机不在身边，或者试错太多次，就填一个备用码。',
     'You can enter a recovery code instead, even after too many attempts.',
   ),
@@ -18,8 +17,8 @@ const T = {
 <template>
   <TextField
     v-model="code"
-    :label="say(T.label)"
-    :hint="say(T.hint)"
+    :label="t(TEXTS.label)"
+    :hint="t(TEXTS.hint)"
     :most="40"
     inputmode="numeric"
     autocomplete="one-time-code"

@@ -1,12 +1,11 @@
 <script setup lang="ts">
 /** A field for an SMS code, with a button to request one. */
 import { computed, onMounted, shallowRef } from 'vue';
-import { said } from '../../audit/said.ts';
 import { nextStep } from '../../base/api.ts';
-import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
+import type { Schema } from '../../base/query.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 
 const { request, atOnce = false } = defineProps<{
   label: string;
@@ -29,34 +28,34 @@ onMounted(() => atOnce && void requestCode());
 const sentTo = computed(() => {
   const lastDigits = sent.value?.phone_end;
   return lastDigits
-    ? said(
+    ? bilingual(
         `验证码已发到尾号 ${lastDigits} 的手机，10 分钟内有效。`,
         `We sent a code to the number ending in ${lastDigits}. It is valid for 10 minutes.`,
       )
     : undefined;
 });
 
-const T = {
-  first: said('获取验证码', 'Send me a code'),
-  tooSoon: said(
+const TEXTS = {
+  first: bilingual('获取验证码', 'Send me a code'),
+  tooSoon: bilingual(
     '这次没有发新的验证码，因为要得太频繁；用过的验证码不能再用。',
     'It is too soon to send another code. Each code works only once.',
   ),
-  again: said('没收到，再发一次', 'Send another'),
+  again: bilingual('没收到，再发一次', 'Send another'),
 };
 </script>
 
 <template>
-  <div role="status"><p v-if="sentTo" class="panel good">{{ say(sentTo) }}</p></div>
+  <div role="status"><p v-if="sentTo" class="panel good">{{ t(sentTo) }}</p></div>
   <p v-if="problem" class="panel bad" role="alert">
     <span aria-hidden="true">✗ </span>{{
-      problem.code === 'code_too_soon' ? say(T.tooSoon) : problem.fields[0]?.detail || problem.message
+      problem.code === 'code_too_soon' ? t(TEXTS.tooSoon) : problem.fields[0]?.detail || problem.message
     }}
-    <template v-if="problem.status === 429">{{ say(nextStep(problem)) }}</template>
+    <template v-if="problem.status === 429">{{ t(nextStep(problem)) }}</template>
   </p>
   <p
     ><button type="button" class="button" :disabled="sending" @click="requestCode">{{
-      say(sent ? T.again : T.first)
+      t(sent ? TEXTS.again : TEXTS.first)
     }}</button></p
   >
   <TextField v-model="code" :label="label" :most="10" inputmode="numeric" autocomplete="one-time-code" :wrong="wrong" />

@@ -2,16 +2,15 @@
 /** The screen for accepting an invitation or following a password reset link. */
 import { computed, ref, shallowRef, watch } from 'vue';
 import type { LinkState } from '../../api/enums.ts';
-import { said, type Said } from '../../audit/said.ts';
 import type { Refused } from '../../base/api.ts';
-import { asRefused, type Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import ProblemNote from '../../base/parts/ProblemNote.vue';
 import TextField from '../../base/parts/TextField.vue';
+import { asRefused, type Schema } from '../../base/query.ts';
 import { service } from '../../base/service.ts';
-import { W as SHARED } from '../../base/words.ts';
+import { COMMON_TEXTS } from '../../base/words.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { adviceFor, RESTORE_INSTEAD } from '../desktop-advice.ts';
 import { findMissingProof, learnWhoIAm, session, signIn, type MissingProof } from '../session.ts';
@@ -107,39 +106,39 @@ const join = (): Promise<void> =>
     emit('done');
   });
 
-const INVALID_LINK_MESSAGES: Readonly<Record<Exclude<LinkState, 'good'>, Said>> = {
-  used: said('这个链接已经用过了。', 'This link has already been used.'),
-  withdrawn: said('这个链接被撤回了。', 'This link was withdrawn.'),
-  expired: said('这个链接过期了。', 'This link has expired.'),
+const INVALID_LINK_MESSAGES: Readonly<Record<Exclude<LinkState, 'good'>, Bilingual>> = {
+  used: bilingual('这个链接已经用过了。', 'This link has already been used.'),
+  withdrawn: bilingual('这个链接被撤回了。', 'This link was withdrawn.'),
+  expired: bilingual('这个链接过期了。', 'This link has expired.'),
 };
-const T = {
-  invited: said('邀请您加入', 'You are invited'),
-  reset: said('设新密码', 'Set a new password'),
-  invalidLink: said('链接不能用了', 'This link is no longer valid'),
-  signInInstead: said('已经设过登录名的，请直接登录。', 'If you have already created your account, just sign in.'),
-  accountReady: said('账号设好了', 'Your account is ready'),
-  signInAgain: said('刚才没有登录成功，请再登录一次。', 'We could not sign you in automatically. Please sign in.'),
-  toSignIn: said('去登录', 'Sign in'),
-  login: said('登录名', 'Login'),
-  loginHint: said(
+const TEXTS = {
+  invited: bilingual('邀请您加入', 'You are invited'),
+  reset: bilingual('设新密码', 'Set a new password'),
+  invalidLink: bilingual('链接不能用了', 'This link is no longer valid'),
+  signInInstead: bilingual('已经设过登录名的，请直接登录。', 'If you have already created your account, just sign in.'),
+  accountReady: bilingual('账号设好了', 'Your account is ready'),
+  signInAgain: bilingual('刚才没有登录成功，请再登录一次。', 'We could not sign you in automatically. Please sign in.'),
+  toSignIn: bilingual('去登录', 'Sign in'),
+  login: bilingual('登录名', 'Login'),
+  loginHint: bilingual(
     '3 到 40 个汉字、字母或数字，例如 wang.li；以后用它登录。',
     'Use 3 to 40 letters or digits, such as wang.li. You will sign in with this.',
   ),
-  name: said('姓名', 'Name'),
-  nameHint: said('同事看到的名字。', 'The name your colleagues will see.'),
-  phone: said('手机号（可以不填）', 'Mobile phone (optional)'),
-  phoneHint: said('加密保存；同事查看会留下记录。', 'Stored encrypted. Each access is logged.'),
-  password: said('密码', 'Password'),
-  passwordHint: said(
+  name: bilingual('姓名', 'Name'),
+  nameHint: bilingual('同事看到的名字。', 'The name your colleagues will see.'),
+  phone: bilingual('手机号（可以不填）', 'Mobile phone (optional)'),
+  phoneHint: bilingual('加密保存；同事查看会留下记录。', 'Stored encrypted. Each access is logged.'),
+  password: bilingual('密码', 'Password'),
+  passwordHint: bilingual(
     '至少 10 个字，里面不要有登录名；一句好记的话最好。',
     'Use at least 10 characters, and do not include your login. A memorable sentence works best.',
   ),
-  create: said('加入', 'Join'),
-  change: said('保存新密码', 'Save the new password'),
-  useCurrentAccount: said('用现在的账号加入', 'Join with this account'),
-  createAccount: said('我还没有账号，新建一个', 'Create a new account'),
-  leave: said('先不用这个链接', 'Not now'),
-  haveAccount: said('我在别的小区已经有账号', 'I have an account from another community'),
+  create: bilingual('加入', 'Join'),
+  change: bilingual('保存新密码', 'Save the new password'),
+  useCurrentAccount: bilingual('用现在的账号加入', 'Join with this account'),
+  createAccount: bilingual('我还没有账号，新建一个', 'Create a new account'),
+  leave: bilingual('先不用这个链接', 'Not now'),
+  haveAccount: bilingual('我在别的小区已经有账号', 'I have an account from another community'),
 };
 
 const wantsNewAccount = ref(false);
@@ -153,72 +152,72 @@ const isSenderSignedIn = computed(() => {
 
 const signedInNote = computed(() => {
   const { login: accountLogin = '', name: displayName = '' } = session.me ?? {};
-  return said(
+  return bilingual(
     `您现在以 ${displayName}（${accountLogin}）登录。`,
     `You are signed in as ${displayName} (${accountLogin}).`,
   );
 });
 const invitation = computed(() => {
-  const { community_name: estate, office_name: place = estate, role = '' } = link.value ?? {};
+  const { community_name: communityName, office_name: place = communityName, role = '' } = link.value ?? {};
   const office = ROLES[role as Role];
   return place
-    ? said(`${place}：${office.zh}`, `${place}: ${office.en}`)
-    : office && said(`您将成为${office.zh}`, `You will be the ${office.en}`);
+    ? bilingual(`${place}：${office.zh}`, `${place}: ${office.en}`)
+    : office && bilingual(`您将成为${office.zh}`, `You will be the ${office.en}`);
 });
 const newLinkAdvice = computed(() => {
   const creator = link.value?.made_by;
   return creator
-    ? said(`请 ${creator} 重新发一个。`, `Ask ${creator} for a new link.`)
-    : adviceFor('expiredLink', said('请系统管理员重新发一个。', 'Ask the operator of this service for a new link.'));
+    ? bilingual(`请 ${creator} 重新发一个。`, `Ask ${creator} for a new link.`)
+    : adviceFor('expiredLink', bilingual('请系统管理员重新发一个。', 'Ask the operator of this service for a new link.'));
 });
 </script>
 
 <template>
   <section class="card">
     <ProblemNote v-if="problem" :problem="problem" @again="loadLink" />
-    <p v-else-if="!link" role="status">{{ say(SHARED.waiting) }}</p>
+    <p v-else-if="!link" role="status">{{ t(COMMON_TEXTS.waiting) }}</p>
     <template v-else-if="link.state !== 'good'">
-      <h1>{{ say(T.invalidLink) }}</h1>
+      <h1>{{ t(TEXTS.invalidLink) }}</h1>
       <p class="panel bad" role="alert"
-        >{{ say(INVALID_LINK_MESSAGES[link.state] ?? T.invalidLink) }} {{ say(newLinkAdvice) }}</p
+        >{{ t(INVALID_LINK_MESSAGES[link.state] ?? TEXTS.invalidLink) }} {{ t(newLinkAdvice) }}</p
       >
-      <p>{{ say(T.signInInstead) }}</p>
-      <button type="button" class="button main" @click="$emit('done')">{{ say(T.toSignIn) }}</button>
+      <p>{{ t(TEXTS.signInInstead) }}</p>
+      <button type="button" class="button main" @click="$emit('done')">{{ t(TEXTS.toSignIn) }}</button>
     </template>
     <template v-else-if="savedLogin">
-      <h1>✓ {{ say(T.accountReady) }}</h1>
-      <p v-if="!pendingSignIn">{{ say(T.signInAgain) }}</p>
+      <h1>✓ {{ t(TEXTS.accountReady) }}</h1>
+      <p v-if="!pendingSignIn">{{ t(TEXTS.signInAgain) }}</p>
       <SignInForm :known="savedLogin" :pending-sign-in="pendingSignIn" />
     </template>
     <template v-else>
-      <h1>{{ say(isPasswordReset ? T.reset : T.invited) }}</h1>
-      <p v-if="!isPasswordReset" class="panel good">{{ say(invitation) }}</p>
-      <p v-if="service.isDesktop && link.role === 'operator'" class="panel">{{ say(RESTORE_INSTEAD) }}</p>
+      <h1>{{ t(isPasswordReset ? TEXTS.reset : TEXTS.invited) }}</h1>
+      <p v-if="!isPasswordReset" class="panel good">{{ t(invitation) }}</p>
+      <p v-if="service.isDesktop && link.role === 'operator'" class="panel">{{ t(RESTORE_INSTEAD) }}</p>
       <template v-if="!isPasswordReset && session.state === 'in' && !wantsNewAccount && !isSenderSignedIn">
-        <p>{{ say(signedInNote) }}</p>
+        <p>{{ t(signedInNote) }}</p>
         <FormProblem :problem="refused" />
         <button type="button" class="button main" :disabled="sending" @click="join">{{
-          say(T.useCurrentAccount)
+          t(TEXTS.useCurrentAccount)
         }}</button>
-        <button type="button" class="quiet" @click="wantsNewAccount = true">{{ say(T.createAccount) }}</button>
+        <button type="button" class="quiet" @click="wantsNewAccount = true">{{ t(TEXTS.createAccount) }}</button>
       </template>
       <SignInForm v-else-if="hasAccount && session.state !== 'in'" />
       <form v-else @submit.prevent="accept">
         <FormProblem :problem="refused" />
-        <p v-if="isPasswordReset">{{ say(T.login) }} <strong>{{ link.login }}</strong></p>
+        <p v-if="isPasswordReset">{{ t(TEXTS.login) }} <strong>{{ link.login }}</strong></p>
         <template v-else>
           <TextField
             v-model="name"
-            :label="say(T.name)"
-            :hint="say(T.nameHint)"
+            :label="t(TEXTS.name)"
+            :hint="t(TEXTS.nameHint)"
             :most="40"
             :wrong="wrong['name']"
             autocomplete="name"
           />
           <TextField
             v-model="login"
-            :label="say(T.login)"
-            :hint="say(T.loginHint)"
+            :label="t(TEXTS.login)"
+            :hint="t(TEXTS.loginHint)"
             :most="40"
             :wrong="wrong['login']"
             autocomplete="username"
@@ -227,8 +226,8 @@ const newLinkAdvice = computed(() => {
           <TextField
             v-if="!link.needs_code"
             v-model="phone"
-            :label="say(T.phone)"
-            :hint="say(T.phoneHint)"
+            :label="t(TEXTS.phone)"
+            :hint="t(TEXTS.phoneHint)"
             :most="20"
             type="tel"
             inputmode="tel"
@@ -239,13 +238,13 @@ const newLinkAdvice = computed(() => {
         </template>
         <PasswordField
           v-model="password"
-          :label="say(T.password)"
-          :hint="say(T.passwordHint)"
+          :label="t(TEXTS.password)"
+          :hint="t(TEXTS.passwordHint)"
           :wrong="wrong['password']"
           autocomplete="new-password"
         />
         <button type="submit" class="button main" :disabled="sending">{{
-          say(isPasswordReset ? T.change : T.create)
+          t(isPasswordReset ? TEXTS.change : TEXTS.create)
         }}</button>
         <button
           v-if="!isPasswordReset && session.state !== 'in'"
@@ -253,13 +252,13 @@ const newLinkAdvice = computed(() => {
           class="quiet"
           @click="hasAccount = true"
           >{{
-            say(T.haveAccount)
+            t(TEXTS.haveAccount)
           }}</button
         >
       </form>
     </template>
   </section>
   <p v-if="problem || (link?.state === 'good' && !savedLogin)"
-    ><button type="button" class="quiet" @click="$emit('done')">{{ say(T.leave) }}</button></p
+    ><button type="button" class="quiet" @click="$emit('done')">{{ t(TEXTS.leave) }}</button></p
   >
 </template>

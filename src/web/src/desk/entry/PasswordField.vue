@@ -1,8 +1,7 @@
 <script setup lang="ts">
 /** A password field with an option to show the text, which helps slow typists avoid mistakes. */
 import { ref, useId } from 'vue';
-import { said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 
 defineProps<{
   label: string;
@@ -13,7 +12,7 @@ defineProps<{
 const password = defineModel<string>({ required: true });
 const visible = ref(false);
 const id = useId();
-const SHOW = said('显示密码', 'Show the password');
+const SHOW = bilingual('显示密码', 'Show the password');
 </script>
 
 <template>
@@ -30,7 +29,7 @@ const SHOW = said('显示密码', 'Show the password');
       :aria-invalid="wrong ? true : undefined"
       :aria-describedby="wrong ? `${id}-wrong` : hint ? `${id}-hint` : undefined"
     />
-    <label class="tick"><input v-model="visible" type="checkbox" />{{ say(SHOW) }}</label>
+    <label class="tick"><input v-model="visible" type="checkbox" />{{ t(SHOW) }}</label>
     <p v-if="wrong" :id="`${id}-wrong`" class="complaint"><span aria-hidden="true">✗ </span>{{ wrong }}</p>
   </div>
 </template>

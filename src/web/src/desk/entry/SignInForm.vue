@@ -1,12 +1,11 @@
 <script setup lang="ts">
 /** The sign-in form. It asks for a login and password, and then for a code if the server requires one. */
 import { nextTick, onMounted, ref, useTemplateRef } from 'vue';
-import { said } from '../../audit/said.ts';
 import type { Refused } from '../../base/api.ts';
-import { asRefused } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
+import { asRefused } from '../../base/query.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { adviceFor } from '../desktop-advice.ts';
 import { findMissingProof, requestSignInCode, signIn, type MissingProof } from '../session.ts';
 import AppCodeField from './AppCodeField.vue';
@@ -72,52 +71,52 @@ const submit = (): Promise<void> =>
   });
 
 function describeProblem({ code: errorCode, message }: Refused): string {
-  return errorCode === 'sign_in_failed' ? say(adviceFor('wrongPassword', said(message, message))) : message;
+  return errorCode === 'sign_in_failed' ? t(adviceFor('wrongPassword', bilingual(message, message))) : message;
 }
 
-const T = {
-  login: said('登录名', 'Login'),
-  password: said('密码', 'Password'),
-  in: said('登录', 'Sign in'),
-  forgot: said(
+const TEXTS = {
+  login: bilingual('登录名', 'Login'),
+  password: bilingual('密码', 'Password'),
+  in: bilingual('登录', 'Sign in'),
+  forgot: bilingual(
     '忘记密码：请小区的负责人在“人员与设置”里给您一个新链接；负责人自己忘记了，请系统管理员给。',
     'Forgot your password? Ask the chair for a reset link from “Staff and settings”. If you are the chair, ask the operator.',
   ),
-  needsCode: said('还差一步：请输入短信里的验证码。', 'One more step: enter the code from the SMS.'),
-  needsPhone: said(
+  needsCode: bilingual('还差一步：请输入短信里的验证码。', 'One more step: enter the code from the SMS.'),
+  needsPhone: bilingual(
     '还差一步：请登记您自己的手机号。以后在新的电脑或手机上登录，验证码就发到这个号码。',
     'One more step: enter your mobile number. We will send a code to it whenever you sign in on a new device.',
   ),
-  phone: said('手机号', 'Mobile phone'),
-  code: said('短信验证码', 'SMS code'),
-  remember: said(
+  phone: bilingual('手机号', 'Mobile phone'),
+  code: bilingual('短信验证码', 'SMS code'),
+  remember: bilingual(
     '30 天内在这里登录不再要验证码（公用的电脑请不要选）',
     'Trust this device for 30 days (do not tick on a shared computer)',
   ),
-  noCode: said(
+  noCode: bilingual(
     '收不到短信，或者换了手机号：请找系统管理员要一个临时验证码。验证码不要告诉任何人，包括小区的负责人。',
     'If the SMS does not arrive or your number has changed, ask the operator for a code. Never share your code, even with the chair.',
   ),
-  operatorCode: said(
+  operatorCode: bilingual(
     '您就是系统管理员：在服务器上运行 sudo yepiaoctl admin sign-in-code 登录名，把它显示的验证码填在这里。短信欠费时也能用。',
     'If you are the operator, run sudo yepiaoctl admin sign-in-code LOGIN on the server and enter the code here. This works even when SMS is unavailable.',
   ),
-  lostApp: said(
+  lostApp: bilingual(
     '手机和备用码都丢了：请系统管理员运行 yepiao admin remove-authenticator 登录名。重设密码没有用。',
     'If you have lost both your phone and your recovery codes, ask the operator to run yepiao admin remove-authenticator LOGIN. A password reset will not help.',
   ),
-  back: said('返回，重新输入登录名和密码', 'Back to login and password'),
+  back: bilingual('返回，重新输入登录名和密码', 'Back to login and password'),
 };
 </script>
 
 <template>
   <form ref="form" @submit.prevent="submit">
     <template v-if="missing">
-      <p v-if="missing !== 'app'"><b>{{ say(missing === 'phone' ? T.needsPhone : T.needsCode) }}</b></p>
+      <p v-if="missing !== 'app'"><b>{{ t(missing === 'phone' ? TEXTS.needsPhone : TEXTS.needsCode) }}</b></p>
       <TextField
         v-if="missing === 'phone'"
         v-model="phone"
-        :label="say(T.phone)"
+        :label="t(TEXTS.phone)"
         :most="20"
         type="tel"
         inputmode="tel"
@@ -129,18 +128,18 @@ const T = {
       <CodeField
         v-else
         v-model="code"
-        :label="say(T.code)"
+        :label="t(TEXTS.code)"
         :request="requestCode"
         :at-once="missing === 'code'"
         :wrong="wrong['code']"
       />
       <div class="field"
-        ><label class="tick"><input v-model="trustsBrowser" type="checkbox" />{{ say(T.remember) }}</label></div
+        ><label class="tick"><input v-model="trustsBrowser" type="checkbox" />{{ t(TEXTS.remember) }}</label></div
       >
     </template>
     <template v-else>
       <div class="field">
-        <label for="login">{{ say(T.login) }}</label>
+        <label for="login">{{ t(TEXTS.login) }}</label>
         <input
           id="login"
           v-model="login"
@@ -153,15 +152,15 @@ const T = {
           required
         />
       </div>
-      <PasswordField v-model="password" :label="say(T.password)" autocomplete="current-password" />
+      <PasswordField v-model="password" :label="t(TEXTS.password)" autocomplete="current-password" />
     </template>
     <p v-if="problem && !wrong['code']" class="panel bad" role="alert"
       ><span aria-hidden="true">✗ </span>{{ describeProblem(problem) }}</p
     >
-    <button type="submit" class="button main" :disabled="sending">{{ say(T.in) }}</button>
-    <p v-if="missing === 'app'" class="hint">{{ say(adviceFor('lostAuthenticator', T.lostApp)) }}</p>
-    <p v-else class="hint">{{ say(missing ? T.noCode : adviceFor('forgottenPassword', T.forgot)) }}</p>
-    <p v-if="missing && missing !== 'app'" class="hint">{{ say(T.operatorCode) }}</p>
-    <button v-if="missing" type="button" class="quiet" @click="startOver">{{ say(T.back) }}</button>
+    <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.in) }}</button>
+    <p v-if="missing === 'app'" class="hint">{{ t(adviceFor('lostAuthenticator', TEXTS.lostApp)) }}</p>
+    <p v-else class="hint">{{ t(missing ? TEXTS.noCode : adviceFor('forgottenPassword', TEXTS.forgot)) }}</p>
+    <p v-if="missing && missing !== 'app'" class="hint">{{ t(TEXTS.operatorCode) }}</p>
+    <button v-if="missing" type="button" class="quiet" @click="startOver">{{ t(TEXTS.back) }}</button>
   </form>
 </template>

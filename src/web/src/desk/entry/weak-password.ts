@@ -3,10 +3,9 @@
  * working.
  */
 import { ref } from 'vue';
-import { said } from '../../audit/said.ts';
 import { offline, Refused } from '../../base/api.ts';
-import { say } from '../../base/lang.ts';
 import { forget, remember, remembered } from '../../base/memory.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { session } from '../session.ts';
 import type { Known } from './strength.ts';
@@ -14,8 +13,8 @@ import type { Known } from './strength.ts';
 /** Shorter passwords are left to the server, which rejects them with its own message. */
 const MIN_LENGTH = 10;
 const KEY = 'yepiao.desk.weak-password';
-const WEAK = said('这个密码太容易被猜到', 'This password is too easy to guess');
-const ADVICE = said(
+const WEAK = bilingual('这个密码太容易被猜到', 'This password is too easy to guess');
+const ADVICE = bilingual(
   '请不要用手机号、生日、姓名、小区名和常用词的拼音、连续的数字或常见的密码。最好写一句只有自己知道的话。',
   'Avoid phone numbers, birthdays, names, common pinyin words, sequences and common passwords. A sentence that only you know is best.',
 );
@@ -31,7 +30,7 @@ async function isWeak(password: string, known: Known): Promise<boolean> {
 /** Throws a field error in the server's format if the password is weak. */
 export async function rejectWeakPassword(password: string, known: Known): Promise<void> {
   if ([...password].length >= MIN_LENGTH && (await isWeak(password, known))) {
-    throw new Refused('weak_password', say(WEAK), 422, 0, '', [{ pointer: '/password', detail: say(ADVICE) }]);
+    throw new Refused('weak_password', t(WEAK), 422, 0, '', [{ pointer: '/password', detail: t(ADVICE) }]);
   }
 }
 

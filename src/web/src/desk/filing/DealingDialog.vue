@@ -2,15 +2,15 @@
 /** Records the submission of a filing, or the office's response. */
 import { computed, ref, useId } from 'vue';
 import type { Form } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { serviceNow } from '../../base/service.ts';
+import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { fromLocal, toLocal } from '../local-time.ts';
 import FormDialog from '../parts/FormDialog.vue';
-import { EVENTS, T, type OfficeEvent } from './words.ts';
+import { EVENTS, TEXTS, type OfficeEvent } from './words.ts';
 
 const { community, poll, events, knownOffice, countedAt } = defineProps<{
   community: string;
@@ -32,7 +32,7 @@ const office = ref(knownOffice);
 const date = ref(toLocal(new Date(serviceNow()).toISOString()).day);
 /** Only a request for a document can be dated before the count. */
 const firstDay = computed(() => (countedAt && fields.event !== 'asked' ? toLocal(countedAt).day : undefined));
-const choices = computed(() => events.map((value) => ({ value, name: say(EVENTS[value].name) })));
+const choices = computed(() => events.map((value) => ({ value, name: t(EVENTS[value].name) })));
 
 async function record(key: Form['key']): Promise<void> {
   const body = { ...fields, office: office.value, at: fromLocal({ day: date.value, minutes: 0 }) };
@@ -48,7 +48,7 @@ async function record(key: Form['key']): Promise<void> {
   <FormDialog
     v-slot="{ wrong }"
     :heading="heading"
-    :button="say(T.record)"
+    :button="t(TEXTS.record)"
     :submit="record"
     problem-below
     @done="$emit('done')"
@@ -58,20 +58,20 @@ async function record(key: Form['key']): Promise<void> {
       v-if="events.length > 1"
       v-model="fields.event"
       class="inline"
-      :label="say(T.event)"
+      :label="t(TEXTS.event)"
       :choices="choices"
     />
     <TextField
       v-if="fields.event"
       v-model="fields.text"
-      :label="say(EVENTS[fields.event].text)"
+      :label="t(EVENTS[fields.event].text)"
       :most="fields.event === 'asked' ? 60 : 1000"
       :optional="['handed_in', 'accepted'].includes(fields.event)"
       :wrong="wrong['text']"
     />
-    <TextField v-model="office" :label="say(T.officeName)" :most="100" :wrong="wrong['office']" />
+    <TextField v-model="office" :label="t(TEXTS.officeName)" :most="100" :wrong="wrong['office']" />
     <div class="field moment" :class="{ wrong: wrong['at'] }">
-      <label :for="id">{{ say(T.day) }}</label>
+      <label :for="id">{{ t(TEXTS.day) }}</label>
       <input :id="id" v-model="date" type="date" :min="firstDay" required />
       <p v-if="wrong['at']" class="complaint">✗ {{ wrong['at'] }}</p>
     </div>

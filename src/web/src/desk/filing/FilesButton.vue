@@ -3,12 +3,12 @@
 import { Paperclip, Upload } from 'lucide';
 import { ref } from 'vue';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
+import { t } from '../../i18n/index.ts';
 import { SCANS, uploadDocuments } from '../documents.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import FolderPart from '../parts/FolderPart.vue';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community, poll, folder } = defineProps<{
   community: string;
@@ -34,15 +34,15 @@ async function upload(event: Event): Promise<void> {
 <template>
   <div role="group" :aria-label="name">
     <button v-if="files > 0" type="button" class="quiet filing-link" @click="isOpen = true"
-      ><AppIcon :icon="Paperclip" />{{ say(T.files(files)) }}</button
+      ><AppIcon :icon="Paperclip" />{{ t(TEXTS.files(files)) }}</button
     >
     <label v-else-if="mayAdd" class="small-button file"
-      ><AppIcon :icon="Upload" />{{ say(T.upload)
+      ><AppIcon :icon="Upload" />{{ t(TEXTS.upload)
       }}<input
         type="file"
         multiple
         :accept="SCANS"
-        :aria-label="`${say(T.upload)} ${name}`"
+        :aria-label="`${t(TEXTS.upload)} ${name}`"
         :disabled="sending"
         @change="upload"
       /></label

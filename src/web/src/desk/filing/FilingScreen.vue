@@ -5,27 +5,27 @@
  */
 import { Download, Files, FolderCheck, Printer, Scale, TriangleAlert } from 'lucide';
 import { computed, ref, shallowRef } from 'vue';
-import { ask } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import { hasShares } from '../../base/money.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import ShareMeter from '../../base/parts/ShareMeter.vue';
+import { useQuery } from '../../base/query.ts';
 import { serviceNow } from '../../base/service.ts';
+import { t } from '../../i18n/index.ts';
 import { api, download, read } from '../client.ts';
-import ShareButtons from '../extent/ShareButtons.vue';
+import ShareButtons from '../scope/ShareButtons.vue';
 import { saveBytes } from '../file.ts';
 import { citeLaw } from '../law.ts';
 import { linkTo } from '../link.ts';
 import PageActions from '../parts/PageActions.vue';
 import SheetButton from '../parts/SheetButton.vue';
 import SheetView from '../parts/SheetView.vue';
-import { findFilingDay } from '../road/dates.ts';
-import { isCounted } from '../road/progress.ts';
-import { WARNING_PLACES } from '../road/warnings.ts';
+import { findFilingDay } from '../timeline/dates.ts';
+import { isCounted } from '../timeline/progress.ts';
+import { WARNING_PLACES } from '../timeline/warnings.ts';
 import { isInGroup, loadWork, tasksOf, usePlace } from '../work.ts';
 import FilesButton from './FilesButton.vue';
 import './filing.css';
@@ -35,7 +35,7 @@ import OfficePart from './OfficePart.vue';
 import { fetchSheets, listPapers, type Sheet } from './papers.ts';
 import PapersTable from './PapersTable.vue';
 import { describeDaysLeft, judgeFiling } from './verdict.ts';
-import { ATTACHED, T } from './words.ts';
+import { ATTACHED, TEXTS } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const path = { community, poll };
@@ -43,7 +43,7 @@ const path = { community, poll };
 const REMEDIES: Readonly<Record<string, string>> = { result_not_posted: 'notices', objections: 'objections' };
 const context = usePlace();
 
-const filingQuery = ask(async () => {
+const filingQuery = useQuery(async () => {
   const [details, filing] = await Promise.all([
     read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })),
     read(api.GET('/api/v1/communities/{community}/polls/{poll}/filing', { params: { path } })),
@@ -74,7 +74,7 @@ const refresh = (): Promise<void> => filingQuery.again();
 const { sending, problem, send } = useForm();
 const save = (): Promise<void> =>
   send(async () =>
-    saveBytes(await download(`/api/v1/communities/${community}/polls/${poll}/filing/bundle`), say(T.fileName)),
+    saveBytes(await download(`/api/v1/communities/${community}/polls/${poll}/filing/bundle`), t(TEXTS.fileName)),
   );
 
 const printout = shallowRef<{ html: string; name: string }>();
@@ -84,7 +84,7 @@ function printAll(): Promise<void> {
   const papers = filingQuery.value?.papers ?? [];
   // Leave out the cover checklist until everything is uploaded, or it would list the documents as missing.
   const cover: Sheet[] = papers.every(({ files }) => files > 0) ? ['checklist'] : [];
-  return print([...cover, ...papers.flatMap(({ sheet }) => sheet ?? []), 'details', 'whereabouts'], say(T.allSheets));
+  return print([...cover, ...papers.flatMap(({ sheet }) => sheet ?? []), 'details', 'whereabouts'], t(TEXTS.allSheets));
 }
 
 /** Why the minutes dialog is open. It opens before printing if the minutes would otherwise have blanks. */
@@ -102,7 +102,7 @@ async function onMinutesSaved(): Promise<void> {
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.heading) }}</h1>
+  <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
   <AskedPart
     v-slot="{ value: { details, filing, papers, due, law, verdict, ready, counted, isClosed, warnings } }"
     :asked="filingQuery"
@@ -114,7 +114,7 @@ async function onMinutesSaved(): Promise<void> {
         :class="{ main: verdict.next === 'download' }"
         :disabled="sending"
         @click="save"
-        ><AppIcon :icon="Download" />{{ say(T.download) }}</button
+        ><AppIcon :icon="Download" />{{ t(TEXTS.download) }}</button
       >
       <button
         type="button"
@@ -122,22 +122,22 @@ async function onMinutesSaved(): Promise<void> {
         :class="{ main: verdict.next === 'print' }"
         :disabled="sending"
         @click="beginPrinting"
-        ><AppIcon :icon="Printer" />{{ say(T.printAll) }}</button
+        ><AppIcon :icon="Printer" />{{ t(TEXTS.printAll) }}</button
       >
     </PageActions>
     <FormProblem :problem="problem" />
     <section class="card filing-verdict">
       <span class="tile solid minor"><AppIcon :icon="FolderCheck" /></span>
       <div class="grow" role="status">
-        <h2>{{ say(verdict.heading) }}</h2>
+        <h2>{{ t(verdict.heading) }}</h2>
         <p
-          >{{ say(mayEdit || isClosed ? verdict.advice : T.readOnlyNote) }}
-          <b v-if="due && verdict.isDue">{{ say(describeDaysLeft(due, serviceNow())) }}</b></p
+          >{{ t(mayEdit || isClosed ? verdict.advice : TEXTS.readOnlyNote) }}
+          <b v-if="due && verdict.isDue">{{ t(describeDaysLeft(due, serviceNow())) }}</b></p
         >
       </div>
       <FinishPart v-if="verdict.next === 'finish'" :key="filing.warnings.length" v-bind="path" @done="refresh" />
       <div v-else-if="verdict.isDue" class="progress">
-        <p class="row small">{{ say(T.ready) }}<b class="end">{{ say(T.readyOf(ready, papers.length)) }}</b></p>
+        <p class="row small">{{ t(TEXTS.ready) }}<b class="end">{{ t(TEXTS.readyOf(ready, papers.length)) }}</b></p>
         <ShareMeter :part="ready" :whole="papers.length" />
       </div>
     </section>
@@ -146,15 +146,15 @@ async function onMinutesSaved(): Promise<void> {
       class="panel warn filing-gaps"
     >
       <li v-for="gap in filing.gaps" :key="gap.key">
-        <AppIcon :icon="TriangleAlert" />{{ say(gap) }}
+        <AppIcon :icon="TriangleAlert" />{{ t(gap) }}
         <RouterLink v-if="REMEDIES[gap.key]" :to="linkTo(REMEDIES[gap.key] ?? '', community, poll)">{{
-          say(T.remedy)
+          t(TEXTS.remedy)
         }}</RouterLink>
         <FilesButton
           v-else-if="gap.key === 'boxes' && filing.lacks_box_photos"
           v-bind="path"
           folder="boxes"
-          :name="say(T.boxPhotos)"
+          :name="t(TEXTS.boxPhotos)"
           :files="0"
           :may-add="mayEdit"
           @changed="refresh"
@@ -183,34 +183,34 @@ async function onMinutesSaved(): Promise<void> {
         />
       </div>
       <div v-if="counted" class="grid filing-folds">
-        <FoldPart :icon="Files" :title="say(T.attached)" :hint="say(T.attachedHint)">
-          <p>{{ say(T.bundleContents) }}</p>
-          <SheetButton v-for="(name, sheet) in ATTACHED" :key="sheet" v-bind="path" :sheet="sheet" :name="say(name)" />
+        <FoldPart :icon="Files" :title="t(TEXTS.attached)" :hint="t(TEXTS.attachedHint)">
+          <p>{{ t(TEXTS.bundleContents) }}</p>
+          <SheetButton v-for="(name, sheet) in ATTACHED" :key="sheet" v-bind="path" :sheet="sheet" :name="t(name)" />
           <ShareButtons v-if="details.items.some(hasShares)" v-bind="path" />
         </FoldPart>
         <FoldPart
           v-if="warnings.length > 0"
           :icon="TriangleAlert"
-          :title="say(T.warnings(warnings.length))"
-          :hint="say(T.warningsHint)"
+          :title="t(TEXTS.warnings(warnings.length))"
+          :hint="t(TEXTS.warningsHint)"
           :open="verdict.next === 'download' || undefined"
         >
           <ul class="lines">
             <li v-for="warning in warnings" :key="warning.en">
-              {{ say(warning) }}
+              {{ t(warning) }}
               <RouterLink
                 v-if="WARNING_PLACES[warning.key] && details.state !== 'filed'"
                 :to="linkTo(WARNING_PLACES[warning.key] ?? '', community, poll)"
                 >{{
-                  say(T.remedy)
+                  t(TEXTS.remedy)
                 }}</RouterLink
               >
             </li>
           </ul>
         </FoldPart>
-        <FoldPart v-if="law" :icon="Scale" :title="say(T.basis)">
-          <p>{{ say(citeLaw(law)) }}</p>
-          <p>{{ say(T.askOffice) }}</p>
+        <FoldPart v-if="law" :icon="Scale" :title="t(TEXTS.basis)">
+          <p>{{ t(citeLaw(law)) }}</p>
+          <p>{{ t(TEXTS.askOffice) }}</p>
         </FoldPart>
       </div>
     </template>

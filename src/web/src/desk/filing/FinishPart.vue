@@ -1,16 +1,16 @@
 <script setup lang="ts">
 /** The poll's last step, taken once the office has accepted the filing. */
-import { ask } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
-import { readProgress } from '../road/progress.ts';
-import StepButton from '../road/StepButton.vue';
+import { useQuery } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
+import { readProgress } from '../timeline/progress.ts';
+import StepButton from '../timeline/StepButton.vue';
 import { rolesIn, usePlace } from '../work.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 defineEmits<{ done: [] }>();
-const progressQuery = ask(() => readProgress(community, poll));
+const progressQuery = useQuery(() => readProgress(community, poll));
 const context = usePlace();
 </script>
 
@@ -20,7 +20,7 @@ const context = usePlace();
     v-slot="{ value: progress }"
     :asked="progressQuery"
   >
-    <StepButton :progress="progress" main :label="T.finish" @done="$emit('done')" />
+    <StepButton :progress="progress" main :label="TEXTS.finish" @done="$emit('done')" />
   </AskedPart>
-  <p v-else>{{ say(T.chairFinishes) }}</p>
+  <p v-else>{{ t(TEXTS.chairFinishes) }}</p>
 </template>

@@ -1,14 +1,14 @@
 <script setup lang="ts">
 /** Asks for the parts of the minutes that cannot be filled in automatically. */
-import type { Schema } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { tell } from '../told.ts';
-import { W } from '../words.ts';
-import { T } from './words.ts';
+import { DESK_TEXTS } from '../words.ts';
+import { TEXTS } from './words.ts';
 
 const { community, poll, minutes } = defineProps<{ community: string; poll: string; minutes: Schema<'Minutes'> }>();
 const emit = defineEmits<{ close: []; changed: [] }>();
@@ -21,7 +21,7 @@ async function save(): Promise<void> {
   });
 
   clear();
-  tell(T.saved);
+  tell(TEXTS.saved);
   emit('changed');
   emit('close');
 }
@@ -30,19 +30,19 @@ async function save(): Promise<void> {
 <template>
   <FormDialog
     v-slot="{ wrong }"
-    :heading="say(T.minutes)"
-    :button="say(W.save)"
+    :heading="t(TEXTS.minutes)"
+    :button="t(DESK_TEXTS.save)"
     :submit="save"
     problem-below
     @close="$emit('close')"
   >
-    <p>{{ say(T.minutesHint) }}</p>
-    <TextField v-model="fields.host" :label="say(T.host)" :most="40" :wrong="wrong['host']" />
-    <TextField v-model="fields.recorder" :label="say(T.recorder)" :most="40" :wrong="wrong['recorder']" />
-    <TextField v-model="fields.guests" :label="say(T.guests)" :most="500" optional :wrong="wrong['guests']" />
+    <p>{{ t(TEXTS.minutesHint) }}</p>
+    <TextField v-model="fields.host" :label="t(TEXTS.host)" :most="40" :wrong="wrong['host']" />
+    <TextField v-model="fields.recorder" :label="t(TEXTS.recorder)" :most="40" :wrong="wrong['recorder']" />
+    <TextField v-model="fields.guests" :label="t(TEXTS.guests)" :most="500" optional :wrong="wrong['guests']" />
     <TextField
       v-model="fields.remarks"
-      :label="say(T.remarks)"
+      :label="t(TEXTS.remarks)"
       :lines="4"
       :most="4000"
       optional

@@ -2,18 +2,17 @@
 /** A timeline of submissions to the office, its responses, and the remaining steps. */
 import { X } from 'lucide';
 import { computed, ref, shallowRef } from 'vue';
-import type { Said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
+import type { Schema } from '../../base/query.ts';
+import { t, type Bilingual } from '../../i18n/index.ts';
 import { day } from '../calendar.ts';
 import { api } from '../client.ts';
-import { isCounted } from '../road/progress.ts';
+import { isCounted } from '../timeline/progress.ts';
 import ReasonDialog from '../roll/ReasonDialog.vue';
 import DealingDialog from './DealingDialog.vue';
 import FilesButton from './FilesButton.vue';
 import { findLastStep } from './verdict.ts';
-import { EVENTS, T, type OfficeEvent } from './words.ts';
+import { EVENTS, TEXTS, type OfficeEvent } from './words.ts';
 
 const { community, poll, state, filing } = defineProps<{
   community: string;
@@ -31,20 +30,20 @@ const awaitsSubmission = computed(
   () => state !== 'filed' && lastStep.value?.event !== 'handed_in' && lastStep.value?.event !== 'accepted',
 );
 const remainingSteps = computed(() => [
-  ...(awaitsSubmission.value ? [lastStep.value ? T.handInAgain : T.handIn] : []),
-  ...(state === 'filed' ? [] : [lastStep.value?.event === 'accepted' ? T.tellOwners : T.acceptAndTell]),
+  ...(awaitsSubmission.value ? [lastStep.value ? TEXTS.handInAgain : TEXTS.handIn] : []),
+  ...(state === 'filed' ? [] : [lastStep.value?.event === 'accepted' ? TEXTS.tellOwners : TEXTS.acceptAndTell]),
 ]);
 const isReturnedOrRefused = ({ event }: Schema<'DealingShown'>): boolean => event === 'returned' || event === 'refused';
 
 interface Recording {
-  readonly heading: Said;
+  readonly heading: Bilingual;
   readonly events: readonly OfficeEvent[];
 }
 const buttons = computed((): Recording[] => {
-  if (!isCounted(state)) return [{ heading: T.recordAsked, events: ['asked'] }];
-  const answer: Recording = { heading: T.recordAnswer, events: ['accepted', 'returned', 'asked', 'refused'] };
+  if (!isCounted(state)) return [{ heading: TEXTS.recordAsked, events: ['asked'] }];
+  const answer: Recording = { heading: TEXTS.recordAnswer, events: ['accepted', 'returned', 'asked', 'refused'] };
   if (state === 'filed' || lastStep.value?.event === 'accepted') return [answer];
-  return [{ heading: lastStep.value ? T.recordHandedInAgain : T.recordHandedIn, events: ['handed_in'] }, answer];
+  return [{ heading: lastStep.value ? TEXTS.recordHandedInAgain : TEXTS.recordHandedIn, events: ['handed_in'] }, answer];
 });
 
 const recording = shallowRef<Recording>();
@@ -65,7 +64,7 @@ async function remove(): Promise<void> {
 
 <template>
   <section class="card filing-office">
-    <h2>{{ say(T.office) }}</h2>
+    <h2>{{ t(TEXTS.office) }}</h2>
     <ol class="filing-trail">
       <li
         v-for="entry in filing.dealings"
@@ -73,32 +72,32 @@ async function remove(): Promise<void> {
         :class="entry === lastStep && isReturnedOrRefused(entry) ? 'now' : 'done'"
       >
         <p class="row">
-          <b class="grow" :class="{ 'is-warn': isReturnedOrRefused(entry) }">{{ say(EVENTS[entry.event].name) }}</b>
-          <small>{{ say(day(entry.at)) }}</small>
+          <b class="grow" :class="{ 'is-warn': isReturnedOrRefused(entry) }">{{ t(EVENTS[entry.event].name) }}</b>
+          <small>{{ t(day(entry.at)) }}</small>
           <button
             v-if="mayEdit && state !== 'filed'"
             type="button"
             class="quiet"
-            :aria-label="say(T.remove)"
-            :title="say(T.remove)"
+            :aria-label="t(TEXTS.remove)"
+            :title="t(TEXTS.remove)"
             @click="idToRemove = entry.id"
             ><AppIcon :icon="X" /></button
           >
         </p>
-        <p v-if="entry.before_count && state !== 'filed'" class="note warn">{{ say(T.beforeCount) }}</p>
+        <p v-if="entry.before_count && state !== 'filed'" class="note warn">{{ t(TEXTS.beforeCount) }}</p>
         <p class="soft small" lang="zh-CN">{{ entry.office }}</p>
         <p v-if="entry.text" class="text" :class="{ 'note warn': isReturnedOrRefused(entry) }" lang="zh-CN">{{
           entry.text
         }}</p>
       </li>
-      <li v-for="step in remainingSteps" :key="step.en"><p class="soft">{{ say(step) }}</p></li>
+      <li v-for="step in remainingSteps" :key="step.en"><p class="soft">{{ t(step) }}</p></li>
     </ol>
     <div v-if="filing.answer_files > 0 || (mayEdit && lastStep)" class="row">
-      <span class="grow small">{{ say(T.answer) }}</span>
+      <span class="grow small">{{ t(TEXTS.answer) }}</span>
       <FilesButton
         v-bind="path"
         folder="answer"
-        :name="say(T.answer)"
+        :name="t(TEXTS.answer)"
         :files="filing.answer_files"
         :may-add="mayEdit"
         @changed="$emit('changed')"
@@ -112,7 +111,7 @@ async function remove(): Promise<void> {
         class="button"
         @click="recording = action"
         >{{
-          say(action.heading)
+          t(action.heading)
         }}</button
       >
     </footer>
@@ -120,7 +119,7 @@ async function remove(): Promise<void> {
       <DealingDialog
         v-if="recording"
         v-bind="path"
-        :heading="say(recording.heading)"
+        :heading="t(recording.heading)"
         :events="recording.events"
         :counted-at="countedAt"
         :known-office="filing.dealings[filing.dealings.length - 1]?.office ?? ''"
@@ -129,10 +128,10 @@ async function remove(): Promise<void> {
       />
       <ReasonDialog
         v-else
-        :heading="T.remove"
-        :note="T.removeNote"
-        :reasons="[{ value: 'mistake', name: T.remove }]"
-        :name="T.remove"
+        :heading="TEXTS.remove"
+        :note="TEXTS.removeNote"
+        :reasons="[{ value: 'mistake', name: TEXTS.remove }]"
+        :name="TEXTS.remove"
         :act="remove"
         @close="idToRemove = ''"
       />

@@ -2,11 +2,11 @@
 /** Lists the filing documents, each with its status and buttons to print it and upload the signed copy. */
 import { Check, CircleAlert, LockKeyhole, Pencil, Printer } from 'lucide';
 import { useRoute } from 'vue-router';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
+import { t } from '../../i18n/index.ts';
 import FilesButton from './FilesButton.vue';
 import type { Paper, Sheet } from './papers.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 defineProps<{
   community: string;
@@ -28,10 +28,10 @@ const highlightedKey = useRoute().query['paper'];
       <thead>
         <tr>
           <td class="minor"></td>
-          <th scope="col">{{ say(T.paper) }}</th>
-          <th scope="col">{{ say(T.printColumn) }}</th>
-          <th scope="col">{{ say(T.uploadSigned) }}</th>
-          <th scope="col" class="number minor">{{ say(T.state) }}</th>
+          <th scope="col">{{ t(TEXTS.paper) }}</th>
+          <th scope="col">{{ t(TEXTS.printColumn) }}</th>
+          <th scope="col">{{ t(TEXTS.uploadSigned) }}</th>
+          <th scope="col" class="number minor">{{ t(TEXTS.state) }}</th>
         </tr>
       </thead>
       <tbody>
@@ -42,26 +42,26 @@ const highlightedKey = useRoute().query['paper'];
         >
           <td class="soft minor">{{ index + 1 }}</td>
           <th scope="row">
-            <strong>{{ say(name) }}</strong>{{ ' '
-            }}<span v-if="key === highlightedKey && files === 0" class="tag lamp">{{ say(T.uploadFirst) }}</span>
-            <small v-if="note">{{ say(note) }}</small>
+            <strong>{{ t(name) }}</strong>{{ ' '
+            }}<span v-if="key === highlightedKey && files === 0" class="tag lamp">{{ t(TEXTS.uploadFirst) }}</span>
+            <small v-if="note">{{ t(note) }}</small>
           </th>
           <td>
             <button
               v-if="sheet && isCounted && (key !== 'minutes' || hasMinutes || !mayEdit)"
               type="button"
               class="quiet filing-link"
-              :aria-label="say(T.printOne(name))"
-              @click="$emit('print', sheet, say(name))"
-              ><AppIcon :icon="Printer" />{{ say(T.print) }}</button
+              :aria-label="t(TEXTS.printOne(name))"
+              @click="$emit('print', sheet, t(name))"
+              ><AppIcon :icon="Printer" />{{ t(TEXTS.print) }}</button
             >
-            <small v-else-if="!sheet || !isCounted">{{ say(sheet ? T.afterCount : (source ?? T.ownPaper)) }}</small>
+            <small v-else-if="!sheet || !isCounted">{{ t(sheet ? TEXTS.afterCount : (source ?? TEXTS.ownPaper)) }}</small>
             <button
               v-if="key === 'minutes' && mayEdit && isCounted"
               type="button"
               class="quiet filing-link"
               @click="$emit('write')"
-              ><AppIcon :icon="Pencil" />{{ say(hasMinutes ? T.change : T.minutes) }}</button
+              ><AppIcon :icon="Pencil" />{{ t(hasMinutes ? TEXTS.change : TEXTS.minutes) }}</button
             >
           </td>
           <td
@@ -69,7 +69,7 @@ const highlightedKey = useRoute().query['paper'];
               :community="community"
               :poll="poll"
               :folder="key"
-              :name="say(name)"
+              :name="t(name)"
               :files="files"
               :may-add="mayEdit"
               @changed="$emit('changed')"
@@ -77,12 +77,12 @@ const highlightedKey = useRoute().query['paper'];
           >
           <td class="number minor">
             <span class="tag" :class="files > 0 ? 'good' : 'warn'"
-              ><AppIcon :icon="files > 0 ? Check : CircleAlert" />{{ say(files > 0 ? T.ready : T.missing) }}</span
+              ><AppIcon :icon="files > 0 ? Check : CircleAlert" />{{ t(files > 0 ? TEXTS.ready : TEXTS.missing) }}</span
             >
           </td>
         </tr>
       </tbody>
     </table>
-    <p class="soft small"><AppIcon :icon="LockKeyhole" /> {{ say(isCounted ? T.privacyWarning : T.askOffice) }}</p>
+    <p class="soft small"><AppIcon :icon="LockKeyhole" /> {{ t(isCounted ? TEXTS.privacyWarning : TEXTS.askOffice) }}</p>
   </section>
 </template>

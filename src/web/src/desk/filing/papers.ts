@@ -1,7 +1,7 @@
 /** The documents in a filing, with their names, signatories and sources. */
 import type { operations } from '../../api/types.ts';
-import { said, type Said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
+import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { api, read } from '../client.ts';
 
 /** `shares` is the table of each flat's share, which has a route of its own. */
@@ -10,57 +10,57 @@ export type Sheet = operations['filing_print_sheet']['parameters']['path']['shee
 export interface Paper {
   /** The name of the document's upload folder. */
   readonly key: string;
-  readonly name: Said;
-  readonly note?: Said;
+  readonly name: Bilingual;
+  readonly note?: Bilingual;
   /** The printout to request, if the server can generate this document. */
   readonly sheet?: Sheet;
   /** Where to get the document if it cannot be printed here. */
-  readonly source?: Said;
+  readonly source?: Bilingual;
   readonly files: number;
 }
 
-const FROM_COMPANIES = said('向各家要', 'from the companies');
+const FROM_COMPANIES = bilingual('向各家要', 'from the companies');
 
 /**
  * Display details for known documents. The server's names suit the printed checklist, but are too long for a table row.
  */
 const KNOWN_DOCUMENTS: Readonly<Record<string, Partial<Paper>>> = {
-  application: { name: said('备案申请表', 'Application'), source: said('用街道的表', 'the office’s own form') },
+  application: { name: bilingual('备案申请表', 'Application'), source: bilingual('用街道的表', 'the office’s own form') },
   minutes: {
-    name: said('会议记录和决定', 'Minutes and decisions'),
-    note: said('主持人、记录人签字', 'signed by the chair and the minute-taker'),
+    name: bilingual('会议记录和决定', 'Minutes and decisions'),
+    note: bilingual('主持人、记录人签字', 'signed by the chair and the minute-taker'),
     sheet: 'minutes',
   },
   summary: {
-    name: said('表决结果汇总表', 'Summary of the result'),
-    note: said('监票人、计票人签字', 'signed by the tellers'),
+    name: bilingual('表决结果汇总表', 'Summary of the result'),
+    note: bilingual('监票人、计票人签字', 'signed by the tellers'),
     sheet: 'summary',
   },
   procedure: { sheet: 'procedure' },
   covenant: { sheet: 'covenant' },
   members: {
-    name: said('当选名单', 'Elected members'),
-    note: said('分工空着的请手填；主任签字', 'fill in any missing positions; signed by the committee director'),
+    name: bilingual('当选名单', 'Elected members'),
+    note: bilingual('分工空着的请手填；主任签字', 'fill in any missing positions; signed by the committee director'),
     sheet: 'members',
   },
-  pledges: { note: said('每位委员签名', 'signed by each member'), sheet: 'pledge_form' },
+  pledges: { note: bilingual('每位委员签名', 'signed by each member'), sheet: 'pledge_form' },
   bids: { source: FROM_COMPANIES },
   fund_plan: {
-    name: said('维修资金使用方案', 'Maintenance fund spending plan'),
-    note: said(
+    name: bilingual('维修资金使用方案', 'Maintenance fund spending plan'),
+    note: bilingual(
       '项目、范围、预算、由谁分摊、怎样选施工单位、验收办法、工期',
       'work, scope, budget, who pays, choice of contractor, inspection and schedule',
     ),
   },
   fund_offers: { source: FROM_COMPANIES },
-  fund_shares: { name: said('各户分摊表', 'Each flat’s share'), note: said('盖章', 'stamped') },
+  fund_shares: { name: bilingual('各户分摊表', 'Each flat’s share'), note: bilingual('盖章', 'stamped') },
 };
-const REQUESTED_NOTE = said('街道：请另交这一份', 'Requested by the office');
+const REQUESTED_NOTE = bilingual('街道：请另交这一份', 'Requested by the office');
 
 export function listPapers({ checklist, dealings }: Schema<'Filing'>, hasShares: boolean): Paper[] {
   return checklist.map(({ key, zh, en, files }) => ({
     key,
-    name: said(zh, en),
+    name: bilingual(zh, en),
     files,
     ...KNOWN_DOCUMENTS[key],
     ...(key === 'fund_shares' && hasShares && { sheet: 'shares' as const }),

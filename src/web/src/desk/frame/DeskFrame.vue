@@ -3,17 +3,16 @@
 import { CircleQuestionMark, ExternalLink, Menu } from 'lucide';
 import { computed, defineAsyncComponent, nextTick, provide, ref, useTemplateRef, watch } from 'vue';
 import { RouterLink, useRoute } from 'vue-router';
-import { said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { hasPublicAddress, hasSms, service } from '../../base/service.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { DIALOG_SUBJECT } from '../parts/dialog-subject.ts';
 import type { Screen } from '../screen.ts';
-import { ESTATE_TABS } from '../screens.ts';
+import { COMMUNITY_TABS } from '../screens.ts';
 import { session } from '../session.ts';
 import { tell } from '../told.ts';
 import { choosePlace, isAboutOnePoll, isDue, isOnlySupervised, rolesIn, tasksOf, usePlace, work } from '../work.ts';
-import { W } from '../words.ts';
+import { DESK_TEXTS } from '../words.ts';
 import { helpLink } from './help.ts';
 import { buildMenu, type MenuEntry } from './menu.ts';
 import PersonMenu from './PersonMenu.vue';
@@ -44,7 +43,7 @@ provide(
 /** On community-wide screens, the top bar shows the committee instead of a poll. */
 const committee = computed(() => {
   const isCommunityWide = screen.value
-    ? ESTATE_TABS.includes(screen.value.path.split('/')[0] ?? '')
+    ? COMMUNITY_TABS.includes(screen.value.path.split('/')[0] ?? '')
     : !isAboutOnePoll(community.value);
   return isCommunityWide ? tasksOf(community.value)?.committee : undefined;
 });
@@ -78,7 +77,7 @@ const entries = computed(() =>
     roles: [
       ...roles.value,
       ...(session.me?.offices ? (['office'] as const) : []),
-      ...(community.value?.office_staff ? (['estate_office'] as const) : []),
+      ...(community.value?.office_staff ? (['community_office'] as const) : []),
     ],
     community: community.value?.community ?? '',
     poll: poll.value,
@@ -94,7 +93,7 @@ const entry = computed(() => entries.value.find(({ lit }) => lit));
 
 watch(
   () => route.params,
-  ({ community: estate, poll: id }) => estate && choosePlace(String(estate), id ? String(id) : undefined),
+  ({ community: communityId, poll: id }) => communityId && choosePlace(String(communityId), id ? String(id) : undefined),
   { immediate: true },
 );
 
@@ -112,7 +111,7 @@ function announceSwitch(): void {
   const title = community.value?.polls.find(
     ({ poll: id }) => id === chosenEntry?.otherPoll && id === route.params['poll'],
   )?.title;
-  if (title) tell(said(`已切换到《${title}》：待办在这次表决里`, `Switched to “${title}”, which has the pending task`));
+  if (title) tell(bilingual(`已切换到《${title}》：待办在这次表决里`, `Switched to “${title}”, which has the pending task`));
   chosenEntry = undefined;
 }
 
@@ -130,41 +129,41 @@ async function openSidebar(): Promise<void> {
   document.querySelector<HTMLElement>('.menu a')?.focus();
 }
 
-const T = {
-  skip: said('跳到内容', 'Skip to the content'),
-  bar: said('表决和账号', 'Poll and account'),
-  inOffice: said('在任', 'in office'),
-  publicPage: said('看公开页', 'Public page'),
+const TEXTS = {
+  skip: bilingual('跳到内容', 'Skip to the content'),
+  bar: bilingual('表决和账号', 'Poll and account'),
+  inOffice: bilingual('在任', 'in office'),
+  publicPage: bilingual('看公开页', 'Public page'),
 };
 </script>
 
 <template>
   <div class="frame" :class="{ 'side-open': isSidebarOpen }" @keydown.esc="isSidebarOpen = false">
-    <a class="skip" href="#content" @click.prevent="content?.focus()">{{ say(T.skip) }}</a>
+    <a class="skip" href="#content" @click.prevent="content?.focus()">{{ t(TEXTS.skip) }}</a>
     <SideMenu :community="community" :offices="offices" :entries="entries" @chosen="chooseEntry" />
     <div v-if="isSidebarOpen" class="veil" @click="isSidebarOpen = false"></div>
     <div class="grow">
-      <section class="topbar" :aria-label="say(T.bar)">
+      <section class="topbar" :aria-label="t(TEXTS.bar)">
         <button
           type="button"
           class="tool menu-button"
           :aria-expanded="isSidebarOpen"
           aria-controls="menu"
           @click="openSidebar"
-          ><AppIcon :icon="Menu" />{{ say(W.menu) }}</button
+          ><AppIcon :icon="Menu" />{{ t(DESK_TEXTS.menu) }}</button
         >
         <div v-if="committee" class="poll-switch"
-          ><b>{{ say(committee.name) }}</b
-          ><span v-if="committee.in_office" class="tag good">{{ say(T.inOffice) }}</span></div
+          ><b>{{ t(committee.name) }}</b
+          ><span v-if="committee.in_office" class="tag good">{{ t(TEXTS.inOffice) }}</span></div
         >
         <PollSwitch v-else-if="community && poll" :community="community" :poll="poll" />
         <b v-else-if="offices" lang="zh-CN">{{ offices.map(({ name }) => name).join('、') }}</b>
         <div class="tools">
           <a v-if="publicPage" class="tool" :href="publicPage" target="_blank" rel="noopener"
-            ><AppIcon :icon="ExternalLink" />{{ say(T.publicPage) }}</a
+            ><AppIcon :icon="ExternalLink" />{{ t(TEXTS.publicPage) }}</a
           >
           <a class="tool help-link" :href="helpLink(screen, roles[0] === 'operator')" target="_blank" rel="noopener"
-            ><AppIcon :icon="CircleQuestionMark" /><span class="label">{{ say(W.help) }}</span></a
+            ><AppIcon :icon="CircleQuestionMark" /><span class="label">{{ t(DESK_TEXTS.help) }}</span></a
           >
           <ReadingSwitches />
           <PersonMenu :roles="offices ? ['supervisor', ...roles] : roles" @leave="$emit('leave')" />
@@ -172,14 +171,14 @@ const T = {
       </section>
       <main id="content" ref="content" class="page" tabindex="-1">
         <div class="page-head" :class="{ bare: !entry }">
-          <p v-if="entry" class="page-title">{{ say(entry.name) }}</p>
-          <nav v-if="entry && entry.tabs.length > 1" class="tabs" :aria-label="say(entry.name)">
+          <p v-if="entry" class="page-title">{{ t(entry.name) }}</p>
+          <nav v-if="entry && entry.tabs.length > 1" class="tabs" :aria-label="t(entry.name)">
             <RouterLink
               v-for="tab in entry.tabs"
               :key="tab.to"
               :to="tab.to"
               :aria-current="tab.lit ? 'page' : undefined"
-              >{{ say(tab.name) }}<TaskBadge :count="tab.tasks" /></RouterLink
+              >{{ t(tab.name) }}<TaskBadge :count="tab.tasks" /></RouterLink
             >
           </nav>
           <div id="page-actions" class="page-actions"></div>

@@ -3,11 +3,10 @@
 import { Check, ChevronDown, Plus } from 'lucide';
 import { computed } from 'vue';
 import { RouterLink, useRoute, useRouter } from 'vue-router';
-import { said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import { NEVER_BEGAN } from '../../base/lapse.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
+import type { Schema } from '../../base/query.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
 import { choosePlace, hasLapsedIn, isAboutOnePoll, isDue, isInGroup, tasksOf } from '../work.ts';
 import { nameState } from '../words.ts';
@@ -34,19 +33,19 @@ async function choose(id: string): Promise<void> {
   choosePlace(community.community, id);
 }
 
-const SWITCH = said('切换表决：', 'Switch poll: ');
-const ELSEWHERE = said('别的表决里的待办', 'To do in other polls');
-const NEW = said('新建表决', 'New poll');
+const SWITCH = bilingual('切换表决：', 'Switch poll: ');
+const ELSEWHERE = bilingual('别的表决里的待办', 'To do in other polls');
+const NEW = bilingual('新建表决', 'New poll');
 </script>
 
 <template>
   <div class="poll-switch">
     <DropMenu v-if="hasChoice">
       <template #button>
-        <span class="unseen">{{ say(SWITCH) }}</span>
+        <span class="unseen">{{ t(SWITCH) }}</span>
         <b lang="zh-CN">{{ poll.title }}</b>
         <AppIcon :icon="ChevronDown" />
-        <TaskBadge :count="waitingElsewhere" :title="say(ELSEWHERE)" />
+        <TaskBadge :count="waitingElsewhere" :title="t(ELSEWHERE)" />
       </template>
       <button
         v-for="other in community.polls"
@@ -58,15 +57,15 @@ const NEW = said('新建表决', 'New poll');
         <AppIcon :icon="Check" class="mark" />
         <span class="grow" lang="zh-CN">{{ other.title }}</span>
         <span v-if="community.polls.length > 1" class="tag">{{
-          say(hasLapsedIn(community, other.poll) ? NEVER_BEGAN : nameState(other))
+          t(hasLapsedIn(community, other.poll) ? NEVER_BEGAN : nameState(other))
         }}</span>
         <TaskBadge :count="pollTasks.filter((task) => task.poll === other.poll).length" />
       </button>
       <RouterLink v-if="isInGroup(community)" :to="linkTo('polls/new', community.community)"
-        ><AppIcon :icon="Plus" />{{ say(NEW) }}</RouterLink
+        ><AppIcon :icon="Plus" />{{ t(NEW) }}</RouterLink
       >
     </DropMenu>
     <b v-else lang="zh-CN">{{ poll.title }}</b>
-    <span v-if="state" class="tag" :class="{ good: poll.state !== 'cancelled' }">{{ say(state) }}</span>
+    <span v-if="state" class="tag" :class="{ good: poll.state !== 'cancelled' }">{{ t(state) }}</span>
   </div>
 </template>

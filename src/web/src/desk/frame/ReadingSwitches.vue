@@ -1,22 +1,21 @@
 <script setup lang="ts">
 /** The large text and language toggles. */
-import { said } from '../../audit/said.ts';
-import { lang, say, switchLanguage } from '../../base/lang.ts';
 import { large, switchSize } from '../../base/size.ts';
+import { bilingual, locale, switchLanguage, t } from '../../i18n/index.ts';
 
-const LARGE = said('大字', 'Large');
+const LARGE = bilingual('大字', 'Large');
 </script>
 
 <template>
-  <button type="button" class="tool" :aria-pressed="large" @click="switchSize"><span>{{ say(LARGE) }}</span></button>
+  <button type="button" class="tool" :aria-pressed="large" @click="switchSize"><span>{{ t(LARGE) }}</span></button>
   <button
     type="button"
     class="tool"
-    :lang="lang === 'zh' ? 'en' : 'zh-CN'"
-    :aria-label="lang === 'zh' ? 'EN English' : '中文'"
+    :lang="locale === 'zh' ? 'en' : 'zh-CN'"
+    :aria-label="locale === 'zh' ? 'EN English' : '中文'"
     @click="switchLanguage"
     >{{
-      lang === 'zh' ? 'EN' : '中文'
+      locale === 'zh' ? 'EN' : '中文'
     }}</button
   >
 </template>

@@ -1,12 +1,11 @@
 <script setup lang="ts">
 /** A badge with the number of pending tasks. It is hidden when there are none. */
-import { said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 
 defineProps<{ count: number }>();
-const WAITING = said('件待办', ' to do');
+const WAITING = bilingual('件待办', ' to do');
 </script>
 
 <template>
-  <span v-if="count > 0" class="badge">{{ count }}<span class="unseen">{{ say(WAITING) }}</span></span>
+  <span v-if="count > 0" class="badge">{{ count }}<span class="unseen">{{ t(WAITING) }}</span></span>
 </template>

@@ -1,5 +1,5 @@
 import type { Audience, Screen } from '../screen.ts';
-import { ESTATE_TABS } from '../screens.ts';
+import { COMMUNITY_TABS } from '../screens.ts';
 
 const MANUAL_PAGES: Partial<Record<Audience, string>> = { teller: 'tellers', operator: 'operator' };
 
@@ -10,7 +10,7 @@ const MANUAL_PAGES: Partial<Record<Audience, string>> = { teller: 'tellers', ope
  */
 export function helpLink(screen: Screen | undefined, isOnlyOperator = false): string {
   const section = screen ? screen.path.split('/')[0] || 'steps' : 'today';
-  const page = ESTATE_TABS.includes(section)
+  const page = COMMUNITY_TABS.includes(section)
     ? 'estate'
     : MANUAL_PAGES[screen?.roles[0] ?? (isOnlyOperator ? 'operator' : 'chair')];
   return `/help/${page ?? 'chair'}#${section}`;

@@ -12,69 +12,69 @@ import {
   Vote,
   type IconNode,
 } from 'lucide';
-import { said, type Said } from '../../audit/said.ts';
+import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { linkTo } from '../link.ts';
 import type { Screen } from '../screen.ts';
-import { ESTATE_TABS, SCREENS } from '../screens.ts';
-import { W } from '../words.ts';
+import { COMMUNITY_TABS, SCREENS } from '../screens.ts';
+import { DESK_TEXTS } from '../words.ts';
 import type { Task } from '../work.ts';
 import { BEFORE_VOTING, isTabRelevant, type Situation } from './tab-rules.ts';
 
 interface Entry {
-  readonly name: Said;
+  readonly name: Bilingual;
   readonly icon: IconNode;
-  readonly group?: Said;
+  readonly group?: Bilingual;
   /** The paths of the entry's screens. The entry opens the first one that is available. */
   readonly tabs: readonly string[];
   /** A different tab to open while the poll is in one of these states. */
   readonly opens?: { readonly tab: string; readonly states: readonly string[] };
 }
 
-const PREPARATION_GROUP = said('会前准备', 'Preparation');
-const VOTING_GROUP = said('投票和计票', 'Voting and counting');
-const GENERAL_GROUP = said('平时', 'General');
+const PREPARATION_GROUP = bilingual('会前准备', 'Preparation');
+const VOTING_GROUP = bilingual('投票和计票', 'Voting and counting');
+const GENERAL_GROUP = bilingual('平时', 'General');
 
 /** The path of the Today screen, which is not listed in `SCREENS`. */
 const TODAY = '/';
 
 export const ENTRIES: readonly Entry[] = [
-  { name: said('总览', 'Overview'), icon: LayoutDashboard, tabs: ['overview'] },
-  { name: W.today, icon: House, tabs: [TODAY, ''] },
+  { name: bilingual('总览', 'Overview'), icon: LayoutDashboard, tabs: ['overview'] },
+  { name: DESK_TEXTS.today, icon: House, tabs: [TODAY, ''] },
   {
-    name: said('业主名册', 'Owners'),
+    name: bilingual('业主名册', 'Owners'),
     icon: Users,
     group: PREPARATION_GROUP,
     tabs: ['roll', 'roll/voters', 'roll/import', 'claims', 'heirs'],
   },
   {
-    name: said('事项与候选人', 'Ballot'),
+    name: bilingual('事项与候选人', 'Ballot'),
     icon: ClipboardList,
     group: PREPARATION_GROUP,
     tabs: ['items', 'nominations', 'polls/new'],
   },
-  { name: said('公告与异议', 'Notices'), icon: Megaphone, group: PREPARATION_GROUP, tabs: ['notices', 'objections'] },
+  { name: bilingual('公告与异议', 'Notices'), icon: Megaphone, group: PREPARATION_GROUP, tabs: ['notices', 'objections'] },
   {
-    name: said('投票', 'Voting'),
+    name: bilingual('投票', 'Voting'),
     icon: Vote,
     group: VOTING_GROUP,
     tabs: ['turnout', 'deliveries', 'requests', 'papers', 'envelopes', 'witness', 'mandates', 'opening'],
     opens: { tab: 'opening', states: BEFORE_VOTING },
   },
   {
-    name: said('计票与结果', 'Count and result'),
+    name: bilingual('计票与结果', 'Count and result'),
     icon: ChartColumn,
     group: VOTING_GROUP,
     tabs: ['count', 'result', 'filing'],
     opens: { tab: 'result', states: ['counted', 'published', 'final', 'filed'] },
   },
-  { name: said('小区事务', 'Community'), icon: Building2, group: GENERAL_GROUP, tabs: [...ESTATE_TABS, 'filed'] },
+  { name: bilingual('小区事务', 'Community'), icon: Building2, group: GENERAL_GROUP, tabs: [...COMMUNITY_TABS, 'filed'] },
   {
-    name: said('人员与设置', 'Staff and settings'),
+    name: bilingual('人员与设置', 'Staff and settings'),
     icon: Settings,
     group: GENERAL_GROUP,
     tabs: ['people', 'team', 'staff', 'settings', 'messages', 'rehearsal', 'log', 'retention', 'retention/taken-down'],
   },
-  { name: said('系统', 'System'), icon: Server, group: GENERAL_GROUP, tabs: ['system', 'security', 'offices'] },
+  { name: bilingual('系统', 'System'), icon: Server, group: GENERAL_GROUP, tabs: ['system', 'security', 'offices'] },
 ];
 
 /** The user and location that the menu is built for. */
@@ -90,7 +90,7 @@ export interface Viewpoint extends Situation {
 }
 
 export interface MenuLink {
-  readonly name: Said;
+  readonly name: Bilingual;
   readonly to: string;
   readonly lit: boolean;
   /** The number of pending tasks behind this link. */
@@ -99,7 +99,7 @@ export interface MenuLink {
 
 export interface MenuEntry extends MenuLink {
   readonly icon: IconNode;
-  readonly group: Said | undefined;
+  readonly group: Bilingual | undefined;
   readonly tabs: readonly MenuLink[];
   /** The id of the poll that the entry links to, if it is not the current poll. */
   readonly otherPoll: string | undefined;
@@ -126,9 +126,9 @@ function isShown(path: string, view: Viewpoint): boolean {
   return isOpen || isTabRelevant(path, view) || view.tasks.some((task) => findTabOfTask(task) === path);
 }
 
-function findTab(path: string, view: Viewpoint): { path: string; name: Said; to: string } | undefined {
+function findTab(path: string, view: Viewpoint): { path: string; name: Bilingual; to: string } | undefined {
   const { roles, community, poll, hidesToday } = view;
-  if (path === TODAY) return hidesToday ? undefined : { path, name: W.today, to: TODAY };
+  if (path === TODAY) return hidesToday ? undefined : { path, name: DESK_TEXTS.today, to: TODAY };
 
   const screen = SCREENS.find((one) => one.path === path);
   if (!screen || (screen.of !== 'service' && !community) || (screen.of === 'poll' && !poll)) return undefined;
@@ -136,7 +136,7 @@ function findTab(path: string, view: Viewpoint): { path: string; name: Said; to:
 
   return {
     path,
-    name: path === 'deliveries' && poll?.isPaperOnly ? said('选票送达', 'Deliver ballots') : screen.name,
+    name: path === 'deliveries' && poll?.isPaperOnly ? bilingual('选票送达', 'Deliver ballots') : screen.name,
     to: linkTo(path, screen.of === 'service' ? '' : community, screen.of === 'poll' ? poll?.id : ''),
   };
 }
@@ -173,7 +173,7 @@ export function buildMenu(view: Viewpoint): MenuEntry[] {
     // If all of the entry's tasks are in other polls, link to one of those polls.
     const [other] = defaultTab.path !== TODAY && !pendingTasks.some(isInCurrentPoll) ? pendingTasks : [];
     const to = other ? linkTo(findTabOfTask(other), view.community, other.poll) : defaultTab.to;
-    const label = paths.includes('nominations') && view.poll?.elects === false ? said('表决事项', 'Ballot') : name;
+    const label = paths.includes('nominations') && view.poll?.elects === false ? bilingual('表决事项', 'Ballot') : name;
 
     // Today lists every entry's tasks, so it gets no badge. Counting only its own would contradict that list.
     return [

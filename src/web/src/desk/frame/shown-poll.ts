@@ -2,7 +2,7 @@
 import { computed, shallowRef, watch, type ComputedRef } from 'vue';
 import { useRoute } from 'vue-router';
 import type { Phase } from '../../api/enums.ts';
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
 import { api, read } from '../client.ts';
 import { usePlace, work } from '../work.ts';
 

@@ -5,13 +5,12 @@
  */
 import { FileSpreadsheet } from 'lucide';
 import { computed, shallowRef, useTemplateRef, watch } from 'vue';
-import { said } from '../../audit/said.ts';
-import { ask, type Schema } from '../../base/asked.ts';
 import { area, count } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import ShareMeter from '../../base/parts/ShareMeter.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
 import PageActions from '../parts/PageActions.vue';
 import { loadQuestions } from '../roll/namesakes/questions.ts';
@@ -31,17 +30,17 @@ import { isAboutRows, useQueue } from './queue.ts';
 import QueuePart from './QueuePart.vue';
 import TakePart from './TakePart.vue';
 import WarningsPart from './WarningsPart.vue';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community, import: id } = defineProps<{ community: string; import: string }>();
 const draft = useDraftImport({ community, import: id });
-const { asked } = draft;
+const { query } = draft;
 const context = usePlace();
 const mayDecide = computed(() => isInGroup(context.community.value));
-const hasUnknownColumns = computed(() => asked.value?.causes?.causes.some((cause) => !isAboutRows(cause)) ?? false);
-const warnings = computed(() => asked.value?.upload.preview?.notes.filter(({ check }) => check) ?? []);
+const hasUnknownColumns = computed(() => query.value?.causes?.causes.some((cause) => !isAboutRows(cause)) ?? false);
+const warnings = computed(() => query.value?.upload.preview?.notes.filter(({ check }) => check) ?? []);
 const showsQuestions = computed(
-  () => mayDecide.value && !hasUnknownColumns.value && (asked.value?.causes?.waiting ?? 0) > 0,
+  () => mayDecide.value && !hasUnknownColumns.value && (query.value?.causes?.waiting ?? 0) > 0,
 );
 
 const queue = useQueue(draft);
@@ -55,12 +54,12 @@ const appliedVersion = shallowRef<Schema<'RollVersion'>>();
  */
 const overlaps = shallowRef(0);
 watch(
-  () => asked.value?.upload.preview?.overlaps,
+  () => query.value?.upload.preview?.overlaps,
   (pairs) => (overlaps.value = pairs ?? overlaps.value),
   { immediate: true },
 );
 
-const namesakes = ask(async () => (appliedVersion.value ? loadQuestions(community) : undefined));
+const namesakes = useQuery(async () => (appliedVersion.value ? loadQuestions(community) : undefined));
 const hasNamesakes = computed(() => namesakes.value?.items.some((question) => !question.is_answered) ?? false);
 
 function onApplied(version: Schema<'RollVersion'>): void {
@@ -74,63 +73,63 @@ function onApplied(version: Schema<'RollVersion'>): void {
 const draftPoll = computed(() => context.community.value?.polls.find((poll) => poll.state === 'draft')?.poll);
 
 const KINDS = [
-  ['residential', T.flats],
-  ['shop', T.shops],
-  ['parking', T.parking],
-  ['storage', T.storage],
+  ['residential', TEXTS.flats],
+  ['shop', TEXTS.shops],
+  ['parking', TEXTS.parking],
+  ['storage', TEXTS.storage],
 ] as const;
 const describeUnits = ({ units: found }: Schema<'ImportPreview'>): string =>
   KINDS.filter(([kind]) => found[kind])
-    .map(([kind, name]) => `${count(found[kind] ?? 0)} ${say(name)}`)
-    .join(say(said('，', ', ')));
+    .map(([kind, name]) => `${count(found[kind] ?? 0)} ${t(name)}`)
+    .join(t(bilingual('，', ', ')));
 const votingTotals = (roll: Schema<'ImportPreview'> | Schema<'RollVersion'>): Schema<'Weights'> =>
   roll.parking_counts ? roll.with_parking : roll.without_parking;
 
 const rowCount = computed(() => {
-  const { taken: rows = 0, waiting = 0, held = 0 } = asked.value?.causes ?? {};
-  return rows + waiting + held + (asked.value?.upload.preview?.left_out ?? 0);
+  const { taken: rows = 0, waiting = 0, held = 0 } = query.value?.causes ?? {};
+  return rows + waiting + held + (query.value?.upload.preview?.left_out ?? 0);
 });
 
 const describeWaiting = (rows: number) =>
-  said(
+  bilingual(
     `还有 ${count(rows)} 行要问${mayDecide.value ? '您' : '清楚'}，答完就能导入`,
     `${count(rows)} row${rows === 1 ? '' : 's'} to review before the roll can be used`,
   );
 const describeProgress = (rows: number) =>
-  said(`${count(rowCount.value)} 行已收 ${count(rows)} 行`, `${count(rows)} of ${count(rowCount.value)} rows accepted`);
-const describeLeftOut = (rows: number) => said(`不收 ${count(rows)} 行`, `${count(rows)} left out`);
+  bilingual(`${count(rowCount.value)} 行已收 ${count(rows)} 行`, `${count(rows)} of ${count(rowCount.value)} rows accepted`);
+const describeLeftOut = (rows: number) => bilingual(`不收 ${count(rows)} 行`, `${count(rows)} left out`);
 const describeOverlaps = (pairs: number) =>
-  said(
+  bilingual(
     `有 ${count(pairs)} 对业主的产权人部分相同。采用以后要逐对确认算两票，才能公布名册。`,
     `Pairs of voters with overlapping ownership: ${count(pairs)}. Before publishing the roll, you must confirm that each pair counts as two separate voters.`,
   );
 const describeVersion = (version: Schema<'RollVersion'>) =>
-  said(
-    `业主名册第 ${version.number} 版，${count(votingTotals(version).people)} ${T.voters.zh}`,
-    `Version ${version.number} of the roll, ${count(votingTotals(version).people)} ${T.voters.en}`,
+  bilingual(
+    `业主名册第 ${version.number} 版，${count(votingTotals(version).people)} ${TEXTS.voters.zh}`,
+    `Version ${version.number} of the roll, ${count(votingTotals(version).people)} ${TEXTS.voters.en}`,
   );
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.check) }}</h1>
-  <AskedPart v-slot="{ value: { upload, causes } }" :asked="asked">
+  <h1 class="unseen">{{ t(TEXTS.check) }}</h1>
+  <AskedPart v-slot="{ value: { upload, causes } }" :asked="query">
     <template v-if="upload.preview && causes">
       <PageActions v-if="mayDecide">
         <span v-if="fileName" class="soft import-file" lang="zh-CN"
           ><AppIcon :icon="FileSpreadsheet" /> {{ fileName }}</span
         >
-        <RouterLink class="button" :to="linkTo('roll/import', community)">{{ say(T.otherFile) }}</RouterLink>
+        <RouterLink class="button" :to="linkTo('roll/import', community)">{{ t(TEXTS.otherFile) }}</RouterLink>
       </PageActions>
       <section v-if="causes.waiting > 0" class="card import-verdict" aria-labelledby="verdict">
         <div class="grow">
-          <h2 id="verdict">{{ say(hasUnknownColumns ? T.columnsFirst : describeWaiting(causes.waiting)) }}</h2>
-          <p>{{ say(mayDecide ? T.answersSaved : T.groupAnswers) }}</p>
+          <h2 id="verdict">{{ t(hasUnknownColumns ? TEXTS.columnsFirst : describeWaiting(causes.waiting)) }}</h2>
+          <p>{{ t(mayDecide ? TEXTS.answersSaved : TEXTS.groupAnswers) }}</p>
         </div>
         <div v-if="!hasUnknownColumns" class="progress">
           <p class="row small">
-            <b>{{ say(describeProgress(causes.taken)) }}</b>
+            <b>{{ t(describeProgress(causes.taken)) }}</b>
             <span v-if="upload.preview.left_out > 0" class="end">{{
-              say(describeLeftOut(upload.preview.left_out))
+              t(describeLeftOut(upload.preview.left_out))
             }}</span>
           </p>
           <ShareMeter :part="causes.taken + upload.preview.left_out" :whole="rowCount" />
@@ -140,17 +139,17 @@ const describeVersion = (version: Schema<'RollVersion'>) =>
       <div v-if="showsQuestions" class="grid import-ask">
         <QueuePart :queue="queue" @revise="decisions?.show()"><QuestionsPart :draft="draft" /></QueuePart>
         <QuestionCard v-if="current" :path="draft.path" :queue="queue" :asked="current" />
-        <p v-else class="card" role="status">{{ say(queue.problem.value ?? T.reading) }}</p>
+        <p v-else class="card" role="status">{{ t(queue.problem.value ?? TEXTS.reading) }}</p>
       </div>
       <section v-else class="card" aria-labelledby="gives">
-        <h2 id="gives">{{ say(T.previewHeading) }}</h2>
+        <h2 id="gives">{{ t(TEXTS.previewHeading) }}</h2>
         <p class="gives">
           <strong>{{ describeUnits(upload.preview) || '0' }}</strong>
-          <span>{{ count(votingTotals(upload.preview).people) }} {{ say(T.voters) }}</span>
-          <span>{{ say(area(votingTotals(upload.preview).area_centi_m2)) }}</span>
+          <span>{{ count(votingTotals(upload.preview).people) }} {{ t(TEXTS.voters) }}</span>
+          <span>{{ t(area(votingTotals(upload.preview).area_centi_m2)) }}</span>
         </p>
-        <p v-if="causes.waiting > 0" class="soft">{{ say(T.notCounted) }}</p>
-        <p v-if="upload.preview.overlaps > 0" class="panel">{{ say(describeOverlaps(upload.preview.overlaps)) }}</p>
+        <p v-if="causes.waiting > 0" class="soft">{{ t(TEXTS.notCounted) }}</p>
+        <p v-if="upload.preview.overlaps > 0" class="panel">{{ t(describeOverlaps(upload.preview.overlaps)) }}</p>
         <NotesPart :draft="draft" :preview="upload.preview" :may-decide="mayDecide" />
       </section>
       <TakePart
@@ -170,18 +169,18 @@ const describeVersion = (version: Schema<'RollVersion'>) =>
       </div>
     </template>
     <section v-else class="card">
-      <h2>{{ upload.state === 'taken' ? '✓ ' : '' }}{{ say(upload.state === 'taken' ? T.rollInUse : T.discarded) }}</h2>
-      <p v-if="appliedVersion">{{ say(describeVersion(appliedVersion)) }}</p>
-      <h3>{{ say(T.nextSteps) }}</h3>
+      <h2>{{ upload.state === 'taken' ? '✓ ' : '' }}{{ t(upload.state === 'taken' ? TEXTS.rollInUse : TEXTS.discarded) }}</h2>
+      <p v-if="appliedVersion">{{ t(describeVersion(appliedVersion)) }}</p>
+      <h3>{{ t(TEXTS.nextSteps) }}</h3>
       <ul class="lines">
         <li v-if="hasNamesakes"
           ><RouterLink class="button main" :to="linkTo('roll/namesakes', community)">{{
-            say(T.toNamesakes)
+            t(TEXTS.toNamesakes)
           }}</RouterLink></li
         >
         <li v-else-if="appliedVersion && overlaps > 0"
           ><RouterLink class="button main" :to="linkTo('roll/overlaps', community)">{{
-            say(T.toOverlaps)
+            t(TEXTS.toOverlaps)
           }}</RouterLink></li
         >
         <li v-if="upload.state === 'taken' && draftPoll"
@@ -190,15 +189,15 @@ const describeVersion = (version: Schema<'RollVersion'>) =>
             :class="{ main: overlaps === 0 && !hasNamesakes }"
             :to="linkTo('', community, draftPoll)"
             >{{
-              say(T.backToPoll)
+              t(TEXTS.backToPoll)
             }}</RouterLink
           ></li
         >
         <li v-if="upload.state === 'taken'"
-          ><RouterLink :to="linkTo('roll', community)">{{ say(T.seeRoll) }}</RouterLink></li
+          ><RouterLink :to="linkTo('roll', community)">{{ t(TEXTS.seeRoll) }}</RouterLink></li
         >
-        <li><RouterLink to="/">{{ say(T.toToday) }}</RouterLink></li>
-        <li><RouterLink :to="linkTo('roll/import', community)">{{ say(T.uploadAnother) }}</RouterLink></li>
+        <li><RouterLink to="/">{{ t(TEXTS.toToday) }}</RouterLink></li>
+        <li><RouterLink :to="linkTo('roll/import', community)">{{ t(TEXTS.uploadAnother) }}</RouterLink></li>
       </ul>
     </section>
   </AskedPart>

@@ -2,17 +2,16 @@
 /** Maps the file's columns to roll fields, with sample cells. It opens automatically if a column is not recognised. */
 import { Columns3 } from 'lucide';
 import { computed, reactive, ref, watch } from 'vue';
-import { said } from '../../audit/said.ts';
-import { ask, type Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { api, read, readVersion } from '../client.ts';
 import { tell } from '../told.ts';
 import { labelled } from '../words.ts';
 import type { DraftImport } from './draft-import.ts';
-import { COLUMNS, T } from './words.ts';
+import { COLUMNS, TEXTS } from './words.ts';
 
 const { draft, unknown, mayDecide } = defineProps<{
   draft: DraftImport;
@@ -23,7 +22,7 @@ const { draft, unknown, mayDecide } = defineProps<{
 
 const { path } = draft;
 const open = ref(unknown);
-const sheets = ask(
+const sheets = useQuery(
   async () =>
     (await read(api.GET('/api/v1/communities/{community}/roll/imports/{import}/columns', { params: { path } }))).sheets,
 );
@@ -47,13 +46,13 @@ const hasUnmappedColumns = computed(
 
 const used = computed(() => {
   const columns = sheets.value?.[0]?.columns.filter(({ field }) => field !== undefined && field !== 'ignored');
-  return columns && say(said(`用了 ${columns.length} 列`, `${columns.length} used`));
+  return columns && t(bilingual(`用了 ${columns.length} 列`, `${columns.length} used`));
 });
 
 const { sending, problem, send } = useForm();
 const save = (): Promise<void> =>
   send(async () => {
-    const savedMapping = draft.asked.value?.upload.preview?.columns ?? {};
+    const savedMapping = draft.query.value?.upload.preview?.columns ?? {};
     const columns: Record<string, string> = { ...savedMapping };
     for (const column of sheets.value?.flatMap((sheet) => nonEmpty(sheet.columns)) ?? []) {
       const field = mapping[nameOf(column)] || 'ignored';
@@ -71,7 +70,7 @@ const save = (): Promise<void> =>
 
     await sheets.again();
     open.value = false;
-    tell(T.columnsSaved);
+    tell(TEXTS.columnsSaved);
   });
 const toggle = (event: Event): void => void (open.value = (event.target as HTMLDetailsElement).open);
 </script>
@@ -79,29 +78,29 @@ const toggle = (event: Event): void => void (open.value = (event.target as HTMLD
 <template>
   <FoldPart
     :open="open"
-    :title="say(unknown ? T.columnsOpen : T.columns)"
+    :title="t(unknown ? TEXTS.columnsOpen : TEXTS.columns)"
     :hint="unknown ? undefined : used"
     :icon="Columns3"
     @toggle="toggle"
   >
     <AskedPart v-slot="{ value }" :asked="sheets">
       <form @submit.prevent="save">
-        <p v-if="unknown" class="soft">{{ say(T.columnsHint) }}</p>
+        <p v-if="unknown" class="soft">{{ t(TEXTS.columnsHint) }}</p>
         <div
           v-for="(sheet, index) in value"
           :key="index"
           class="scroll"
           tabindex="0"
           role="region"
-          :aria-label="`${say(T.sheet)} ${sheet.name || index + 1}`"
+          :aria-label="`${t(TEXTS.sheet)} ${sheet.name || index + 1}`"
         >
           <h3 v-if="value.length > 1" lang="zh-CN">{{ sheet.name }}</h3>
           <table class="list">
             <thead>
               <tr>
-                <th scope="col">{{ say(T.column) }}</th>
-                <th scope="col">{{ say(T.samples) }}</th>
-                <th scope="col">{{ say(T.meaning) }}</th>
+                <th scope="col">{{ t(TEXTS.column) }}</th>
+                <th scope="col">{{ t(TEXTS.samples) }}</th>
+                <th scope="col">{{ t(TEXTS.meaning) }}</th>
               </tr>
             </thead>
             <tbody>
@@ -112,12 +111,12 @@ const toggle = (event: Event): void => void (open.value = (event.target as HTMLD
                   <select
                     v-if="mayDecide"
                     v-model="mapping[nameOf(column)]"
-                    :aria-label="say(labelled(T.meaning, nameOf(column)))"
+                    :aria-label="t(labelled(TEXTS.meaning, nameOf(column)))"
                   >
-                    <option v-if="!column.field" value="">{{ say(T.pick) }}</option>
-                    <option v-for="(name, field) in COLUMNS" :key="field" :value="field">{{ say(name) }}</option>
+                    <option v-if="!column.field" value="">{{ t(TEXTS.pick) }}</option>
+                    <option v-for="(name, field) in COLUMNS" :key="field" :value="field">{{ t(name) }}</option>
                   </select>
-                  <template v-else>{{ say(COLUMNS[column.field ?? ''] ?? T.pick) }}</template>
+                  <template v-else>{{ t(COLUMNS[column.field ?? ''] ?? TEXTS.pick) }}</template>
                 </td>
               </tr>
             </tbody>
@@ -125,9 +124,9 @@ const toggle = (event: Event): void => void (open.value = (event.target as HTMLD
         </div>
         <div v-if="mayDecide" class="actions">
           <button type="submit" class="button" :class="{ main: unknown }" :disabled="sending">{{
-            say(hasUnmappedColumns ? T.ignoreOtherColumns : T.useColumns)
+            t(hasUnmappedColumns ? TEXTS.ignoreOtherColumns : TEXTS.useColumns)
           }}</button>
-          <small>{{ say(T.columnsNote) }}</small>
+          <small>{{ t(TEXTS.columnsNote) }}</small>
         </div>
         <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>
       </form>

@@ -2,18 +2,17 @@
 /** Lists the decisions made about the file, newest first. Each can be undone entirely or for a single row. */
 import { ListChecks } from 'lucide';
 import { nextTick, ref } from 'vue';
-import { said, type Said } from '../../audit/said.ts';
-import type { RowOf, Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import MoreRows from '../../base/parts/MoreRows.vue';
+import type { RowOf, Schema } from '../../base/query.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import { quiet } from '../told.ts';
 import type { DraftImport } from './draft-import.ts';
 import { describeDecidedRows, questionOf } from './causes.ts';
-import { COLUMNS, T } from './words.ts';
+import { COLUMNS, TEXTS } from './words.ts';
 
 type Decision = RowOf<'/api/v1/communities/{community}/roll/imports/{import}/decisions'>;
 
@@ -38,16 +37,16 @@ const undo = (decision: string): Promise<void> =>
     quiet();
   });
 
-function describeAction({ action, column, code }: Schema<'ActionMade'>): Said {
-  if (action === 'leave_out') return T.leftOut;
+function describeAction({ action, column, code }: Schema<'ActionMade'>): Bilingual {
+  if (action === 'leave_out') return TEXTS.leftOut;
   if (action === 'fix') {
-    const name = COLUMNS[column ?? ''] ?? T.written;
-    return said(`改了${name.zh}`, `${name.en} changed`);
+    const name = COLUMNS[column ?? ''] ?? TEXTS.written;
+    return bilingual(`改了${name.zh}`, `${name.en} changed`);
   }
   // This code covers both a placeholder name and a row marked as out of date.
-  if (code === 'owner_placeholder') return T.ownerKept;
+  if (code === 'owner_placeholder') return TEXTS.ownerKept;
   const { name } = questionOf({ code: code ?? '' });
-  return said(`${name.zh}，照样收`, `${name.en}: accepted as written`);
+  return bilingual(`${name.zh}，照样收`, `${name.en}: accepted as written`);
 }
 
 function describeDecision({ actions, reason, names, rows }: Decision): string {
@@ -55,8 +54,8 @@ function describeDecision({ actions, reason, names, rows }: Decision): string {
   const descriptions =
     reason && !actions.some(({ action }) => action === 'leave_out')
       ? []
-      : actions.map((action) => say(describeAction(action)));
-  return [rows === 1 ? names.join('、') : '', ...descriptions, reason].filter(Boolean).join(say(said('，', '; ')));
+      : actions.map((action) => t(describeAction(action)));
+  return [rows === 1 ? names.join('、') : '', ...descriptions, reason].filter(Boolean).join(t(bilingual('，', '; ')));
 }
 
 const toggle = (event: Event): void => void (open.value = (event.target as HTMLDetailsElement).open);
@@ -69,13 +68,13 @@ defineExpose({ show });
 </script>
 
 <template>
-  <FoldPart id="decided" :open="open" :title="say(T.decided)" :icon="ListChecks" @toggle="toggle">
+  <FoldPart id="decided" :open="open" :title="t(TEXTS.decided)" :icon="ListChecks" @toggle="toggle">
     <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>
-    <MoreRows v-if="open" :key="JSON.stringify(draft.asked.value?.causes)" v-slot="{ rows }" :page="page()">
+    <MoreRows v-if="open" :key="JSON.stringify(draft.query.value?.causes)" v-slot="{ rows }" :page="page()">
       <ul class="lines">
         <li v-for="entry in rows" :key="entry.id">
-          <strong>{{ say(describeDecidedRows(entry)) }}</strong> {{ describeDecision(entry) }}
-          <small>{{ say(moment(entry.decided_at)) }}</small>
+          <strong>{{ t(describeDecidedRows(entry)) }}</strong> {{ describeDecision(entry) }}
+          <small>{{ t(moment(entry.decided_at)) }}</small>
           <button
             v-if="mayDecide"
             type="button"
@@ -83,7 +82,7 @@ defineExpose({ show });
             :disabled="sending"
             @click="undo(entry.id)"
             >{{
-              say(T.undo)
+              t(TEXTS.undo)
             }}</button
           >
           <button
@@ -93,13 +92,13 @@ defineExpose({ show });
             :aria-expanded="expandedId === entry.id"
             @click="expandedId = expandedId === entry.id ? '' : entry.id"
             >{{
-              say(T.showRows)
+              t(TEXTS.showRows)
             }}</button
           >
           <MoreRows v-if="expandedId === entry.id" v-slot="{ rows: decidedRows }" :page="page(entry.id)">
             <ul>
               <li v-for="row in decidedRows" :key="row.id">
-                {{ say(describeDecidedRows(row)) }} <span lang="zh-CN">{{ row.names.join('、') }}</span>
+                {{ t(describeDecidedRows(row)) }} <span lang="zh-CN">{{ row.names.join('、') }}</span>
                 <button
                   v-if="mayDecide"
                   type="button"
@@ -107,7 +106,7 @@ defineExpose({ show });
                   :disabled="sending"
                   @click="undo(row.id)"
                   >{{
-                    say(T.undo)
+                    t(TEXTS.undo)
                   }}</button
                 >
               </li>

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /** Asks for confirmation before deleting an import, along with its file and all its decisions. */
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import { t } from '../../i18n/index.ts';
 import { api, read, readVersion } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
-import { W } from '../words.ts';
+import { DESK_TEXTS } from '../words.ts';
 import type { ImportPath } from './draft-import.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { path } = defineProps<{ path: ImportPath }>();
 const emit = defineEmits<{ close: []; done: [] }>();
@@ -28,12 +28,12 @@ const discard = (): Promise<void> =>
 </script>
 
 <template>
-  <DialogFrame :heading="say(T.discardTitle)" @close="$emit('close')">
+  <DialogFrame :heading="t(TEXTS.discardTitle)" @close="$emit('close')">
     <FormProblem :problem="problem" />
-    <p class="panel warn">{{ say(T.discardNote) }}</p>
+    <p class="panel warn">{{ t(TEXTS.discardNote) }}</p>
     <div class="actions">
-      <button type="button" class="button danger" :disabled="sending" @click="discard">{{ say(T.discard) }}</button>
-      <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
+      <button type="button" class="button danger" :disabled="sending" @click="discard">{{ t(TEXTS.discard) }}</button>
+      <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
     </div>
   </DialogFrame>
 </template>

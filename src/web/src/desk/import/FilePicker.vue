@@ -2,9 +2,8 @@
 /** A drop zone and file picker for a spreadsheet. */
 import { FileSpreadsheet } from 'lucide';
 import { ref, useId } from 'vue';
-import { said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
+import { bilingual, t } from '../../i18n/index.ts';
 import { SHEETS } from './files.ts';
 
 const { label, isUploading = false } = defineProps<{
@@ -33,7 +32,7 @@ function drop(event: DragEvent): void {
   pickFirst(event.dataTransfer?.files);
 }
 
-const DROP = said('或者把文件拖到这里', 'or drop the file here');
+const DROP = bilingual('或者把文件拖到这里', 'or drop the file here');
 </script>
 
 <template>
@@ -47,7 +46,7 @@ const DROP = said('或者把文件拖到这里', 'or drop the file here');
     <span class="tile good"><AppIcon :icon="FileSpreadsheet" /></span>
     <input :id="id" class="unseen" type="file" :accept="SHEETS" :disabled="isUploading" @change="choose" />
     <label :for="id" class="button main">{{ label }}</label>
-    <span class="soft">{{ say(DROP) }}</span>
+    <span class="soft">{{ t(DROP) }}</span>
     <slot />
   </div>
 </template>

@@ -1,16 +1,16 @@
 <script setup lang="ts">
 /** Asks why rows should be left off the roll. The reason is stored with the decision. */
 import { nextTick, onMounted, ref, useTemplateRef } from 'vue';
-import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
+import { t } from '../../i18n/index.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
-import { W } from '../words.ts';
-import { REASONS, T } from './words.ts';
+import { DESK_TEXTS } from '../words.ts';
+import { REASONS, TEXTS } from './words.ts';
 
 const { name, sending } = defineProps<{ /** Describes the rows. */ name: string; sending: boolean }>();
 defineEmits<{ close: []; leave: [reason: string] }>();
 const reason = ref('');
-const choices = REASONS.map((label) => ({ value: label.zh, name: say(label) }));
+const choices = REASONS.map((label) => ({ value: label.zh, name: t(label) }));
 const form = useTemplateRef<HTMLFormElement>('form');
 onMounted(async () => {
   await nextTick();
@@ -19,14 +19,14 @@ onMounted(async () => {
 </script>
 
 <template>
-  <DialogFrame :heading="say(T.leaveOutHeading)" @close="$emit('close')">
+  <DialogFrame :heading="t(TEXTS.leaveOutHeading)" @close="$emit('close')">
     <form ref="form" @submit.prevent="$emit('leave', reason)">
       <p><strong>{{ name }}</strong></p>
-      <p class="panel warn">{{ say(T.leaveNote) }}</p>
-      <ChoiceField v-model="reason" :label="say(T.reason)" :choices="choices" />
+      <p class="panel warn">{{ t(TEXTS.leaveNote) }}</p>
+      <ChoiceField v-model="reason" :label="t(TEXTS.reason)" :choices="choices" />
       <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">{{ say(T.confirmLeaveOut) }}</button>
-        <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
+        <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.confirmLeaveOut) }}</button>
+        <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
       </div>
     </form>
   </DialogFrame>

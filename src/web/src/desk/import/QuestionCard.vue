@@ -3,10 +3,9 @@
  * Shows one question with the rows it concerns. No answer is preselected, unless entering a value is the only option.
  */
 import { computed, nextTick, reactive, ref, shallowRef, useId, useTemplateRef, watch } from 'vue';
-import { said } from '../../audit/said.ts';
-import { asRefused, type Schema } from '../../base/asked.ts';
 import { count } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
+import { asRefused, type Schema } from '../../base/query.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { useKeys } from '../keys.ts';
 import { nameOf, questionOf, typed } from './causes.ts';
@@ -16,7 +15,7 @@ import LeaveOutDialog from './LeaveOutDialog.vue';
 import { listOptions, type Option } from './options.ts';
 import type { AskedQuestion, Queue } from './queue.ts';
 import RowsTable from './RowsTable.vue';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { path, queue, asked } = defineProps<{ path: ImportPath; queue: Queue; asked: AskedQuestion }>();
 const { isBusy, problem } = queue;
@@ -74,7 +73,7 @@ watch(
 async function submit(): Promise<void> {
   const option = chosen.value;
   if (!option) {
-    problem.value = T.chooseFirst;
+    problem.value = TEXTS.chooseFirst;
     return;
   }
   if (option.answer?.kind === 'leave_out') {
@@ -113,7 +112,7 @@ async function loadWholeRow(): Promise<void> {
     if (question === asked.question) cells.value = fullRow.cells;
   } catch (reason) {
     const { message } = asRefused(reason);
-    problem.value = said(message, message);
+    problem.value = bilingual(message, message);
   }
 }
 
@@ -143,10 +142,10 @@ const subtitle = computed(() => {
   const position = count(skipped + 1);
   const questionCount = count(all);
   const progress = isAboutFlats.value
-    ? said(`第 ${position} 套，共 ${questionCount} 套`, `${position} of ${questionCount}`)
-    : said(`第 ${position} 个，共 ${questionCount} 个`, `${position} of ${questionCount}`);
+    ? bilingual(`第 ${position} 套，共 ${questionCount} 套`, `${position} of ${questionCount}`)
+    : bilingual(`第 ${position} 个，共 ${questionCount} 个`, `${position} of ${questionCount}`);
   const progressLabel = all > 1 ? progress : undefined;
-  return [words.value.name, progressLabel, words.value.means].flatMap((part) => (part ? [say(part)] : [])).join(' · ');
+  return [words.value.name, progressLabel, words.value.means].flatMap((part) => (part ? [t(part)] : [])).join(' · ');
 });
 
 const similarRowsNote = computed(() => {
@@ -154,19 +153,19 @@ const similarRowsNote = computed(() => {
   const more = alike > lines.length;
   return lines.length === 0
     ? undefined
-    : said(`第 ${lines.join('、')} 行${more ? '等' : ''}`, `line ${lines.join(', ')}${more ? ', …' : ''}`);
+    : bilingual(`第 ${lines.join('、')} 行${more ? '等' : ''}`, `line ${lines.join(', ')}${more ? ', …' : ''}`);
 });
 const total = computed(() => count((chosen.value?.alike ?? 0) + 1));
 const saveAllLabel = computed(() =>
-  said(`记下这 ${total.value} ${isAboutFlats.value ? '套' : '行'}`, `Save all ${total.value}`),
+  bilingual(`记下这 ${total.value} ${isAboutFlats.value ? '套' : '行'}`, `Save all ${total.value}`),
 );
-const allRowsLabel = computed(() => said(`${total.value} 行`, `${total.value} rows`));
+const allRowsLabel = computed(() => bilingual(`${total.value} 行`, `${total.value} rows`));
 </script>
 
 <template>
   <form ref="form" class="card import-question" :aria-labelledby="id" :aria-busy="isBusy" @submit.prevent="submit">
     <p class="soft small">{{ subtitle }}</p>
-    <h2 :id="id">{{ say(row ? words.ask(row) : words.name) }}</h2>
+    <h2 :id="id">{{ t(row ? words.question(row) : words.name) }}</h2>
     <RowsTable :question="asked.question" :column="asked.cause.column" />
     <dl v-if="cells" class="cells">
       <div v-for="cell in cells" :key="cell.letter">
@@ -186,14 +185,14 @@ const allRowsLabel = computed(() => said(`${total.value} 行`, `${total.value} r
         :class="{ chosen: option === chosen }"
       >
         <input type="radio" :name="id" :checked="option === chosen" @change="choose(option)" />
-        <b>{{ say(option.name) }}</b>
-        <span class="soft grow">{{ option.effect && say(option.effect) }}</span>
-        <em v-if="option.answer?.matches_remark">{{ say(T.matchesRemark) }}</em>
+        <b>{{ t(option.name) }}</b>
+        <span class="soft grow">{{ option.effect && t(option.effect) }}</span>
+        <em v-if="option.answer?.matches_remark">{{ t(TEXTS.matchesRemark) }}</em>
       </label>
     </div>
     <div v-if="chosen?.typing" class="blanks">
       <label v-for="blank in chosen.typing.blanks" :key="blank.column" class="field">
-        <span>{{ say(blank.name) }}</span>
+        <span>{{ t(blank.name) }}</span>
         <input
           v-model="fieldValues[blank.column]"
           type="text"
@@ -205,38 +204,38 @@ const allRowsLabel = computed(() => said(`${total.value} 行`, `${total.value} r
       </label>
     </div>
     <p v-if="chosen?.typing && mistyped && mistyped === fieldValues['id_number']" class="complaint" role="alert">
-      ✗ {{ say(T.wrongNumber) }}
-      <button type="button" class="small-button" @click="confirmInvalidNumber">{{ say(T.matchesDocument) }}</button>
+      ✗ {{ t(TEXTS.wrongNumber) }}
+      <button type="button" class="small-button" @click="confirmInvalidNumber">{{ t(TEXTS.matchesDocument) }}</button>
     </p>
     <p v-else-if="problem" class="complaint" role="alert">
-      ✗ {{ say(problem) }}
+      ✗ {{ t(problem) }}
       <template v-for="blank in chosen?.typing?.blanks" :key="blank.column">{{
-        blank.form && say(blank.form)
+        blank.form && t(blank.form)
       }}</template>
     </p>
     <p class="aside small">
       <button v-if="visibleOptions.length < options.length" type="button" class="quiet" @click="showsRare = true">{{
-        say(T.otherAnswers)
+        t(TEXTS.otherAnswers)
       }}</button>
-      <button type="button" class="quiet" @click="loadWholeRow">{{ say(T.showWholeRow) }}</button>
-      <span class="soft">{{ say(T.namesLogged) }}</span>
+      <button type="button" class="quiet" @click="loadWholeRow">{{ t(TEXTS.showWholeRow) }}</button>
+      <span class="soft">{{ t(TEXTS.namesLogged) }}</span>
     </p>
     <footer>
       <label v-if="chosen && chosen.alike > 0" class="tick">
         <input v-model="isTicked" type="checkbox" />
-        <span>{{ say(chosen.alikeName) }} <small v-if="similarRowsNote">{{ say(similarRowsNote) }}</small></span>
+        <span>{{ t(chosen.alikeName) }} <small v-if="similarRowsNote">{{ t(similarRowsNote) }}</small></span>
       </label>
       <span class="end">
-        <button type="button" class="button" @click="queue.move(1)">{{ say(T.skip) }}</button>
+        <button type="button" class="button" @click="queue.move(1)">{{ t(TEXTS.skip) }}</button>
         <button type="submit" class="button main" :disabled="isBusy">{{
-          say(isForAll ? saveAllLabel : T.saveAndNext)
+          t(isForAll ? saveAllLabel : TEXTS.saveAndNext)
         }}</button>
       </span>
     </footer>
   </form>
   <LeaveOutDialog
     v-if="isLeavingOut"
-    :name="say(isForAll ? allRowsLabel : nameOf(row ?? asked.question))"
+    :name="t(isForAll ? allRowsLabel : nameOf(row ?? asked.question))"
     :sending="isBusy"
     @close="isLeavingOut = false"
     @leave="leaveOut"

@@ -2,16 +2,15 @@
 /** Exports the unresolved rows as a workbook for someone else to fill in, and imports their answers. */
 import { Download } from 'lucide';
 import { ref, useId } from 'vue';
-import { said } from '../../audit/said.ts';
 import { count } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
+import { bilingual, t } from '../../i18n/index.ts';
 import { saveSheet } from '../file.ts';
 import { tell } from '../told.ts';
 import type { DraftImport } from './draft-import.ts';
 import { sendAnswers, SHEETS } from './files.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { draft } = defineProps<{ draft: DraftImport }>();
 const { path } = draft;
@@ -23,7 +22,7 @@ const save = (): Promise<void> =>
   send(async () => {
     await saveSheet(
       `/api/v1/communities/${path.community}/roll/imports/${path.import}/questions`,
-      say(T.questionsName),
+      t(TEXTS.questionsName),
     );
     isSaved.value = true;
   });
@@ -38,10 +37,10 @@ async function uploadAnswers(event: Event): Promise<void> {
     const { id: decision, rows, waiting } = await draft.change((header) => sendAnswers(path, file, header));
     const remainingNote =
       waiting > 0
-        ? said(`，其中 ${count(waiting)} 行还要核对`, `; ${count(waiting)} of them still need review`)
-        : said('', '');
+        ? bilingual(`，其中 ${count(waiting)} 行还要核对`, `; ${count(waiting)} of them still need review`)
+        : bilingual('', '');
     tell(
-      said(
+      bilingual(
         `按发回来的表补好了 ${count(rows)} 行${remainingNote.zh}`,
         `${count(rows)} row${rows === 1 ? '' : 's'} filled in from the file${remainingNote.en}`,
       ),
@@ -54,13 +53,13 @@ async function uploadAnswers(event: Event): Promise<void> {
 
 <template>
   <div class="import-others">
-    <h3>{{ say(T.askOthers) }}</h3>
+    <h3>{{ t(TEXTS.askOthers) }}</h3>
     <button type="button" class="button" :disabled="sending" @click="save"
-      ><AppIcon :icon="Download" />{{ say(T.save) }}</button
+      ><AppIcon :icon="Download" />{{ t(TEXTS.save) }}</button
     >
-    <p v-if="isSaved" class="hint">{{ say(T.sendNote) }} {{ say(T.sendPrivacy) }}</p>
+    <p v-if="isSaved" class="hint">{{ t(TEXTS.sendNote) }} {{ t(TEXTS.sendPrivacy) }}</p>
     <input :id="id" class="unseen" type="file" :accept="SHEETS" :disabled="sending" @change="uploadAnswers" />
-    <label :for="id" class="quiet small">{{ say(T.uploadAnswers) }}</label>
+    <label :for="id" class="quiet small">{{ t(TEXTS.uploadAnswers) }}</label>
     <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>
   </div>
 </template>

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** Shows the file's rows for a question, including their remarks. The rows for the next questions follow in grey. */
 import { computed } from 'vue';
-import type { Schema } from '../../base/asked.ts';
 import { area, room } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
-import { T } from './words.ts';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
+import { TEXTS } from './words.ts';
 
 type Row = Schema<'QuestionRow'>;
 
@@ -14,7 +14,7 @@ const { question, column } = defineProps<{
   column: string | null | undefined;
 }>();
 const rows = computed(() => [...question.rows, ...question.following]);
-const flatOf = (row: Row): string => (row.unit.room ? say(room(row.unit)) : column === 'room' ? row.found : '');
+const flatOf = (row: Row): string => (row.unit.room ? t(room(row.unit)) : column === 'room' ? row.found : '');
 const numbersOf = (row: Row): string => row.id_numbers.replace(/(\w{4})\w{2}\*+/g, '$1…');
 function areaOf({ area_centi_m2: size, found }: Row): string {
   if (size) return area(size).zh.replace(' ㎡', '');
@@ -23,16 +23,16 @@ function areaOf({ area_centi_m2: size, found }: Row): string {
 </script>
 
 <template>
-  <div class="scroll" tabindex="0" role="region" :aria-label="say(T.fileRows)">
+  <div class="scroll" tabindex="0" role="region" :aria-label="t(TEXTS.fileRows)">
     <table class="import-rows" :class="{ many: rows.length > 2 }">
       <thead>
         <tr>
-          <th scope="col">{{ say(T.line) }}</th>
-          <th scope="col">{{ say(T.flat) }}</th>
-          <th scope="col">{{ say(T.owner) }}</th>
-          <th scope="col">{{ say(T.number) }}</th>
-          <th scope="col" class="figure">{{ say(T.area) }}</th>
-          <th scope="col">{{ say(T.remarks) }}</th>
+          <th scope="col">{{ t(TEXTS.line) }}</th>
+          <th scope="col">{{ t(TEXTS.flat) }}</th>
+          <th scope="col">{{ t(TEXTS.owner) }}</th>
+          <th scope="col">{{ t(TEXTS.number) }}</th>
+          <th scope="col" class="figure">{{ t(TEXTS.area) }}</th>
+          <th scope="col">{{ t(TEXTS.remarks) }}</th>
         </tr>
       </thead>
       <tbody>

@@ -1,14 +1,13 @@
 <script setup lang="ts">
 /** Shows how the file would change the roll, and asks what to do with flats that are not in the file. */
 import { computed, ref } from 'vue';
-import { said, type Said } from '../../audit/said.ts';
-import { ask, type Schema } from '../../base/asked.ts';
 import { area, count, room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import MoreRows from '../../base/parts/MoreRows.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { api, read, readVersion } from '../client.ts';
 import EffectsNote from '../parts/EffectsNote.vue';
 import { readWhole } from '../whole.ts';
@@ -17,7 +16,7 @@ import { describeDecidedRows } from './causes.ts';
 import type { DraftImport } from './draft-import.ts';
 import { FLAT_STAYS } from './options.ts';
 import TakeDialog from './TakeDialog.vue';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 type Kind = 'removed' | 'changed' | 'added';
 
@@ -37,11 +36,11 @@ const page = (kind?: Kind) => (cursor?: string) =>
       params: { path, query: { ...(kind ? { kind } : { limit: 1 }), ...(cursor !== undefined && { cursor }) } },
     }),
   );
-const changes = ask(() => page()());
+const changes = useQuery(() => page()());
 
 /** The decisions that may have removed a flat's only row. */
-const exclusions = ask(async () => {
-  if (!draft.asked.value?.upload.preview?.left_out) return [];
+const exclusions = useQuery(async () => {
+  if (!draft.query.value?.upload.preview?.left_out) return [];
   const decisions = await readWhole((cursor) =>
     read(
       api.GET('/api/v1/communities/{community}/roll/imports/{import}/decisions', {
@@ -61,14 +60,14 @@ const effects = computed(() =>
     : changes.value?.effects,
 );
 const choices = computed(() => [
-  { value: 'keep' as const, name: say(T.keepOthers) },
-  { value: 'drop' as const, name: say(T.dropOthers) },
+  { value: 'keep' as const, name: t(TEXTS.keepOthers) },
+  { value: 'drop' as const, name: t(TEXTS.dropOthers) },
 ]);
 
-const KINDS: readonly (readonly [Kind, Said])[] = [
-  ['removed', T.removed],
-  ['changed', T.changed],
-  ['added', T.added],
+const KINDS: readonly (readonly [Kind, Bilingual])[] = [
+  ['removed', TEXTS.removed],
+  ['changed', TEXTS.changed],
+  ['added', TEXTS.added],
 ];
 const expandedKind = ref<Kind | ''>('');
 const context = usePlace();
@@ -115,7 +114,7 @@ const applyImport = (): Promise<void> =>
   });
 
 const describeRemoved = (diff: Schema<'ImportChanges'>) =>
-  said(
+  bilingual(
     `现在的名册有 ${count(diff.units_before)} 套，其中 ${count(diff.removed)} 套这份文件里没有。`,
     `The roll has ${count(diff.units_before)} flats; ${count(diff.removed)} of them are not in this file.`,
   );
@@ -123,20 +122,20 @@ const describeRemoved = (diff: Schema<'ImportChanges'>) =>
 
 <template>
   <section class="card" aria-labelledby="take">
-    <h2 id="take">{{ warnings.length > 0 ? say(T.readyWithWarnings) : `✓ ${say(T.ready)}` }}</h2>
+    <h2 id="take">{{ warnings.length > 0 ? t(TEXTS.readyWithWarnings) : `✓ ${t(TEXTS.ready)}` }}</h2>
     <div v-if="exclusions.value?.length" class="panel warn">
-      <p><strong>{{ say(T.missing) }}</strong></p>
+      <p><strong>{{ t(TEXTS.missing) }}</strong></p>
       <ul>
         <li v-for="decision in exclusions.value" :key="decision.id"
-          >{{ say(describeDecidedRows(decision)) }} <span lang="zh-CN">{{ decision.reason }}</span></li
+          >{{ t(describeDecidedRows(decision)) }} <span lang="zh-CN">{{ decision.reason }}</span></li
         >
       </ul>
     </div>
     <AskedPart v-slot="{ value: diff }" :asked="changes">
-      <p v-if="!diff.base">{{ say(T.firstRoll) }}</p>
-      <p v-else-if="diff.items.length === 0">{{ say(effects?.changed_phones ? T.sameFlats : T.noChanges) }}</p>
+      <p v-if="!diff.base">{{ t(TEXTS.firstRoll) }}</p>
+      <p v-else-if="diff.items.length === 0">{{ t(effects?.changed_phones ? TEXTS.sameFlats : TEXTS.noChanges) }}</p>
       <template v-else>
-        <h3>{{ say(T.changes) }}</h3>
+        <h3>{{ t(TEXTS.changes) }}</h3>
         <div class="causes">
           <template v-for="[ kind, name ] in KINDS" :key="kind">
             <button
@@ -145,31 +144,31 @@ const describeRemoved = (diff: Schema<'ImportChanges'>) =>
               class="small-button"
               :aria-expanded="expandedKind === kind"
               @click="expandedKind = expandedKind === kind ? '' : kind"
-              >{{ say(name) }} <strong>{{ count(diff[kind]) }}</strong></button
+              >{{ t(name) }} <strong>{{ count(diff[kind]) }}</strong></button
             >
           </template>
         </div>
         <MoreRows v-if="expandedKind" :key="expandedKind" v-slot="{ rows }" :page="page(expandedKind)">
           <ul class="changes">
             <li v-for="row in rows" :key="`${row.building}-${row.stair}-${row.room}`" lang="zh-CN">
-              <strong>{{ say(room(row)) }}</strong>
+              <strong>{{ t(room(row)) }}</strong>
               <template v-if="row.before"
-                >{{ ' ' }}{{ row.before.name }} {{ say(area(row.before.area_centi_m2)) }}</template
+                >{{ ' ' }}{{ row.before.name }} {{ t(area(row.before.area_centi_m2)) }}</template
               >
               <template v-if="row.before && row.after"> →</template>
               <template v-if="row.after"
-                >{{ ' ' }}{{ row.after.name }} {{ say(area(row.after.area_centi_m2)) }}</template
+                >{{ ' ' }}{{ row.after.name }} {{ t(area(row.after.area_centi_m2)) }}</template
               >
             </li>
           </ul>
         </MoreRows>
         <div v-if="diff.removed > 0" class="panel warn">
-          <p><strong>{{ say(describeRemoved(diff)) }}</strong></p>
+          <p><strong>{{ t(describeRemoved(diff)) }}</strong></p>
           <ChoiceField
             v-model="missingFlatsChoice"
-            :label="say(T.missingFlats)"
+            :label="t(TEXTS.missingFlats)"
             :choices="choices"
-            :wrong="unanswered && !missingFlatsChoice ? say(T.chooseForMissingFlats) : ''"
+            :wrong="unanswered && !missingFlatsChoice ? t(TEXTS.chooseForMissingFlats) : ''"
           />
         </div>
       </template>
@@ -177,7 +176,7 @@ const describeRemoved = (diff: Schema<'ImportChanges'>) =>
       <p v-if="problem" class="panel bad" role="alert" tabindex="-1"
         >✗ {{ problem.message }} {{ wrong['most_removed'] }}</p
       >
-      <button type="button" class="button main" :disabled="sending" @click="askToConfirm">{{ say(T.useRoll) }}</button>
+      <button type="button" class="button main" :disabled="sending" @click="askToConfirm">{{ t(TEXTS.useRoll) }}</button>
       <TakeDialog
         v-if="isConfirming"
         :lost="missingFlatsChoice === 'drop' ? diff.removed : 0"

@@ -2,10 +2,10 @@
 /** Import the roll (导入名册): uploads a file and lists unfinished imports. This does not change the roll yet. */
 import { computed, ref } from 'vue';
 import { useRouter } from 'vue-router';
-import { ask, type RowOf } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { useQuery, type RowOf } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import { saveSheet } from '../file.ts';
@@ -16,14 +16,14 @@ import DiscardDialog from './DiscardDialog.vue';
 import FilePicker from './FilePicker.vue';
 import { fileNames, sendRoll } from './files.ts';
 import './import.css';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const router = useRouter();
 const context = usePlace();
 const mayDecide = computed(() => isInGroup(context.community.value));
 
-const imports = ask(() =>
+const imports = useQuery(() =>
   readWhole((cursor) =>
     read(
       api.GET('/api/v1/communities/{community}/roll/imports', {
@@ -46,7 +46,7 @@ const upload = (file: File): Promise<void> =>
   });
 
 const template = useForm();
-const saveTemplate = (): Promise<void> => template.send(() => saveSheet('/api/v1/roll-template', say(T.templateName)));
+const saveTemplate = (): Promise<void> => template.send(() => saveSheet('/api/v1/roll-template', t(TEXTS.templateName)));
 
 const importToDiscard = ref<RowOf<'/api/v1/communities/{community}/roll/imports'>>();
 async function onDiscarded(): Promise<void> {
@@ -56,41 +56,41 @@ async function onDiscarded(): Promise<void> {
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.upload) }}</h1>
+  <h1 class="unseen">{{ t(TEXTS.upload) }}</h1>
   <section v-if="mayDecide" class="card">
     <header
-      ><h2>{{ say(T.uploadFile) }}</h2><p>{{ say(T.uploadNote) }}</p></header
+      ><h2>{{ t(TEXTS.uploadFile) }}</h2><p>{{ t(TEXTS.uploadNote) }}</p></header
     >
-    <FilePicker :label="say(T.choose)" :is-uploading="sending" @pick="upload">
-      <p class="hint">{{ say(T.formats) }}</p>
-      <p v-if="sending" role="status">{{ say(T.reading) }} <span lang="zh-CN">{{ name }}</span></p>
+    <FilePicker :label="t(TEXTS.choose)" :is-uploading="sending" @pick="upload">
+      <p class="hint">{{ t(TEXTS.formats) }}</p>
+      <p v-if="sending" role="status">{{ t(TEXTS.reading) }} <span lang="zh-CN">{{ name }}</span></p>
     </FilePicker>
     <div v-if="problem" class="panel bad" role="alert" tabindex="-1">
       <p><strong lang="zh-CN">{{ name }}</strong></p>
       <p>✗ {{ problem.message }}</p>
     </div>
     <p>
-      {{ say(T.noFile) }}
+      {{ t(TEXTS.noFile) }}
       <button type="button" class="small-button" :disabled="template.sending.value" @click="saveTemplate">{{
-        say(T.template)
+        t(TEXTS.template)
       }}</button>
     </p>
     <p v-if="template.problem.value" class="complaint" role="alert">✗ {{ template.problem.value.message }}</p>
   </section>
   <AskedPart :asked="imports">
     <section v-if="unfinishedImports.length > 0" class="card">
-      <h2>{{ say(T.unfinished) }}</h2>
+      <h2>{{ t(TEXTS.unfinished) }}</h2>
       <ul class="lines">
         <li v-for="entry in unfinishedImports" :key="entry.id">
-          <RouterLink :to="linkTo(`roll/import/${entry.id}`, community)">{{ say(T.continueReview) }}</RouterLink>
-          <small>{{ say(moment(entry.begun_at)) }} {{ say(T.uploaded) }}</small>
+          <RouterLink :to="linkTo(`roll/import/${entry.id}`, community)">{{ t(TEXTS.continueReview) }}</RouterLink>
+          <small>{{ t(moment(entry.begun_at)) }} {{ t(TEXTS.uploaded) }}</small>
           <button v-if="mayDecide" type="button" class="small-button apart" @click="importToDiscard = entry">{{
-            say(T.discard)
+            t(TEXTS.discard)
           }}</button>
         </li>
       </ul>
     </section>
-    <p v-else-if="!mayDecide" class="empty">{{ say(T.noneOpen) }}</p>
+    <p v-else-if="!mayDecide" class="empty">{{ t(TEXTS.noneOpen) }}</p>
   </AskedPart>
   <DiscardDialog
     v-if="importToDiscard"

@@ -1,6 +1,6 @@
 /** Loads the state of one import, and sends changes against the last loaded version. */
 import { Refused } from '../../base/api.ts';
-import { ask, type Asked, type Schema } from '../../base/asked.ts';
+import { useQuery, type Query, type Schema } from '../../base/query.ts';
 import { api, read, readVersion, type Versioned } from '../client.ts';
 
 export interface ImportPath {
@@ -16,7 +16,7 @@ interface ImportState {
 
 export interface DraftImport {
   readonly path: ImportPath;
-  readonly asked: Asked<ImportState>;
+  readonly query: Query<ImportState>;
   /** Sends a change and then reloads the import. `send` receives the `If-Match` header. */
   readonly change: <T>(send: (header: { 'If-Match': string }) => Promise<Versioned<T>>) => Promise<T>;
   /** Undoes a decision, either entirely or for a single row. */
@@ -38,7 +38,7 @@ async function loadCauses(path: ImportPath): Promise<Schema<'ImportCauses'> | un
 
 export function useDraftImport(path: ImportPath): DraftImport {
   let version = '';
-  const asked = ask(async () => {
+  const query = useQuery(async () => {
     const [upload, causes] = await Promise.all([
       readVersion(api.GET('/api/v1/communities/{community}/roll/imports/{import}', { params: { path } })),
       loadCauses(path),
@@ -50,18 +50,18 @@ export function useDraftImport(path: ImportPath): DraftImport {
   const change: DraftImport['change'] = async (send) => {
     try {
       const { value } = await send({ 'If-Match': version });
-      await asked.again();
+      await query.again();
       return value;
     } catch (reason) {
       // A colleague changed the same import. Load the latest version and keep the user's input.
-      if (reason instanceof Refused && reason.code === 'stale') await asked.again();
+      if (reason instanceof Refused && reason.code === 'stale') await query.again();
       throw reason;
     }
   };
 
   return {
     path,
-    asked,
+    query,
     change,
     undo: (decision) =>
       change((header) =>

@@ -1,6 +1,6 @@
 /** Uploads roll files and completed question workbooks. */
+import type { Schema } from '../../base/query.ts';
 import { api, readVersion, type Versioned } from '../client.ts';
-import type { Schema } from '../../base/asked.ts';
 import type { ImportPath } from './draft-import.ts';
 
 /** The file extensions offered in the picker. The server detects the format from the content. */

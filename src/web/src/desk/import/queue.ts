@@ -1,14 +1,14 @@
 /** The queue of open questions, grouped by cause. Tracks the current question, and sends or undoes answers. */
 import { computed, ref, shallowRef, watch, type ComputedRef, type Ref, type ShallowRef } from 'vue';
-import { said, type Said } from '../../audit/said.ts';
-import { asRefused, type Schema } from '../../base/asked.ts';
 import { count } from '../../base/figures.ts';
+import { asRefused, type Schema } from '../../base/query.ts';
+import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { api, read, readVersion } from '../client.ts';
 import { quiet, tell } from '../told.ts';
 import { nameOf, rankOf } from './causes.ts';
 import type { DraftImport } from './draft-import.ts';
 import { recordAnswer, type Option } from './options.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 type Cause = Schema<'ImportCause'>;
 
@@ -32,7 +32,7 @@ export interface Queue {
   readonly current: ShallowRef<AskedQuestion | undefined>;
   /** Whether an answer is being sent or the next question is loading. */
   readonly isBusy: ComputedRef<boolean>;
-  readonly problem: Ref<Said | undefined>;
+  readonly problem: Ref<Bilingual | undefined>;
   readonly choose: (cause: string) => void;
   /** Moves to the next (1) or previous (-1) question, continuing into the adjacent cause. */
   readonly move: (by: number) => void;
@@ -46,8 +46,8 @@ export const isAboutRows = (cause: Cause): boolean => cause.code !== 'column_unk
 
 const byRank = (first: Cause, second: Cause): number => rankOf(first) - rankOf(second);
 
-export function useQueue({ path, asked, change, undo }: DraftImport): Queue {
-  const openCauses = computed(() => (asked.value?.causes?.causes.filter(isAboutRows) ?? []).sort(byRank));
+export function useQueue({ path, query: importQuery, change, undo }: DraftImport): Queue {
+  const openCauses = computed(() => (importQuery.value?.causes?.causes.filter(isAboutRows) ?? []).sort(byRank));
   const seen = shallowRef<ReadonlyMap<string, Cause>>(new Map());
   watch(
     openCauses,
@@ -66,12 +66,12 @@ export function useQueue({ path, asked, change, undo }: DraftImport): Queue {
   const current = shallowRef<AskedQuestion>();
   const isSending = ref(false);
   const isLoading = ref(false);
-  const problem = shallowRef<Said>();
+  const problem = shallowRef<Bilingual>();
   let lastDecision: string | undefined;
 
   function showError(reason: unknown): void {
     const { code, message } = asRefused(reason);
-    problem.value = code === 'stale' ? T.staleRow : code === 'decides_nothing' ? T.stillWrong : said(message, message);
+    problem.value = code === 'stale' ? TEXTS.staleRow : code === 'decides_nothing' ? TEXTS.stillWrong : bilingual(message, message);
   }
 
   let latestRequestId = 0;
@@ -172,10 +172,10 @@ export function useQueue({ path, asked, change, undo }: DraftImport): Queue {
       lastDecision = id;
 
       const subject = reply.isForAll
-        ? said(`${count(rows)} 行`, `${count(rows)} rows`)
+        ? bilingual(`${count(rows)} 行`, `${count(rows)} rows`)
         : nameOf(answered.question.rows[0] ?? answered.question);
-      const outcome = reply.isForAll || reply.option.typing ? T.saved : reply.option.name;
-      tell(said(`${subject.zh}：${outcome.zh}`, `${subject.en}: ${outcome.en}`), undoLast);
+      const outcome = reply.isForAll || reply.option.typing ? TEXTS.saved : reply.option.name;
+      tell(bilingual(`${subject.zh}：${outcome.zh}`, `${subject.en}: ${outcome.en}`), undoLast);
       return true;
     } catch (reason) {
       showError(reason);

@@ -1,19 +1,18 @@
 <script setup lang="ts">
 /** Enters an issue or an objection for somebody who came in person or wrote on paper. Uses the public endpoint. */
 import { reactive, ref } from 'vue';
-import { said } from '../../audit/said.ts';
 import type { Form } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
-import { formatIssueNumber, type PersonalDetail } from '../../estate/issues/issue.ts';
-import SharedDetailsField from '../../estate/issues/SharedDetailsField.vue';
+import { formatIssueNumber, type PersonalDetail } from '../../community/issues/issue.ts';
+import SharedDetailsField from '../../community/issues/SharedDetailsField.vue';
+import { bilingual, t } from '../../i18n/index.ts';
 import { emptyStatement, readStatement } from '../../public/objections/statement.ts';
 import StatementFields from '../../public/objections/StatementFields.vue';
 import { api, read } from '../client.ts';
-import { ON_PAPER, T as OBJECTION } from '../objections/words.ts';
+import { ON_PAPER, TEXTS as OBJECTION } from '../objections/words.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { tell } from '../told.ts';
 import { loadWork } from '../work.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community, list = '' } = defineProps<{ community: string; list?: string }>();
 const emit = defineEmits<{ close: []; done: [] }>();
@@ -32,9 +31,9 @@ async function submit(key: Form['key']): Promise<void> {
 
   emit('done');
   tell(
-    said(
-      `${formatIssueNumber(number).zh}：${T.issueEntered.zh}`,
-      `${formatIssueNumber(number).en}: ${T.issueEntered.en}`,
+    bilingual(
+      `${formatIssueNumber(number).zh}：${TEXTS.issueEntered.zh}`,
+      `${formatIssueNumber(number).en}: ${TEXTS.issueEntered.en}`,
     ),
   );
   await loadWork();
@@ -44,8 +43,8 @@ async function submit(key: Form['key']): Promise<void> {
 <template>
   <FormDialog
     v-slot="{ wrong }"
-    :heading="say(list ? OBJECTION.enter : T.enterForOwner)"
-    :button="say(T.saveEnteredIssue)"
+    :heading="t(list ? OBJECTION.enter : TEXTS.enterForOwner)"
+    :button="t(TEXTS.saveEnteredIssue)"
     :submit="submit"
     novalidate
     problem-below
@@ -53,7 +52,7 @@ async function submit(key: Form['key']): Promise<void> {
   >
     <StatementFields
       :model-value="statement"
-      :words="list ? ON_PAPER : { ...ON_PAPER, text: T.statementLabel }"
+      :words="list ? ON_PAPER : { ...ON_PAPER, text: TEXTS.statementLabel }"
       :wrong="wrong"
     />
     <SharedDetailsField v-if="!list" v-model="sharedDetails" />

@@ -1,19 +1,18 @@
 <script setup lang="ts">
 /** Shows an issue's private text, and the form for its public summary and reply. Opening it writes an audit entry. */
 import { computed, shallowRef, useId, useTemplateRef, type ComponentPublicInstance } from 'vue';
-import { said } from '../../audit/said.ts';
 import { Refused } from '../../base/api.ts';
-import { ask, type Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TakenDownNote from '../../base/parts/TakenDownNote.vue';
 import TextField from '../../base/parts/TextField.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
 import { isNotifiedBySms } from '../../base/sms-promise.ts';
-import { formatIssueNumber, formatReplyAuthor, type PersonalDetail, type Party } from '../../estate/issues/issue.ts';
-import { PERSONAL_DETAILS, PARTIES, T as PUBLIC } from '../../estate/issues/words.ts';
+import { formatIssueNumber, formatReplyAuthor, type PersonalDetail, type Party } from '../../community/issues/issue.ts';
+import { PARTIES, PERSONAL_DETAILS, TEXTS as PUBLIC } from '../../community/issues/words.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { W as FORM } from '../../public/objections/words.ts';
 import { day } from '../calendar.ts';
 import { api, read } from '../client.ts';
@@ -21,15 +20,15 @@ import { useDraft } from '../draft.ts';
 import { byDay, citeLaw } from '../law.ts';
 import { findEmptyTexts } from '../objections/answer.ts';
 import StatementPart from '../objections/StatementPart.vue';
-import { T as OBJECTION } from '../objections/words.ts';
+import { TEXTS as OBJECTION } from '../objections/words.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import TakeDownButton from '../take-downs/TakeDownButton.vue';
-import { listed, W } from '../words.ts';
+import { DESK_TEXTS, listed } from '../words.ts';
 import { isInGroup, usePlace } from '../work.ts';
 import IssueFollowUps from './IssueFollowUps.vue';
 import IssuePhoto from './IssuePhoto.vue';
 import PartyWarning from './PartyWarning.vue';
-import { describeHidden, T } from './words.ts';
+import { describeHidden, TEXTS } from './words.ts';
 
 type Issue = Schema<'HandledIssue'>;
 const { community, issue, isCompany } = defineProps<{ community: string; issue: Issue; isCompany: boolean }>();
@@ -39,7 +38,7 @@ const path = { community, issue: issue.number };
 const isChairOrMember = !isCompany && isInGroup(usePlace().community.value);
 /** The property company loses access once the issue is closed. */
 const canHandle = !isCompany || issue.state !== 'closed';
-const details = ask(async () =>
+const details = useQuery(async () =>
   canHandle ? read(api.POST('/api/v1/communities/{community}/issues/{issue}/look', { params: { path } })) : null,
 );
 
@@ -71,7 +70,7 @@ const { fields, clear } = useDraft<IssueFields>(`issue/${community}/${issue.numb
 const parties = computed(() =>
   (Object.keys(PARTIES) as Party[])
     .filter((party) => !issue.list || party !== 'property_company')
-    .map((value) => ({ value, name: say(PARTIES[value]) })),
+    .map((value) => ({ value, name: t(PARTIES[value]) })),
 );
 const { sending, problem, wrong, key, send } = useForm();
 
@@ -82,8 +81,8 @@ function describeSharedDetails({ shares }: Schema<'IssueDetails'>): string {
     );
     if (hiddenDetails.length === 0) return '';
     return (
-      say(describeHidden(listed(hiddenDetails.map((detail) => PERSONAL_DETAILS[detail])))) +
-      (hiddenDetails.includes('contact') ? say(T.askCommittee) : '')
+      t(describeHidden(listed(hiddenDetails.map((detail) => PERSONAL_DETAILS[detail])))) +
+      (hiddenDetails.includes('contact') ? t(TEXTS.askCommittee) : '')
     );
   }
 
@@ -91,16 +90,16 @@ function describeSharedDetails({ shares }: Schema<'IssueDetails'>): string {
   const names = listed(shares.map((detail) => PERSONAL_DETAILS[detail]));
   const suffix =
     shares.length > 0
-      ? said(`，还有提出人的${names.zh}。`, `, and the reporter’s ${names.en}.`)
-      : said('；提出人没有同意把姓名、房号、电话告诉物业。', '; the reporter chose not to share their details.');
-  return say(T.companySees) + say(suffix);
+      ? bilingual(`，还有提出人的${names.zh}。`, `, and the reporter’s ${names.en}.`)
+      : bilingual('；提出人没有同意把姓名、房号、电话告诉物业。', '; the reporter chose not to share their details.');
+  return t(TEXTS.companySees) + t(suffix);
 }
 
 function describeDisclosure(due: Schema<'DueDay'>): string {
   const deadline = byDay(due.day);
   const law = citeLaw(due.citation);
-  return say(
-    said(
+  return t(
+    bilingual(
       `如果是对公示内容的异议，${deadline.zh}要答复（${law.zh}）。`,
       `If this is an objection to published information, you must reply ${deadline.en} (${law.en}).`,
     ),
@@ -122,7 +121,7 @@ async function saveAssignment(): Promise<void> {
   } catch (reason) {
     if (!(reason instanceof Refused && reason.code === 'stale')) throw reason;
     await reloadIssue();
-    throw new Refused('stale', say(T.editConflict));
+    throw new Refused('stale', t(TEXTS.editConflict));
   }
 }
 
@@ -140,9 +139,9 @@ const publish = (): Promise<void> =>
 
     const texts = { ...(!isCompany && { summary: fields.summary }), ...(sendsReply && { text: fields.text }) };
     const fieldErrors = findEmptyTexts(texts);
-    if (!fields.party) fieldErrors.push({ pointer: '/party', detail: say(OBJECTION.choose) });
-    if (!fields.due) fieldErrors.push({ pointer: '/due', detail: say(OBJECTION.missing) });
-    if (fieldErrors.length > 0) throw new Refused('fields', say(FORM.fix), 422, 0, '', fieldErrors);
+    if (!fields.party) fieldErrors.push({ pointer: '/party', detail: t(OBJECTION.choose) });
+    if (!fields.due) fieldErrors.push({ pointer: '/due', detail: t(OBJECTION.missing) });
+    if (fieldErrors.length > 0) throw new Refused('fields', t(FORM.fix), 422, 0, '', fieldErrors);
 
     if (!isCompany) await saveAssignment();
     if (sendsReply) {
@@ -172,7 +171,7 @@ function quoteResolution(resolution: string): void {
 
 <template>
   <DialogFrame
-    :heading="say(formatIssueNumber(issue.number))"
+    :heading="t(formatIssueNumber(issue.number))"
     :hint="currentIssue.summary"
     :wide="canHandle"
     @close="close"
@@ -186,20 +185,20 @@ function quoteResolution(resolution: string): void {
               v-for="(id, index) in value.photos"
               :key="id"
               :path="`/api/v1/communities/${community}/issues/${issue.number}/photos/${id}`"
-              :name="`${say(PUBLIC.photo)} ${index + 1}`"
+              :name="`${t(PUBLIC.photo)} ${index + 1}`"
             />
             <p class="hint">{{ describeSharedDetails(value) }}</p>
           </template>
         </AskedPart>
         <template v-if="currentIssue.replies.length > 0">
-          <h3>{{ say(PUBLIC.progress) }}</h3>
+          <h3>{{ t(PUBLIC.progress) }}</h3>
           <ol class="list">
             <li v-for="(reply, index) in currentIssue.replies" :key="index">
               <div class="grow">
-                <strong>{{ say(formatReplyAuthor(reply)) }}</strong> <small>{{ say(day(reply.at)) }}</small>
+                <strong>{{ t(formatReplyAuthor(reply)) }}</strong> <small>{{ t(day(reply.at)) }}</small>
                 <div v-if="reply.text" class="text" lang="zh-CN">{{ reply.text }}</div>
                 <TakenDownNote v-if="reply.taken_down" :mark="reply.taken_down" />
-                <p v-else-if="!reply.text">{{ say(PUBLIC.takenDown) }}</p>
+                <p v-else-if="!reply.text">{{ t(PUBLIC.takenDown) }}</p>
               </div>
               <TakeDownButton
                 v-if="(reply.text || reply.taken_down) && !isCompany"
@@ -225,24 +224,24 @@ function quoteResolution(resolution: string): void {
         <template v-if="!isCompany">
           <TextField
             v-model="fields.summary"
-            :label="say(OBJECTION.summary)"
-            :hint="say(T.summaryHint)"
+            :label="t(OBJECTION.summary)"
+            :hint="t(TEXTS.summaryHint)"
             :most="200"
             :wrong="wrong['summary']"
           />
           <ChoiceField
             v-model="fields.party"
             class="inline"
-            :label="say(PUBLIC.responsibleParty)"
+            :label="t(PUBLIC.responsibleParty)"
             :choices="parties"
             :wrong="wrong['party']"
           />
           <PartyWarning v-if="!fields.closes" :community="community" :party="fields.party" />
           <div class="field" :class="{ wrong: wrong['due'] }">
-            <label for="issue-due">{{ say(PUBLIC.answerDue) }}</label>
+            <label for="issue-due">{{ t(PUBLIC.answerDue) }}</label>
             <input id="issue-due" v-model="fields.due" type="date" :aria-invalid="wrong['due'] ? true : undefined" />
             <p v-if="fields.due !== (currentIssue.first_due ?? currentIssue.due)" class="hint">{{
-              say(T.firstDueStays)
+              t(TEXTS.firstDueStays)
             }}</p>
             <p v-if="details.value?.disclosure_due" class="hint">{{
               describeDisclosure(details.value.disclosure_due)
@@ -253,8 +252,8 @@ function quoteResolution(resolution: string): void {
         <TextField
           ref="replyField"
           v-model="fields.text"
-          :label="say(T.reply)"
-          :hint="say(T.replyHint)"
+          :label="t(TEXTS.reply)"
+          :hint="t(TEXTS.replyHint)"
           :lines="3"
           :most="2000"
           optional
@@ -264,27 +263,27 @@ function quoteResolution(resolution: string): void {
           v-if="!isCompany && fields.text"
           v-model="fields.speaker"
           class="inline"
-          :label="say(T.replyAuthor)"
-          :hint="say(T.relayHint)"
+          :label="t(TEXTS.replyAuthor)"
+          :hint="t(TEXTS.relayHint)"
           :choices="parties"
         />
         <label v-if="!issue.withdrawn_at" class="tick"
-          ><input v-model="fields.closes" type="checkbox" />{{ say(issue.list ? T.markResolved : T.closeIssue) }}</label
+          ><input v-model="fields.closes" type="checkbox" />{{ t(issue.list ? TEXTS.markResolved : TEXTS.closeIssue) }}</label
         >
         <p v-if="fields.text && !fields.closes && !issue.withdrawn_at && !issue.list" class="hint">{{
-          say(T.dueRunsOn)
+          t(TEXTS.dueRunsOn)
         }}</p>
         <FormProblem :problem="problem" />
         <p class="hint"
-          >{{ say(T.publishedAtOnce) }} {{ say(isNotifiedBySms('issue') ? T.raiserIsTold : T.raiserIsNotTold) }}</p
+          >{{ t(TEXTS.publishedAtOnce) }} {{ t(isNotifiedBySms('issue') ? TEXTS.raiserIsTold : TEXTS.raiserIsNotTold) }}</p
         >
       </form>
     </div>
     <div v-if="canHandle" class="actions">
       <button type="submit" :form="formId" class="button main" :disabled="sending || !details.value">{{
-        say(currentIssue.state === 'new' ? T.takeUpAndPublish : T.saveAndPublish)
+        t(currentIssue.state === 'new' ? TEXTS.takeUpAndPublish : TEXTS.saveAndPublish)
       }}</button>
-      <button type="button" class="button" @click="close">{{ say(W.cancel) }}</button>
+      <button type="button" class="button" @click="close">{{ t(DESK_TEXTS.cancel) }}</button>
     </div>
   </DialogFrame>
 </template>

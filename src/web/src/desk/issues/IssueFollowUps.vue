@@ -2,14 +2,14 @@
 /** Shows an issue's follow-ups (meetings, surveys and polls), and the buttons that start one. */
 import { computed } from 'vue';
 import { useRouter } from 'vue-router';
-import type { Schema } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
-import { LINK_LABELS, STAGES } from '../../estate/issues/words.ts';
+import type { Schema } from '../../base/query.ts';
+import { LINK_LABELS, STAGES } from '../../community/issues/words.ts';
+import { t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
 import { tasksOf, usePlace } from '../work.ts';
 import { startIssueFollowUp, type FollowUpKind } from './follow-up.ts';
 import MeetingOutcome from './MeetingOutcome.vue';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community, issue } = defineProps<{
   community: string;
@@ -37,7 +37,7 @@ async function startFollowUp(kind: FollowUpKind): Promise<void> {
 <template>
   <template v-for="link in issue.links" :key="link.id">
     <p
-      ><RouterLink :to="linkUrl(link)">{{ say(LINK_LABELS[link.kind]) }}</RouterLink> · {{ say(STAGES[link.stage]) }}</p
+      ><RouterLink :to="linkUrl(link)">{{ t(LINK_LABELS[link.kind]) }}</RouterLink> · {{ t(STAGES[link.stage]) }}</p
     >
     <MeetingOutcome
       v-if="link.kind === 'meeting' && link.stage === 'ended'"
@@ -47,10 +47,10 @@ async function startFollowUp(kind: FollowUpKind): Promise<void> {
     />
   </template>
   <p v-if="canCreate && issue.state === 'open'">
-    <span class="soft">{{ say(T.followUps) }}</span>
+    <span class="soft">{{ t(TEXTS.followUps) }}</span>
     <template v-for="kind in kinds" :key="kind"
       >{{ ' '
-      }}<button type="button" class="small-button" @click="startFollowUp(kind)">{{ say(T[kind]) }}</button></template
+      }}<button type="button" class="small-button" @click="startFollowUp(kind)">{{ t(TEXTS[kind]) }}</button></template
     >
   </p>
 </template>

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /** A photo of an issue. Loading it writes an audit entry. */
 import { onBeforeUnmount } from 'vue';
-import { ask } from '../../base/asked.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { useQuery } from '../../base/query.ts';
 import { download } from '../client.ts';
 
 const { path } = defineProps<{ path: string; name: string }>();
 let objectUrl = '';
-const photo = ask(async () => (objectUrl = URL.createObjectURL(await download(path))));
+const photo = useQuery(async () => (objectUrl = URL.createObjectURL(await download(path))));
 onBeforeUnmount(() => URL.revokeObjectURL(objectUrl));
 </script>
 

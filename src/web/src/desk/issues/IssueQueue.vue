@@ -1,20 +1,19 @@
 <script setup lang="ts">
 /** Lists the issues that the user handles, or the objections to one consultation. Each opens in a dialog. */
 import { ref, shallowRef } from 'vue';
-import { said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import MoreRows from '../../base/parts/MoreRows.vue';
-import { formatIssueNumber } from '../../estate/issues/issue.ts';
-import StateTag from '../../estate/issues/StateTag.vue';
-import { PARTIES, T as PUBLIC } from '../../estate/issues/words.ts';
+import type { Schema } from '../../base/query.ts';
+import { formatIssueNumber } from '../../community/issues/issue.ts';
+import StateTag from '../../community/issues/StateTag.vue';
+import { PARTIES, TEXTS as PUBLIC } from '../../community/issues/words.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { dayNamed } from '../calendar.ts';
 import { api, read } from '../client.ts';
-import { T as OBJECTION } from '../objections/words.ts';
+import { TEXTS as OBJECTION } from '../objections/words.ts';
 import { tell } from '../told.ts';
 import { loadWork } from '../work.ts';
 import IssueDialog from './IssueDialog.vue';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 import './issues.css';
 
 type Issue = Schema<'HandledIssue'>;
@@ -46,9 +45,9 @@ async function close(isChanged: boolean): Promise<void> {
 }
 async function showDone({ number }: Issue): Promise<void> {
   tell(
-    said(
-      `${formatIssueNumber(number).zh}：${T.issuePublished.zh}`,
-      `${formatIssueNumber(number).en}: ${T.issuePublished.en}`,
+    bilingual(
+      `${formatIssueNumber(number).zh}：${TEXTS.issuePublished.zh}`,
+      `${formatIssueNumber(number).en}: ${TEXTS.issuePublished.en}`,
     ),
   );
   await close(true);
@@ -60,11 +59,11 @@ const hasNewAddition = ({ added_at: addedAt, replies, state }: Issue): boolean =
 
 const describeIssue = ({ number, name, party, due, first_due: firstDue, state }: Issue): string =>
   [
-    say(formatIssueNumber(number)),
+    t(formatIssueNumber(number)),
     name,
-    party && !isCompany && say(PARTIES[party]),
-    state !== 'closed' && `${say(PUBLIC.answerDue)} ${say(dayNamed(due))}`,
-    firstDue && `${say(PUBLIC.firstDue)} ${say(dayNamed(firstDue))}`,
+    party && !isCompany && t(PARTIES[party]),
+    state !== 'closed' && `${t(PUBLIC.answerDue)} ${t(dayNamed(due))}`,
+    firstDue && `${t(PUBLIC.firstDue)} ${t(dayNamed(firstDue))}`,
   ]
     .filter(Boolean)
     .join(' · ');
@@ -73,10 +72,10 @@ const describeIssue = ({ number, name, party, due, first_due: firstDue, state }:
 <template>
   <p v-if="!list">
     <button type="button" class="small-button" :aria-pressed="!showsClosed" @click="showsClosed = false">{{
-      say(T.inProgress)
+      t(TEXTS.inProgress)
     }}</button>
     <button type="button" class="small-button" :aria-pressed="showsClosed" @click="showsClosed = true">{{
-      say(T.closedIssues)
+      t(TEXTS.closedIssues)
     }}</button>
   </p>
   <MoreRows :key="`${reloadCount} ${showsClosed}`" :page="loadPage">
@@ -85,18 +84,18 @@ const describeIssue = ({ number, name, party, due, first_due: firstDue, state }:
         <li v-for="issue in rows" :key="issue.number">
           <div class="grow">
             <strong v-if="issue.summary" lang="zh-CN">{{ issue.summary }}</strong>{{ ' '
-            }}<span v-if="issue.list && !list" class="tag">{{ say(T.objection) }}</span>{{ ' '
+            }}<span v-if="issue.list && !list" class="tag">{{ t(TEXTS.objection) }}</span>{{ ' '
             }}<small :class="{ apart: issue.summary }">{{ describeIssue(issue) }}</small>
           </div>
-          <span v-if="hasNewAddition(issue)" class="tag warn">{{ say(OBJECTION.addedTo) }}</span>
+          <span v-if="hasNewAddition(issue)" class="tag warn">{{ t(OBJECTION.addedTo) }}</span>
           <StateTag :issue="issue" />
           <button type="button" class="small-button" @click="selectedIssue = issue">{{
-            say({ new: T.readAndTakeUp, open: T.readAndAnswer, closed: T.viewIssue }[issue.state])
+            t({ new: TEXTS.readAndTakeUp, open: TEXTS.readAndAnswer, closed: TEXTS.viewIssue }[issue.state])
           }}</button>
         </li>
       </ul>
     </template>
-    <template #none><p v-if="!list" class="empty">{{ say(showsClosed ? T.noneClosed : T.noOpenIssues) }}</p></template>
+    <template #none><p v-if="!list" class="empty">{{ t(showsClosed ? TEXTS.noneClosed : TEXTS.noOpenIssues) }}</p></template>
   </MoreRows>
   <IssueDialog
     v-if="selectedIssue"

@@ -1,19 +1,19 @@
 <script setup lang="ts">
 /** The objections to a consultation. They are shown separately from its result. */
 import { computed, ref, shallowRef } from 'vue';
-import type { Schema } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
-import { describeObjectionCounts } from '../../estate/issues/issue.ts';
-import { T as PUBLIC } from '../../estate/issues/words.ts';
-import { T as OBJECTION } from '../objections/words.ts';
+import type { Schema } from '../../base/query.ts';
+import { describeObjectionCounts } from '../../community/issues/issue.ts';
+import { TEXTS as PUBLIC } from '../../community/issues/words.ts';
+import { t } from '../../i18n/index.ts';
+import { TEXTS as OBJECTION } from '../objections/words.ts';
 import { rolesIn, usePlace } from '../work.ts';
 import EnterDialog from './EnterDialog.vue';
 import IssueQueue from './IssueQueue.vue';
 import { SCREENS } from './screens.ts';
 
 defineProps<{ community: string; list: string }>();
-const { community: estate } = usePlace();
-const canHandle = computed(() => rolesIn(estate.value).some((role) => SCREENS[0]?.roles.includes(role)));
+const { community: communityWork } = usePlace();
+const canHandle = computed(() => rolesIn(communityWork.value).some((role) => SCREENS[0]?.roles.includes(role)));
 const counts = shallowRef<Schema<'IssueFigures'>>();
 const showsEnterDialog = ref(false);
 /** Used as a `key`: incrementing it reloads the objections. */
@@ -23,11 +23,11 @@ const reloadCount = ref(0);
 <template>
   <section v-if="canHandle" class="card">
     <header v-if="counts"
-      ><h2>{{ say(describeObjectionCounts(counts)) }}</h2><p>{{ say(PUBLIC.objectionNote) }}</p></header
+      ><h2>{{ t(describeObjectionCounts(counts)) }}</h2><p>{{ t(PUBLIC.objectionNote) }}</p></header
     >
     <IssueQueue :key="reloadCount" :community="community" :list="list" @counted="counts = $event" />
-    <button v-if="!estate?.rehearsal_of" type="button" class="small-button" @click="showsEnterDialog = true">{{
-      say(OBJECTION.enter)
+    <button v-if="!communityWork?.rehearsal_of" type="button" class="small-button" @click="showsEnterDialog = true">{{
+      t(OBJECTION.enter)
     }}</button>
     <EnterDialog
       v-if="showsEnterDialog"

@@ -1,15 +1,15 @@
 <script setup lang="ts">
 /** Warns if nobody from the responsible party has an account, because nobody could then answer the issue. */
 import { computed } from 'vue';
-import { ask } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
-import type { Party } from '../../estate/issues/issue.ts';
-import { PARTIES } from '../../estate/issues/words.ts';
+import { useQuery } from '../../base/query.ts';
+import type { Party } from '../../community/issues/issue.ts';
+import { PARTIES } from '../../community/issues/words.ts';
+import { t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
 import { grantable, readCompany, readStaff } from '../people/staff.ts';
 import type { Grant } from '../screen.ts';
 import { rolesIn, usePlace } from '../work.ts';
-import { T, describeMissingAccount } from './words.ts';
+import { describeMissingAccount, TEXTS } from './words.ts';
 
 const { community, party } = defineProps<{ community: string; party: Party | '' }>();
 /** The role that a party's staff need in order to see the issue. */
@@ -19,7 +19,7 @@ const PARTY_ROLES: Readonly<Partial<Record<Party | '', Grant>>> = {
   party_branch: 'supervisor',
 };
 const context = usePlace();
-const staff = ask(async () => (await Promise.all([readStaff(community), readCompany(community)])).flat());
+const staff = useQuery(async () => (await Promise.all([readStaff(community), readCompany(community)])).flat());
 const missingRole = computed(() => {
   const partyRole = PARTY_ROLES[party];
   return staff.value?.every(({ role }) => role !== partyRole) ? partyRole : undefined;
@@ -28,14 +28,14 @@ const missingRole = computed(() => {
 
 <template>
   <p v-if="party && missingRole" class="panel warn" role="status">
-    {{ say(describeMissingAccount(PARTIES[party])) }}
+    {{ t(describeMissingAccount(PARTIES[party])) }}
     <RouterLink
       v-if="grantable(rolesIn(context.community.value)).includes(missingRole)"
       :to="linkTo('people', community)"
       >{{
-        say(T.goToInvite)
+        t(TEXTS.goToInvite)
       }}</RouterLink
     >
-    <template v-else>{{ say(missingRole === 'supervisor' ? T.operatorInvites : T.chairInvites) }}</template>
+    <template v-else>{{ t(missingRole === 'supervisor' ? TEXTS.operatorInvites : TEXTS.chairInvites) }}</template>
   </p>
 </template>

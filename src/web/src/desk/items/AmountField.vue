@@ -4,10 +4,9 @@
  * form from being submitted.
  */
 import { computed, ref, useTemplateRef, watch, watchPostEffect, type ComponentPublicInstance } from 'vue';
-import { said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
 import { money } from '../../base/money.ts';
 import TextField from '../../base/parts/TextField.vue';
+import { bilingual, t } from '../../i18n/index.ts';
 import { readAmount, readBalance, writeAmount } from './amount.ts';
 
 const {
@@ -27,12 +26,12 @@ const {
 }>();
 const amount = defineModel<number | null>({ required: true });
 
-const EXAMPLE = said('例：12,000 或 1.2万', 'For example: 12,000');
+const EXAMPLE = bilingual('例：12,000 或 1.2万', 'For example: 12,000');
 const ERRORS = {
-  form: said('看不懂这个金额。请只写一个数，例如 12,000 或 1.2万', 'Enter a single number, such as 12,000'),
-  fraction: said('金额最多写到分，例如 12,000.50', 'An amount has at most two decimals, such as 12,000.50'),
-  zero: said('金额要大于 0；不涉及钱的，请留空', 'The amount must be more than 0; leave it empty if nothing is paid'),
-  large: said('金额太大，请核对单位：这里填的是元', 'The amount is too large; check that it is in yuan'),
+  form: bilingual('看不懂这个金额。请只写一个数，例如 12,000 或 1.2万', 'Enter a single number, such as 12,000'),
+  fraction: bilingual('金额最多写到分，例如 12,000.50', 'An amount has at most two decimals, such as 12,000.50'),
+  zero: bilingual('金额要大于 0；不涉及钱的，请留空', 'The amount must be more than 0; leave it empty if nothing is paid'),
+  large: bilingual('金额太大，请核对单位：这里填的是元', 'The amount is too large; check that it is in yuan'),
 };
 
 const text = ref(writeAmount(amount.value));
@@ -41,8 +40,8 @@ const parsed = computed(() => {
   return balance && 'fault' in result && result.fault === 'zero' ? { fen: 0 } : result;
 });
 const fen = computed(() => ('fen' in parsed.value ? parsed.value.fen : null));
-const errorMessage = computed(() => ('fault' in parsed.value ? say(ERRORS[parsed.value.fault]) : ''));
-const preview = computed(() => (fen.value === null ? say(EXAMPLE) : `= ${say(money(fen.value))}`));
+const errorMessage = computed(() => ('fault' in parsed.value ? t(ERRORS[parsed.value.fault]) : ''));
+const preview = computed(() => (fen.value === null ? t(EXAMPLE) : `= ${t(money(fen.value))}`));
 
 watch(fen, () => (amount.value = fen.value));
 watch(amount, () => {

@@ -3,27 +3,26 @@
  * Previews the ballot with the wording and order that owners will see. The real voting page needs a voting slip and an
  * open poll, so this screen reuses only its texts (`vote/words.ts`).
  */
-import { chineseOnly, said, type Said } from '../../audit/said.ts';
-import { ask, type Schema } from '../../base/asked.ts';
 import { buildingOf } from '../../base/candidate.ts';
-import { say } from '../../base/lang.ts';
 import { money } from '../../base/money.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
+import { bilingual, chineseOnly, t, type Bilingual } from '../../i18n/index.ts';
 import { answerSaid } from '../../vote/asks.ts';
-import { T as ITEM } from '../../vote/parts/item-words.ts';
-import { W } from '../../vote/words.ts';
+import { TEXTS as ITEM } from '../../vote/parts/item-words.ts';
+import { W as VOTE_TEXTS } from '../../vote/words.ts';
 import AnnexLinks from '../annexes/AnnexLinks.vue';
 import { api, read } from '../client.ts';
-import { T as EXTENT } from '../extent/words.ts';
+import { TEXTS as SCOPE } from '../scope/words.ts';
 import { linkTo } from '../link.ts';
 import './items.css';
-import { O } from './offer-words.ts';
+import { OFFER_TEXTS } from './offer-words.ts';
 import OffersPart from './OffersPart.vue';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const params = { path: { community, poll } };
-const ballotQuery = ask(async () => {
+const ballotQuery = useQuery(async () => {
   const [pollDetails, { rules }] = await Promise.all([
     read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })),
     read(api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params })),
@@ -33,7 +32,7 @@ const ballotQuery = ask(async () => {
   return {
     pollDetails,
     questions: pollDetails.items.flatMap(toBallotPages),
-    final: W.final[revoteRule === 'once' || revoteRule === 'until_close' ? revoteRule : 'no'],
+    final: VOTE_TEXTS.final[revoteRule === 'once' || revoteRule === 'until_close' ? revoteRule : 'no'],
   };
 });
 
@@ -72,29 +71,29 @@ function toBallotPages(item: Schema<'PollItem'>): BallotPage[] {
 
 const ANSWERS = [chineseOnly('同意'), chineseOnly('反对'), chineseOnly('弃权')].map((answer) => answerSaid(answer));
 const LAST_ANSWERS = [chineseOnly('都不同意'), chineseOnly('弃权')].map((answer) => answerSaid(answer));
-const describeLimit = (limit: number): Said => said(`（最多选 ${limit} 人）`, ` (at most ${limit})`);
+const describeLimit = (limit: number): Bilingual => bilingual(`（最多选 ${limit} 人）`, ` (at most ${limit})`);
 const answersOf = ({ item }: BallotPage) =>
-  item?.type === 'choice' ? [...item.offers.map(({ name }) => said(name, name)), ...LAST_ANSWERS] : ANSWERS;
+  item?.type === 'choice' ? [...item.offers.map(({ name }) => bilingual(name, name)), ...LAST_ANSWERS] : ANSWERS;
 
 /** The ballot adds the building if two candidates share a name. */
 const labelOf = ({ name, building }: Schema<'Candidate'>, all: readonly Schema<'Candidate'>[]): string =>
   all.filter((other) => other.name === name).length > 1 ? `${name}（${building}）` : name;
 const describeCandidate = (candidate: Schema<'Candidate'>): string =>
-  [buildingOf(candidate), `${candidate.age_band} ${say(ITEM.age)}`, candidate.political_status, candidate.occupation]
+  [buildingOf(candidate), `${candidate.age_band} ${t(ITEM.age)}`, candidate.political_status, candidate.occupation]
     .filter(Boolean)
     .join(' · ');
 </script>
 
 <template>
-  <p class="back"><RouterLink :to="linkTo('items', community, poll)">← {{ say(T.back) }}</RouterLink></p>
-  <h1>{{ say(T.ballotHeading) }}</h1>
-  <p v-if="!ballotQuery.value?.pollDetails.paper_only" class="soft">{{ say(T.ballotNote) }}</p>
+  <p class="back"><RouterLink :to="linkTo('items', community, poll)">← {{ t(TEXTS.back) }}</RouterLink></p>
+  <h1>{{ t(TEXTS.ballotHeading) }}</h1>
+  <p v-if="!ballotQuery.value?.pollDetails.paper_only" class="soft">{{ t(TEXTS.ballotNote) }}</p>
   <AskedPart v-slot="{ value: { pollDetails, questions, final } }" :asked="ballotQuery">
     <div class="ballot">
       <p lang="zh-CN"><strong>{{ pollDetails.title }}</strong></p>
-      <p v-if="pollDetails.extent">{{ say(EXTENT.named(pollDetails.extent)) }}</p>
+      <p v-if="pollDetails.extent">{{ t(SCOPE.named(pollDetails.extent)) }}</p>
       <p v-if="!pollDetails.meeting && pollDetails.items.some(({ type }) => type === 'choice')" class="panel">{{
-        say(O.order)
+        t(OFFER_TEXTS.order)
       }}</p>
       <section
         v-for="(question, index) in questions"
@@ -102,17 +101,17 @@ const describeCandidate = (candidate: Schema<'Candidate'>): string =>
         class="card ballot-page"
         :aria-labelledby="`question-${index}`"
       >
-        <p class="soft">{{ say(W.step(index + 1, questions.length)) }}</p>
+        <p class="soft">{{ t(VOTE_TEXTS.step(index + 1, questions.length)) }}</p>
         <h2 :id="`question-${index}`"
           ><span lang="zh-CN">{{ question.title }}</span
-          ><template v-if="question.most > 0">{{ say(describeLimit(question.most)) }}</template></h2
+          ><template v-if="question.most > 0">{{ t(describeLimit(question.most)) }}</template></h2
         >
         <details v-if="question.text">
-          <summary>{{ say(ITEM.wholeText) }}</summary>
+          <summary>{{ t(ITEM.wholeText) }}</summary>
           <p class="full-text" lang="zh-CN">{{ question.text }}</p>
         </details>
         <p v-if="question.item?.type === 'matter' && question.item.amount"
-          ><strong>{{ say(money(question.item.amount)) }}</strong></p
+          ><strong>{{ t(money(question.item.amount)) }}</strong></p
         >
         <AnnexLinks :community="community" :annexes="question.item?.annexes" />
         <OffersPart
@@ -120,7 +119,7 @@ const describeCandidate = (candidate: Schema<'Candidate'>): string =>
           :columns="question.item.columns"
           :offers="question.item.offers"
         />
-        <p v-if="question.waits" class="panel">{{ say(T.candidatesLater) }}</p>
+        <p v-if="question.waits" class="panel">{{ t(TEXTS.candidatesLater) }}</p>
         <div v-for="(candidate, position) in question.candidates" :key="position" class="ballot-answer">
           <span v-if="question.most > 0" class="ballot-mark several" aria-hidden="true"></span>
           <img
@@ -137,7 +136,7 @@ const describeCandidate = (candidate: Schema<'Candidate'>): string =>
             <small>{{ describeCandidate(candidate) }}</small>
             <details v-if="candidate.resume || candidate.plans">
               <summary
-                >{{ say(ITEM.resume) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ candidate.name }}</span></summary
+                >{{ t(ITEM.resume) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ candidate.name }}</span></summary
               >
               <p class="full-text" lang="zh-CN">{{ [candidate.resume, candidate.plans].filter(Boolean).join('\n') }}</p>
             </details>
@@ -145,17 +144,17 @@ const describeCandidate = (candidate: Schema<'Candidate'>): string =>
         </div>
         <p v-if="question.most > 0" class="ballot-answer"
           ><span class="ballot-mark several" aria-hidden="true"></span
-          ><span>{{ say(ITEM.blank) }}<br /><small>{{ say(ITEM.blankHint) }}</small></span></p
+          ><span>{{ t(ITEM.blank) }}<br /><small>{{ t(ITEM.blankHint) }}</small></span></p
         >
         <template v-else>
           <p v-for="answer in answersOf(question)" :key="answer.zh" class="ballot-answer"
-            ><span class="ballot-mark" aria-hidden="true"></span><strong>{{ say(answer) }}</strong></p
+            ><span class="ballot-mark" aria-hidden="true"></span><strong>{{ t(answer) }}</strong></p
           >
         </template>
       </section>
       <section v-if="!pollDetails.paper_only" class="card ballot-page">
-        <h2>{{ say(W.review) }}</h2>
-        <p>{{ say(final) }}</p>
+        <h2>{{ t(VOTE_TEXTS.review) }}</h2>
+        <p>{{ t(final) }}</p>
       </section>
     </div>
   </AskedPart>

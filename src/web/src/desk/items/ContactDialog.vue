@@ -1,17 +1,17 @@
 <script setup lang="ts">
 /** Edits the contact for owners, which appears on slips, notices and the voting page. */
-import type { Schema } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read, readVersion, type Versioned } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { sourceOf, useEdition } from '../parts/edition.ts';
 import StaleNote from '../parts/StaleNote.vue';
-import { W } from '../words.ts';
+import { DESK_TEXTS } from '../words.ts';
 import { checkMobile } from './contact.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community, poll, own } = defineProps<{ community: string; poll: string; own: Versioned<Schema<'Poll'>> }>();
 defineEmits<{ close: []; done: [] }>();
@@ -28,7 +28,7 @@ const toVersionedFields = ({ value, version }: Versioned<Schema<'Poll'>>): Versi
   version,
 });
 const listLines = ({ name, phone, place, hours, boxes }: Fields): string[] =>
-  [name, phone, place, hours, boxes && say(T.boxesSaid) + boxes].filter(Boolean);
+  [name, phone, place, hours, boxes && t(TEXTS.boxesSaid) + boxes].filter(Boolean);
 
 const initialFields = fieldsOf(own.value);
 const draft = useDraft(`poll/${poll}/contact`, { ...initialFields, from: sourceOf(initialFields) });
@@ -69,20 +69,20 @@ async function saveContact(): Promise<void> {
 <template>
   <FormDialog
     v-slot="{ wrong, problem }"
-    :heading="say(T.contact)"
+    :heading="t(TEXTS.contact)"
     :submit="saveContact"
-    :button="say(W.save)"
+    :button="t(DESK_TEXTS.save)"
     custom-problem
     @done="$emit('done')"
     @close="$emit('close')"
   >
     <StaleNote v-if="theirs" :theirs="listLines(theirs)" :mine="listLines(draft.fields)" @take="take" />
     <FormProblem v-if="problem?.code !== 'stale'" :problem="problem" />
-    <p class="soft">{{ say(T.contactPublic) }}</p>
+    <p class="soft">{{ t(TEXTS.contactPublic) }}</p>
     <TextField
       v-model="draft.fields.name"
-      :label="say(T.name)"
-      :hint="say(T.nameHint)"
+      :label="t(TEXTS.name)"
+      :hint="t(TEXTS.nameHint)"
       :most="19"
       :wrong="wrong['name']"
     />
@@ -90,30 +90,30 @@ async function saveContact(): Promise<void> {
       v-model="draft.fields.phone"
       type="tel"
       inputmode="tel"
-      :label="say(T.phone)"
-      :hint="say(T.phoneHint)"
+      :label="t(TEXTS.phone)"
+      :hint="t(TEXTS.phoneHint)"
       :most="19"
       :wrong="wrong['phone']"
     />
     <TextField
       v-model="draft.fields.place"
-      :label="say(T.place)"
-      :hint="say(T.placeHint)"
+      :label="t(TEXTS.place)"
+      :hint="t(TEXTS.placeHint)"
       :most="40"
       :wrong="wrong['place']"
     />
     <TextField
       v-model="draft.fields.hours"
-      :label="say(T.hours)"
-      :hint="say(T.hoursHint)"
+      :label="t(TEXTS.hours)"
+      :hint="t(TEXTS.hoursHint)"
       :most="40"
       :wrong="wrong['hours']"
       optional
     />
     <TextField
       v-model="draft.fields.boxes"
-      :label="say(T.boxes)"
-      :hint="say(T.boxesHint)"
+      :label="t(TEXTS.boxes)"
+      :hint="t(TEXTS.boxesHint)"
       :lines="3"
       :wrong="wrong['boxes']"
       optional

@@ -2,10 +2,10 @@
 /** The form for editing a poll's questions. It restores any unsaved draft. */
 import { computed } from 'vue';
 import { useRouter } from 'vue-router';
-import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read, readVersion, type Versioned } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { linkTo } from '../link.ts';
@@ -13,13 +13,13 @@ import { sourceOf, useEdition } from '../parts/edition.ts';
 import StaleNote from '../parts/StaleNote.vue';
 import { tell } from '../told.ts';
 import { loadWork } from '../work.ts';
-import { W } from '../words.ts';
+import { DESK_TEXTS } from '../words.ts';
 import { listPollLines } from './difference.ts';
 import PollForm from './PollForm.vue';
 import { bodyOf, textOf, type PollText } from './questions.ts';
 import { alternatesAllowed, seatsAllowed } from './rules.ts';
 import { COMMITTEE } from './subjects.ts';
-import { describeSeatChange, describeSeatCounts, T } from './words.ts';
+import { describeSeatChange, describeSeatCounts, TEXTS } from './words.ts';
 
 const { community, poll, own, rules } = defineProps<{
   community: string;
@@ -78,7 +78,7 @@ const saveChanges = (): Promise<void> =>
 
     await loadWork();
     await leave();
-    tell(T.saved);
+    tell(TEXTS.saved);
   });
 </script>
 
@@ -94,9 +94,9 @@ const saveChanges = (): Promise<void> =>
       :is-run-off="own.value.follows !== undefined"
     />
     <div class="actions kept">
-      <p v-if="promisedSeats" class="panel warn" role="status">{{ say(describeSeatChange(promisedSeats)) }}</p>
-      <button type="submit" class="button main" :disabled="sending">{{ say(W.save) }}</button>
-      <button type="button" class="button" @click="leave">{{ say(W.cancel) }}</button>
+      <p v-if="promisedSeats" class="panel warn" role="status">{{ t(describeSeatChange(promisedSeats)) }}</p>
+      <button type="submit" class="button main" :disabled="sending">{{ t(DESK_TEXTS.save) }}</button>
+      <button type="button" class="button" @click="leave">{{ t(DESK_TEXTS.cancel) }}</button>
     </div>
   </form>
 </template>

@@ -1,15 +1,15 @@
 <script setup lang="ts">
 /** Changes the questions of a poll. */
-import { ask } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { useQuery } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read, readVersion } from '../client.ts';
 import EditForm from './EditForm.vue';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const params = { path: { community, poll } };
-const pollQuery = ask(async () => {
+const pollQuery = useQuery(async () => {
   const [own, { rules }] = await Promise.all([
     readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })),
     read(api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params })),
@@ -19,7 +19,7 @@ const pollQuery = ask(async () => {
 </script>
 
 <template>
-  <h1>{{ say(T.editHeading) }}</h1>
+  <h1>{{ t(TEXTS.editHeading) }}</h1>
   <AskedPart v-slot="{ value }" :asked="pollQuery"
     ><EditForm :community="community" :poll="poll" :own="value.own" :rules="value.rules" /></AskedPart
   >

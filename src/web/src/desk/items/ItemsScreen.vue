@@ -2,23 +2,23 @@
 /** The overview of a poll's questions, contact and main rules (表决事项与规则). */
 import { computed, ref } from 'vue';
 import { listAnnexes } from '../../base/annex.ts';
-import { ask, type Schema } from '../../base/asked.ts';
 import { choiceRuleSaid } from '../../base/choice.ts';
 import { CONVENERS } from '../../base/conveners.ts';
-import { say } from '../../base/lang.ts';
 import { hasShares, isShared, money } from '../../base/money.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
 import { withRelay } from '../../base/relay.ts';
 import { hasPublicAddress, hasSms } from '../../base/service.ts';
+import { t } from '../../i18n/index.ts';
 import { describePrintedCopies } from '../annexes/annexes.ts';
 import AnnexLinks from '../annexes/AnnexLinks.vue';
 import { api, read, readVersion } from '../client.ts';
-import { hasParts } from '../extent/extent.ts';
-import SharesCard from '../extent/SharesCard.vue';
-import { T as EXTENT } from '../extent/words.ts';
+import { hasParts } from '../scope/scope.ts';
+import SharesCard from '../scope/SharesCard.vue';
+import { TEXTS as SCOPE } from '../scope/words.ts';
 import { linkTo } from '../link.ts';
 import { findPollGaps, hasGap, namesPreparatoryGroup } from '../next-vote/leftovers.ts';
-import { describeUnfilledGaps, T as NEXT } from '../next-vote/words.ts';
+import { describeUnfilledGaps, TEXTS as NEXT } from '../next-vote/words.ts';
 import PageActions from '../parts/PageActions.vue';
 import { tell } from '../told.ts';
 import { isInGroup, rolesIn, usePlace } from '../work.ts';
@@ -26,13 +26,13 @@ import { COLON } from '../words.ts';
 import ContactDialog from './ContactDialog.vue';
 import './items.css';
 import { isModel } from './models.ts';
-import { O } from './offer-words.ts';
+import { OFFER_TEXTS } from './offer-words.ts';
 import { lacksOffers, MIN_OFFERS } from './offers.ts';
 import OffersPart from './OffersPart.vue';
 import { summaryOf } from './rules.ts';
 import { describeItemMajority } from './subjects.ts';
 import VotingMethodCard from './VotingMethodCard.vue';
-import { describeSeatCounts, T } from './words.ts';
+import { describeSeatCounts, TEXTS } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const params = { path: { community, poll } };
@@ -61,7 +61,7 @@ async function needsScopeWarning({ state, extent, items }: Schema<'Poll'>): Prom
   );
 }
 
-const screenQuery = ask(async () => {
+const screenQuery = useQuery(async () => {
   const [own, { rules }] = await Promise.all([
     readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })),
     read(api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params })),
@@ -89,63 +89,63 @@ const isContactDialogOpen = ref(false);
 async function onContactSaved(): Promise<void> {
   isContactDialogOpen.value = false;
   await screenQuery.again();
-  tell(T.saved);
+  tell(TEXTS.saved);
 }
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.heading) }}</h1>
+  <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
   <AskedPart v-slot="{ value: { own, rules, warnings, allPay } }" :asked="screenQuery">
     <p class="soft">{{
-      say(
+      t(
         changeable
           ? own.value.follows
-            ? O.fixed
-            : T.changeable
+            ? OFFER_TEXTS.fixed
+            : TEXTS.changeable
           : own.value.state === 'cancelled'
-            ? T.cancelled
-            : T.fixed,
+            ? TEXTS.cancelled
+            : TEXTS.fixed,
       )
     }}</p>
     <p v-if="hasGap(own.value)" class="panel warn"
-      >{{ say(NEXT.unfilled) }} <strong>{{ say(describeUnfilledGaps(findPollGaps(own.value))) }}</strong></p
+      >{{ t(NEXT.unfilled) }} <strong>{{ t(describeUnfilledGaps(findPollGaps(own.value))) }}</strong></p
     >
     <div v-for="warning in warnings" :key="warning.code" class="panel warn">
-      <p><strong>{{ say(warning.words) }}</strong></p>
-      <p v-if="warning.code === 'unreachable' && changeable">{{ say(T.unreachable) }}</p>
+      <p><strong>{{ t(warning.words) }}</strong></p>
+      <p v-if="warning.code === 'unreachable' && changeable">{{ t(TEXTS.unreachable) }}</p>
     </div>
 
     <VotingMethodCard v-if="hasLimitedVotingMethods" :poll="own" :may-edit="canEdit" @changed="screenQuery.again()" />
     <div class="grid items">
       <section class="card">
-        <h2>{{ say(T.asked) }}</h2>
-        <p v-if="own.value.extent"><strong>{{ say(EXTENT.named(own.value.extent)) }}</strong></p>
-        <p v-else-if="allPay" class="panel warn">{{ say(EXTENT.allPay) }}</p>
-        <p v-if="own.value.items.length === 0" class="empty">{{ say(T.none) }}</p>
+        <h2>{{ t(TEXTS.asked) }}</h2>
+        <p v-if="own.value.extent"><strong>{{ t(SCOPE.named(own.value.extent)) }}</strong></p>
+        <p v-else-if="allPay" class="panel warn">{{ t(SCOPE.allPay) }}</p>
+        <p v-if="own.value.items.length === 0" class="empty">{{ t(TEXTS.none) }}</p>
         <ol class="list asked">
           <li v-for="(item, index) in own.value.items" :key="item.title">
             <span class="tile good" aria-hidden="true">{{ index + 1 }}</span>
             <div class="grow">
               <strong lang="zh-CN">{{ item.title }}</strong>
-              <p v-if="item.type === 'committee'">{{ say(describeSeatCounts(item.seats, item.alternates)) }}</p>
-              <p v-if="item.type === 'matter' && item.amount">{{ say(money(item.amount)) }}</p>
+              <p v-if="item.type === 'committee'">{{ t(describeSeatCounts(item.seats, item.alternates)) }}</p>
+              <p v-if="item.type === 'matter' && item.amount">{{ t(money(item.amount)) }}</p>
               <template v-if="item.type === 'choice'">
                 <p
-                  >{{ say(choiceRuleSaid(item.majority, own.value.follows !== undefined)) }}
-                  {{ say(own.value.meeting ? O.ordered : O.order) }}</p
+                  >{{ t(choiceRuleSaid(item.majority, own.value.follows !== undefined)) }}
+                  {{ t(own.value.meeting ? OFFER_TEXTS.ordered : OFFER_TEXTS.order) }}</p
                 >
-                <div v-if="item.offers.length < MIN_OFFERS && changeable" class="panel warn">{{ say(O.tooFew) }}</div>
+                <div v-if="item.offers.length < MIN_OFFERS && changeable" class="panel warn">{{ t(OFFER_TEXTS.tooFew) }}</div>
                 <OffersPart v-if="item.offers.length > 0" :columns="item.columns" :offers="item.offers" />
               </template>
-              <p v-else>{{ say(describeItemMajority(item)) }}</p>
-              <div v-if="isTextMissing(item) && changeable" class="panel warn">{{ say(T.document) }}</div>
+              <p v-else>{{ t(describeItemMajority(item)) }}</p>
+              <div v-if="isTextMissing(item) && changeable" class="panel warn">{{ t(TEXTS.document) }}</div>
               <div v-else-if="isModel(item) && changeable" class="panel warn small"
-                >{{ say(T.isModel) }}{{
-                  item.type === 'matter' && item.subject === 'rules_of_procedure' ? say(T.evidenceClause) : ''
+                >{{ t(TEXTS.isModel) }}{{
+                  item.type === 'matter' && item.subject === 'rules_of_procedure' ? t(TEXTS.evidenceClause) : ''
                 }}</div
               >
               <details v-if="item.text">
-                <summary>{{ say(T.whole) }}</summary>
+                <summary>{{ t(TEXTS.whole) }}</summary>
                 <div class="full-text" lang="zh-CN">{{ item.text }}</div>
               </details>
               <AnnexLinks v-if="item.type !== 'committee'" :community="community" :annexes="item.annexes" />
@@ -154,30 +154,30 @@ async function onContactSaved(): Promise<void> {
         </ol>
         <AnnexLinks :community="community" :annexes="own.value.annexes" />
         <p v-if="canEditContact && listAnnexes(own.value).length > 0" class="panel">{{
-          say(describePrintedCopies(own.value.contact?.place))
+          t(describePrintedCopies(own.value.contact?.place))
         }}</p>
         <RouterLink v-if="canEdit && changeable" class="button" :to="linkTo('items/edit', community, poll)">{{
-          say(own.value.follows ? O.editName : T.edit)
+          t(own.value.follows ? OFFER_TEXTS.editName : TEXTS.edit)
         }}</RouterLink>
-        <RouterLink class="button" :to="linkTo('items/ballot', community, poll)">{{ say(T.ballot) }}</RouterLink>
+        <RouterLink class="button" :to="linkTo('items/ballot', community, poll)">{{ t(TEXTS.ballot) }}</RouterLink>
       </section>
 
       <section class="card">
-        <h2>{{ say(T.contact) }}</h2>
+        <h2>{{ t(TEXTS.contact) }}</h2>
         <p
-          >{{ say(NEXT.convener) }}{{ say(COLON) }}{{
-            say(withRelay(CONVENERS[own.value.convener], own.value.relayed_by))
+          >{{ t(NEXT.convener) }}{{ t(COLON) }}{{
+            t(withRelay(CONVENERS[own.value.convener], own.value.relayed_by))
           }}</p
         >
-        <p v-if="canEditContact && namesPreparatoryGroup(own.value)" class="panel warn">{{ say(NEXT.staleContact) }}</p>
+        <p v-if="canEditContact && namesPreparatoryGroup(own.value)" class="panel warn">{{ t(NEXT.staleContact) }}</p>
         <p v-if="own.value.contact" lang="zh-CN">
           <strong>{{ own.value.contact.name }} {{ own.value.contact.phone }}</strong><br />
           {{ [own.value.contact.place, own.value.contact.hours].filter(Boolean).join(' · ') }}
           <template v-if="own.value.contact.boxes?.length"
-            ><br />{{ say(T.boxesSaid) }}{{ own.value.contact.boxes.join('、') }}</template
+            ><br />{{ t(TEXTS.boxesSaid) }}{{ own.value.contact.boxes.join('、') }}</template
           >
         </p>
-        <p v-else class="panel warn">{{ say(T.contactNone) }}</p>
+        <p v-else class="panel warn">{{ t(TEXTS.contactNone) }}</p>
         <button
           v-if="canEditContact"
           type="button"
@@ -185,13 +185,13 @@ async function onContactSaved(): Promise<void> {
           :class="{ main: !own.value.contact && !isIncomplete(own.value) }"
           @click="isContactDialogOpen = true"
           >{{
-            say(own.value.contact ? T.change : T.contactSet)
+            t(own.value.contact ? TEXTS.change : TEXTS.contactSet)
           }}</button
         >
       </section>
 
       <section class="card">
-        <h2>{{ say(T.rules) }}</h2>
+        <h2>{{ t(TEXTS.rules) }}</h2>
         <ul class="lines">
           <li
             v-for="(sentence, index) in summaryOf(
@@ -202,12 +202,12 @@ async function onContactSaved(): Promise<void> {
             )"
             :key="index"
             >{{
-              say(sentence)
+              t(sentence)
             }}</li
           >
         </ul>
         <RouterLink class="button" :to="linkTo('rules', community, poll)">{{
-          say(roles.includes('chair') && own.value.state === 'draft' ? T.rulesAll : T.rulesSee)
+          t(roles.includes('chair') && own.value.state === 'draft' ? TEXTS.rulesAll : TEXTS.rulesSee)
         }}</RouterLink>
       </section>
     </div>
@@ -217,10 +217,10 @@ async function onContactSaved(): Promise<void> {
 
     <PageActions v-if="canEdit && changeable">
       <RouterLink v-if="isIncomplete(own.value)" class="button main" :to="linkTo('items/edit', community, poll)">{{
-        say(T.finish)
+        t(TEXTS.finish)
       }}</RouterLink>
       <RouterLink v-else-if="own.value.contact" class="button main" :to="linkTo('', community, poll)">{{
-        say(T.next)
+        t(TEXTS.next)
       }}</RouterLink>
     </PageActions>
     <ContactDialog

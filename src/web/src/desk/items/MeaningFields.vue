@@ -1,20 +1,19 @@
 <script setup lang="ts">
 /** Asks what a question about the property company decides, or how a cost is divided. */
 import { computed, useId } from 'vue';
-import { said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
 import { isShared } from '../../base/money.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
+import { bilingual, t } from '../../i18n/index.ts';
 import { COMPANY_DECISIONS, SHARE_BASES, type CompanyDecision, type ShareBasis } from './meaning.ts';
 
-const T = {
-  decision: said('这一项定的是什么', 'What this item decides'),
-  decisionHint: said(
+const TEXTS = {
+  decision: bilingual('这一项定的是什么', 'What this item decides'),
+  decisionHint: bilingual(
     '通过以后，系统按这个提醒下一步。',
     'If it passes, you will be reminded of the steps that follow.',
   ),
-  basis: said('费用怎么分到各户', 'How the cost is divided'),
-  agreementHint: said(
+  basis: bilingual('费用怎么分到各户', 'How the cost is divided'),
+  agreementHint: bilingual(
     '请在下面附上约定的表。系统不再算各户出多少。',
     'Attach the agreed table below. Each flat’s share of the cost will not be calculated automatically.',
   ),
@@ -30,26 +29,26 @@ const basis = defineModel<ShareBasis>('basis', { required: true });
 
 const id = useId();
 const bases = computed(() =>
-  (['area', 'agreement'] as const).map((value) => ({ value, name: say(SHARE_BASES[value]) })),
+  (['area', 'agreement'] as const).map((value) => ({ value, name: t(SHARE_BASES[value]) })),
 );
 </script>
 
 <template>
   <div v-if="subject === 'property_company'" class="field">
-    <label :for="id">{{ say(T.decision) }}</label>
-    <p :id="`${id}-hint`" class="hint">{{ say(T.decisionHint) }}</p>
+    <label :for="id">{{ t(TEXTS.decision) }}</label>
+    <p :id="`${id}-hint`" class="hint">{{ t(TEXTS.decisionHint) }}</p>
     <select :id="id" v-model="decision" :aria-describedby="`${id}-hint`">
-      <option v-for="(name, value) in COMPANY_DECISIONS" :key="value" :value="value">{{ say(name) }}</option>
+      <option v-for="(name, value) in COMPANY_DECISIONS" :key="value" :value="value">{{ t(name) }}</option>
     </select>
   </div>
   <template v-else-if="isShared(subject)">
     <ChoiceField
       v-model="basis"
       class="inline"
-      :label="say(T.basis)"
+      :label="t(TEXTS.basis)"
       :choices="bases"
       :wrong="wrong('meaning/share_basis')"
     />
-    <p v-if="basis === 'agreement'" class="panel">{{ say(T.agreementHint) }}</p>
+    <p v-if="basis === 'agreement'" class="panel">{{ t(TEXTS.agreementHint) }}</p>
   </template>
 </template>

@@ -2,16 +2,15 @@
 /** Creates a poll. A first assembly takes one click, and later polls use a template or custom questions. */
 import { computed, ref, watch } from 'vue';
 import { useRouter } from 'vue-router';
-import { said } from '../../audit/said.ts';
 import { Refused } from '../../base/api.ts';
-import { ask } from '../../base/asked.ts';
 import type { Convener } from '../../base/conveners.ts';
 import { moment } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import { useQuery } from '../../base/query.ts';
 import { hasPublicAddress, serviceNow } from '../../base/service.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { takeFollowUp } from '../issues/follow-up.ts';
@@ -21,19 +20,19 @@ import HandoverCard from '../next-vote/HandoverCard.vue';
 import TemplateForm from '../next-vote/TemplateForm.vue';
 import TemplateList from '../next-vote/TemplateList.vue';
 import { fillIn, TEMPLATES, type Template } from '../next-vote/templates.ts';
-import { findFreeTitle, buildPollTitle, T as NEXT, type NumberedTitle } from '../next-vote/words.ts';
-import { findQuestion, T as PETITION } from '../petitions/words.ts';
+import { buildPollTitle, findFreeTitle, TEXTS as NEXT, type NumberedTitle } from '../next-vote/words.ts';
+import { findQuestion, TEXTS as PETITION } from '../petitions/words.ts';
 import { listPolls } from '../polls.ts';
 import { session } from '../session.ts';
 import { tell } from '../told.ts';
 import { loadWork, tasksOf, usePlace } from '../work.ts';
-import { W } from '../words.ts';
+import { DESK_TEXTS } from '../words.ts';
 import { checkMobile, isPhone, saveHelper, type Helper } from './contact.ts';
 import HelperFields from './HelperFields.vue';
 import { MODELS } from './models.ts';
 import PollForm from './PollForm.vue';
 import { bodyOf, emptyPoll, firstAssembly, newChoice, newQuestion, type PollText } from './questions.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const context = usePlace();
@@ -47,7 +46,7 @@ const firstAssemblyPoll = computed((): PollText => {
   };
 });
 
-const history = ask(async () => {
+const history = useQuery(async () => {
   const polls = await listPolls(community);
   const last = polls.filter(({ state }) => state !== 'draft' && state !== 'cancelled').pop()?.id;
   const hasCommittee =
@@ -126,7 +125,7 @@ if (followUp && !(draft.fields.begun && followUp.petition?.id === draft.fields.p
   if (draft.fields.begun) draft.fields.questions = questions;
   else
     startDraft('owners_committee', {
-      ...titleFor(said(followUp.title, followUp.title)),
+      ...titleFor(bilingual(followUp.title, followUp.title)),
       questions: questions.slice(-1),
     });
   if (followUp.petition) draft.fields.petition = followUp.petition.id;
@@ -136,7 +135,7 @@ if (followUp && !(draft.fields.begun && followUp.petition?.id === draft.fields.p
 
 function startElection(): void {
   startDraft('preparatory_group', {
-    ...titleFor(T.again, 'election'),
+    ...titleFor(TEXTS.again, 'election'),
     questions: firstAssembly(communityName.value).questions,
   });
   if (draft.fields.convener === 'owners_committee') draft.fields.convener = 'renewal_group';
@@ -165,7 +164,7 @@ const isFirstMeeting = ({ convener }: PollText): boolean =>
 const create = (text: PollText): Promise<void> =>
   send(async () => {
     if (needsContact.value && !isPhone(draft.fields.helper.phone))
-      throw new Refused('fields', say(T.phoneHint), 422, 0, '', [{ pointer: '/phone', detail: say(T.phoneHint) }]);
+      throw new Refused('fields', t(TEXTS.phoneHint), 422, 0, '', [{ pointer: '/phone', detail: t(TEXTS.phoneHint) }]);
     if (needsContact.value) checkMobile(draft.fields.helper.phone);
 
     const body = {
@@ -194,12 +193,12 @@ const create = (text: PollText): Promise<void> =>
 
     await loadWork();
     await router.replace(linkTo('items', community, created.id));
-    tell(T.created);
+    tell(TEXTS.created);
   });
 </script>
 
 <template>
-  <h1>{{ say(T.newHeading) }}</h1>
+  <h1>{{ t(TEXTS.newHeading) }}</h1>
   <AskedPart v-slot="{ value: { hasMet, titles, handover } }" :asked="history">
     <TemplateForm
       v-if="template"
@@ -211,14 +210,14 @@ const create = (text: PollText): Promise<void> =>
     />
     <form v-else-if="draft.fields.begun" @submit.prevent="create(draft.fields)">
       <FormProblem :problem="problem" />
-      <p v-if="draft.fields.petition" class="panel warn">{{ say(PETITION.checkQuestion) }}</p>
+      <p v-if="draft.fields.petition" class="panel warn">{{ t(PETITION.checkQuestion) }}</p>
       <PollForm v-model="draft.fields" :wrong="wrong">
         <button
           type="button"
           class="button"
           :aria-expanded="isTemplateListOpen"
           @click="isTemplateListOpen = !isTemplateListOpen"
-          >+ {{ say(NEXT.another) }}</button
+          >+ {{ t(NEXT.another) }}</button
         >
       </PollForm>
       <TemplateList v-if="isTemplateListOpen" @pick="draft.fields.template = $event" />
@@ -231,8 +230,8 @@ const create = (text: PollText): Promise<void> =>
         :is-partial="draft.fields.extent.length > 0"
       />
       <div class="actions kept">
-        <button type="submit" class="button main" :disabled="sending">{{ say(T.create) }}</button>
-        <button type="button" class="button" @click="draft.clear()">{{ say(W.cancel) }}</button>
+        <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.create) }}</button>
+        <button type="button" class="button" @click="draft.clear()">{{ t(DESK_TEXTS.cancel) }}</button>
       </div>
     </form>
     <template v-else>
@@ -242,25 +241,25 @@ const create = (text: PollText): Promise<void> =>
         class="card"
         @submit.prevent="create(firstAssemblyPoll)"
       >
-        <h2>{{ say(T.first) }}</h2>
+        <h2>{{ t(TEXTS.first) }}</h2>
         <ol>
           <li v-for="question in firstAssemblyPoll.questions" :key="question.key" lang="zh-CN">{{ question.title }}</li>
         </ol>
-        <p class="soft">{{ say(T.firstNote) }}</p>
+        <p class="soft">{{ t(TEXTS.firstNote) }}</p>
         <HelperFields v-model="draft.fields.helper" :wrong="wrong" />
-        <button type="submit" class="button main" :disabled="sending">{{ say(T.firstGo) }}</button>
+        <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.firstGo) }}</button>
       </form>
       <TemplateList @pick="draft.fields.template = $event" />
       <section class="card">
         <ul class="list">
           <li v-if="hasMet">
-            <div class="grow"><strong>{{ say(T.again) }}</strong><p>{{ say(T.againNote) }}</p></div>
-            <button type="button" class="small-button" @click="startElection">{{ say(T.againGo) }}</button>
+            <div class="grow"><strong>{{ t(TEXTS.again) }}</strong><p>{{ t(TEXTS.againNote) }}</p></div>
+            <button type="button" class="small-button" @click="startElection">{{ t(TEXTS.againGo) }}</button>
           </li>
           <li>
-            <div class="grow"><strong>{{ say(T.other) }}</strong><p>{{ say(T.otherNote) }}</p></div>
+            <div class="grow"><strong>{{ t(TEXTS.other) }}</strong><p>{{ t(TEXTS.otherNote) }}</p></div>
             <button type="button" class="small-button" @click="startDraft('preparatory_group')">{{
-              say(T.otherGo)
+              t(TEXTS.otherGo)
             }}</button>
           </li>
         </ul>

@@ -1,12 +1,11 @@
 <script setup lang="ts">
 /** Edits the offers of a multiple-choice question, which can be typed or pasted, and previews their comparison. */
 import { computed, nextTick, ref, shallowRef, useTemplateRef } from 'vue';
-import { said, type Said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import AnnexField from '../annexes/AnnexField.vue';
 import AmountField from './AmountField.vue';
-import { amountHint, columnNumber, describePastedOffers, O, offerNumber } from './offer-words.ts';
+import { amountHint, columnNumber, describePastedOffers, OFFER_TEXTS, offerNumber } from './offer-words.ts';
 import {
   MAX_CELL,
   MAX_COLUMNS,
@@ -21,7 +20,7 @@ import {
 } from './offers.ts';
 import OffersPart from './OffersPart.vue';
 import { fillOffers, findTableFault, readTable, transpose, type Table } from './pasted-table.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { subject, wrong } = defineProps<{
   subject: string;
@@ -33,13 +32,13 @@ const filledCount = computed(() => trimOffers(comparison.value.offers).length);
 
 /** The last replacement or removal. It can be undone until the user types something. */
 const lastChange = shallowRef<{
-  readonly words: Said;
+  readonly words: Bilingual;
   readonly before: Comparison;
   readonly table?: Table | undefined;
 }>();
 const undoButton = useTemplateRef<HTMLElement>('undoButton');
 
-async function replace(after: Comparison, words: Said, table?: Table, before = comparison.value): Promise<void> {
+async function replace(after: Comparison, words: Bilingual, table?: Table, before = comparison.value): Promise<void> {
   lastChange.value = { words, before, table };
   comparison.value = after;
   await nextTick();
@@ -52,10 +51,10 @@ function undo(): void {
 }
 
 const pasted = ref('');
-const pasteError = ref<Said>();
+const pasteError = ref<Bilingual>();
 function fill(table: Table, before: Comparison): void {
   const fault = findTableFault(table);
-  pasteError.value = fault && O[fault];
+  pasteError.value = fault && OFFER_TEXTS[fault];
   if (fault) return;
 
   pasted.value = '';
@@ -75,7 +74,7 @@ function paste(event: ClipboardEvent, isOnlyTables: boolean): void {
   fill(table, comparison.value);
 }
 
-const describeRemoval = (name: string): Said => said(T.removed.zh + name, T.removed.en + name);
+const describeRemoval = (name: string): Bilingual => bilingual(TEXTS.removed.zh + name, TEXTS.removed.en + name);
 function removeColumn(at: number): void {
   const { columns, offers } = comparison.value;
   const omitColumn = (cells: string[]): string[] => cells.filter((_, index) => index !== at);
@@ -118,63 +117,63 @@ function addOffer(): void {
 
 <template>
   <div ref="form" class="offers-form">
-    <p class="soft">{{ say(O.order) }} {{ say(O.lastAnswers) }}</p>
+    <p class="soft">{{ t(OFFER_TEXTS.order) }} {{ t(OFFER_TEXTS.lastAnswers) }}</p>
     <TextField
       v-model="pasted"
-      :label="say(O.paste)"
-      :hint="say(O.pasteHint)"
+      :label="t(OFFER_TEXTS.paste)"
+      :hint="t(OFFER_TEXTS.pasteHint)"
       :lines="2"
       :most="200000"
-      :wrong="pasted ? say(O.no_table) : pasteError && say(pasteError)"
+      :wrong="pasted ? t(OFFER_TEXTS.no_table) : pasteError && t(pasteError)"
       optional
       @paste="paste($event, true)"
     />
     <p v-if="lastChange" class="panel" role="status">
-      {{ say(lastChange.words) }}
+      {{ t(lastChange.words) }}
       <button
         v-if="lastChange.table && !findTableFault(transpose(lastChange.table))"
         type="button"
         class="small-button"
         @click="fill(transpose(lastChange.table), lastChange.before)"
         >{{
-          say(O.transpose)
+          t(OFFER_TEXTS.transpose)
         }}</button
       >
-      <button ref="undoButton" type="button" class="small-button" @click="undo">{{ say(T.undo) }}</button>
+      <button ref="undoButton" type="button" class="small-button" @click="undo">{{ t(TEXTS.undo) }}</button>
     </p>
 
     <div @input="lastChange = undefined">
-      <h3>{{ say(O.columns) }}</h3>
+      <h3>{{ t(OFFER_TEXTS.columns) }}</h3>
       <div class="offer-columns">
         <div v-for="(_, index) in comparison.columns" :key="index">
           <TextField
             v-model="comparison.columns[index]!"
-            :label="say(columnNumber(index + 1))"
+            :label="t(columnNumber(index + 1))"
             :most="MAX_NAME"
             :wrong="wrong(`columns/${index}`)"
           />
           <button
             type="button"
             class="small-button"
-            :aria-label="`${say(T.remove)} ${say(columnNumber(index + 1))}`"
+            :aria-label="`${t(TEXTS.remove)} ${t(columnNumber(index + 1))}`"
             @click="removeColumn(index)"
             >{{
-              say(T.remove)
+              t(TEXTS.remove)
             }}</button
           >
         </div>
       </div>
       <p v-if="wrong('columns')" class="complaint">✗ {{ wrong('columns') }}</p>
       <p v-if="comparison.columns.length < MAX_COLUMNS"
-        ><button type="button" class="small-button" @click="addColumn">+ {{ say(O.addColumn) }}</button></p
+        ><button type="button" class="small-button" @click="addColumn">+ {{ t(OFFER_TEXTS.addColumn) }}</button></p
       >
 
       <div class="offer-forms">
         <fieldset v-for="(offer, index) in comparison.offers" :key="offer.key" class="offer-form">
-          <legend>{{ say(offerNumber(index + 1)) }}</legend>
+          <legend>{{ t(offerNumber(index + 1)) }}</legend>
           <TextField
             v-model="offer.name"
-            :label="say(O.name)"
+            :label="t(OFFER_TEXTS.name)"
             :most="MAX_NAME"
             :wrong="wrong(`offers/${index}/name`) ?? wrong(`offers/${index}`)"
             :optional="index >= filledCount"
@@ -184,7 +183,7 @@ function addOffer(): void {
             v-for="(column, at) in comparison.columns"
             :key="at"
             v-model="offer.cells[at]!"
-            :label="column || say(columnNumber(at + 1))"
+            :label="column || t(columnNumber(at + 1))"
             :lines="2"
             :most="MAX_CELL"
             :wrong="wrong(`offers/${index}/cells/${at}`)"
@@ -192,13 +191,13 @@ function addOffer(): void {
           />
           <AmountField
             v-model="offer.amount"
-            :label="say(O.amount)"
-            :hint="say(amountHint(subject))"
+            :label="t(OFFER_TEXTS.amount)"
+            :hint="t(amountHint(subject))"
             :wrong="wrong(`offers/${index}/amount`)"
           />
           <AnnexField
             v-model="offer.annexes"
-            :label="say(O.annexes)"
+            :label="t(OFFER_TEXTS.annexes)"
             :wrong="(field) => wrong(`offers/${index}/${field}`)"
           />
           <button
@@ -206,7 +205,7 @@ function addOffer(): void {
             type="button"
             class="small-button"
             @click="removeOffer(index)"
-            >{{ say(T.remove) }} {{ say(offerNumber(index + 1)) }}</button
+            >{{ t(TEXTS.remove) }} {{ t(offerNumber(index + 1)) }}</button
           >
         </fieldset>
       </div>
@@ -214,13 +213,13 @@ function addOffer(): void {
     <p v-if="wrong('offers')" class="complaint">✗ {{ wrong('offers') }}</p>
     <p>
       <button v-if="comparison.offers.length < MAX_OFFERS" type="button" class="button" @click="addOffer"
-        >+ {{ say(O.addOffer) }}</button
+        >+ {{ t(OFFER_TEXTS.addOffer) }}</button
       >
-      <small v-if="comparison.offers.length > MIN_OFFERS" class="soft">{{ ' ' }}{{ say(O.scatter) }}</small>
+      <small v-if="comparison.offers.length > MIN_OFFERS" class="soft">{{ ' ' }}{{ t(OFFER_TEXTS.scatter) }}</small>
     </p>
 
     <section v-if="filledCount > 0" class="offers-preview">
-      <h3>{{ say(O.preview) }}</h3>
+      <h3>{{ t(OFFER_TEXTS.preview) }}</h3>
       <OffersPart :columns="comparison.columns" :offers="offersBody(comparison.offers)" />
     </section>
   </div>

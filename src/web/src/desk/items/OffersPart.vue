@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Shows the comparison of offers as owners see it. Staff can open the attachments before the announcement. */
-import type { Schema } from '../../base/asked.ts';
 import OfferTable from '../../base/parts/OfferTable.vue';
+import type { Schema } from '../../base/query.ts';
 import AnnexLinks from '../annexes/AnnexLinks.vue';
 import { usePlace } from '../work.ts';
 

@@ -1,22 +1,22 @@
 <script setup lang="ts">
 /** The title of a poll and its questions, in the order of the ballot. */
 import { computed, nextTick, ref, shallowRef, useTemplateRef } from 'vue';
-import { say } from '../../base/lang.ts';
 import { isShared } from '../../base/money.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import TextField from '../../base/parts/TextField.vue';
+import { t } from '../../i18n/index.ts';
 import AnnexField from '../annexes/AnnexField.vue';
-import { requiresCommunityVote } from '../extent/extent.ts';
-import ExtentPicker from '../extent/ExtentPicker.vue';
+import { requiresCommunityVote } from '../scope/scope.ts';
+import ScopePicker from '../scope/ScopePicker.vue';
 import SignedVoteOffer from '../lists/SignedVoteOffer.vue';
 import ConvenerField from '../next-vote/ConvenerField.vue';
 import './items.css';
-import { O } from './offer-words.ts';
+import { OFFER_TEXTS } from './offer-words.ts';
 import { newChoice, newQuestion, type PollText, type Question } from './questions.ts';
 import QuestionCard from './QuestionCard.vue';
 import SubjectLabel from './SubjectLabel.vue';
 import { COMMITTEE, SUBJECTS } from './subjects.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const {
   wrong,
@@ -96,21 +96,21 @@ function add(subject: string, create = newQuestion): void {
 <template>
   <div class="grid poll-form" :class="{ columns: !hasOffers }">
     <section class="card">
-      <TextField v-model="fields.title" :label="say(T.title)" :hint="say(T.titleHint)" :wrong="wrong['title']" />
-      <ExtentPicker
+      <TextField v-model="fields.title" :label="t(TEXTS.title)" :hint="t(TEXTS.titleHint)" :wrong="wrong['title']" />
+      <ScopePicker
         v-if="!isRunOff && showsScopePicker"
         v-model="fields.extent"
         :questions="fields.questions"
         :wrong="wrong"
       >
         <template #few><SignedVoteOffer :poll="fields" /></template>
-      </ExtentPicker>
+      </ScopePicker>
       <ConvenerField v-if="!isFirstAssembly" v-model="fields.convener" />
-      <FoldPart :title="say(T.more)" :open="hasAdvancedSettings || hasAdvancedError">
+      <FoldPart :title="t(TEXTS.more)" :open="hasAdvancedSettings || hasAdvancedError">
         <ConvenerField v-if="isFirstAssembly" v-model="fields.convener" />
         <TextField
           v-model="fields.text"
-          :label="say(T.text)"
+          :label="t(TEXTS.text)"
           :lines="2"
           :most="200000"
           :wrong="wrong['text']"
@@ -119,22 +119,22 @@ function add(subject: string, create = newQuestion): void {
         <AnnexField
           v-if="!isRunOff"
           v-model="fields.annexes"
-          :label="say(T.pollAnnexes)"
-          :hint="say(T.pollAnnexesHint)"
+          :label="t(TEXTS.pollAnnexes)"
+          :hint="t(TEXTS.pollAnnexesHint)"
           :wrong="(field) => wrong[field]"
         />
       </FoldPart>
     </section>
 
     <div>
-      <p v-if="isRunOff" class="panel">{{ say(O.fixed) }}</p>
-      <h2 v-else class="unseen">{{ say(T.questions) }}</h2>
+      <p v-if="isRunOff" class="panel">{{ t(OFFER_TEXTS.fixed) }}</p>
+      <h2 v-else class="unseen">{{ t(TEXTS.questions) }}</h2>
       <p v-if="wrong['items']" class="complaint">✗ {{ wrong['items'] }}</p>
       <div v-if="!isRunOff" ref="list">
         <template v-for="(question, index) in fields.questions" :key="question.key">
           <p v-if="removed?.at === index" class="panel" role="status"
-            >{{ say(T.removed) }}{{ removed.question.title }}
-            <button type="button" class="small-button" @click="undoRemoval">{{ say(T.undo) }}</button></p
+            >{{ t(TEXTS.removed) }}{{ removed.question.title }}
+            <button type="button" class="small-button" @click="undoRemoval">{{ t(TEXTS.undo) }}</button></p
           >
           <QuestionCard
             v-model="fields.questions[index]!"
@@ -145,41 +145,41 @@ function add(subject: string, create = newQuestion): void {
           >
             <p v-if="wrong[`items/${index}`]" class="complaint">✗ {{ wrong[`items/${index}`] }}</p>
             <button v-if="index > 0" type="button" class="small-button" @click="move(index, index - 1)"
-              >↑ {{ say(T.up) }}</button
+              >↑ {{ t(TEXTS.up) }}</button
             >
             <button
               v-if="index + 1 < fields.questions.length"
               type="button"
               class="small-button"
               @click="move(index, index + 1)"
-              >↓ {{ say(T.down) }}</button
+              >↓ {{ t(TEXTS.down) }}</button
             >
-            <button type="button" class="small-button" @click="remove(index)">{{ say(T.removeQuestion) }}</button>
+            <button type="button" class="small-button" @click="remove(index)">{{ t(TEXTS.removeQuestion) }}</button>
           </QuestionCard>
         </template>
         <p v-if="removed && removed.at >= fields.questions.length" class="panel" role="status"
-          >{{ say(T.removed) }}{{ removed.question.title }}
-          <button type="button" class="small-button" @click="undoRemoval">{{ say(T.undo) }}</button></p
+          >{{ t(TEXTS.removed) }}{{ removed.question.title }}
+          <button type="button" class="small-button" @click="undoRemoval">{{ t(TEXTS.undo) }}</button></p
         >
       </div>
 
       <button v-if="!isRunOff" type="button" class="button" :aria-expanded="adding" @click="adding = !adding"
-        >+ {{ say(T.add) }}</button
+        >+ {{ t(TEXTS.add) }}</button
       >
       <section v-if="adding" class="card">
-        <h3>{{ say(T.addWhat) }}</h3>
-        <p class="soft">{{ say(T.whichSubjectHint) }}</p>
+        <h3>{{ t(TEXTS.addWhat) }}</h3>
+        <p class="soft">{{ t(TEXTS.whichSubjectHint) }}</p>
         <ul class="subjects">
           <li>
             <button type="button" @click="add('property_company', newChoice)">
-              <strong>{{ say(O.addChoice) }}</strong>
-              <small>{{ say(O.addChoiceNote) }}</small>
+              <strong>{{ t(OFFER_TEXTS.addChoice) }}</strong>
+              <small>{{ t(OFFER_TEXTS.addChoiceNote) }}</small>
             </button>
           </li>
           <li v-for="key in Object.keys(SUBJECTS)" :key="key">
             <button type="button" :disabled="isUnavailable(key)" @click="add(key)">
               <SubjectLabel :subject="key" />
-              <small v-if="isUnavailable(key)">{{ say(T.oneElection) }}</small>
+              <small v-if="isUnavailable(key)">{{ t(TEXTS.oneElection) }}</small>
             </button>
           </li>
         </ul>

@@ -2,17 +2,17 @@
 /** Edits one question, including the number of seats if it is an election. */
 import { computed, useId } from 'vue';
 import { choiceRuleSaid } from '../../base/choice.ts';
-import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import TextField from '../../base/parts/TextField.vue';
+import { t } from '../../i18n/index.ts';
 import AnnexField from '../annexes/AnnexField.vue';
 import { findGaps } from '../next-vote/leftovers.ts';
 import { describeUnfilledGaps } from '../next-vote/words.ts';
 import AmountField from './AmountField.vue';
 import MeaningFields from './MeaningFields.vue';
 import { MODELS } from './models.ts';
-import { amountHint, O } from './offer-words.ts';
+import { amountHint, OFFER_TEXTS } from './offer-words.ts';
 import OffersForm from './OffersForm.vue';
 import type { Question } from './questions.ts';
 import SubjectField from './SubjectField.vue';
@@ -26,7 +26,7 @@ import {
   RECALL_NAME,
   SUBJECTS,
 } from './subjects.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { number, wrong, seats, alternates } = defineProps<{
   /** The question's position on the ballot, starting at 1. */
@@ -48,15 +48,15 @@ const isElection = computed(() => question.value.subject === COMMITTEE);
 const isRecall = computed(() => question.value.subject === RECALL);
 const isChoice = computed(() => question.value.kind === 'choice');
 const example = computed(() => {
-  if (isChoice.value) return O.example;
+  if (isChoice.value) return OFFER_TEXTS.example;
   // A subject with default wording needs no example.
   return subject.value?.title ? undefined : subject.value?.example;
 });
 const kinds = computed(
   () =>
     [
-      { value: 'matter', name: say(O.yesNo) },
-      { value: 'choice', name: say(O.choice) },
+      { value: 'matter', name: t(OFFER_TEXTS.yesNo) },
+      { value: 'choice', name: t(OFFER_TEXTS.choice) },
     ] as const,
 );
 const model = computed(() => MODELS[question.value.subject]);
@@ -87,16 +87,16 @@ const alternateChoices = computed(() =>
 
 <template>
   <fieldset class="card question">
-    <legend>{{ number }}. {{ isRecall ? say(RECALL_NAME) : subject ? say(subject.name) : question.title }}</legend>
-    <p v-if="isElection || isRecall" class="soft">{{ say(majorityOf(question.subject)) }}</p>
+    <legend>{{ number }}. {{ isRecall ? t(RECALL_NAME) : subject ? t(subject.name) : question.title }}</legend>
+    <p v-if="isElection || isRecall" class="soft">{{ t(majorityOf(question.subject)) }}</p>
     <SubjectField v-else v-model="question.subject" :subjects="PROPOSAL_SUBJECTS">{{
-      say(isChoice ? choiceRuleSaid(predictMajority(question.subject), false) : majorityOf(question.subject))
+      t(isChoice ? choiceRuleSaid(predictMajority(question.subject), false) : majorityOf(question.subject))
     }}</SubjectField>
     <ChoiceField
       v-if="!isElection && !isRecall && (isChoice || !subject?.document)"
       v-model="question.kind"
       class="inline"
-      :label="say(O.kind)"
+      :label="t(OFFER_TEXTS.kind)"
       :choices="kinds"
     />
     <!-- The title names the member to be recalled. -->
@@ -105,8 +105,8 @@ const alternateChoices = computed(() =>
     <TextField
       v-if="!isRecall"
       v-model="question.title"
-      :label="say(T.question)"
-      :hint="example ? say(example) : ''"
+      :label="t(TEXTS.question)"
+      :hint="example ? t(example) : ''"
       :wrong="wrong('title')"
     />
     <MeaningFields
@@ -117,14 +117,14 @@ const alternateChoices = computed(() =>
     />
     <div v-if="isElection" class="numbers">
       <div class="field">
-        <label :for="`${id}-scope`">{{ say(T.scope) }}</label>
+        <label :for="`${id}-scope`">{{ t(TEXTS.scope) }}</label>
         <select :id="`${id}-scope`" v-model="question.scope">
-          <option value="whole">{{ say(T.wholeCommittee) }}</option>
-          <option value="vacancies">{{ say(T.vacancies) }}</option>
+          <option value="whole">{{ t(TEXTS.wholeCommittee) }}</option>
+          <option value="vacancies">{{ t(TEXTS.vacancies) }}</option>
         </select>
       </div>
       <div class="field" :class="{ wrong: wrong('seats') }">
-        <label :for="`${id}-seats`">{{ say(T.seats) }}</label>
+        <label :for="`${id}-seats`">{{ t(TEXTS.seats) }}</label>
         <select
           :id="`${id}-seats`"
           v-model="question.seats"
@@ -134,11 +134,11 @@ const alternateChoices = computed(() =>
           <option v-for="count in seatChoices" :key="count" :value="count">{{ count }}</option>
         </select>
         <p :id="`${id}-seats-hint`" :class="wrong('seats') ? 'complaint' : 'hint'">{{
-          wrong('seats') ?? say(T.seatsHint)
+          wrong('seats') ?? t(TEXTS.seatsHint)
         }}</p>
       </div>
       <div class="field" :class="{ wrong: wrong('alternates') }">
-        <label :for="`${id}-alternates`">{{ say(T.alternates) }}</label>
+        <label :for="`${id}-alternates`">{{ t(TEXTS.alternates) }}</label>
         <select
           :id="`${id}-alternates`"
           v-model="question.alternates"
@@ -153,38 +153,38 @@ const alternateChoices = computed(() =>
     <AmountField
       v-else-if="!isRecall && (!subject?.document || question.amount !== null)"
       v-model="question.amount"
-      :label="say(O.amount)"
-      :hint="question.shareBasis === 'area' ? say(amountHint(question.subject)) : ''"
+      :label="t(OFFER_TEXTS.amount)"
+      :hint="question.shareBasis === 'area' ? t(amountHint(question.subject)) : ''"
       :wrong="wrong('amount')"
     />
     <TextField
       v-model="question.text"
       :class="{ document: subject?.document }"
-      :label="say(isRecall ? RECALL_GROUNDS : isElection || isChoice ? T.full : T.fullDocument)"
-      :hint="say(T.fullHint)"
+      :label="t(isRecall ? RECALL_GROUNDS : isElection || isChoice ? TEXTS.full : TEXTS.fullDocument)"
+      :hint="t(TEXTS.fullHint)"
       :lines="lines"
       :most="200000"
       :wrong="wrong('text')"
       optional
     />
-    <p v-if="gaps.length > 0" class="panel warn">{{ say(describeUnfilledGaps(gaps)) }}</p>
+    <p v-if="gaps.length > 0" class="panel warn">{{ t(describeUnfilledGaps(gaps)) }}</p>
     <p v-if="model">
       <button v-if="!question.text.trim()" type="button" class="small-button" @click="question.text = model">{{
-        say(T.useModel)
+        t(TEXTS.useModel)
       }}</button>
       <small class="soft"
-        >{{ ' ' }}{{ say(T.modelNote) }}{{
-          question.subject === 'rules_of_procedure' ? say(T.evidenceClause) : ''
+        >{{ ' ' }}{{ t(TEXTS.modelNote) }}{{
+          question.subject === 'rules_of_procedure' ? t(TEXTS.evidenceClause) : ''
         }}</small
       >
     </p>
-    <FoldPart v-if="subject?.document" :title="say(T.itemAnnexes)" :open="question.annexes.length > 0">
+    <FoldPart v-if="subject?.document" :title="t(TEXTS.itemAnnexes)" :open="question.annexes.length > 0">
       <AnnexField v-model="question.annexes" :wrong="wrong" />
     </FoldPart>
     <AnnexField
       v-else-if="!isElection"
       v-model="question.annexes"
-      :hint="say(isRecall ? RECALL_ANNEXES : isChoice ? O.commonAnnexes : T.itemAnnexesHint)"
+      :hint="t(isRecall ? RECALL_ANNEXES : isChoice ? OFFER_TEXTS.commonAnnexes : TEXTS.itemAnnexesHint)"
       :wrong="wrong"
     />
     <slot />

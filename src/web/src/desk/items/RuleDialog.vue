@@ -1,17 +1,16 @@
 <script setup lang="ts">
 /** Edits the value of a rule and records the basis for the change. */
 import { computed, reactive, ref, useId } from 'vue';
-import { said, type Said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
 import type { Form } from '../../base/form.ts';
 import { KNOWN, sourceSaid } from '../../base/known-rules.ts';
-import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
+import type { Schema } from '../../base/query.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { KEYS } from '../../public/items/words.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
-import { COLON, W } from '../words.ts';
+import { COLON, DESK_TEXTS } from '../words.ts';
 import { describeRuleValue } from './rules.ts';
 import { CHOICES, describeLegalLeeway, NUMBERS, ID_METHODS, PROXIES, SEATS } from './variants.ts';
 
@@ -37,8 +36,8 @@ const numericValue = ref(typeof value === 'number' ? value : 0);
 
 /** The rule's numeric fields in display order, with the minimum before the maximum. */
 const numbers = Object.keys(NUMBERS).filter((name) => typeof parts[name] === 'number');
-const limits = (name: string): { name: Said; least: number; most: number; step?: number } => {
-  const range = NUMBERS[name] ?? { name: said(name, name), least: 0, most: 10_000 };
+const limits = (name: string): { name: Bilingual; least: number; most: number; step?: number } => {
+  const range = NUMBERS[name] ?? { name: bilingual(name, name), least: 0, most: 10_000 };
   return key === 'seats' && (name === 'min' || name === 'max') ? { ...range, ...SEATS } : range;
 };
 
@@ -60,60 +59,60 @@ function save(): void {
 /** The API reports an error for each part of the rule, but the dialog shows them as one message. */
 const errorMessage = computed(() => Object.values(form.wrong).join(' '));
 
-const T = {
-  now: said('现在：', 'Current value: '),
-  known: said('各地怎么定：', 'Elsewhere: '),
-  unit: said('怎么算', 'Counted as'),
-  days: said('自然天', 'days'),
-  working: said('工作日', 'working days'),
-  elections: said('选举业委会时也可以延期', 'Also allow extensions in committee elections'),
-  proofs: said('可以用哪几种', 'Allowed methods'),
-  oneProof: said('至少选一种。', 'Choose at least one.'),
-  basis: said('有没有明文规定？', 'Is there a written rule?'),
-  text: said('有：本地规定或者议事规则', 'Yes: a local rule, or the rules of procedure'),
-  agreed: said('没有：召集人商量定的', 'No: the convener decided it'),
-  source: said('依据（会公开）', 'Basis (published)'),
-  sourceHint: said(
+const TEXTS = {
+  now: bilingual('现在：', 'Current value: '),
+  known: bilingual('各地怎么定：', 'Elsewhere: '),
+  unit: bilingual('怎么算', 'Counted as'),
+  days: bilingual('自然天', 'days'),
+  working: bilingual('工作日', 'working days'),
+  elections: bilingual('选举业委会时也可以延期', 'Also allow extensions in committee elections'),
+  proofs: bilingual('可以用哪几种', 'Allowed methods'),
+  oneProof: bilingual('至少选一种。', 'Choose at least one.'),
+  basis: bilingual('有没有明文规定？', 'Is there a written rule?'),
+  text: bilingual('有：本地规定或者议事规则', 'Yes: a local rule, or the rules of procedure'),
+  agreed: bilingual('没有：召集人商量定的', 'No: the convener decided it'),
+  source: bilingual('依据（会公开）', 'Basis (published)'),
+  sourceHint: bilingual(
     '例：议事规则第九条；或者：4 月 2 日的会议决定',
     'For example: article 9 of the rules of procedure, or the decision of 2 April',
   ),
 };
 const bases = computed(() => [
-  { value: 'S' as const, name: say(T.text) },
-  { value: 'A' as const, name: say(T.agreed) },
+  { value: 'S' as const, name: t(TEXTS.text) },
+  { value: 'A' as const, name: t(TEXTS.agreed) },
 ]);
 </script>
 
 <template>
-  <DialogFrame :heading="say(KEYS[key] ?? said(key, key))" @close="$emit('close')">
+  <DialogFrame :heading="t(KEYS[key] ?? bilingual(key, key))" @close="$emit('close')">
     <form @submit.prevent="save">
       <FormProblem :problem="form.problem.value" />
       <p v-if="errorMessage" class="complaint">✗ {{ errorMessage }}</p>
-      <p>{{ say(T.now) }}<strong>{{ say(describeRuleValue(key, value)) }}</strong></p>
+      <p>{{ t(TEXTS.now) }}<strong>{{ t(describeRuleValue(key, value)) }}</strong></p>
       <p v-if="legalLeeway" class="panel"
-        >{{ say(legalLeeway) }}{{ say(COLON) }}<span lang="zh-CN">{{ say(sourceSaid(rule)) }}</span></p
+        >{{ t(legalLeeway) }}{{ t(COLON) }}<span lang="zh-CN">{{ t(sourceSaid(rule)) }}</span></p
       >
-      <p v-else-if="localPractice" class="soft">{{ say(T.known) }}{{ say(localPractice) }}</p>
+      <p v-else-if="localPractice" class="soft">{{ t(TEXTS.known) }}{{ t(localPractice) }}</p>
 
       <fieldset v-if="choices" class="field">
-        <legend class="unseen">{{ say(KEYS[key] ?? said(key, key)) }}</legend>
+        <legend class="unseen">{{ t(KEYS[key] ?? bilingual(key, key)) }}</legend>
         <label v-for="(explanation, option) in choices" :key="option" class="choice explained">
           <input v-model="chosen" type="radio" :name="`${id}-choice`" :value="option" />
           <span
-            >{{ say(describeRuleValue(key, option === 'true' ? true : option === 'false' ? false : option))
-            }}<br /><small>{{ say(explanation) }}</small></span
+            >{{ t(describeRuleValue(key, option === 'true' ? true : option === 'false' ? false : option))
+            }}<br /><small>{{ t(explanation) }}</small></span
           >
         </label>
       </fieldset>
       <fieldset v-else-if="Array.isArray(value)" class="field" :class="{ wrong: isMethodMissing }">
-        <legend>{{ say(T.proofs) }}</legend>
+        <legend>{{ t(TEXTS.proofs) }}</legend>
         <label v-for="proof in ID_METHODS" :key="proof" class="tick"
-          ><input v-model="proofs" type="checkbox" :value="proof" />{{ say(describeRuleValue(key, proof)) }}</label
+          ><input v-model="proofs" type="checkbox" :value="proof" />{{ t(describeRuleValue(key, proof)) }}</label
         >
-        <p v-if="isMethodMissing" class="complaint">✗ {{ say(T.oneProof) }}</p>
+        <p v-if="isMethodMissing" class="complaint">✗ {{ t(TEXTS.oneProof) }}</p>
       </fieldset>
       <div v-else-if="typeof value === 'number'" class="field">
-        <label :for="`${id}-single`">{{ say(PROXIES.name) }}</label>
+        <label :for="`${id}-single`">{{ t(PROXIES.name) }}</label>
         <input
           :id="`${id}-single`"
           v-model.number="numericValue"
@@ -125,7 +124,7 @@ const bases = computed(() => [
       </div>
       <div v-else class="numbers">
         <div v-for="name in numbers" :key="name" class="field">
-          <label :for="`${id}-${name}`">{{ say(limits(name).name) }}</label>
+          <label :for="`${id}-${name}`">{{ t(limits(name).name) }}</label>
           <input
             :id="`${id}-${name}`"
             v-model.number="parts[name]"
@@ -137,22 +136,22 @@ const bases = computed(() => [
           />
         </div>
         <div v-if="'unit' in parts" class="field">
-          <label :for="`${id}-unit`">{{ say(T.unit) }}</label>
+          <label :for="`${id}-unit`">{{ t(TEXTS.unit) }}</label>
           <select :id="`${id}-unit`" v-model="parts['unit']">
-            <option value="days">{{ say(T.days) }}</option>
-            <option value="working_days">{{ say(T.working) }}</option>
+            <option value="days">{{ t(TEXTS.days) }}</option>
+            <option value="working_days">{{ t(TEXTS.working) }}</option>
           </select>
         </div>
         <label v-if="'elections' in parts" class="tick"
-          ><input v-model="parts['elections']" type="checkbox" />{{ say(T.elections) }}</label
+          ><input v-model="parts['elections']" type="checkbox" />{{ t(TEXTS.elections) }}</label
         >
       </div>
 
-      <ChoiceField v-model="basis" :label="say(T.basis)" :choices="bases" />
-      <TextField v-model="source" :label="say(T.source)" :hint="say(T.sourceHint)" :lines="2" :most="500" />
+      <ChoiceField v-model="basis" :label="t(TEXTS.basis)" :choices="bases" />
+      <TextField v-model="source" :label="t(TEXTS.source)" :hint="t(TEXTS.sourceHint)" :lines="2" :most="500" />
       <div class="actions">
-        <button type="submit" class="button main" :disabled="form.sending.value">{{ say(W.save) }}</button>
-        <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
+        <button type="submit" class="button main" :disabled="form.sending.value">{{ t(DESK_TEXTS.save) }}</button>
+        <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
       </div>
     </form>
   </DialogFrame>

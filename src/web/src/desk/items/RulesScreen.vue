@@ -4,17 +4,16 @@
  * published.
  */
 import { computed, shallowRef } from 'vue';
-import { said, type Said } from '../../audit/said.ts';
-import { ask, type Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
 import { sourceSaid } from '../../base/known-rules.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
 import { withTitles } from '../../base/titles.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { KEYS } from '../../public/items/words.ts';
 import { api, read, readVersion } from '../client.ts';
 import { linkTo } from '../link.ts';
-import EstateRulesCard from '../next-vote/EstateRulesCard.vue';
+import CommunityRulesCard from '../next-vote/CommunityRulesCard.vue';
 import { tell } from '../told.ts';
 import { rolesIn, usePlace } from '../work.ts';
 import { COLON } from '../words.ts';
@@ -22,14 +21,14 @@ import './items.css';
 import RuleDialog from './RuleDialog.vue';
 import { countAssumedRules, summaryOf, describeRuleValue } from './rules.ts';
 import { CHOICES, describeLegalLeeway, COMMON_RULES } from './variants.ts';
-import { T as ITEMS } from './words.ts';
+import { TEXTS as ITEMS } from './words.ts';
 
 type Rule = Schema<'Rule'>;
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const path = { community, poll };
 const context = usePlace();
-const rulesQuery = ask(async () => {
+const rulesQuery = useQuery(async () => {
   const [versionedPoll, { name, rules }] = await Promise.all([
     readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })),
     read(api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params: { path } })),
@@ -83,36 +82,36 @@ const save = (chosen: Schema<'Variant'>): Promise<void> =>
     const before = rulesQuery.value?.rules ?? [];
     await saveRules(before.map((rule) => (rule.key === chosen.key ? chosen : rule)));
     editedRule.value = undefined;
-    tell(T.changed, () => saveRules(before));
+    tell(TEXTS.changed, () => saveRules(before));
   });
 
-const T = {
-  heading: said('全部规则', 'All rules'),
-  place: said('用的是这里的规则：', 'Jurisdiction: '),
-  enough: said('大多数小区不用改，看完这几句就可以了', 'Most communities keep the defaults, summarised here'),
+const TEXTS = {
+  heading: bilingual('全部规则', 'All rules'),
+  place: bilingual('用的是这里的规则：', 'Jurisdiction: '),
+  enough: bilingual('大多数小区不用改，看完这几句就可以了', 'Most communities keep the defaults, summarised here'),
   until: withTitles(({ chair }) =>
-    said(
+    bilingual(
       `名册公布以前，${chair.zh}可以改；公布以后就定了。`,
       `The ${chair.en} can change the rules until the roll is published.`,
     ),
   ),
-  fixed: said('名册已经公布，规则不能再改。', 'The roll is published, so the rules are locked.'),
-  often: said('各地不一样、常有人问的', 'Rules that often vary by location'),
-  rest: said('其余的规则', 'Other rules'),
-  change: said('改', 'Change'),
-  law: said('法律规定，不能改', 'Fixed by law'),
-  text: said('有规定可以参考', 'Based on a written rule'),
-  assumed: said('没有明文，先这样定', 'No written rule'),
-  changed: said('规则改好了', 'The rule has been changed'),
-  back: said('返回表决事项', 'Back to the questions'),
+  fixed: bilingual('名册已经公布，规则不能再改。', 'The roll is published, so the rules are locked.'),
+  often: bilingual('各地不一样、常有人问的', 'Rules that often vary by location'),
+  rest: bilingual('其余的规则', 'Other rules'),
+  change: bilingual('改', 'Change'),
+  law: bilingual('法律规定，不能改', 'Fixed by law'),
+  text: bilingual('有规定可以参考', 'Based on a written rule'),
+  assumed: bilingual('没有明文，先这样定', 'No written rule'),
+  changed: bilingual('规则改好了', 'The rule has been changed'),
+  back: bilingual('返回表决事项', 'Back to the questions'),
 };
 
-const BASES: Readonly<Record<string, typeof T.law>> = { L: T.law, S: T.text, A: T.assumed };
-const basisOf = (rule: Rule): Said =>
-  (rule.basis === 'L' ? describeLegalLeeway(rule) : undefined) ?? BASES[rule.basis] ?? T.assumed;
+const BASES: Readonly<Record<string, typeof TEXTS.law>> = { L: TEXTS.law, S: TEXTS.text, A: TEXTS.assumed };
+const basisOf = (rule: Rule): Bilingual =>
+  (rule.basis === 'L' ? describeLegalLeeway(rule) : undefined) ?? BASES[rule.basis] ?? TEXTS.assumed;
 const assumptionNote = computed(() => {
   const count = countAssumedRules(rulesQuery.value?.rules ?? []);
-  return said(
+  return bilingual(
     `有 ${count} 条没有查到明文规定，本次先这样定。请向街道核实。`,
     `No written rule was found for ${count} of these settings. Confirm them with the subdistrict office.`,
   );
@@ -120,18 +119,18 @@ const assumptionNote = computed(() => {
 </script>
 
 <template>
-  <h1>{{ say(T.heading) }}</h1>
+  <h1>{{ t(TEXTS.heading) }}</h1>
   <AskedPart v-slot="{ value: { state, extent, name, rules, seats } }" :asked="rulesQuery">
-    <p>{{ say(T.place) }}<strong lang="zh-CN">{{ name }}</strong></p>
+    <p>{{ t(TEXTS.place) }}<strong lang="zh-CN">{{ name }}</strong></p>
     <section class="card">
-      <h2>{{ say(T.enough) }}</h2>
+      <h2>{{ t(TEXTS.enough) }}</h2>
       <ul class="lines">
-        <li v-for="(sentence, index) in summaryOf(rules, extent, seats)" :key="index">{{ say(sentence) }}</li>
-        <li>{{ say(assumptionNote) }}</li>
+        <li v-for="(sentence, index) in summaryOf(rules, extent, seats)" :key="index">{{ t(sentence) }}</li>
+        <li>{{ t(assumptionNote) }}</li>
       </ul>
-      <RouterLink class="button main" :to="linkTo('items', community, poll)">{{ say(T.back) }}</RouterLink>
+      <RouterLink class="button main" :to="linkTo('items', community, poll)">{{ t(TEXTS.back) }}</RouterLink>
     </section>
-    <p class="soft">{{ say(state === 'draft' ? T.until : state === 'cancelled' ? ITEMS.cancelled : T.fixed) }}</p>
+    <p class="soft">{{ t(state === 'draft' ? TEXTS.until : state === 'cancelled' ? ITEMS.cancelled : TEXTS.fixed) }}</p>
 
     <component
       :is="index === 0 ? 'section' : 'details'"
@@ -139,23 +138,23 @@ const assumptionNote = computed(() => {
       :key="index"
       class="card"
     >
-      <component :is="index === 0 ? 'h2' : 'summary'">{{ say(index === 0 ? T.often : T.rest) }}</component>
+      <component :is="index === 0 ? 'h2' : 'summary'">{{ t(index === 0 ? TEXTS.often : TEXTS.rest) }}</component>
       <ul class="rules">
         <li v-for="rule in part" :key="rule.key">
           <button v-if="mayChange(rule)" type="button" class="small-button" @click="editedRule = rule"
-            >{{ say(T.change)
-            }}<span class="unseen">{{ ' ' }}{{ say(KEYS[rule.key] ?? said(rule.key, rule.key)) }}</span></button
+            >{{ t(TEXTS.change)
+            }}<span class="unseen">{{ ' ' }}{{ t(KEYS[rule.key] ?? bilingual(rule.key, rule.key)) }}</span></button
           >
-          {{ say(KEYS[rule.key] ?? said(rule.key, rule.key)) }}{{ say(COLON)
-          }}<strong>{{ say(describeRuleValue(rule.key, rule.value)) }}</strong>
-          <br /><span class="tag basis">{{ say(basisOf(rule)) }}</span>
+          {{ t(KEYS[rule.key] ?? bilingual(rule.key, rule.key)) }}{{ t(COLON)
+          }}<strong>{{ t(describeRuleValue(rule.key, rule.value)) }}</strong>
+          <br /><span class="tag basis">{{ t(basisOf(rule)) }}</span>
           <small :lang="sourceSaid(rule).en === sourceSaid(rule).zh ? 'zh-CN' : undefined">{{
-            say(sourceSaid(rule))
+            t(sourceSaid(rule))
           }}</small>
         </li>
       </ul>
     </component>
-    <EstateRulesCard
+    <CommunityRulesCard
       v-if="rolesIn(context.community.value).includes('chair')"
       :community="community"
       :changes="listChoices(rules)"

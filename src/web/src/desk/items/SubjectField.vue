@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** Asks for a proposal's legal subject. It decides the majority, so it is never guessed from the wording. */
 import { nextTick, ref, useId, useTemplateRef } from 'vue';
-import { say } from '../../base/lang.ts';
+import { t } from '../../i18n/index.ts';
 import SubjectLabel from './SubjectLabel.vue';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 defineProps<{
   /** The keys of `SUBJECTS` to offer. */
@@ -25,8 +25,8 @@ async function showChoices(): Promise<void> {
 
 <template>
   <fieldset v-if="isOpen" ref="choices" class="field">
-    <legend>{{ say(T.whichSubject) }}</legend>
-    <p class="hint">{{ say(T.whichSubjectHint) }}</p>
+    <legend>{{ t(TEXTS.whichSubject) }}</legend>
+    <p class="hint">{{ t(TEXTS.whichSubjectHint) }}</p>
     <label v-for="subject in subjects" :key="subject" class="choice">
       <input v-model="chosen" type="radio" :name="id" :value="subject" required />
       <SubjectLabel :subject="subject" />
@@ -34,6 +34,6 @@ async function showChoices(): Promise<void> {
   </fieldset>
   <p v-if="chosen" class="soft">
     <slot />{{ ' ' }}
-    <button v-if="!isOpen" type="button" class="small-button" @click="showChoices">{{ say(T.changeSubject) }}</button>
+    <button v-if="!isOpen" type="button" class="small-button" @click="showChoices">{{ t(TEXTS.changeSubject) }}</button>
   </p>
 </template>

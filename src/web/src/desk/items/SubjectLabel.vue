@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Names a legal subject, with an example and the majority that it needs. */
 import { computed } from 'vue';
-import { say } from '../../base/lang.ts';
+import { t } from '../../i18n/index.ts';
 import './items.css';
 import { labelMajority, SUBJECTS } from './subjects.ts';
 
@@ -11,7 +11,7 @@ const words = computed(() => SUBJECTS[subject]);
 
 <template>
   <span v-if="words" class="subject-label">
-    <strong>{{ say(words.name) }}</strong>
-    <small>{{ say(words.example) }} · <b>{{ say(labelMajority(subject)) }}</b></small>
+    <strong>{{ t(words.name) }}</strong>
+    <small>{{ t(words.example) }} · <b>{{ t(labelMajority(subject)) }}</b></small>
   </span>
 </template>

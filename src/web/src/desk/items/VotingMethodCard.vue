@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** Says how owners will vote, and switches a draft to or from paper only. */
 import { computed } from 'vue';
-import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import type { Schema } from '../../base/query.ts';
 import { hasPublicAddress } from '../../base/service.ts';
+import { t } from '../../i18n/index.ts';
 import { api, type Versioned } from '../client.ts';
 import { loadWork } from '../work.ts';
 import { bodyOf, textOf } from './questions.ts';
@@ -34,14 +34,14 @@ const switchMethod = (): Promise<void> =>
 
 <template>
   <section v-if="lines.length > 0 || canSwitch" class="card">
-    <h2>{{ say(METHOD.heading) }}</h2>
-    <p v-for="line in lines" :key="line.en">{{ say(line) }}</p>
+    <h2>{{ t(METHOD.heading) }}</h2>
+    <p v-for="line in lines" :key="line.en">{{ t(line) }}</p>
     <FormProblem :problem="problem" />
     <template v-if="canSwitch">
       <button type="button" class="button" :disabled="sending" @click="switchMethod">{{
-        say(isPaperOnly ? METHOD.toPhones : METHOD.toPaper)
+        t(isPaperOnly ? METHOD.toPhones : METHOD.toPaper)
       }}</button>
-      <span class="hint">{{ say(METHOD.fixed) }}</span>
+      <span class="hint">{{ t(METHOD.fixed) }}</span>
     </template>
   </section>
 </template>

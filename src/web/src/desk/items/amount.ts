@@ -2,7 +2,7 @@
  * Parses a typed or pasted amount of money. `tests/vectors/typed-v1.json` checks that the server parses it the same
  * way.
  */
-import { chineseOnly } from '../../audit/said.ts';
+import { chineseOnly } from '../../i18n/text.ts';
 
 /** The largest amount that a ballot package allows, in fen. */
 const MAX_FEN = 10n ** 12n;

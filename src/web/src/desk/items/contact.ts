@@ -1,9 +1,9 @@
 /** The contact for owners, which is entered once and used on all of a poll's notices and slips. */
 import { Refused } from '../../base/api.ts';
-import { say } from '../../base/lang.ts';
+import { t } from '../../i18n/index.ts';
 import { isMistypedPhone } from '../../public/objections/phone.ts';
 import { api, read, readVersion } from '../client.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 export interface Helper {
   name: string;
@@ -42,5 +42,5 @@ export const isMistypedMobile = (text: string): boolean =>
 /** Throws a `phone` field error for a mistyped mobile number, which would otherwise appear on every notice and slip. */
 export function checkMobile(phone: string): void {
   if (isMistypedMobile(phone))
-    throw new Refused('fields', say(T.mobileDigits), 422, 0, '', [{ pointer: '/phone', detail: say(T.mobileDigits) }]);
+    throw new Refused('fields', t(TEXTS.mobileDigits), 422, 0, '', [{ pointer: '/phone', detail: t(TEXTS.mobileDigits) }]);
 }

@@ -1,13 +1,13 @@
 import { CONVENERS } from '../../base/conveners.ts';
 import { extentSaid } from '../../base/extent.ts';
-import { say } from '../../base/lang.ts';
 import { isShared, money } from '../../base/money.ts';
+import { t } from '../../i18n/index.ts';
 import { COMPANY_DECISIONS, SHARE_BASES } from './meaning.ts';
 import type { PollText, Question } from './questions.ts';
 import { COMMITTEE } from './subjects.ts';
 import { describeSeatCounts } from './words.ts';
 
-const formatAmount = (fen: number | null): string => (fen === null ? '' : say(money(fen)));
+const formatAmount = (fen: number | null): string => (fen === null ? '' : t(money(fen)));
 
 function listQuestionLines(
   { subject, title, text, seats, alternates, kind, amount, annexes, comparison, companyDecision, shareBasis }: Question,
@@ -21,12 +21,12 @@ function listQuestionLines(
 
   const figures =
     subject === COMMITTEE
-      ? [say(describeSeatCounts(seats, alternates))]
+      ? [t(describeSeatCounts(seats, alternates))]
       : kind === 'choice'
         ? [comparison.columns.join(' '), ...offers]
         : [formatAmount(amount)];
-  if (subject === 'property_company') figures.push(say(COMPANY_DECISIONS[companyDecision]));
-  if (isShared(subject)) figures.push(say(SHARE_BASES[shareBasis]));
+  if (subject === 'property_company') figures.push(t(COMPANY_DECISIONS[companyDecision]));
+  if (isShared(subject)) figures.push(t(SHARE_BASES[shareBasis]));
 
   return [`${index + 1}. ${title}`, ...figures, ...text.split('\n'), ...annexes.map((annex) => annex.title)];
 }
@@ -35,9 +35,9 @@ function listQuestionLines(
 export function listPollLines({ title, convener, text, extent, annexes, questions }: PollText): string[] {
   const general = [
     title,
-    say(CONVENERS[convener]),
+    t(CONVENERS[convener]),
     ...text.split('\n'),
-    extent.length > 0 ? say(extentSaid(extent)) : '',
+    extent.length > 0 ? t(extentSaid(extent)) : '',
     ...annexes.map((annex) => annex.title),
   ];
   return [...general, ...questions.flatMap(listQuestionLines)].filter(Boolean);

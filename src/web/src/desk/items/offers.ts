@@ -1,7 +1,7 @@
 /** The form state for the offers of a multiple-choice question. */
-import { chineseOnly } from '../../audit/said.ts';
 import type { Annex } from '../../base/annex.ts';
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
+import { chineseOnly } from '../../i18n/text.ts';
 
 export const MIN_OFFERS = 2;
 export const MAX_OFFERS = 9;

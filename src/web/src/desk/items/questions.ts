@@ -1,9 +1,9 @@
 /** The form state for a poll's questions, and its conversion to and from the API's format. */
-import type { Schema } from '../../base/asked.ts';
-import { chineseOnly } from '../../audit/said.ts';
 import type { Convener } from '../../base/conveners.ts';
 import type { Annex } from '../../base/annex.ts';
 import type { Part } from '../../base/extent.ts';
+import type { Schema } from '../../base/query.ts';
+import { chineseOnly } from '../../i18n/text.ts';
 import type { CompanyDecision, ShareBasis } from './meaning.ts';
 import { newComparison, offersBody, padOffers, trimAnnexes, type Comparison } from './offers.ts';
 import { COMMITTEE, RECALL, subjectOf, SUBJECTS } from './subjects.ts';

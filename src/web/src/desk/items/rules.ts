@@ -1,14 +1,14 @@
 /** Describes a poll's rules in words, and reads the limits that they set on the committee's size. */
-import type { Schema } from '../../base/asked.ts';
-import { said, type Said } from '../../audit/said.ts';
 import { extentSaid, type Part } from '../../base/extent.ts';
+import type { Schema } from '../../base/query.ts';
+import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { valueSaid } from '../../public/items/value.ts';
 import { VALUES } from '../../public/items/words.ts';
 import { METHOD } from './voting-method.ts';
 
 type Rules = readonly Schema<'Rule'>[];
 
-export const describeRuleValue = (key: string, value: unknown): Said =>
+export const describeRuleValue = (key: string, value: unknown): Bilingual =>
   (typeof value === 'string' ? VALUES[value] : undefined) ?? valueSaid(key, value);
 
 const valueOf = (rules: Rules, key: string): unknown => rules.find((rule) => rule.key === key)?.value;
@@ -40,17 +40,17 @@ export function alternatesAllowed(rules: Rules): (seats: number) => number {
 /** Counts the rules that have no written source. */
 export const countAssumedRules = (rules: Rules): number => rules.filter((rule) => rule.basis === 'A').length;
 
-const describeSelectionLimit = (seats: number): Said =>
-  said(`选委员：一张票最多选 ${seats} 人，可以少选。`, `Owners can vote for up to ${seats} of the candidates.`);
+const describeSelectionLimit = (seats: number): Bilingual =>
+  bilingual(`选委员：一张票最多选 ${seats} 人，可以少选。`, `Owners can vote for up to ${seats} of the candidates.`);
 
 /** Summarises the rules that most people need to know. Omit `seats` if the poll has no election. */
 export function summaryOf(
   rules: Rules,
-  extent: readonly Part[] | undefined,
+  scope: readonly Part[] | undefined,
   seats?: number,
   isPaperOnly = false,
-): readonly Said[] {
-  const describe = (key: string): Said => describeRuleValue(key, valueOf(rules, key));
+): readonly Bilingual[] {
+  const describe = (key: string): Bilingual => describeRuleValue(key, valueOf(rules, key));
   const roll = describe('roll_publish_days');
   const candidates = describe('candidate_publish_days');
   const notice = describe('notice_days');
@@ -60,30 +60,30 @@ export function summaryOf(
   const parking = describe('parking_as_area');
 
   const votesOnEachCandidate = valueOf(rules, 'candidate_vote') === 'each';
-  const perCandidateSummary = said(
+  const perCandidateSummary = bilingual(
     '选委员：对每位候选人投同意、反对或弃权。',
     'Owners vote for, against or abstain on each candidate.',
   );
   const candidateClause =
     seats === undefined
       ? { zh: '', en: '' }
-      : said(`候选人公示 ${candidates.zh}，`, ` and the candidates for ${candidates.en}`);
-  const owners = extent?.length
-    ? said(`${extentSaid(extent).zh}的业主`, `the owners of ${extentSaid(extent).en}`)
-    : said('全体业主', 'all owners');
+      : bilingual(`候选人公示 ${candidates.zh}，`, ` and the candidates for ${candidates.en}`);
+  const owners = scope?.length
+    ? bilingual(`${extentSaid(scope).zh}的业主`, `the owners of ${extentSaid(scope).en}`)
+    : bilingual('全体业主', 'all owners');
 
   return [
-    said(
+    bilingual(
       `${owners.zh}中，人数、面积都有三分之二以上参加，表决才有效。`,
       `The poll is valid if at least two thirds of ${owners.en} take part, both by number of owners and by floor area.`,
     ),
-    said(
+    bilingual(
       `名册公示 ${roll.zh}，${candidateClause.zh}会议提前 ${notice.zh}公告。`,
       `The roll is displayed for ${roll.en}${candidateClause.en}. The meeting is announced ${notice.en} in advance.`,
     ),
-    said(`投票 ${window.zh}。${channel.zh}。`, `Voting lasts ${window.en} days. Voting methods: ${channel.en}.`),
-    said(`重新投票：${revote.zh}。`, `Voting again: ${revote.en}.`),
+    bilingual(`投票 ${window.zh}。${channel.zh}。`, `Voting lasts ${window.en} days. Voting methods: ${channel.en}.`),
+    bilingual(`重新投票：${revote.zh}。`, `Voting again: ${revote.en}.`),
     ...(seats === undefined ? [] : [votesOnEachCandidate ? perCandidateSummary : describeSelectionLimit(seats)]),
-    said(`算票数时，车位面积${parking.zh}。`, `When votes are counted, parking area ${parking.en}.`),
+    bilingual(`算票数时，车位面积${parking.zh}。`, `When votes are counted, parking area ${parking.en}.`),
   ];
 }

@@ -1,31 +1,31 @@
 /** Explains how owners will vote, based on the poll's setting and whether the server has SMS and a public address. */
-import { said, type Said } from '../../audit/said.ts';
 import { hasPublicAddress, hasSms } from '../../base/service.ts';
+import { bilingual, type Bilingual } from '../../i18n/text.ts';
 
 export const METHOD = {
-  heading: said('业主怎么投票', 'How owners vote'),
-  paperOnly: said('只用纸质选票', 'paper ballots only'),
-  toPaper: said('改为只用纸质选票', 'Use paper ballots only'),
-  toPhones: said('改为手机、纸质都可以', 'Allow phones as well as paper'),
-  fixed: said('名册公布以后不能再改。', 'You cannot change this after publishing the roll.'),
-  chooseFirst: said('先去改投票方式', 'Change the voting method first'),
+  heading: bilingual('业主怎么投票', 'How owners vote'),
+  paperOnly: bilingual('只用纸质选票', 'paper ballots only'),
+  toPaper: bilingual('改为只用纸质选票', 'Use paper ballots only'),
+  toPhones: bilingual('改为手机、纸质都可以', 'Allow phones as well as paper'),
+  fixed: bilingual('名册公布以后不能再改。', 'You cannot change this after publishing the roll.'),
+  chooseFirst: bilingual('先去改投票方式', 'Change the voting method first'),
 };
 
-const NO_ADDRESS = said(
+const NO_ADDRESS = bilingual(
   '本系统只有这台电脑能打开，业主的手机打不开。登记、报名和异议都交到工作人员手里；同事轮流在这台电脑上登录。想让业主用手机，请先让系统管理员装到有网址的服务器上。',
   'Only this computer can open the service, and owners’ phones cannot. Owners hand in registrations, nominations and objections on paper, and colleagues take turns signing in here. To use phones, first ask the operator to move the service to a server with a public address.',
 );
-const PAPER_ONLY = said(
+const PAPER_ONLY = bilingual(
   '这次只用纸质选票：每户送一张，由两位计票人清点。参加名单和结果一起张贴。',
   'This poll uses paper ballots only. Each home gets one, and two tellers count them. The participation list is posted with the result.',
 );
-const NO_SMS = said(
+const NO_SMS = bilingual(
   '本系统没有开通短信。用手机投票的业主，要请工作人员当面看一次身份证；印、送通知单的人不能核验，请两人一起上门。有人冒名投票时业主收不到提醒，所以参加名单和结果一起张贴。',
   'This service sends no SMS. To vote by phone, each owner shows staff an ID card once. Whoever prints or delivers the slip cannot do that check, so visit in pairs. Owners are not warned if someone votes in their name, so the participation list is posted with the result.',
 );
 
 /** Lists the limitations that the chair should know about before publishing. Normally there are none. */
-export function explainMethod(isPaperOnly: boolean): Said[] {
+export function explainMethod(isPaperOnly: boolean): Bilingual[] {
   const method = isPaperOnly ? [PAPER_ONLY] : [];
 
   if (!hasPublicAddress()) return [...method, NO_ADDRESS];

@@ -2,13 +2,13 @@
 /** Cancels a published list, with a reason that everybody can read. */
 import { ref } from 'vue';
 import type { Form } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
+import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
-import { W } from '../words.ts';
+import { DESK_TEXTS } from '../words.ts';
 import type { ListPath } from './list.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { path } = defineProps<{ path: ListPath; isOpenVote: boolean }>();
 defineEmits<{ close: []; done: [] }>();
@@ -27,16 +27,16 @@ async function cancel(key: Form['key']): Promise<void> {
 <template>
   <FormDialog
     v-slot="{ wrong }"
-    :heading="say(T.cancelList)"
+    :heading="t(TEXTS.cancelList)"
     :submit="cancel"
-    :button="say(T.cancelList)"
-    :close-label="say(W.back)"
+    :button="t(TEXTS.cancelList)"
+    :close-label="t(DESK_TEXTS.back)"
     danger
     problem-below
     @done="$emit('done')"
     @close="$emit('close')"
   >
-    <p class="panel warn">{{ say(T.cancelNote) }} {{ isOpenVote ? say(T.cancelVoteNote) : '' }}</p>
-    <TextField v-model="reason" :label="say(T.cancelReason)" :wrong="wrong['reason']" />
+    <p class="panel warn">{{ t(TEXTS.cancelNote) }} {{ isOpenVote ? t(TEXTS.cancelVoteNote) : '' }}</p>
+    <TextField v-model="reason" :label="t(TEXTS.cancelReason)" :wrong="wrong['reason']" />
   </FormDialog>
 </template>

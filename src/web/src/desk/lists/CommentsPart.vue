@@ -1,25 +1,25 @@
 <script setup lang="ts">
 /** The comments on a draft, each with its paragraph, and their answers. */
 import { computed, reactive, shallowRef } from 'vue';
-import { ask, type RowOf } from '../../base/asked.ts';
 import type { Form } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import TakenDownNote from '../../base/parts/TakenDownNote.vue';
 import TextField from '../../base/parts/TextField.vue';
+import { useQuery, type RowOf } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import TakeDownButton from '../take-downs/TakeDownButton.vue';
 import { loadWork } from '../work.ts';
 import type { ListPath, NamedList } from './list.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 type Comment = RowOf<'/api/v1/communities/{community}/lists/{list}/comments'>;
 
 const { path, list } = defineProps<{ path: ListPath; list: NamedList; mayAct: boolean }>();
-const commentsQuery = ask(() =>
+const commentsQuery = useQuery(() =>
   read(api.GET('/api/v1/communities/{community}/lists/{list}/comments', { params: { path } })),
 );
 const comments = computed(() =>
@@ -64,25 +64,25 @@ async function sendReply(key: Form['key']): Promise<void> {
   selectedComment.value = undefined;
 }
 
-const DECISIONS = Object.entries({ adopted: T.commentAdopted, declined: T.commentDeclined });
+const DECISIONS = Object.entries({ adopted: TEXTS.commentAdopted, declined: TEXTS.commentDeclined });
 </script>
 
 <template>
   <section class="card">
     <header>
-      <h2>{{ say(T.comments) }}</h2>
-      <span v-if="unansweredCount > 0" class="tag warn">{{ say(T.unansweredCount(unansweredCount)) }}</span>
+      <h2>{{ t(TEXTS.comments) }}</h2>
+      <span v-if="unansweredCount > 0" class="tag warn">{{ t(TEXTS.unansweredCount(unansweredCount)) }}</span>
     </header>
     <AskedPart :asked="commentsQuery">
-      <p v-if="comments.length === 0" class="empty">{{ say(T.noComments) }}</p>
+      <p v-if="comments.length === 0" class="empty">{{ t(TEXTS.noComments) }}</p>
       <ul class="list">
         <li v-for="comment in comments" :key="comment.number">
           <div class="grow">
-            <p>{{ say(T.paragraph(comment.paragraph)) }} · {{ say(moment(comment.at)) }}</p>
+            <p>{{ t(TEXTS.paragraph(comment.paragraph)) }} · {{ t(moment(comment.at)) }}</p>
             <div class="text" lang="zh-CN">{{ comment.text }}</div>
             <div v-if="comment.answer" class="text"
               ><span class="tag" :class="{ good: comment.answer.adopted }">{{
-                say(comment.answer.adopted ? T.commentAdopted : T.commentDeclined)
+                t(comment.answer.adopted ? TEXTS.commentAdopted : TEXTS.commentDeclined)
               }}</span>{{ ' ' }}<span lang="zh-CN">{{ comment.answer.reason }}</span></div
             >
             <TakenDownNote :mark="comment.taken_down" />
@@ -97,7 +97,7 @@ const DECISIONS = Object.entries({ adopted: T.commentAdopted, declined: T.commen
             @done="commentsQuery.again()"
           />
           <button v-if="mayAct" type="button" class="small-button" @click="openReplyDialog(comment)">{{
-            say(comment.answer ? T.editButton : T.reply)
+            t(comment.answer ? TEXTS.editButton : TEXTS.reply)
           }}</button>
         </li>
       </ul>
@@ -106,18 +106,18 @@ const DECISIONS = Object.entries({ adopted: T.commentAdopted, declined: T.commen
   <FormDialog
     v-if="selectedComment"
     v-slot="{ wrong }"
-    :heading="say(T.reply)"
-    :hint="say(T.paragraph(selectedComment.paragraph))"
+    :heading="t(TEXTS.reply)"
+    :hint="t(TEXTS.paragraph(selectedComment.paragraph))"
     :submit="sendReply"
-    :button="say(T.replySend)"
+    :button="t(TEXTS.replySend)"
     problem-below
     @close="selectedComment = undefined"
   >
     <p v-if="paragraphText(selectedComment)" class="panel" lang="zh-CN">{{ paragraphText(selectedComment) }}</p>
     <TextField
       v-model="fields.summary"
-      :label="say(T.summary)"
-      :hint="say(T.summaryHint)"
+      :label="t(TEXTS.summary)"
+      :hint="t(TEXTS.summaryHint)"
       :lines="3"
       :most="1000"
       :wrong="wrong['summary']"
@@ -125,13 +125,13 @@ const DECISIONS = Object.entries({ adopted: T.commentAdopted, declined: T.commen
     <ChoiceField
       v-model="fields.decision"
       class="inline"
-      :label="say(T.reply)"
-      :choices="DECISIONS.map(([value, name]) => ({ value, name: say(name) }))"
+      :label="t(TEXTS.reply)"
+      :choices="DECISIONS.map(([value, name]) => ({ value, name: t(name) }))"
     />
     <TextField
       v-model="fields.reason"
-      :label="say(T.reason)"
-      :hint="say(T.reasonHint)"
+      :label="t(TEXTS.reason)"
+      :hint="t(TEXTS.reasonHint)"
       :lines="3"
       :most="1000"
       :optional="fields.decision === 'adopted'"

@@ -3,12 +3,12 @@
 import { Eye } from 'lucide';
 import { computed, ref } from 'vue';
 import { useRouter } from 'vue-router';
-import { ask } from '../../base/asked.ts';
 import { overlap } from '../../base/extent.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import { isShared } from '../../base/money.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import { useQuery } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { findGaps } from '../next-vote/leftovers.ts';
@@ -17,7 +17,7 @@ import VerdictCard from '../term/VerdictCard.vue';
 import { tell } from '../told.ts';
 import type { ListPath, NamedList } from './list.ts';
 import ListContent from './ListContent.vue';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { path, list, onChanged } = defineProps<{
   path: ListPath;
@@ -28,7 +28,7 @@ const { path, list, onChanged } = defineProps<{
 const router = useRouter();
 const hasPlaceholders = computed(() => findGaps(list.text).length > 0);
 
-const listsQuery = ask(() =>
+const listsQuery = useQuery(() =>
   read(api.GET('/api/v1/communities/{community}/lists', { params: { path: { community: path.community } } })),
 );
 const isOverlappingVote = (other: Pick<NamedList, 'purpose' | 'state' | 'extent'>): boolean =>
@@ -44,7 +44,7 @@ const publish = (): Promise<void> =>
   send(async () => {
     await api.POST('/api/v1/communities/{community}/lists/{list}/publish', { params: { path }, headers: key(path) });
     await onChanged();
-    tell(T.listPublished);
+    tell(TEXTS.listPublished);
     window.scrollTo(0, 0);
   });
 
@@ -57,39 +57,39 @@ async function remove(): Promise<void> {
 <template>
   <VerdictCard
     :icon="Eye"
-    :heading="say(T.notPublished)"
-    :note="mayAct ? say(hasPlaceholders ? T.placeholdersLeft : T.readFirst) : undefined"
+    :heading="t(TEXTS.notPublished)"
+    :note="mayAct ? t(hasPlaceholders ? TEXTS.placeholdersLeft : TEXTS.readFirst) : undefined"
     :is-warning="hasPlaceholders"
   >
     <div v-if="mayAct">
       <button type="button" class="button main" :disabled="sending || hasPlaceholders" @click="publish">{{
-        say(T.publishList)
+        t(TEXTS.publishList)
       }}</button>
       <RouterLink class="button" :to="linkTo(`lists/${list.id}/edit`, path.community)">{{
-        say(T.editButton)
+        t(TEXTS.editButton)
       }}</RouterLink>
-      <button type="button" class="button" @click="isRemoving = true">{{ say(T.removeDraft) }}</button>
+      <button type="button" class="button" @click="isRemoving = true">{{ t(TEXTS.removeDraft) }}</button>
     </div>
   </VerdictCard>
   <template v-if="mayAct">
     <FormProblem :problem="problem" />
     <p v-for="vote in overlappingVotes" :key="vote.id" class="panel warn"
-      >{{ say(T.alreadyVoting)
+      >{{ t(TEXTS.alreadyVoting)
       }}<RouterLink :to="linkTo(`lists/${vote.id}`, path.community)" lang="zh-CN">{{ vote.title }}</RouterLink></p
     >
-    <p class="panel warn">{{ say(T.publishWarning) }}</p>
+    <p class="panel warn">{{ t(TEXTS.publishWarning) }}</p>
   </template>
   <section class="card">
-    <h2>{{ say(T.previewHeading) }}</h2>
+    <h2>{{ t(TEXTS.previewHeading) }}</h2>
     <ListContent :community="path.community" :list="list" />
   </section>
-  <p v-if="mayAct && isShared(list.subject)" class="hint">{{ say(T.sharesLater) }}</p>
+  <p v-if="mayAct && isShared(list.subject)" class="hint">{{ t(TEXTS.sharesLater) }}</p>
   <ReasonDialog
     v-if="isRemoving"
-    :heading="T.removeDraft"
-    :note="T.removeNote"
-    :reasons="[{ value: 'unwanted', name: T.removeDraft }]"
-    :name="T.removeDraft"
+    :heading="TEXTS.removeDraft"
+    :note="TEXTS.removeNote"
+    :reasons="[{ value: 'unwanted', name: TEXTS.removeDraft }]"
+    :name="TEXTS.removeDraft"
     :act="remove"
     @close="isRemoving = false"
   />

@@ -1,47 +1,47 @@
 <script setup lang="ts">
 /** The evidence files of a list that has ended. */
 import { computed } from 'vue';
-import { query } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
-import { describeProvedFrom, T as PUBLIC } from '../../estate/lists/words.ts';
+import { toQueryString } from '../../base/query.ts';
+import { describeProvedFrom, TEXTS as PUBLIC } from '../../community/lists/words.ts';
+import { t } from '../../i18n/index.ts';
 import { download } from '../client.ts';
 import { saveBytes } from '../file.ts';
 import { listFileUrl, type ListPath, type NamedList } from './list.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { path, list } = defineProps<{ path: ListPath; list: NamedList }>();
 const evidenceStartNote = computed(() => describeProvedFrom(list));
 const { sending, problem, send } = useForm();
 const saveFullEvidence = (): Promise<void> =>
   send(async () =>
-    saveBytes(await download(listFileUrl(path, 'evidence.zip')), `${list.title} ${say(T.evidenceFile)}.zip`),
+    saveBytes(await download(listFileUrl(path, 'evidence.zip')), `${list.title} ${t(TEXTS.evidenceFile)}.zip`),
   );
 </script>
 
 <template>
   <section v-if="list.signed_end" class="card">
-    <h2>{{ say(T.evidenceFile) }}</h2>
+    <h2>{{ t(TEXTS.evidenceFile) }}</h2>
     <p
-      >{{ say(T.evidenceNote) }} {{ say(PUBLIC.evidenceLimits) }}
-      {{ evidenceStartNote ? say(evidenceStartNote) : '' }}</p
+      >{{ t(TEXTS.evidenceNote) }} {{ t(PUBLIC.evidenceLimits) }}
+      {{ evidenceStartNote ? t(evidenceStartNote) : '' }}</p
     >
     <div class="actions">
       <a
         class="button"
-        :href="`/verify${query({ estate: path.community, list: path.list })}`"
+        :href="`/verify${toQueryString({ estate: path.community, list: path.list })}`"
         target="_blank"
         rel="noopener"
         >{{
-          say(PUBLIC.checkResult)
+          t(PUBLIC.checkResult)
         }}</a
       >
       <button type="button" class="button" :disabled="sending" @click="saveFullEvidence">{{
-        say(T.saveFullEvidence)
+        t(TEXTS.saveFullEvidence)
       }}</button>
-      <small>{{ say(T.fullEvidenceHint) }} {{ say(T.ownLineHint) }}</small>
+      <small>{{ t(TEXTS.fullEvidenceHint) }} {{ t(TEXTS.ownLineHint) }}</small>
     </div>
     <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>
   </section>
-  <p v-else class="soft small">{{ say(PUBLIC.noEvidence) }}</p>
+  <p v-else class="soft small">{{ t(PUBLIC.noEvidence) }}</p>
 </template>

@@ -2,27 +2,27 @@
 /** The form for a new list, or for editing an unpublished one. Saving opens the preview. */
 import { computed, useId } from 'vue';
 import { useRouter } from 'vue-router';
-import { ask } from '../../base/asked.ts';
 import { CONVENERS } from '../../base/conveners.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
-import { describeMajority } from '../../estate/lists/words.ts';
+import { useQuery } from '../../base/query.ts';
+import { describeMajority } from '../../community/lists/words.ts';
+import { t } from '../../i18n/index.ts';
 import AnnexField from '../annexes/AnnexField.vue';
 import { api, read } from '../client.ts';
 import { useDraft } from '../draft.ts';
-import { requiresCommunityVote } from '../extent/extent.ts';
-import ExtentPicker from '../extent/ExtentPicker.vue';
+import { requiresCommunityVote } from '../scope/scope.ts';
+import ScopePicker from '../scope/ScopePicker.vue';
 import { takeFollowUp } from '../issues/follow-up.ts';
 import SubjectField from '../items/SubjectField.vue';
 import { SUBJECTS } from '../items/subjects.ts';
 import { linkTo } from '../link.ts';
 import ConvenerField from '../next-vote/ConvenerField.vue';
 import { findGaps } from '../next-vote/leftovers.ts';
-import { W } from '../words.ts';
+import { DESK_TEXTS } from '../words.ts';
 import {
   toRequestBody,
   emptyList,
@@ -36,7 +36,7 @@ import {
 } from './form.ts';
 import { readList } from './list.ts';
 import TemplateButtons from './TemplateButtons.vue';
-import { EXTENT_WORDS, PURPOSES, T } from './words.ts';
+import { PURPOSES, SCOPE_TEXTS, TEXTS } from './words.ts';
 
 const { community, list = '' } = defineProps<{ community: string; list?: string }>();
 const MAX_QUESTIONS = 10;
@@ -47,7 +47,7 @@ const sourceIssue = list ? undefined : takeFollowUp('list');
 if (sourceIssue) Object.assign(fields, emptyList(), TEMPLATES.opinion.fill(), { title: sourceIssue.title });
 
 /** Loads the version being edited, and the default convener. */
-const defaultsQuery = ask(async () => {
+const defaultsQuery = useQuery(async () => {
   if (list) {
     const storedList = await readList({ community, list });
     if (!fields.purpose) Object.assign(fields, toListFields(storedList));
@@ -110,18 +110,18 @@ async function leaveForm(): Promise<void> {
 </script>
 
 <template>
-  <h1>{{ say(fields.purpose ? PURPOSES[fields.purpose] : T.heading) }}</h1>
+  <h1>{{ t(fields.purpose ? PURPOSES[fields.purpose] : TEXTS.heading) }}</h1>
   <AskedPart :asked="defaultsQuery">
     <TemplateButtons v-if="!fields.purpose" @pick="Object.assign(fields, $event)" />
     <form v-else @submit.prevent="save">
       <FormProblem :problem="problem" />
       <section class="card">
-        <TextField v-model="fields.title" :label="say(T.title)" :most="100" :wrong="wrong['title']" />
+        <TextField v-model="fields.title" :label="t(TEXTS.title)" :most="100" :wrong="wrong['title']" />
         <TextField
           v-if="fields.purpose === 'comments'"
           v-model="fields.text"
-          :label="say(T.draftText)"
-          :hint="say(T.draftHint)"
+          :label="t(TEXTS.draftText)"
+          :hint="t(TEXTS.draftHint)"
           :lines="14"
           :most="30000"
           :wrong="wrong['text']"
@@ -129,14 +129,14 @@ async function leaveForm(): Promise<void> {
         <TextField
           v-else
           v-model="fields.text"
-          :label="say(T.text)"
+          :label="t(TEXTS.text)"
           :lines="isVote ? 6 : 3"
           :most="30000"
           :wrong="wrong['text']"
           :optional="!isVote"
         />
         <div v-if="placeholders.length > 0" class="panel">
-          <p>{{ say(T.placeholdersHint) }}</p>
+          <p>{{ t(TEXTS.placeholdersHint) }}</p>
           <TextField
             v-for="placeholder in placeholders"
             :key="placeholder"
@@ -149,14 +149,14 @@ async function leaveForm(): Promise<void> {
         <TextField
           v-if="fields.purpose !== 'comments'"
           v-model="fields.contact"
-          :label="say(T.contact)"
-          :hint="say(T.contactHint)"
+          :label="t(TEXTS.contact)"
+          :hint="t(TEXTS.contactHint)"
           :most="100"
           :optional="!isVote"
         />
         <SubjectField v-if="isVote" v-model="fields.subject" :subjects="subjects">
           <template v-if="fields.subject && subjectName">
-            <b>{{ say(subjectName) }}</b> {{ say(describeMajority(fields.subject)) }}
+            <b>{{ t(subjectName) }}</b> {{ t(describeMajority(fields.subject)) }}
           </template>
         </SubjectField>
       </section>
@@ -164,11 +164,11 @@ async function leaveForm(): Promise<void> {
         <section v-for="(question, index) in fields.questions" :key="index" class="card">
           <TextField
             v-model="question.text"
-            :label="say(T.question(index + 1))"
+            :label="t(TEXTS.question(index + 1))"
             :wrong="wrong[`questions/${index}/text`]"
           />
           <p v-if="!question.text && !question.options && examples.length > 0" class="list-examples">
-            <span class="soft">{{ say(T.examples) }}</span>
+            <span class="soft">{{ t(TEXTS.examples) }}</span>
             <button
               v-for="example in examples"
               :key="example.text"
@@ -183,14 +183,14 @@ async function leaveForm(): Promise<void> {
           </p>
           <TextField
             v-model="question.options"
-            :label="say(T.options(index + 1))"
-            :hint="say(T.optionsHint)"
+            :label="t(TEXTS.options(index + 1))"
+            :hint="t(TEXTS.optionsHint)"
             :lines="Math.max(3, question.options.split('\n').length)"
             :most="2000"
             :wrong="findFieldError(`questions/${index}/options`)"
           />
           <p v-if="!question.options" class="list-examples">
-            <span class="soft">{{ say(T.usualOptions) }}</span>
+            <span class="soft">{{ t(TEXTS.usualOptions) }}</span>
             <button
               v-for="options in USUAL_OPTIONS"
               :key="options.join()"
@@ -204,7 +204,7 @@ async function leaveForm(): Promise<void> {
             >
           </p>
           <label class="tick"
-            ><input v-model="question.multiple" type="checkbox" /><span>{{ say(T.allowSeveral) }}</span></label
+            ><input v-model="question.multiple" type="checkbox" /><span>{{ t(TEXTS.allowSeveral) }}</span></label
           >
           <button
             v-if="fields.questions.length > 1"
@@ -212,44 +212,44 @@ async function leaveForm(): Promise<void> {
             class="small-button"
             @click="fields.questions.splice(index, 1)"
             >{{
-              say(T.removeQuestion(index + 1))
+              t(TEXTS.removeQuestion(index + 1))
             }}</button
           >
         </section>
         <p v-if="fields.questions.length < MAX_QUESTIONS"
           ><button type="button" class="button" @click="fields.questions.push(newQuestion())"
-            >+ {{ say(T.addQuestion) }}</button
+            >+ {{ t(TEXTS.addQuestion) }}</button
           ></p
         >
       </template>
       <section class="card">
-        <ExtentPicker
+        <ScopePicker
           v-model="fields.extent"
           :questions="[]"
           :wrong="wrong"
-          :words="EXTENT_WORDS"
+          :words="SCOPE_TEXTS"
           :begins-with-part="isVote && !list"
           is-named
         />
         <div class="field moment" :class="{ wrong: wrong['days'] }">
-          <label :for="`${id}-days`">{{ say(T.daysToAnswer) }}</label>
-          <p v-if="isVote" class="hint">{{ say(T.daysHint) }}</p>
+          <label :for="`${id}-days`">{{ t(TEXTS.daysToAnswer) }}</label>
+          <p v-if="isVote" class="hint">{{ t(TEXTS.daysHint) }}</p>
           <input :id="`${id}-days`" v-model.number="fields.days" type="number" min="1" max="90" required />
           <p v-if="wrong['days']" class="complaint">✗ {{ wrong['days'] }}</p>
         </div>
       </section>
       <FoldPart
-        :title="say(T.annexesAndConvener)"
-        :hint="say(CONVENERS[convener])"
+        :title="t(TEXTS.annexesAndConvener)"
+        :hint="t(CONVENERS[convener])"
         :open="isVote || fields.annexes.length > 0 || !!findFieldError('convener')"
       >
-        <AnnexField v-model="fields.annexes" :warning="say(T.annexWarning)" :wrong="(field) => wrong[field]" />
-        <ConvenerField v-model="convener" :label="say(T.convener)" />
+        <AnnexField v-model="fields.annexes" :warning="t(TEXTS.annexWarning)" :wrong="(field) => wrong[field]" />
+        <ConvenerField v-model="convener" :label="t(TEXTS.convener)" />
       </FoldPart>
       <!-- These buttons are not sticky. They would cover the choice of who is asked, and the list could be sent before the user has seen it. -->
       <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">{{ say(T.toPreview) }}</button>
-        <button type="button" class="button" @click="leaveForm">{{ say(W.cancel) }}</button>
+        <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.toPreview) }}</button>
+        <button type="button" class="button" @click="leaveForm">{{ t(DESK_TEXTS.cancel) }}</button>
       </div>
     </form>
   </AskedPart>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** Shows which households have responded, but not their answers. */
 import { area } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
+import { t } from '../../i18n/index.ts';
 import type { ListQuery } from '../pages.ts';
 import ListFrame from '../parts/ListFrame.vue';
 import { findHouseholds, formatUnits } from './households.ts';
 import type { Household, ListPath } from './list.ts';
-import { describeSigning, T } from './words.ts';
+import { describeSigning, TEXTS } from './words.ts';
 
 const { path, households } = defineProps<{ path: ListPath; households: readonly Household[] }>();
 const PAGE_SIZE = 30;
@@ -25,37 +25,37 @@ async function loadPage({
     ...(end < matches.length && { next: String(end) }),
   };
 }
-const STATES = Object.entries({ all: T.everybody, silent: T.didNotAnswer, answered: T.answeredLabel });
+const STATES = Object.entries({ all: TEXTS.everybody, silent: TEXTS.didNotAnswer, answered: TEXTS.answeredLabel });
 </script>
 
 <template>
-  <h2>{{ say(T.households) }}</h2>
+  <h2>{{ t(TEXTS.households) }}</h2>
   <ListFrame
     v-slot="{ rows }"
     :key="households.map(({ at, withdrawn }) => at ?? withdrawn).join()"
     :page="loadPage"
-    :search="say(T.flat)"
-    :states="STATES.map(([value, name]) => ({ value, name: say(name) }))"
+    :search="t(TEXTS.flat)"
+    :states="STATES.map(([value, name]) => ({ value, name: t(name) }))"
   >
     <div class="scroll" tabindex="0">
       <table class="list">
         <thead>
           <tr
-            ><th>{{ say(T.flat) }}</th><th>{{ say(T.name) }}</th><th class="number minor">{{ say(T.area) }}</th
-            ><th>{{ say(T.state) }}</th></tr
+            ><th>{{ t(TEXTS.flat) }}</th><th>{{ t(TEXTS.name) }}</th><th class="number minor">{{ t(TEXTS.area) }}</th
+            ><th>{{ t(TEXTS.state) }}</th></tr
           >
         </thead>
         <tbody>
           <tr v-for="household in rows" :key="household.voter">
-            <td>{{ say(formatUnits(household.units)) }}</td>
+            <td>{{ t(formatUnits(household.units)) }}</td>
             <td lang="zh-CN">{{ household.name }}</td>
-            <td class="number minor">{{ say(area(household.area)) }}</td>
+            <td class="number minor">{{ t(area(household.area)) }}</td>
             <td v-if="household.answered && household.way && household.at"
-              ><span class="tag good">{{ say(T.answeredLabel) }}</span>{{ ' '
-              }}<small>{{ say(describeSigning(household.way, household.at)) }}</small></td
+              ><span class="tag good">{{ t(TEXTS.answeredLabel) }}</span>{{ ' '
+              }}<small>{{ t(describeSigning(household.way, household.at)) }}</small></td
             >
-            <td v-else-if="household.withdrawn"><span class="tag">{{ say(T.withdrawnLabel) }}</span></td>
-            <td v-else>{{ say(T.didNotAnswer) }} <small v-if="!household.has_phone">{{ say(T.noPhone) }}</small></td>
+            <td v-else-if="household.withdrawn"><span class="tag">{{ t(TEXTS.withdrawnLabel) }}</span></td>
+            <td v-else>{{ t(TEXTS.didNotAnswer) }} <small v-if="!household.has_phone">{{ t(TEXTS.noPhone) }}</small></td>
           </tr>
         </tbody>
       </table>

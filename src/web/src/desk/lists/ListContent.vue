@@ -1,15 +1,15 @@
 <script setup lang="ts">
 /** Previews a consultation as owners see it, using the components of the community page. */
 import { computed, ref } from 'vue';
-import { say } from '../../base/lang.ts';
-import AnswerFields from '../../estate/lists/AnswerFields.vue';
-import { createResponseInput } from '../../estate/lists/answers.ts';
-import type { NamedList as PublicList } from '../../estate/lists/list.ts';
-import ListHead from '../../estate/lists/ListHead.vue';
-import ListWording from '../../estate/lists/ListWording.vue';
+import AnswerFields from '../../community/lists/AnswerFields.vue';
+import { createResponseInput } from '../../community/lists/answers.ts';
+import type { NamedList as PublicList } from '../../community/lists/list.ts';
+import ListHead from '../../community/lists/ListHead.vue';
+import ListWording from '../../community/lists/ListWording.vue';
+import { t } from '../../i18n/index.ts';
 import AnnexLinks from '../annexes/AnnexLinks.vue';
 import type { NamedList } from './list.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { list } = defineProps<{ community: string; list: NamedList }>();
 /**
@@ -32,7 +32,7 @@ const input = ref(createResponseInput(previewList.value));
 <template>
   <div class="list-preview">
     <figure>
-      <figcaption>{{ say(T.firstScreen) }}</figcaption>
+      <figcaption>{{ t(TEXTS.firstScreen) }}</figcaption>
       <div>
         <ListHead :list="previewList"><h2 lang="zh-CN">{{ list.title }}</h2></ListHead>
         <ListWording :list="previewList">
@@ -47,7 +47,7 @@ const input = ref(createResponseInput(previewList.value));
       </div>
     </figure>
     <figure v-if="!showsAnswerFields">
-      <figcaption>{{ say(T.secondScreen) }}</figcaption>
+      <figcaption>{{ t(TEXTS.secondScreen) }}</figcaption>
       <div><AnswerFields v-model="input" :list="previewList" /></div>
     </figure>
   </div>

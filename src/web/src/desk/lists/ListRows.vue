@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** Shows one row per consultation. */
-import { say } from '../../base/lang.ts';
+import { t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
 import type { NamedList } from './list.ts';
-import { extentLabel, periodLabel, PURPOSES, stateLabel } from './words.ts';
+import { periodLabel, PURPOSES, scopeLabel, stateLabel } from './words.ts';
 
 defineProps<{ community: string; lists: readonly NamedList[] }>();
 </script>
@@ -15,11 +15,11 @@ defineProps<{ community: string; lists: readonly NamedList[] }>();
         <RouterLink :to="linkTo(`lists/${list.id}`, community)" lang="zh-CN"
           ><strong>{{ list.title }}</strong></RouterLink
         >
-        <small class="apart">{{ say(PURPOSES[list.purpose]) }} · {{ say(extentLabel(list.extent)) }}</small>
+        <small class="apart">{{ t(PURPOSES[list.purpose]) }} · {{ t(scopeLabel(list.extent)) }}</small>
       </div>
-      <small v-if="list.state !== 'draft'" class="apart minor">{{ say(periodLabel(list)) }}</small>
+      <small v-if="list.state !== 'draft'" class="apart minor">{{ t(periodLabel(list)) }}</small>
       <span class="tag apart" :class="list.state === 'open' && (list.takes_lines ? 'good' : 'warn')">{{
-        say(stateLabel(list))
+        t(stateLabel(list))
       }}</span>
     </li>
   </ul>

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** Shows one consultation at any stage, from draft to result. */
 import { computed, ref } from 'vue';
-import { ask } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
-import DisclosurePart from '../../estate/lists/DisclosurePart.vue';
+import { useQuery } from '../../base/query.ts';
+import DisclosurePart from '../../community/lists/DisclosurePart.vue';
+import { t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
 import TakeDownButton from '../take-downs/TakeDownButton.vue';
 import { labelled } from '../words.ts';
@@ -21,13 +21,13 @@ import ResultCard from './ResultCard.vue';
 import RunningPart from './RunningPart.vue';
 import AnnounceCard from './AnnounceCard.vue';
 import VoteParts from './VoteParts.vue';
-import { extentLabel, periodLabel, stateLabel, PURPOSES, T } from './words.ts';
+import { periodLabel, PURPOSES, scopeLabel, stateLabel, TEXTS } from './words.ts';
 
 const { community, id } = defineProps<{ community: string; id: string }>();
 const path = { community, list: id };
 const context = usePlace();
 const mayAct = computed(() => isInGroup(context.community.value));
-const listQuery = ask(() => readList(path));
+const listQuery = useQuery(() => readList(path));
 const showsResponses = ref(false);
 async function reload(): Promise<void> {
   await Promise.all([listQuery.again(), loadWork()]);
@@ -35,7 +35,7 @@ async function reload(): Promise<void> {
 </script>
 
 <template>
-  <p class="back"><RouterLink :to="linkTo('lists', community)">← {{ say(T.backToLists) }}</RouterLink></p>
+  <p class="back"><RouterLink :to="linkTo('lists', community)">← {{ t(TEXTS.backToLists) }}</RouterLink></p>
   <AskedPart v-slot="{ value: list }" :asked="listQuery">
     <h1 lang="zh-CN">{{ list.title }}</h1>
     <p>
@@ -44,16 +44,16 @@ async function reload(): Promise<void> {
         class="tag"
         :class="list.state === 'open' && (list.takes_lines ? 'good' : 'warn')"
         >{{
-          say(stateLabel(list))
+          t(stateLabel(list))
         }}</span
       >
-      {{ say(PURPOSES[list.purpose]) }} · {{ say(extentLabel(list.extent)) }} · {{ say(periodLabel(list)) }}
+      {{ t(PURPOSES[list.purpose]) }} · {{ t(scopeLabel(list.extent)) }} · {{ t(periodLabel(list)) }}
     </p>
-    <p v-if="list.place_warning" class="panel warn">{{ say(list.place_warning) }}</p>
+    <p v-if="list.place_warning" class="panel warn">{{ t(list.place_warning) }}</p>
     <DraftPart v-if="list.state === 'draft'" :path="path" :list="list" :may-act="mayAct" :on-changed="reload" />
     <template v-else>
       <template v-if="list.state === 'cancelled'">
-        <p class="panel warn text">{{ say(labelled(T.cancelledReasonLabel, list.cancel_reason ?? '')) }}</p>
+        <p class="panel warn text">{{ t(labelled(TEXTS.cancelledReasonLabel, list.cancel_reason ?? '')) }}</p>
         <DisclosurePart :list="list" />
         <CommentsPart v-if="list.purpose === 'comments'" :path="path" :list="list" :may-act="false" />
       </template>
@@ -68,10 +68,10 @@ async function reload(): Promise<void> {
         ><VoteParts :path="path" :list="list" /></RunningPart
       >
       <EvidenceCard v-if="list.ended_at" :path="path" :list="list" />
-      <FoldPart :title="say(T.content)"><ListContent :community="community" :list="list" /></FoldPart>
+      <FoldPart :title="t(TEXTS.content)"><ListContent :community="community" :list="list" /></FoldPart>
       <FoldPart
-        :title="say(T.responses)"
-        :hint="say(T.responsesHint)"
+        :title="t(TEXTS.responses)"
+        :hint="t(TEXTS.responsesHint)"
         @toggle="showsResponses = ($event.target as HTMLDetailsElement).open"
         ><ResponsesPart v-if="showsResponses" :path="path" :list="list" /></FoldPart
       >

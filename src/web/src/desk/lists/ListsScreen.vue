@@ -3,9 +3,9 @@
 import { ClipboardList } from 'lucide';
 import { computed } from 'vue';
 import { useRouter } from 'vue-router';
-import { ask } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { useQuery } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { saveDraft } from '../draft.ts';
 import { linkTo } from '../link.ts';
@@ -16,12 +16,12 @@ import { draftKey, type ListFields } from './form.ts';
 import type { NamedList } from './list.ts';
 import ListRows from './ListRows.vue';
 import TemplateButtons from './TemplateButtons.vue';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const context = usePlace();
 const router = useRouter();
-const listsQuery = ask(() =>
+const listsQuery = useQuery(() =>
   read(api.GET('/api/v1/communities/{community}/lists', { params: { path: { community } } })),
 );
 const findLists = (states: readonly NamedList['state'][]): NamedList[] =>
@@ -33,10 +33,10 @@ const pastDeadlineCount = computed(
 );
 const note = computed(() => {
   const sentences = [
-    pastDeadlineCount.value > 0 && T.pastDeadline(pastDeadlineCount.value),
-    drafts.value.length > 0 && T.drafts(drafts.value.length),
+    pastDeadlineCount.value > 0 && TEXTS.pastDeadline(pastDeadlineCount.value),
+    drafts.value.length > 0 && TEXTS.drafts(drafts.value.length),
   ];
-  return sentences.flatMap((sentence) => (sentence ? [say(sentence)] : [])).join(' ');
+  return sentences.flatMap((sentence) => (sentence ? [t(sentence)] : [])).join(' ');
 });
 const ended = computed(() => findLists(['closed', 'cancelled']));
 
@@ -47,21 +47,21 @@ function startFromTemplate(fields: ListFields): void {
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.heading) }}</h1>
+  <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
   <AskedPart :asked="listsQuery">
-    <VerdictCard :icon="ClipboardList" :heading="say(T.running(running.length - pastDeadlineCount))" :note="note" />
+    <VerdictCard :icon="ClipboardList" :heading="t(TEXTS.running(running.length - pastDeadlineCount))" :note="note" />
     <section v-if="running.length + drafts.length > 0" class="card"
       ><ListRows :community="community" :lists="[...running, ...drafts]" /></section
     >
     <TemplateButtons v-if="isInGroup(context.community.value)" @pick="startFromTemplate" />
     <section v-if="ended.length > 0" class="card">
-      <h2>{{ say(T.endedLists) }}</h2>
+      <h2>{{ t(TEXTS.endedLists) }}</h2>
       <ListRows :community="community" :lists="ended" />
     </section>
   </AskedPart>
   <PageActions
     ><RouterLink v-if="isInGroup(context.community.value)" class="button" :to="linkTo('polls/new', community)">{{
-      say(T.newPoll)
+      t(TEXTS.newPoll)
     }}</RouterLink></PageActions
   >
 </template>

@@ -1,25 +1,24 @@
 <script setup lang="ts">
 /** Enters paper forms one after another, each with its scan. */
 import { computed, nextTick, onBeforeUnmount, reactive, ref, shallowRef, useId, useTemplateRef, watch } from 'vue';
-import type { Said } from '../../audit/said.ts';
-import { asRefused } from '../../base/asked.ts';
 import { randomKey, useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
+import { asRefused } from '../../base/query.ts';
 import { serviceNow } from '../../base/service.ts';
-import { toOptions } from '../../estate/lists/answers.ts';
-import QuestionField from '../../estate/lists/QuestionField.vue';
+import { toOptions } from '../../community/lists/answers.ts';
+import QuestionField from '../../community/lists/QuestionField.vue';
+import { t, type Bilingual } from '../../i18n/index.ts';
 import { prepared } from '../../public/parts/photo.ts';
 import { api, read } from '../client.ts';
 import { SCANS } from '../documents.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
-import { W } from '../words.ts';
+import { DESK_TEXTS } from '../words.ts';
 import { findHouseholds, formatUnits } from './households.ts';
 import type { Household, ListPath, NamedList } from './list.ts';
 import { findSigningDays, findSigningTime } from './signed-at.ts';
-import { formatChoices, RESPONSE_STATES, T } from './words.ts';
+import { formatChoices, RESPONSE_STATES, TEXTS } from './words.ts';
 
 const { path, list } = defineProps<{ path: ListPath; list: NamedList }>();
 const emit = defineEmits<{ close: []; entered: [] }>();
@@ -95,11 +94,11 @@ watch(
 );
 const flatError = computed(() => {
   if (!matches.value) return '';
-  if (matches.value.length > MAX_CHOICES) return say(T.manyFlats);
-  return matches.value.length === 0 ? say(T.noFlat) : '';
+  if (matches.value.length > MAX_CHOICES) return t(TEXTS.manyFlats);
+  return matches.value.length === 0 ? t(TEXTS.noFlat) : '';
 });
 const extraChoices = computed(() =>
-  list.purpose === 'opinion' ? [{ value: SKIPPED, name: say(T.skippedQuestion) }] : [],
+  list.purpose === 'opinion' ? [{ value: SKIPPED, name: t(TEXTS.skippedQuestion) }] : [],
 );
 const readChoices = (): number[][] => fields.answers.map((answer) => (answer === SKIPPED ? [] : toOptions(answer)));
 
@@ -141,7 +140,7 @@ function clearForm(keptValues: Partial<typeof fields> = {}): void {
   if (scanInput.value && scanInput.value.files?.[0]?.type !== 'application/pdf') scanInput.value.value = '';
 }
 
-const statusMessages = shallowRef<readonly Said[]>([]);
+const statusMessages = shallowRef<readonly Bilingual[]>([]);
 const isSuperseded = ref(false);
 const { sending, problem, wrong, send } = useForm();
 const submitForm = (): Promise<void> =>
@@ -165,13 +164,13 @@ const submitForm = (): Promise<void> =>
       api.POST('/api/v1/communities/{community}/lists/{list}/lines', { params: { path }, body }),
     );
 
-    const summary = fields.withdraws ? say(RESPONSE_STATES.withdrawal) : formatChoices(list, readChoices());
+    const summary = fields.withdraws ? t(RESPONSE_STATES.withdrawal) : formatChoices(list, readChoices());
     const flat = formatUnits(signer.units);
     isSuperseded.value = !isCounted;
     statusMessages.value = [
-      isCounted ? T.paperEntered(flat, summary) : T.paperSuperseded(flat),
-      ...(fields.corrects ? [T.paperCorrected] : []),
-      ...(isOwnerNotified ? [T.ownerNotified] : []),
+      isCounted ? TEXTS.paperEntered(flat, summary) : TEXTS.paperSuperseded(flat),
+      ...(fields.corrects ? [TEXTS.paperCorrected] : []),
+      ...(isOwnerNotified ? [TEXTS.ownerNotified] : []),
     ];
 
     // If a later response overrides this form, keep its values: the user can tick one box and resend it as a
@@ -209,39 +208,39 @@ function close(): void {
 </script>
 
 <template>
-  <DialogFrame :heading="say(T.enterPaperForms)" :hint="say(T.enterHint)" @close="close">
+  <DialogFrame :heading="t(TEXTS.enterPaperForms)" :hint="t(TEXTS.enterHint)" @close="close">
     <form ref="form" @submit.prevent="submitForm">
       <div role="status"
         ><p v-if="statusMessages.length > 0" class="panel" :class="isSuperseded ? 'bad' : 'good'">{{
-          statusMessages.map(say).join(' ')
+          statusMessages.map(t).join(' ')
         }}</p></div
       >
       <TextField
         v-model="fields.flat"
-        :label="say(T.flat)"
-        :hint="say(T.enterFlat)"
+        :label="t(TEXTS.flat)"
+        :hint="t(TEXTS.enterFlat)"
         :most="100"
         :wrong="flatError || searchError"
       />
       <ChoiceField
         v-if="matches && !flatError"
         v-model="fields.voter"
-        :label="say(T.chooseHousehold)"
+        :label="t(TEXTS.chooseHousehold)"
         :choices="
-          matches.map(({ voter, units, name }) => ({ value: voter, name: `${say(formatUnits(units))} ${name}` }))
+          matches.map(({ voter, units, name }) => ({ value: voter, name: `${t(formatUnits(units))} ${name}` }))
         "
       />
       <div
         v-if="household && (household.answered || household.withdrawn) && list.purpose !== 'comments'"
         class="panel warn"
       >
-        <p v-if="household.withdrawn">{{ say(T.alreadyWithdrawn) }}</p>
-        <p v-else>{{ say(household.way === 'phone' ? T.replacesOwnAnswer : T.alreadyAnswered) }}</p>
+        <p v-if="household.withdrawn">{{ t(TEXTS.alreadyWithdrawn) }}</p>
+        <p v-else>{{ t(household.way === 'phone' ? TEXTS.replacesOwnAnswer : TEXTS.alreadyAnswered) }}</p>
         <label v-if="mayCorrect" class="tick"
-          ><input v-model="fields.corrects" type="checkbox" /><span>{{ say(T.paperCorrects) }}</span></label
+          ><input v-model="fields.corrects" type="checkbox" /><span>{{ t(TEXTS.paperCorrects) }}</span></label
         >
         <label v-if="household.answered" class="tick"
-          ><input v-model="fields.withdraws" type="checkbox" /><span>{{ say(T.paperWithdraws) }}</span></label
+          ><input v-model="fields.withdraws" type="checkbox" /><span>{{ t(TEXTS.paperWithdraws) }}</span></label
         >
       </div>
       <template v-if="!fields.withdraws">
@@ -256,18 +255,18 @@ function close(): void {
         />
         <p v-if="wrong['answers']" class="complaint">✗ {{ wrong['answers'] }}</p>
         <div v-if="list.purpose === 'comments'" class="field">
-          <label :for="`${id}-paragraph`">{{ say(T.chooseParagraph) }}</label>
+          <label :for="`${id}-paragraph`">{{ t(TEXTS.chooseParagraph) }}</label>
           <select :id="`${id}-paragraph`" v-model="fields.paragraph">
-            <option :value="0">{{ say(T.paragraph(undefined)) }}</option>
+            <option :value="0">{{ t(TEXTS.paragraph(undefined)) }}</option>
             <option v-for="(text, index) in list.paragraphs" :key="index" :value="index + 1"
-              >{{ say(T.paragraph(index + 1)) }} {{ [...text].slice(0, 20).join('') }}</option
+              >{{ t(TEXTS.paragraph(index + 1)) }} {{ [...text].slice(0, 20).join('') }}</option
             >
           </select>
         </div>
         <TextField
           v-model="fields.comment"
-          :label="say(T.comment)"
-          :hint="list.purpose === 'signed_vote' ? say(T.commentIsNoObjection) : ''"
+          :label="t(TEXTS.comment)"
+          :hint="list.purpose === 'signed_vote' ? t(TEXTS.commentIsNoObjection) : ''"
           :lines="2"
           :most="1000"
           :optional="list.purpose !== 'comments'"
@@ -275,18 +274,18 @@ function close(): void {
         />
       </template>
       <div class="field">
-        <label :for="`${id}-scan`">{{ say(T.scanField) }}</label>
-        <p class="hint">{{ say(T.scanHint) }}</p>
+        <label :for="`${id}-scan`">{{ t(TEXTS.scanField) }}</label>
+        <p class="hint">{{ t(TEXTS.scanHint) }}</p>
         <input :id="`${id}-scan`" ref="scanInput" type="file" :accept="SCANS" required />
       </div>
       <div class="field moment">
-        <label :for="`${id}-day`">{{ say(T.signedOn) }}</label>
+        <label :for="`${id}-day`">{{ t(TEXTS.signedOn) }}</label>
         <input :id="`${id}-day`" v-model="day" type="date" :min="days.first" :max="days.last" required />
       </div>
       <TextField
         v-model="fields.agent"
-        :label="say(T.agentField)"
-        :hint="fields.agent ? say(T.agentHint) : ''"
+        :label="t(TEXTS.agentField)"
+        :hint="fields.agent ? t(TEXTS.agentHint) : ''"
         :most="40"
         :wrong="wrong['agent']"
         optional
@@ -294,12 +293,12 @@ function close(): void {
       <FormProblem :problem="problem" />
       <div class="actions">
         <button type="submit" class="button main" :disabled="sending || flatError !== ''">{{
-          say(T.enterNext)
+          t(TEXTS.enterNext)
         }}</button>
         <button type="button" class="button" @click="close">{{
-          say(showsDiscardPrompt ? T.discardPaper : W.close)
+          t(showsDiscardPrompt ? TEXTS.discardPaper : DESK_TEXTS.close)
         }}</button>
-        <span v-if="showsDiscardPrompt" class="complaint" role="alert">{{ say(T.notEntered) }}</span>
+        <span v-if="showsDiscardPrompt" class="complaint" role="alert">{{ t(TEXTS.notEntered) }}</span>
       </div>
     </form>
   </DialogFrame>

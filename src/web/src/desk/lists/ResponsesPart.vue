@@ -3,19 +3,19 @@
  * Shows every response to a list, with its evidence. Loading them writes an audit entry, so they are shown only on
  * request.
  */
-import { ask } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { useQuery } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, download, read } from '../client.ts';
 import { saveBytes } from '../file.ts';
 import { labelled } from '../words.ts';
 import { formatUnits } from './households.ts';
 import { listFileUrl, type ListPath, type NamedList } from './list.ts';
-import { describeSigning, formatChoices, MARK_LABELS, RESPONSE_STATES, T } from './words.ts';
+import { describeSigning, formatChoices, MARK_LABELS, RESPONSE_STATES, TEXTS } from './words.ts';
 
 const { path } = defineProps<{ path: ListPath; list: NamedList }>();
-const responsesQuery = ask(() =>
+const responsesQuery = useQuery(() =>
   read(api.GET('/api/v1/communities/{community}/lists/{list}/lines', { params: { path } })),
 );
 
@@ -34,29 +34,29 @@ const saveScan = (scan: string, name: string): Promise<void> =>
       <table class="list">
         <thead>
           <tr
-            ><th>{{ say(T.flat) }}</th><th>{{ say(T.name) }}</th><th>{{ say(T.answer) }}</th
-            ><th>{{ say(T.evidence) }}</th></tr
+            ><th>{{ t(TEXTS.flat) }}</th><th>{{ t(TEXTS.name) }}</th><th>{{ t(TEXTS.answer) }}</th
+            ><th>{{ t(TEXTS.evidence) }}</th></tr
           >
         </thead>
         <tbody>
           <tr v-for="response in items" :key="response.id">
-            <td>{{ say(formatUnits(response.units)) }}</td>
+            <td>{{ t(formatUnits(response.units)) }}</td>
             <td lang="zh-CN">{{ response.name }}</td>
             <td>
               <span lang="zh-CN">{{
-                response.withdraws ? say(RESPONSE_STATES.withdrawal) : formatChoices(list, response.choices)
+                response.withdraws ? t(RESPONSE_STATES.withdrawal) : formatChoices(list, response.choices)
               }}</span>{{ ' '
               }}<span v-if="response.status === 'replaced' || response.status === 'lapsed'" class="tag">{{
-                say(RESPONSE_STATES[response.mistyped ? 'mistyped' : response.status])
+                t(RESPONSE_STATES[response.mistyped ? 'mistyped' : response.status])
               }}</span>
               <div v-if="response.comment" class="text" lang="zh-CN">{{ response.comment.text }}</div>
             </td>
             <td>
-              {{ say(describeSigning(response.way, response.at)) }}
-              <span v-for="mark in response.marks" :key="mark" class="tag warn">{{ say(MARK_LABELS[mark]) }}</span>
-              <small v-if="response.agent" class="apart">{{ say(labelled(T.agent, response.agent)) }}</small>
+              {{ t(describeSigning(response.way, response.at)) }}
+              <span v-for="mark in response.marks" :key="mark" class="tag warn">{{ t(MARK_LABELS[mark]) }}</span>
+              <small v-if="response.agent" class="apart">{{ t(labelled(TEXTS.agent, response.agent)) }}</small>
               <small v-if="response.entered_by" class="apart">{{
-                say(labelled(T.enteredBy, response.entered_by))
+                t(labelled(TEXTS.enteredBy, response.entered_by))
               }}</small>
               <button
                 v-if="response.scan"
@@ -65,14 +65,14 @@ const saveScan = (scan: string, name: string): Promise<void> =>
                 :disabled="sending"
                 @click="saveScan(response.scan, formatUnits(response.units).zh)"
                 >{{
-                  say(T.scan)
+                  t(TEXTS.scan)
                 }}</button
               >
               <svg
                 v-if="response.signature"
                 class="list-signature"
                 role="img"
-                :aria-label="say(T.signature)"
+                :aria-label="t(TEXTS.signature)"
                 viewBox="0 0 600 300"
                 ><path :d="response.signature" /></svg
               >

@@ -3,8 +3,8 @@
 import { ClipboardCheck } from 'lucide';
 import { useRouter } from 'vue-router';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
-import { describeMajority, T as PUBLIC } from '../../estate/lists/words.ts';
+import { describeMajority, TEXTS as PUBLIC } from '../../community/lists/words.ts';
+import { t } from '../../i18n/index.ts';
 import { download } from '../client.ts';
 import { saveDraft } from '../draft.ts';
 import { saveBytes, saveSheet } from '../file.ts';
@@ -16,13 +16,13 @@ import { listFileUrl, type ListPath, type NamedList, type Totals } from './list.
 import PrintButton from './PrintButton.vue';
 import TotalsTable from './TotalsTable.vue';
 import VerdictLine from './VerdictLine.vue';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { path, list } = defineProps<{ path: ListPath; list: NamedList; totals: Totals; mayAct: boolean }>();
 const router = useRouter();
 const { sending, problem, send } = useForm();
 const saveXlsx = (): Promise<void> =>
-  send(() => saveSheet(listFileUrl(path, 'table.xlsx'), `${list.title} ${say(T.table)}`));
+  send(() => saveSheet(listFileUrl(path, 'table.xlsx'), `${list.title} ${t(TEXTS.table)}`));
 const saveCsv = (): Promise<void> =>
   send(async () => saveBytes(await download(listFileUrl(path, 'table.csv')), `${list.title}.csv`));
 
@@ -34,39 +34,39 @@ function copyToNewDraft(): void {
 
 <template>
   <template v-if="totals.verdict && list.subject">
-    <VerdictLine :path="path" :verdict="totals.verdict" :note="say(describeMajority(list.subject))">
-      <PrintButton :path="path" sheet="notice" :label="say(T.printResult)" :title="list.title" main />
+    <VerdictLine :path="path" :verdict="totals.verdict" :note="t(describeMajority(list.subject))">
+      <PrintButton :path="path" sheet="notice" :label="t(TEXTS.printResult)" :title="list.title" main />
     </VerdictLine>
     <p v-if="list.disclosure?.remarks.some(({ warns }) => warns)" class="panel warn">{{
-      say(PUBLIC.verdictDepends)
+      t(PUBLIC.verdictDepends)
     }}</p>
-    <p v-if="totals.verdict === 'carried' && list.subject === 'rebuilding'" class="panel warn">{{ say(T.noPermit) }}</p>
+    <p v-if="totals.verdict === 'carried' && list.subject === 'rebuilding'" class="panel warn">{{ t(TEXTS.noPermit) }}</p>
     <div v-else-if="totals.verdict !== 'carried' && mayAct" class="panel">
-      <p>{{ say(T.afterFailure) }}</p>
-      <button type="button" class="button" @click="copyToNewDraft">{{ say(T.voteAgain) }}</button>
+      <p>{{ t(TEXTS.afterFailure) }}</p>
+      <button type="button" class="button" @click="copyToNewDraft">{{ t(TEXTS.voteAgain) }}</button>
     </div>
   </template>
   <VerdictCard
     v-else
     :icon="ClipboardCheck"
-    :heading="say(T.answeredOf(totals.answered.people, totals.entitled.people))"
-    :note="say(T.noDecision)"
+    :heading="t(TEXTS.answeredOf(totals.answered.people, totals.entitled.people))"
+    :note="t(TEXTS.noDecision)"
   >
-    <PrintButton :path="path" sheet="notice" :label="say(T.printResult)" :title="list.title" main />
+    <PrintButton :path="path" sheet="notice" :label="t(TEXTS.printResult)" :title="list.title" main />
   </VerdictCard>
   <section class="card">
-    <h2>{{ say(T.totals) }}</h2>
+    <h2>{{ t(TEXTS.totals) }}</h2>
     <TotalsTable :list="list" :totals="totals" />
     <div class="actions">
-      <PrintButton :path="path" sheet="table" :label="say(T.printTable)" :title="`${list.title} ${say(T.table)}`" />
-      <button type="button" class="button" :disabled="sending" @click="saveXlsx">{{ say(T.saveTable) }}</button>
-      <small>{{ say(T.tableHint) }}</small>
+      <PrintButton :path="path" sheet="table" :label="t(TEXTS.printTable)" :title="`${list.title} ${t(TEXTS.table)}`" />
+      <button type="button" class="button" :disabled="sending" @click="saveXlsx">{{ t(TEXTS.saveTable) }}</button>
+      <small>{{ t(TEXTS.tableHint) }}</small>
     </div>
     <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>
     <p class="soft small list-digest"
-      >{{ say(T.digest) }}{{ say(COLON) }}<code>{{ list.digest?.slice(0, 32).replace(/.{8}(?!$)/g, '$& ') }}</code>{{
+      >{{ t(TEXTS.digest) }}{{ t(COLON) }}<code>{{ list.digest?.slice(0, 32).replace(/.{8}(?!$)/g, '$& ') }}</code>{{
         ' '
-      }}<button type="button" class="small-button" :disabled="sending" @click="saveCsv">{{ say(T.saveCsv) }}</button></p
+      }}<button type="button" class="small-button" :disabled="sending" @click="saveCsv">{{ t(TEXTS.saveCsv) }}</button></p
     >
   </section>
 </template>

@@ -2,16 +2,16 @@
 /** Lets staff share a running consultation, follow its progress, enter paper forms, and close or cancel it. */
 import { ClipboardList } from 'lucide';
 import { computed, ref } from 'vue';
-import { ask } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
-import { describeMajority } from '../../estate/lists/words.ts';
+import { useQuery } from '../../base/query.ts';
+import { describeMajority } from '../../community/lists/words.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import ReasonDialog from '../roll/ReasonDialog.vue';
 import VerdictCard from '../term/VerdictCard.vue';
 import { tell } from '../told.ts';
-import { W } from '../words.ts';
+import { DESK_TEXTS } from '../words.ts';
 import CancelDialog from './CancelDialog.vue';
 import CommentsPart from './CommentsPart.vue';
 import HouseholdsPart from './HouseholdsPart.vue';
@@ -19,7 +19,7 @@ import type { ListPath, NamedList } from './list.ts';
 import PaperDialog from './PaperDialog.vue';
 import AnnounceCard from './AnnounceCard.vue';
 import TotalsTable from './TotalsTable.vue';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { path, list, onChanged } = defineProps<{
   path: ListPath;
@@ -27,7 +27,7 @@ const { path, list, onChanged } = defineProps<{
   mayAct: boolean;
   onChanged: () => Promise<void>;
 }>();
-const progressQuery = ask(async () => {
+const progressQuery = useQuery(async () => {
   const [totals, { items }] = await Promise.all([
     read(api.GET('/api/v1/communities/{community}/lists/{list}/progress', { params: { path } })),
     read(api.GET('/api/v1/communities/{community}/lists/{list}/households', { params: { path } })),
@@ -40,9 +40,9 @@ const isOver = computed(() => isOpen.value && (!list.takes_lines || progressQuer
 /** After the deadline, staff should enter the paper forms and wait. If they close early, the result discloses it. */
 const isInLateEntry = computed(() => isOpen.value && !list.takes_lines);
 const advice = computed(() => {
-  if (!isOpen.value) return T.opensLater(list);
-  if (!list.takes_lines) return T.timeIsUp;
-  return isOver.value ? T.everybodyAnswered : T.answerBy(list);
+  if (!isOpen.value) return TEXTS.opensLater(list);
+  if (!list.takes_lines) return TEXTS.timeIsUp;
+  return isOver.value ? TEXTS.everybodyAnswered : TEXTS.answerBy(list);
 });
 /** Until the first response arrives, the totals are hidden and notifying owners is the main action. */
 const hasAnswers = computed(() => (progressQuery.value?.totals.answered.people ?? 0) > 0);
@@ -61,7 +61,7 @@ async function refresh(): Promise<void> {
 async function close(_: string, headers: Readonly<Record<string, string>>): Promise<void> {
   await api.POST('/api/v1/communities/{community}/lists/{list}/close', { params: { path }, headers });
   await onChanged();
-  tell(T.listClosed);
+  tell(TEXTS.listClosed);
   window.scrollTo(0, 0);
 }
 </script>
@@ -70,8 +70,8 @@ async function close(_: string, headers: Readonly<Record<string, string>>): Prom
   <AskedPart v-slot="{ value: { totals, households } }" :asked="progressQuery">
     <VerdictCard
       :icon="ClipboardList"
-      :heading="say(isOpen ? T.answeredOf(totals.answered.people, totals.entitled.people) : T.onNotice)"
-      :note="say(advice)"
+      :heading="t(isOpen ? TEXTS.answeredOf(totals.answered.people, totals.entitled.people) : TEXTS.onNotice)"
+      :note="t(advice)"
     >
       <div v-if="isOpen">
         <button
@@ -81,7 +81,7 @@ async function close(_: string, headers: Readonly<Record<string, string>>): Prom
           :class="{ main: isInLateEntry || (hasAnswers && !isOver) }"
           @click="dialog = 'paper'"
           >{{
-            say(T.enterPaperForms)
+            t(TEXTS.enterPaperForms)
           }}</button
         >
         <button
@@ -91,41 +91,41 @@ async function close(_: string, headers: Readonly<Record<string, string>>): Prom
           :class="{ main: isOver && !isInLateEntry }"
           @click="dialog = 'close'"
           >{{
-            say(T.closeList)
+            t(TEXTS.closeList)
           }}</button
         >
         <button type="button" class="button" :disabled="progressQuery.waiting" @click="refresh">{{
-          say(W.refresh)
+          t(DESK_TEXTS.refresh)
         }}</button>
       </div>
     </VerdictCard>
-    <p v-if="isInLateEntry && list.entry_ends_at" class="panel warn">{{ say(T.entryEnds(list.entry_ends_at)) }}</p>
-    <p v-if="list.phone_note" class="panel warn">{{ say(list.phone_note) }}</p>
+    <p v-if="isInLateEntry && list.entry_ends_at" class="panel warn">{{ t(TEXTS.entryEnds(list.entry_ends_at)) }}</p>
+    <p v-if="list.phone_note" class="panel warn">{{ t(list.phone_note) }}</p>
     <section v-if="hasAnswers" class="card">
       <header>
-        <h2>{{ say(T.progress) }}</h2>
-        <p>{{ say(T.progressHint) }}</p>
+        <h2>{{ t(TEXTS.progress) }}</h2>
+        <p>{{ t(TEXTS.progressHint) }}</p>
       </header>
-      <p v-if="list.subject">{{ say(describeMajority(list.subject)) }}</p>
+      <p v-if="list.subject">{{ t(describeMajority(list.subject)) }}</p>
       <TotalsTable :list="list" :totals="totals" />
     </section>
     <AnnounceCard v-if="!isOver" :path="path" :list="list" :is-next-step="!hasAnswers" />
     <CommentsPart v-if="list.purpose === 'comments'" :key="refreshCount" :path="path" :list="list" :may-act="mayAct" />
     <slot />
     <HouseholdsPart v-if="isOpen" :path="path" :households="households" />
-    <FoldPart v-if="mayAct && mayCancel" :title="say(T.endingRules)">
-      <p v-if="list.purpose !== 'opinion'">{{ say(T.closeLater) }}</p>
-      <p v-if="list.entry_ends_at">{{ say(T.entryEnds(list.entry_ends_at)) }}</p>
-      <button type="button" class="button" @click="dialog = 'cancel'">{{ say(T.cancelList) }}</button>
+    <FoldPart v-if="mayAct && mayCancel" :title="t(TEXTS.endingRules)">
+      <p v-if="list.purpose !== 'opinion'">{{ t(TEXTS.closeLater) }}</p>
+      <p v-if="list.entry_ends_at">{{ t(TEXTS.entryEnds(list.entry_ends_at)) }}</p>
+      <button type="button" class="button" @click="dialog = 'cancel'">{{ t(TEXTS.cancelList) }}</button>
     </FoldPart>
     <PaperDialog v-if="dialog === 'paper'" :path="path" :list="list" @entered="refresh" @close="dialog = undefined" />
   </AskedPart>
   <ReasonDialog
     v-if="dialog === 'close'"
-    :heading="T.closeList"
-    :note="T.closeNote(list.takes_lines)"
-    :reasons="[{ value: 'over', name: T.closeList }]"
-    :name="T.closeList"
+    :heading="TEXTS.closeList"
+    :note="TEXTS.closeNote(list.takes_lines)"
+    :reasons="[{ value: 'over', name: TEXTS.closeList }]"
+    :name="TEXTS.closeList"
     :act="close"
     @close="dialog = undefined"
   />

@@ -2,14 +2,14 @@
 /** Splits the cost of a recorded vote by weights, among the flats that pay. */
 import { Coins } from 'lucide';
 import { computed, ref } from 'vue';
-import { ask, type Answer } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import { money } from '../../base/money.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import { useQuery, type Answer } from '../../base/query.ts';
 import { shares } from '../../base/shares.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import AmountField from '../items/AmountField.vue';
 import { linkTo } from '../link.ts';
@@ -18,7 +18,7 @@ import { tell } from '../told.ts';
 import { isInGroup, usePlace } from '../work.ts';
 import { readList } from './list.ts';
 import './lists.css';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 /** `typedWeight` is the weight as the user enters it. The service's `weight` is 100 times as large. */
 type Flat = Answer<'/api/v1/communities/{community}/lists/{list}/shares'>['flats'][number] & {
@@ -30,7 +30,7 @@ const path = { community, list: id };
 const context = usePlace();
 const amount = ref<number | null>(null);
 const flats = ref<Flat[]>([]);
-const sharesQuery = ask(async () => {
+const sharesQuery = useQuery(async () => {
   const [list, plan] = await Promise.all([
     readList(path),
     read(api.GET('/api/v1/communities/{community}/lists/{list}/shares', { params: { path } })),
@@ -77,7 +77,7 @@ const save = (): Promise<void> =>
     });
 
     await sharesQuery.again();
-    tell(T.sharesSaved);
+    tell(TEXTS.sharesSaved);
     window.scrollTo(0, 0);
   });
 </script>
@@ -85,30 +85,30 @@ const save = (): Promise<void> =>
 <template>
   <p class="back"
     ><RouterLink :to="linkTo(`lists/${id}`, community)" lang="zh-CN"
-      >← {{ sharesQuery.value?.list.title ?? say(T.heading) }}</RouterLink
+      >← {{ sharesQuery.value?.list.title ?? t(TEXTS.heading) }}</RouterLink
     ></p
   >
-  <h1>{{ say(T.shares) }}</h1>
+  <h1>{{ t(TEXTS.shares) }}</h1>
   <AskedPart v-slot="{ value: { list, isAgreed } }" :asked="sharesQuery">
     <p v-if="list.state === 'cancelled' || (list.totals && list.totals.verdict !== 'carried')" class="panel">{{
-      say(T.notCarried)
+      t(TEXTS.notCarried)
     }}</p>
     <form v-else @submit.prevent="save">
       <VerdictCard
         :icon="Coins"
-        :heading="say(T.sharesTotal(money(amount ?? 0), flats.filter((flat) => toWeight(flat) > 0).length))"
-        :note="isAgreed ? undefined : say(list.totals ? T.confirmPayers : T.estimateNote)"
+        :heading="t(TEXTS.sharesTotal(money(amount ?? 0), flats.filter((flat) => toWeight(flat) > 0).length))"
+        :note="isAgreed ? undefined : t(list.totals ? TEXTS.confirmPayers : TEXTS.estimateNote)"
         :is-warning="!isAgreed"
       />
       <FormProblem :problem="problem" />
       <section class="card">
-        <AmountField v-model="amount" :label="say(T.amount)" :hint="say(T.amountHint)" :wrong="wrong['amount']" />
+        <AmountField v-model="amount" :label="t(TEXTS.amount)" :hint="t(TEXTS.amountHint)" :wrong="wrong['amount']" />
         <fieldset v-if="floors.length > 0" class="field">
-          <legend>{{ say(T.byFloor) }}</legend>
-          <p class="hint">{{ say(T.byFloorHint) }}</p>
+          <legend>{{ t(TEXTS.byFloor) }}</legend>
+          <p class="hint">{{ t(TEXTS.byFloorHint) }}</p>
           <div class="list-floors">
             <label v-for="floor in floors" :key="floor"
-              >{{ say(T.floor(floor))
+              >{{ t(TEXTS.floor(floor))
               }}<input
                 type="number"
                 min="0"
@@ -125,8 +125,8 @@ const save = (): Promise<void> =>
         <table class="list">
           <thead>
             <tr
-              ><th>{{ say(T.paysColumn) }}</th><th>{{ say(T.weight) }}</th
-              ><th class="number">{{ say(T.share) }}</th></tr
+              ><th>{{ t(TEXTS.paysColumn) }}</th><th>{{ t(TEXTS.weight) }}</th
+              ><th class="number">{{ t(TEXTS.share) }}</th></tr
             >
           </thead>
           <tbody>
@@ -134,8 +134,8 @@ const save = (): Promise<void> =>
               <td
                 ><label class="tick"
                   ><input v-model="flat.pays" type="checkbox" /><span
-                    >{{ say(room(flat.unit)) }}
-                    <small v-if="flat.in_favour === false">{{ say(T.notInFavour) }}</small></span
+                    >{{ t(room(flat.unit)) }}
+                    <small v-if="flat.in_favour === false">{{ t(TEXTS.notInFavour) }}</small></span
                   ></label
                 ></td
               >
@@ -149,21 +149,21 @@ const save = (): Promise<void> =>
                   max="10000"
                   step="0.01"
                   required
-                  :aria-label="`${say(room(flat.unit))} ${say(T.weight)}`"
+                  :aria-label="`${t(room(flat.unit))} ${t(TEXTS.weight)}`"
                 /></td
               >
-              <td class="number">{{ say(money(amounts[index] ?? 0)) }}</td>
+              <td class="number">{{ t(money(amounts[index] ?? 0)) }}</td>
             </tr>
             <tr class="sum"
-              ><td colspan="2">{{ say(T.sum) }}</td
-              ><td class="number">{{ say(money(amounts.reduce((sum, share) => sum + share, 0))) }}</td></tr
+              ><td colspan="2">{{ t(TEXTS.sum) }}</td
+              ><td class="number">{{ t(money(amounts.reduce((sum, share) => sum + share, 0))) }}</td></tr
             >
           </tbody>
         </table>
       </div>
       <div v-if="isInGroup(context.community.value)" class="actions kept">
-        <button type="submit" class="button main" :disabled="sending">{{ say(T.saveShares) }}</button>
-        <span class="soft">{{ say(T.sharesPublic) }}</span>
+        <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.saveShares) }}</button>
+        <span class="soft">{{ t(TEXTS.sharesPublic) }}</span>
       </div>
     </form>
   </AskedPart>

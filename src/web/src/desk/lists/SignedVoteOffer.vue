@@ -5,15 +5,15 @@
  */
 import { computed } from 'vue';
 import { useRouter } from 'vue-router';
-import { say } from '../../base/lang.ts';
+import { t } from '../../i18n/index.ts';
 import { saveDraft } from '../draft.ts';
-import { requiresCommunityVote } from '../extent/extent.ts';
+import { requiresCommunityVote } from '../scope/scope.ts';
 import type { PollText, Question } from '../items/questions.ts';
 import { linkTo } from '../link.ts';
 import { COLON } from '../words.ts';
 import { usePlace } from '../work.ts';
 import { fromPoll, draftKey } from './form.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { poll } = defineProps<{ poll: PollText }>();
 const router = useRouter();
@@ -33,7 +33,7 @@ function convertToRecordedVote(matter: Question | undefined): void {
 
 <template>
   <template v-if="matters.length > 0">
-    <p>{{ say(T.toSignedVoteHint) }}</p>
+    <p>{{ t(TEXTS.toSignedVoteHint) }}</p>
     <button
       v-for="matter in matters"
       :key="matter?.key ?? 0"
@@ -41,8 +41,8 @@ function convertToRecordedVote(matter: Question | undefined): void {
       class="button"
       @click="convertToRecordedVote(matter)"
     >
-      {{ say(T.toSignedVote)
-      }}<template v-if="matters.length > 1">{{ say(COLON) }}<span lang="zh-CN">{{ matter?.title }}</span></template>
+      {{ t(TEXTS.toSignedVote)
+      }}<template v-if="matters.length > 1">{{ t(COLON) }}<span lang="zh-CN">{{ matter?.title }}</span></template>
     </button>
   </template>
 </template>

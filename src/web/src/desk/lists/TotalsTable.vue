@@ -6,17 +6,17 @@
  */
 import { computed } from 'vue';
 import { area, people, shortPercent } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
 import ShareMeter from '../../base/parts/ShareMeter.vue';
-import { T as PUBLIC } from '../../estate/lists/words.ts';
+import { TEXTS as PUBLIC } from '../../community/lists/words.ts';
+import { t } from '../../i18n/index.ts';
 import type { NamedList, Totals } from './list.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { list, totals } = defineProps<{ list: NamedList; totals: Totals }>();
 const tables = computed(() => {
-  const noAnswerRow = { name: say(T.didNotAnswer), weight: totals.silent, isPale: true };
+  const noAnswerRow = { name: t(TEXTS.didNotAnswer), weight: totals.silent, isPale: true };
   const isVote = list.purpose === 'signed_vote';
-  const allOwnersBase = { whole: totals.entitled, describeWhole: T.ofAll };
+  const allOwnersBase = { whole: totals.entitled, describeWhole: TEXTS.ofAll };
 
   const questions = list.questions.map(({ text, options, multiple }, index) => {
     const questionTotals = totals.questions[index];
@@ -26,11 +26,11 @@ const tables = computed(() => {
       isPale: false,
     }));
     const skippedRows = questionTotals?.skipped.people
-      ? [{ name: say(T.skippedQuestion), weight: questionTotals.skipped, isPale: true }]
+      ? [{ name: t(TEXTS.skippedQuestion), weight: questionTotals.skipped, isPale: true }]
       : [];
 
     return isVote
-      ? { heading: text, rows: optionRows, whole: totals.answered, describeWhole: T.ofTakingPart }
+      ? { heading: text, rows: optionRows, whole: totals.answered, describeWhole: TEXTS.ofTakingPart }
       : {
           heading: multiple ? text + PUBLIC.several.zh : text,
           rows: [...optionRows, ...skippedRows, noAnswerRow],
@@ -38,7 +38,7 @@ const tables = computed(() => {
         };
   });
 
-  const answeredRow = { name: say(T.answeredLabel), weight: totals.answered, isPale: false };
+  const answeredRow = { name: t(TEXTS.answeredLabel), weight: totals.answered, isPale: false };
   return [
     {
       heading: '',
@@ -50,8 +50,8 @@ const tables = computed(() => {
 });
 
 const MEASURES = [
-  { key: 'people', name: T.people, format: people },
-  { key: 'area', name: T.area, format: area },
+  { key: 'people', name: TEXTS.people, format: people },
+  { key: 'area', name: TEXTS.area, format: area },
 ] as const;
 </script>
 
@@ -63,7 +63,7 @@ const MEASURES = [
           <td v-if="!heading"></td>
           <th v-else lang="zh-CN">{{ heading }}</th>
           <th v-for="{ key, name, format } in MEASURES" :key="key"
-            >{{ say(name) }} · {{ say(describeWhole(format(whole[key]))) }}</th
+            >{{ t(name) }} · {{ t(describeWhole(format(whole[key]))) }}</th
           >
         </tr>
       </thead>
@@ -71,7 +71,7 @@ const MEASURES = [
         <tr v-for="({ name, weight, isPale }, row) in rows" :key="row">
           <th scope="row" :class="{ soft: isPale }">{{ name }}</th>
           <td v-for="{ key, format } in MEASURES" :key="key">
-            {{ say(format(weight[key])) }} <small>{{ shortPercent(weight[key], whole[key]) }}</small>
+            {{ t(format(weight[key])) }} <small>{{ shortPercent(weight[key], whole[key]) }}</small>
             <ShareMeter
               :part="weight[key]"
               :whole="whole[key]"
@@ -84,8 +84,8 @@ const MEASURES = [
     </table>
   </div>
   <p class="soft small"
-    >{{ say(PUBLIC.roundingNote) }}
-    {{ list.questions.some(({ multiple }) => multiple) ? say(PUBLIC.severalNote) : '' }}</p
+    >{{ t(PUBLIC.roundingNote) }}
+    {{ list.questions.some(({ multiple }) => multiple) ? t(PUBLIC.severalNote) : '' }}</p
   >
-  <p v-if="totals.lapsed > 0" class="soft small">{{ say(T.lapsedCount(totals.lapsed)) }}</p>
+  <p v-if="totals.lapsed > 0" class="soft small">{{ t(TEXTS.lapsedCount(totals.lapsed)) }}</p>
 </template>

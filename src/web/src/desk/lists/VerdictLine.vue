@@ -5,11 +5,10 @@
  */
 import { Gavel } from 'lucide';
 import { computed, watch } from 'vue';
-import { said, type Said } from '../../audit/said.ts';
-import { ask } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
-import { describeObjectionCounts } from '../../estate/issues/issue.ts';
+import { useQuery } from '../../base/query.ts';
+import { describeObjectionCounts } from '../../community/issues/issue.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import VerdictCard from '../term/VerdictCard.vue';
 import { work } from '../work.ts';
@@ -18,14 +17,14 @@ import type { ListPath, Totals } from './list.ts';
 type Verdict = NonNullable<Totals['verdict']>;
 
 const { path, verdict } = defineProps<{ path: ListPath; verdict: Verdict; note: string }>();
-const VERDICTS: Readonly<Record<Verdict, Said>> = {
-  carried: said('表决通过', 'The vote has passed'),
-  rejected: said('表决未通过', 'The vote has failed'),
-  no_decision: said('未形成有效决定', 'No decision'),
-  too_few_took_part: said('未达参与比例，未形成有效决定', 'Turnout was too low, so no decision was made'),
+const VERDICTS: Readonly<Record<Verdict, Bilingual>> = {
+  carried: bilingual('表决通过', 'The vote has passed'),
+  rejected: bilingual('表决未通过', 'The vote has failed'),
+  no_decision: bilingual('未形成有效决定', 'No decision'),
+  too_few_took_part: bilingual('未达参与比例，未形成有效决定', 'Turnout was too low, so no decision was made'),
 };
 
-const objectionsQuery = ask(() =>
+const objectionsQuery = useQuery(() =>
   read(
     api.GET('/api/v1/communities/{community}/issues', {
       params: { path: { community: path.community }, query: { list: path.list } },
@@ -38,13 +37,13 @@ watch(work, () => objectionsQuery.again());
 const sentence = computed(() => {
   const outcome = VERDICTS[verdict];
   const objections = objectionsQuery.value && describeObjectionCounts(objectionsQuery.value.count);
-  return objections ? said(`${outcome.zh}；${objections.zh}`, `${outcome.en}; ${objections.en}`) : outcome;
+  return objections ? bilingual(`${outcome.zh}；${objections.zh}`, `${outcome.en}; ${objections.en}`) : outcome;
 });
 </script>
 
 <template>
   <AskedPart :asked="objectionsQuery">
-    <VerdictCard :icon="Gavel" :heading="say(sentence)" :note="note" :is-warning="verdict !== 'carried'"
+    <VerdictCard :icon="Gavel" :heading="t(sentence)" :note="note" :is-warning="verdict !== 'carried'"
       ><slot /></VerdictCard
     >
   </AskedPart>

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** The sections that only a recorded vote has: its objections, and a link to its cost shares. */
-import { say } from '../../base/lang.ts';
+import { t } from '../../i18n/index.ts';
 import ListObjections from '../issues/ListObjections.vue';
 import { linkTo } from '../link.ts';
 import type { ListPath, NamedList } from './list.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 defineProps<{ path: ListPath; list: NamedList }>();
 </script>
@@ -13,10 +13,10 @@ defineProps<{ path: ListPath; list: NamedList }>();
   <template v-if="list.purpose === 'signed_vote'">
     <ListObjections :community="path.community" :list="path.list" />
     <section v-if="!list.totals || list.totals.verdict === 'carried'" class="card">
-      <h2>{{ say(T.shares) }}</h2>
-      <p>{{ say(T.sharesHint) }}</p>
+      <h2>{{ t(TEXTS.shares) }}</h2>
+      <p>{{ t(TEXTS.sharesHint) }}</p>
       <RouterLink class="button" :to="linkTo(`lists/${path.list}/shares`, path.community)">{{
-        say(T.toShares)
+        t(TEXTS.toShares)
       }}</RouterLink>
     </section>
   </template>

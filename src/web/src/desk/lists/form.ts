@@ -1,9 +1,9 @@
 /** The form fields of a consultation, and the templates for a new one. */
-import { chineseOnly, said, type Said } from '../../audit/said.ts';
 import type { Annex } from '../../base/annex.ts';
 import type { Convener } from '../../base/conveners.ts';
 import type { Part } from '../../base/extent.ts';
 import { money } from '../../base/money.ts';
+import { bilingual, chineseOnly, type Bilingual } from '../../i18n/text.ts';
 import { readAmount } from '../items/amount.ts';
 import { trimAnnexes } from '../items/offers.ts';
 import type { PollText, Question } from '../items/questions.ts';
@@ -72,15 +72,15 @@ export const USUAL_OPTIONS = [chineseOnly('赞成|不赞成|无所谓'), chinese
 );
 
 interface Template {
-  readonly name: Said;
-  readonly use: Said;
+  readonly name: Bilingual;
+  readonly use: Bilingual;
   readonly fill: () => Partial<ListFields>;
 }
 
 export const TEMPLATES = {
   opinion: {
-    name: said('意见调查', 'Survey'),
-    use: said('先问问大家怎么想。不是表决，不产生决定', 'Ask what owners think. It is not a vote and decides nothing'),
+    name: bilingual('意见调查', 'Survey'),
+    use: bilingual('先问问大家怎么想。不是表决，不产生决定', 'Ask what owners think. It is not a vote and decides nothing'),
     fill: () => ({
       purpose: 'opinion',
       text: chineseOnly('为了把小区的事办好，想先听听您的想法。请花一分钟回答下面的问题。'),
@@ -88,16 +88,16 @@ export const TEMPLATES = {
     }),
   },
   comments: {
-    name: said('草案意见', 'Comments on a draft'),
-    use: said(
+    name: bilingual('草案意见', 'Comments on a draft'),
+    use: bilingual(
       '贴上草案，业主按段提意见，逐条答复',
       'Publish a draft, collect comments by paragraph, and reply to each',
     ),
     fill: () => ({ purpose: 'comments', days: 15 }),
   },
   lift: {
-    name: said('加装电梯', 'Adding a lift'),
-    use: said('一个单元的业主逐户记名表决，不用全小区投票', 'A recorded vote for the owners in one stairwell only'),
+    name: bilingual('加装电梯', 'Adding a lift'),
+    use: bilingual('一个单元的业主逐户记名表决，不用全小区投票', 'A recorded vote for the owners in one stairwell only'),
     fill: () => ({
       purpose: 'signed_vote',
       subject: 'rebuilding',
@@ -107,8 +107,8 @@ export const TEMPLATES = {
     }),
   },
   signed_vote: {
-    name: said('其他记名表决', 'Another recorded vote'),
-    use: said(
+    name: bilingual('其他记名表决', 'Another recorded vote'),
+    use: bilingual(
       '一栋楼或一个单元自己的事，例如修屋顶',
       'For matters that concern one building or stairwell, such as roof repairs',
     ),

@@ -1,5 +1,5 @@
 /** The API's types and requests for a consultation (签名册). */
-import type { Answer, RowOf } from '../../base/asked.ts';
+import type { Answer, RowOf } from '../../base/query.ts';
 import { api, read } from '../client.ts';
 
 export type NamedList = Answer<'/api/v1/communities/{community}/lists/{list}'>;

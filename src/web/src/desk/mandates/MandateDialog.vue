@@ -5,21 +5,21 @@
  */
 import { computed, reactive, shallowRef, useId, useTemplateRef } from 'vue';
 import { Refused } from '../../base/api.ts';
-import { orNone, type Schema } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
+import { orNone, type Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { SCANS, uploadDocuments } from '../documents.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import TimeField from '../parts/TimeField.vue';
-import { closeOf } from '../road/dates.ts';
+import { closeOf } from '../timeline/dates.ts';
 import { tell } from '../told.ts';
-import { labelled, W } from '../words.ts';
-import { KINDS, T, type Kind } from './words.ts';
+import { DESK_TEXTS, labelled } from '../words.ts';
+import { KINDS, TEXTS, type Kind } from './words.ts';
 
 const { own, kind } = defineProps<{ own: Schema<'Poll'>; kind: Kind }>();
 const emit = defineEmits<{ close: [] }>();
@@ -44,12 +44,12 @@ const id = useId();
 const scanInput = useTemplateRef<HTMLInputElement>('files');
 
 const yesNoChoices = computed(() => [
-  { value: 'no', name: say(T.no) },
-  { value: 'yes', name: say(T.yes) },
+  { value: 'no', name: t(TEXTS.no) },
+  { value: 'yes', name: t(TEXTS.yes) },
 ]);
 const scopes = computed(() => [
-  { value: 'free', name: say(T.free) },
-  { value: 'instructed', name: say(T.instructed) },
+  { value: 'free', name: t(TEXTS.free) },
+  { value: 'instructed', name: t(TEXTS.instructed) },
 ]);
 
 const findVoter = (): Promise<void> =>
@@ -59,7 +59,7 @@ const findVoter = (): Promise<void> =>
     );
     voter.value = flatDetails?.polls.find(({ poll }) => poll === own.id)?.slip;
     if (!voter.value)
-      throw new Refused('fields', say(T.noVoter), 422, 0, '', [{ pointer: '/unit', detail: say(T.noVoter) }]);
+      throw new Refused('fields', t(TEXTS.noVoter), 422, 0, '', [{ pointer: '/unit', detail: t(TEXTS.noVoter) }]);
   });
 
 function makeBody(number: number): Schema<'NewMandate'> {
@@ -88,43 +88,43 @@ const record = (number: number): Promise<void> =>
     );
     await uploadDocuments({ ...path, folder: recorded.value.folder }, [...(scanInput.value?.files ?? [])]);
 
-    tell(labelled(T.recorded, room(recorded.value.address)));
+    tell(labelled(TEXTS.recorded, room(recorded.value.address)));
     emit('close');
   });
 </script>
 
 <template>
-  <DialogFrame :heading="say(KINDS[kind].record)" @close="$emit('close')">
+  <DialogFrame :heading="t(KINDS[kind].record)" @close="$emit('close')">
     <form v-if="!voter" @submit.prevent="findVoter">
-      <p>{{ say(KINDS[kind].means) }}</p>
+      <p>{{ t(KINDS[kind].means) }}</p>
       <TextField
         v-model="fields.room"
-        :label="say(T.room)"
-        :hint="say(T.roomHint)"
+        :label="t(TEXTS.room)"
+        :hint="t(TEXTS.roomHint)"
         :most="60"
         :wrong="wrong['unit'] ?? problem?.message"
       />
       <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">{{ say(T.find) }}</button>
-        <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
+        <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.find) }}</button>
+        <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
       </div>
     </form>
     <form v-else @submit.prevent="record(voter.number)">
-      <p lang="zh-CN"><strong>{{ say(room(voter.address)) }} {{ voter.name }}</strong></p>
+      <p lang="zh-CN"><strong>{{ t(room(voter.address)) }} {{ voter.name }}</strong></p>
       <template v-if="!recorded">
         <template v-if="kind === 'help'">
           <div class="fields-row">
-            <TextField v-model="fields.first" :label="`${say(T.witness)} 1`" :most="40" />
-            <TextField v-model="fields.second" :label="`${say(T.witness)} 2`" :most="40" :wrong="wrong['witnesses']" />
+            <TextField v-model="fields.first" :label="`${t(TEXTS.witness)} 1`" :most="40" />
+            <TextField v-model="fields.second" :label="`${t(TEXTS.witness)} 2`" :most="40" :wrong="wrong['witnesses']" />
           </div>
         </template>
         <template v-else>
           <div class="fields-row">
-            <TextField v-model="fields.agent" :label="say(T.agent)" :most="40" :wrong="wrong['agent']" />
+            <TextField v-model="fields.agent" :label="t(TEXTS.agent)" :most="40" :wrong="wrong['agent']" />
             <TextField
               v-model="fields.idNumber"
-              :label="say(T.idNumber)"
-              :hint="say(T.idHint)"
+              :label="t(TEXTS.idNumber)"
+              :hint="t(TEXTS.idHint)"
               :most="40"
               :wrong="wrong['id_number']"
             />
@@ -134,33 +134,33 @@ const record = (number: number): Promise<void> =>
           v-if="kind !== 'guardian'"
           v-model="fields.staff"
           class="inline"
-          :label="say(T.staff)"
+          :label="t(TEXTS.staff)"
           :choices="yesNoChoices"
         />
         <template v-if="kind === 'proxy'">
           <fieldset class="field" :class="{ wrong: wrong['items'] }">
-            <legend>{{ say(T.items) }}</legend>
+            <legend>{{ t(TEXTS.items) }}</legend>
             <label v-for="(item, index) in own.items" :key="index" class="choice"
               ><input v-model="fields.items" type="checkbox" :value="index" /><span lang="zh-CN">{{
                 item.title
               }}</span></label
             >
             <p v-if="wrong['items']" class="complaint">✗ {{ wrong['items'] }}</p>
-            <p v-else-if="fields.items.length < own.items.length" class="panel warn">{{ say(T.partly) }}</p>
+            <p v-else-if="fields.items.length < own.items.length" class="panel warn">{{ t(TEXTS.partly) }}</p>
           </fieldset>
-          <ChoiceField v-model="fields.scope" class="inline" :label="say(T.scope)" :choices="scopes" />
-          <TimeField v-model="fields.until" :label="say(T.until)" ends :wrong="wrong['until']" />
+          <ChoiceField v-model="fields.scope" class="inline" :label="t(TEXTS.scope)" :choices="scopes" />
+          <TimeField v-model="fields.until" :label="t(TEXTS.until)" ends :wrong="wrong['until']" />
         </template>
       </template>
-      <p v-else-if="!sending" class="panel warn">{{ say(T.scanAgain) }}</p>
+      <p v-else-if="!sending" class="panel warn">{{ t(TEXTS.scanAgain) }}</p>
       <div class="field">
-        <label :for="id">{{ say(KINDS[kind].paper) }}</label>
+        <label :for="id">{{ t(KINDS[kind].paper) }}</label>
         <input :id="id" ref="files" type="file" multiple required :accept="SCANS" />
       </div>
       <FormProblem :problem="problem" />
       <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">{{ say(T.record) }}</button>
-        <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
+        <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.record) }}</button>
+        <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
       </div>
     </form>
   </DialogFrame>

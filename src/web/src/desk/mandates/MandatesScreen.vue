@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** Lists the proxies, guardians and helpers of owners (委托与帮扶), with their signed forms. */
 import { computed, ref, shallowRef } from 'vue';
-import { ask, type Schema } from '../../base/asked.ts';
 import { area, room } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { deadline } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import type { ListQuery } from '../pages.ts';
@@ -15,11 +15,11 @@ import SheetButton from '../parts/SheetButton.vue';
 import ReasonDialog from '../roll/ReasonDialog.vue';
 import { rolesIn, usePlace } from '../work.ts';
 import MandateDialog from './MandateDialog.vue';
-import { KINDS, STATES, T, type Kind } from './words.ts';
+import { KINDS, STATES, TEXTS, type Kind } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const path = { community, poll };
-const pollQuery = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })));
+const pollQuery = useQuery(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })));
 const loadPage = (query: ListQuery) =>
   read(api.GET('/api/v1/communities/{community}/polls/{poll}/mandates', { params: { path, query } }));
 /** The poll states in which blank forms are no longer needed. */
@@ -49,74 +49,74 @@ async function withdraw(): Promise<void> {
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.heading) }}</h1>
+  <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
   <AskedPart v-slot="{ value: pollDetails }" :asked="pollQuery">
     <section class="card">
       <ul v-if="canRecord && ['announced', 'open'].includes(pollDetails.state)" class="list">
         <li v-for="({ record, means }, kind) in KINDS" :key="kind">
-          <span class="grow">{{ say(means) }}</span>
+          <span class="grow">{{ t(means) }}</span>
           <button type="button" class="button" :class="{ main: kind === 'proxy' }" @click="kindToRecord = kind">{{
-            say(record)
+            t(record)
           }}</button>
         </li>
       </ul>
-      <p v-else>{{ say(T.when) }}</p>
+      <p v-else>{{ t(TEXTS.when) }}</p>
       <template v-if="!ENDED_STATES.includes(pollDetails.state)">
-        <SheetButton v-bind="path" sheet="proxy_form" :name="say(T.proxyForm)" />
-        <SheetButton v-bind="path" sheet="help_form" :name="say(T.helpForm)" />
+        <SheetButton v-bind="path" sheet="proxy_form" :name="t(TEXTS.proxyForm)" />
+        <SheetButton v-bind="path" sheet="help_form" :name="t(TEXTS.helpForm)" />
       </template>
     </section>
     <ListFrame
       :key="refreshCount"
       :page="loadPage"
-      :search="say(T.search)"
-      :sheet="{ path: `/api/v1/communities/${community}/polls/${poll}/mandates`, name: say(T.heading) }"
+      :search="t(TEXTS.search)"
+      :sheet="{ path: `/api/v1/communities/${community}/polls/${poll}/mandates`, name: t(TEXTS.heading) }"
     >
       <template #default="{ rows }">
         <ul class="list">
           <li v-for="row in rows" :key="row.id">
             <div class="grow">
-              <strong lang="zh-CN">{{ say(room(row.address)) }} {{ row.owner }}</strong>{{ ' '
-              }}<small>{{ say(area(row.area)) }}</small>
-              <span class="tag apart" :class="{ bad: row.state === 'scan_missing' }">{{ say(STATES[row.state]) }}</span>
-              <p>{{ say(KINDS[row.kind as Kind].name) }} · <span lang="zh-CN">{{ row.names }}</span></p>
+              <strong lang="zh-CN">{{ t(room(row.address)) }} {{ row.owner }}</strong>{{ ' '
+              }}<small>{{ t(area(row.area)) }}</small>
+              <span class="tag apart" :class="{ bad: row.state === 'scan_missing' }">{{ t(STATES[row.state]) }}</span>
+              <p>{{ t(KINDS[row.kind as Kind].name) }} · <span lang="zh-CN">{{ row.names }}</span></p>
               <p v-if="row.authority">
-                {{ say(T.items) }} {{ row.authority.items.map((item) => item + 1).join(', ') }} ·
-                {{ say(row.authority.instructed ? T.instructed : T.free) }} ·
-                {{ say(T.until) }} {{ say(deadline(row.authority.until)) }}
+                {{ t(TEXTS.items) }} {{ row.authority.items.map((item) => item + 1).join(', ') }} ·
+                {{ t(row.authority.instructed ? TEXTS.instructed : TEXTS.free) }} ·
+                {{ t(TEXTS.until) }} {{ t(deadline(row.authority.until)) }}
               </p>
             </div>
-            <button type="button" class="small-button" @click="viewedMandate = row">{{ say(T.scans) }}</button>
+            <button type="button" class="small-button" @click="viewedMandate = row">{{ t(TEXTS.scans) }}</button>
             <button
               v-if="canRecord && !['used', 'withdrawn'].includes(row.state)"
               type="button"
               class="small-button"
               @click="idToWithdraw = row.id"
               >{{
-                say(T.withdraw)
+                t(TEXTS.withdraw)
               }}</button
             >
           </li>
         </ul>
       </template>
-      <template #none><p class="empty">{{ say(T.none) }}</p></template>
+      <template #none><p class="empty">{{ t(TEXTS.none) }}</p></template>
     </ListFrame>
     <MandateDialog v-if="kindToRecord" :own="pollDetails" :kind="kindToRecord" @close="close" />
   </AskedPart>
-  <DialogFrame v-if="viewedMandate" :heading="say(room(viewedMandate.address))" @close="viewedMandate = undefined">
+  <DialogFrame v-if="viewedMandate" :heading="t(room(viewedMandate.address))" @close="viewedMandate = undefined">
     <FolderPart
       v-bind="path"
       :folder="viewedMandate.folder"
-      :name="say(KINDS[viewedMandate.kind as Kind].paper)"
+      :name="t(KINDS[viewedMandate.kind as Kind].paper)"
       @changed="refreshCount += 1"
     />
   </DialogFrame>
   <ReasonDialog
     v-if="idToWithdraw"
-    :heading="T.withdraw"
-    :note="T.withdrawNote"
-    :reasons="[{ value: 'withdrawn', name: T.withdraw }]"
-    :name="T.withdraw"
+    :heading="TEXTS.withdraw"
+    :note="TEXTS.withdrawNote"
+    :reasons="[{ value: 'withdrawn', name: TEXTS.withdraw }]"
+    :name="TEXTS.withdraw"
     :act="withdraw"
     @close="idToWithdraw = ''"
     @done="close"

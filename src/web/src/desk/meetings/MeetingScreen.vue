@@ -2,15 +2,15 @@
 /** One meeting: its next step, its agenda and deadlines, and its minutes. */
 import { CalendarCheck, CalendarX } from 'lucide';
 import { computed, ref } from 'vue';
-import { ask } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
+import { useQuery } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import PrintButton from '../board/PrintButton.vue';
 import { dayNamed } from '../calendar.ts';
 import { byDay, citeLaw } from '../law.ts';
 import { linkTo } from '../link.ts';
-import NextFrame from '../road/NextFrame.vue';
+import NextFrame from '../timeline/NextFrame.vue';
 import VerdictCard from '../term/VerdictCard.vue';
 import TaskLines from '../today/TaskLines.vue';
 import { listTasks } from '../today/tasks.ts';
@@ -21,21 +21,12 @@ import MinutesCard from './MinutesCard.vue';
 import QuorumNote from './QuorumNote.vue';
 import ScanButton from './ScanButton.vue';
 import StepDialog, { type Step } from './StepDialog.vue';
-import {
-  DEADLINES,
-  describeAttendance,
-  formatAgendaReminder,
-  STATES,
-  summarizeMeeting,
-  T,
-  describeLateMeeting,
-  describeOverdueMeeting,
-} from './words.ts';
+import { DEADLINES, describeAttendance, describeLateMeeting, describeOverdueMeeting, formatAgendaReminder, STATES, summarizeMeeting, TEXTS } from './words.ts';
 
 const { community, id } = defineProps<{ community: string; id: string }>();
 const context = usePlace();
 const canEdit = computed(() => isInGroup(context.community.value));
-const meetingQuery = ask(() => readMeeting(community, id));
+const meetingQuery = useQuery(() => readMeeting(community, id));
 const refresh = (): Promise<unknown> => Promise.all([meetingQuery.again(), loadWork()]);
 const stepToConfirm = ref<Step>();
 const communityApiPath = `/api/v1/communities/${community}`;
@@ -59,7 +50,7 @@ const nextStep = computed(() => (canEdit.value && meetingQuery.value ? findNextS
 const findDueDate = (wanted: Meeting['deadlines'][number]['duty']): string | undefined =>
   meetingQuery.value?.deadlines.find(({ duty }) => duty === wanted)?.due;
 const deadlineText = computed(() => {
-  if (nextStep.value === 'agenda' && meetingQuery.value?.demanded_on) return say(T.postSoon);
+  if (nextStep.value === 'agenda' && meetingQuery.value?.demanded_on) return t(TEXTS.postSoon);
 
   const duty = nextStep.value === 'agenda' ? 'post_agenda' : 'post_resolutions';
   const [overdueRow] = listTasks(
@@ -68,7 +59,7 @@ const deadlineText = computed(() => {
   );
   const due = findDueDate(duty);
   const overdue = overdueRow?.task.when;
-  return due && [byDay(due), ...(overdue ? [overdue] : [])].map((words) => say(words)).join(' · ');
+  return due && [byDay(due), ...(overdue ? [overdue] : [])].map((words) => t(words)).join(' · ');
 });
 
 const requestedMeetingWarning = computed(() => {
@@ -100,68 +91,68 @@ const showsQuorum = computed(() => {
   <AskedPart v-slot="{ value: meeting }" :asked="meetingQuery">
     <h1
       ><span lang="zh-CN">{{ meeting.title }}</span>{{ ' '
-      }}<span class="tag" :class="{ good: meeting.state === 'posted' }">{{ say(STATES[meeting.state]) }}</span></h1
+      }}<span class="tag" :class="{ good: meeting.state === 'posted' }">{{ t(STATES[meeting.state]) }}</span></h1
     >
     <p v-if="requestedMeetingWarning" class="panel warn">
-      {{ say(requestedMeetingWarning) }}
-      <RouterLink class="small-button" :to="planLink">{{ say(T.changePlan) }}</RouterLink>
+      {{ t(requestedMeetingWarning) }}
+      <RouterLink class="small-button" :to="planLink">{{ t(TEXTS.changePlan) }}</RouterLink>
     </p>
     <div v-if="nextStep" class="grid">
       <NextFrame
         v-if="nextStep === 'agenda' || nextStep === 'notice'"
-        :heading="say(nextStep === 'agenda' ? T.postAgenda : T.postResolutions)"
+        :heading="t(nextStep === 'agenda' ? TEXTS.postAgenda : TEXTS.postResolutions)"
         :when="deadlineText"
       >
-        <p>{{ say(T.readFirst) }}</p>
-        <p v-if="residentsReminder"><b>{{ say(residentsReminder) }}</b></p>
+        <p>{{ t(TEXTS.readFirst) }}</p>
+        <p v-if="residentsReminder"><b>{{ t(residentsReminder) }}</b></p>
         <template #buttons
           ><button type="button" class="button main" @click="stepToConfirm = nextStep">{{
-            say(nextStep === 'agenda' ? T.postAgenda : T.postResolutions)
+            t(nextStep === 'agenda' ? TEXTS.postAgenda : TEXTS.postResolutions)
           }}</button></template
         >
       </NextFrame>
-      <NextFrame v-else-if="nextStep === 'wait'" :heading="say(T.waitForDay)" is-wait>
-        <p>{{ say(T.waitForDayHint) }}</p>
+      <NextFrame v-else-if="nextStep === 'wait'" :heading="t(TEXTS.waitForDay)" is-wait>
+        <p>{{ t(TEXTS.waitForDayHint) }}</p>
         <template #buttons
           ><PrintButton
             :path="`${communityApiPath}/board/${meeting.agenda_entry}/print`"
-            :name="say(T.printAgenda)"
+            :name="t(TEXTS.printAgenda)"
             main
           /></template
         >
       </NextFrame>
-      <NextFrame v-else-if="nextStep === 'record'" :heading="say(T.recordMinutes)" :when="deadlineText">
-        <p>{{ say(T.recordHint) }}</p>
+      <NextFrame v-else-if="nextStep === 'record'" :heading="t(TEXTS.recordMinutes)" :when="deadlineText">
+        <p>{{ t(TEXTS.recordHint) }}</p>
         <template #buttons>
-          <RouterLink class="button main" :to="minutesLink">{{ say(T.recordMinutes) }}</RouterLink>
+          <RouterLink class="button main" :to="minutesLink">{{ t(TEXTS.recordMinutes) }}</RouterLink>
           <RouterLink v-if="meeting.state === 'draft'" class="button" :to="`${planLink}?later`">{{
-            say(T.notHeld)
+            t(TEXTS.notHeld)
           }}</RouterLink>
-          <button v-else type="button" class="button" @click="stepToConfirm = 'postpone'">{{ say(T.notHeld) }}</button>
+          <button v-else type="button" class="button" @click="stepToConfirm = 'postpone'">{{ t(TEXTS.notHeld) }}</button>
         </template>
       </NextFrame>
-      <NextFrame v-else :heading="say(T.signMinutes)" :when="deadlineText">
-        <p>{{ say(T.signHint) }}</p>
+      <NextFrame v-else :heading="t(TEXTS.signMinutes)" :when="deadlineText">
+        <p>{{ t(TEXTS.signHint) }}</p>
         <template #buttons>
-          <PrintButton :path="`${communityApiPath}/meetings/${id}/minutes`" :name="say(T.printMinutes)" main />
+          <PrintButton :path="`${communityApiPath}/meetings/${id}/minutes`" :name="t(TEXTS.printMinutes)" main />
           <ScanButton :path="{ community, meeting: id }" :refresh="refresh" />
         </template>
       </NextFrame>
     </div>
     <section v-if="sideTasks.length > 0" class="card"><TaskLines :tasks="sideTasks" /></section>
-    <VerdictCard v-if="meeting.state === 'cancelled'" :icon="CalendarX" :heading="say(T.cancelled)" is-warning>
-      <PrintButton :path="`${communityApiPath}/board/${meeting.notice_entry}/print`" :name="say(T.printNotice)" />
+    <VerdictCard v-if="meeting.state === 'cancelled'" :icon="CalendarX" :heading="t(TEXTS.cancelled)" is-warning>
+      <PrintButton :path="`${communityApiPath}/board/${meeting.notice_entry}/print`" :name="t(TEXTS.printNotice)" />
       <RouterLink v-if="canEdit" class="button main" :to="`${linkTo('meetings/new', community)}?like=${id}`">{{
-        say(T.planAgain)
+        t(TEXTS.planAgain)
       }}</RouterLink>
     </VerdictCard>
     <VerdictCard
       v-else-if="meeting.state === 'posted'"
       :icon="CalendarCheck"
-      :heading="say(summarizeMeeting(meeting))"
-      :note="say(describeAttendance(meeting.members.filter(({ present }) => present).length, meeting.needed.present))"
+      :heading="t(summarizeMeeting(meeting))"
+      :note="t(describeAttendance(meeting.members.filter(({ present }) => present).length, meeting.needed.present))"
     >
-      <PrintButton :path="`${communityApiPath}/board/${meeting.notice_entry}/print`" :name="say(T.printNotice)" main />
+      <PrintButton :path="`${communityApiPath}/board/${meeting.notice_entry}/print`" :name="t(TEXTS.printNotice)" main />
     </VerdictCard>
 
     <MinutesCard
@@ -173,8 +164,8 @@ const showsQuorum = computed(() => {
       :refresh="refresh"
     />
     <section class="card">
-      <h2>{{ say(T.agenda) }}</h2>
-      <p>{{ say(dayNamed(meeting.day)) }} {{ meeting.time }} · {{ meeting.place }}</p>
+      <h2>{{ t(TEXTS.agenda) }}</h2>
+      <p>{{ t(dayNamed(meeting.day)) }} {{ meeting.time }} · {{ meeting.place }}</p>
       <ol lang="zh-CN"
         ><li v-for="(item, index) in meeting.agenda" :key="index">{{ item }}</li></ol
       >
@@ -183,25 +174,25 @@ const showsQuorum = computed(() => {
         <PrintButton
           v-if="meeting.agenda_entry && nextStep !== 'wait' && meeting.state !== 'cancelled'"
           :path="`${communityApiPath}/board/${meeting.agenda_entry}/print`"
-          :name="say(T.printAgenda)"
+          :name="t(TEXTS.printAgenda)"
         />
         <template v-if="canEdit">
           <RouterLink v-if="meeting.state === 'draft'" class="button" :to="planLink">{{
-            say(T.changePlan)
+            t(TEXTS.changePlan)
           }}</RouterLink>
           <RouterLink
             v-if="meeting.state === 'draft' && meeting.day === meeting.today"
             class="button"
             :to="minutesLink"
             >{{
-              say(T.recordMinutes)
+              t(TEXTS.recordMinutes)
             }}</RouterLink
           >
           <button v-if="nextStep === 'wait'" type="button" class="button" @click="stepToConfirm = 'postpone'">{{
-            say(T.postpone)
+            t(TEXTS.postpone)
           }}</button>
           <button v-if="meeting.state === 'called'" type="button" class="button" @click="stepToConfirm = 'cancel'">{{
-            say(T.callOff)
+            t(TEXTS.callOff)
           }}</button>
           <button
             v-if="!meeting.called_on && !meeting.notice_entry && meeting.scans.length === 0"
@@ -209,20 +200,20 @@ const showsQuorum = computed(() => {
             class="button"
             @click="stepToConfirm = 'discard'"
             >{{
-              say(T.discardMeeting)
+              t(TEXTS.discardMeeting)
             }}</button
           >
         </template>
       </div>
     </section>
-    <FoldPart v-if="meeting.state !== 'cancelled'" :title="say(T.rules)">
+    <FoldPart v-if="meeting.state !== 'cancelled'" :title="t(TEXTS.rules)">
       <QuorumNote v-if="!showsQuorum" :meeting="meeting" />
       <ul class="list">
         <li v-for="{ duty, due, law } in meeting.deadlines" :key="duty">
           <div class="grow"
-            ><b>{{ say(DEADLINES[duty] ?? T.meeting) }}</b> <span class="soft small">{{ say(citeLaw(law)) }}</span></div
+            ><b>{{ t(DEADLINES[duty] ?? TEXTS.meeting) }}</b> <span class="soft small">{{ t(citeLaw(law)) }}</span></div
           >
-          <span class="tag">{{ say(byDay(due)) }}</span>
+          <span class="tag">{{ t(byDay(due)) }}</span>
         </li>
       </ul>
     </FoldPart>

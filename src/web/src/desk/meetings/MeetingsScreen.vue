@@ -2,11 +2,11 @@
 /** The committee's meetings (会议): the next one first, then what is due, all meetings, and each member's absences. */
 import { CalendarDays } from 'lucide';
 import { computed } from 'vue';
-import { ask, type Page, type Schema } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import MoreRows from '../../base/parts/MoreRows.vue';
+import { useQuery, type Page, type Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { dayNamed } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import { citeLaw } from '../law.ts';
@@ -19,7 +19,7 @@ import { isInGroup, usePlace } from '../work.ts';
 import { findToday } from './meeting.ts';
 import './meetings.css';
 import { readAttendance } from './requests.ts';
-import { countAbsentees, describeFirstMeeting, describeLastMeeting, describeNextMeeting, STATES, T } from './words.ts';
+import { countAbsentees, describeFirstMeeting, describeLastMeeting, describeNextMeeting, STATES, TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const context = usePlace();
@@ -29,7 +29,7 @@ const loadPage = (cursor: string | undefined): Promise<Page<Schema<'MeetingSumma
       params: { path: { community }, query: cursor ? { cursor } : {} },
     }),
   );
-const screenQuery = ask(() => Promise.all([readAttendance(community), loadPage(undefined)]));
+const screenQuery = useQuery(() => Promise.all([readAttendance(community), loadPage(undefined)]));
 const reuseFirstPage: typeof loadPage = (cursor) =>
   !cursor && screenQuery.value ? Promise.resolve(screenQuery.value[1]) : loadPage(cursor);
 
@@ -44,51 +44,51 @@ const tasks = computed(() => listTasks(context.community.value, ({ area }) => ar
 const verdict = computed(() => {
   const hasEnded = attendance.value?.term_has_ended;
   if (hasEnded !== false)
-    return { heading: hasEnded ? T.termEnded : T.noTerm, note: hasEnded ? undefined : T.noTermHint };
+    return { heading: hasEnded ? TEXTS.termEnded : TEXTS.noTerm, note: hasEnded ? undefined : TEXTS.noTermHint };
 
   // The meetings are sorted by date, latest first.
   const meetings = screenQuery.value?.[1].items ?? [];
   const next = meetings
     .filter(({ state, day }) => (state === 'draft' || state === 'called') && day >= findToday())
     .pop();
-  if (next) return { heading: describeNextMeeting(dayNamed(next.day), next.time), note: labelled(T.place, next.place) };
+  if (next) return { heading: describeNextMeeting(dayNamed(next.day), next.time), note: labelled(TEXTS.place, next.place) };
 
   const due = attendance.value?.first_meeting_due;
   const last = meetings.find(({ state }) => state === 'held' || state === 'posted');
-  if (due) return { heading: T.nothingPlanned, note: describeFirstMeeting(dayNamed(due), due < findToday()) };
-  return { heading: T.nothingPlanned, note: last && describeLastMeeting(dayNamed(last.day)) };
+  if (due) return { heading: TEXTS.nothingPlanned, note: describeFirstMeeting(dayNamed(due), due < findToday()) };
+  return { heading: TEXTS.nothingPlanned, note: last && describeLastMeeting(dayNamed(last.day)) };
 });
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.meetings) }}</h1>
+  <h1 class="unseen">{{ t(TEXTS.meetings) }}</h1>
   <AskedPart v-slot="{ value: [{ term_has_ended: hasEnded, law }, meetings] }" :asked="screenQuery">
-    <VerdictCard :icon="CalendarDays" :heading="say(verdict.heading)" :note="verdict.note && say(verdict.note)">
+    <VerdictCard :icon="CalendarDays" :heading="t(verdict.heading)" :note="verdict.note && t(verdict.note)">
       <RouterLink v-if="hasEnded !== false" class="button" :to="linkTo('term', community)">{{
-        say(T.toTerm)
+        t(TEXTS.toTerm)
       }}</RouterLink>
       <RouterLink
         v-else-if="isInGroup(context.community.value)"
         class="button main"
         :to="linkTo('meetings/new', community)"
         >{{
-          say(T.planMeeting)
+          t(TEXTS.planMeeting)
         }}</RouterLink
       >
     </VerdictCard>
     <section v-if="tasks.length > 0" class="card">
-      <h2>{{ say(T.nextSteps) }}</h2>
+      <h2>{{ t(TEXTS.nextSteps) }}</h2>
       <TaskLines :tasks="tasks" />
     </section>
     <section v-if="meetings.items.length > 0" class="card">
-      <h2>{{ say(T.allMeetings) }}</h2>
+      <h2>{{ t(TEXTS.allMeetings) }}</h2>
       <MoreRows v-slot="{ rows }" :page="reuseFirstPage">
         <ul class="list meeting-rows">
           <li v-for="{ id, day, time, agenda, state } in rows" :key="id">
-            <RouterLink :to="linkTo(`meetings/${id}`, community)">{{ say(dayNamed(day)) }} {{ time }}</RouterLink>
+            <RouterLink :to="linkTo(`meetings/${id}`, community)">{{ t(dayNamed(day)) }} {{ time }}</RouterLink>
             <span class="grow soft" lang="zh-CN">{{ agenda.join(' · ') }}</span>
             <span class="tag" :class="{ good: state === 'posted', warn: state === 'held' }">{{
-              say(STATES[state])
+              t(STATES[state])
             }}</span>
           </li>
         </ul>
@@ -96,20 +96,20 @@ const verdict = computed(() => {
     </section>
     <FoldPart
       v-if="membersWithMeetings.length > 0"
-      :title="say(T.attendance)"
-      :hint="absenteeCount > 0 ? say(countAbsentees(absenteeCount)) : undefined"
+      :title="t(TEXTS.attendance)"
+      :hint="absenteeCount > 0 ? t(countAbsentees(absenteeCount)) : undefined"
     >
       <table class="list">
         <thead
           ><tr
-            ><th scope="col">{{ say(T.member) }}</th><th scope="col" class="number">{{ say(T.meetingsHeld) }}</th
-            ><th scope="col" class="number">{{ say(T.meetingsMissed) }}</th></tr
+            ><th scope="col">{{ t(TEXTS.member) }}</th><th scope="col" class="number">{{ t(TEXTS.meetingsHeld) }}</th
+            ><th scope="col" class="number">{{ t(TEXTS.meetingsMissed) }}</th></tr
           ></thead
         >
         <tbody>
           <tr v-for="member in membersWithMeetings" :key="member.id">
             <th scope="row"
-              >{{ member.name }} <span v-if="isAbsentee(member)" class="tag warn">{{ say(T.missedHalf) }}</span></th
+              >{{ member.name }} <span v-if="isAbsentee(member)" class="tag warn">{{ t(TEXTS.missedHalf) }}</span></th
             >
             <td class="number">{{ member.meetings }}</td>
             <td class="number">{{ member.missed }}</td>
@@ -117,7 +117,7 @@ const verdict = computed(() => {
         </tbody>
       </table>
       <p v-if="absenteeCount > 0" class="panel warn"
-        >{{ say(law.basis === 'A' ? T.missedHalfByDefault : T.missedHalfByLaw) }} {{ say(citeLaw(law)) }}</p
+        >{{ t(law.basis === 'A' ? TEXTS.missedHalfByDefault : TEXTS.missedHalfByLaw) }} {{ t(citeLaw(law)) }}</p
       >
     </FoldPart>
   </AskedPart>

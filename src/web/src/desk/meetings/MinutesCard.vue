@@ -1,9 +1,8 @@
 <script setup lang="ts">
 /** The minutes as they are stored, with their signed scans. */
 import { useRouter } from 'vue-router';
-import { chineseOnly } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
 import { useForm } from '../../base/form.ts';
+import { chineseOnly, t } from '../../i18n/index.ts';
 import PrintButton from '../board/PrintButton.vue';
 import { api, download } from '../client.ts';
 import { saveBytes } from '../file.ts';
@@ -14,7 +13,7 @@ import { COLON, labelled } from '../words.ts';
 import { hasPassed, type Meeting } from './meeting.ts';
 import { uploadScans } from './requests.ts';
 import ScanButton from './ScanButton.vue';
-import { ANSWERS, describeVerdict, describeVoteCount, SEMICOLON, T } from './words.ts';
+import { ANSWERS, describeVerdict, describeVoteCount, SEMICOLON, TEXTS } from './words.ts';
 
 const { community, meeting, refresh } = defineProps<{
   community: string;
@@ -31,7 +30,7 @@ const listNames = (predicate: (member: Meeting['members'][number]) => boolean): 
   meeting.members
     .filter(predicate)
     .map(({ name }) => name)
-    .join(' · ') || say(T.nobody);
+    .join(' · ') || t(TEXTS.nobody);
 
 /** Older minutes have only the votes in favour. */
 function listVotes({ agreed, opposed }: Meeting['resolutions'][number]): string {
@@ -44,7 +43,7 @@ function listVotes({ agreed, opposed }: Meeting['resolutions'][number]): string 
     });
   }
 
-  return lines.map(({ label, names }) => say(labelled(label, names))).join(say(SEMICOLON));
+  return lines.map(({ label, names }) => t(labelled(label, names))).join(t(SEMICOLON));
 }
 
 const router = useRouter();
@@ -74,32 +73,32 @@ const removeScan = (file: string): Promise<void> =>
       params: { path: { ...path, file } },
     });
 
-    tell(T.scanRemoved, () => uploadScans(path, [scanFile]).then(refresh));
+    tell(TEXTS.scanRemoved, () => uploadScans(path, [scanFile]).then(refresh));
     await refresh();
   });
 </script>
 
 <template>
   <section class="card">
-    <h2>{{ say(T.minutes) }}</h2>
+    <h2>{{ t(TEXTS.minutes) }}</h2>
     <p>
-      {{ say(T.attendedLabel) }}{{ say(COLON) }}{{ listNames(({ present }) => present) }}<br />
-      {{ say(T.absentLabel) }}{{ say(COLON) }}{{ listNames(({ present, left_on: leftOn }) => !present && !leftOn) }}
+      {{ t(TEXTS.attendedLabel) }}{{ t(COLON) }}{{ listNames(({ present }) => present) }}<br />
+      {{ t(TEXTS.absentLabel) }}{{ t(COLON) }}{{ listNames(({ present, left_on: leftOn }) => !present && !leftOn) }}
       <template v-if="meeting.members.some(hasLeft)"
-        ><br />{{ say(T.leaversLabel) }}{{ say(COLON) }}{{ listNames(hasLeft) }}</template
+        ><br />{{ t(TEXTS.leaversLabel) }}{{ t(COLON) }}{{ listNames(hasLeft) }}</template
       >
-      <template v-if="meeting.guests"><br />{{ say(T.guestList) }}{{ say(COLON) }}{{ meeting.guests }}</template>
+      <template v-if="meeting.guests"><br />{{ t(TEXTS.guestList) }}{{ t(COLON) }}{{ meeting.guests }}</template>
     </p>
     <p v-if="meeting.discussion" class="text"
-      >{{ say(T.discussion) }}{{ say(COLON) }}<span lang="zh-CN">{{ meeting.discussion }}</span></p
+      >{{ t(TEXTS.discussion) }}{{ t(COLON) }}<span lang="zh-CN">{{ meeting.discussion }}</span></p
     >
-    <p v-if="meeting.resolutions.length === 0" class="soft">{{ say(T.noVotes) }}</p>
+    <p v-if="meeting.resolutions.length === 0" class="soft">{{ t(TEXTS.noVotes) }}</p>
     <ol v-else class="list">
       <li v-for="(resolution, index) in meeting.resolutions" :key="index">
         <div class="grow">
           <b class="text" lang="zh-CN">{{ resolution.text }}</b>
           <p
-            >{{ say(describeVoteCount(resolution.agreed.length, meeting.needed.agreed)) }}<br />{{
+            >{{ t(describeVoteCount(resolution.agreed.length, meeting.needed.agreed)) }}<br />{{
               listVotes(resolution)
             }}</p
           >
@@ -109,36 +108,36 @@ const removeScan = (file: string): Promise<void> =>
             class="small-button"
             @click="startAssemblyPoll(resolution.text)"
             >{{
-              say(T.startAssemblyPoll)
+              t(TEXTS.startAssemblyPoll)
             }}</button
           >
         </div>
         <span class="tag" :class="describeVerdict(resolution.verdict, resolution.owners_matter).tone">{{
-          say(describeVerdict(resolution.verdict, resolution.owners_matter).name)
+          t(describeVerdict(resolution.verdict, resolution.owners_matter).name)
         }}</span>
       </li>
     </ol>
     <p v-if="meeting.scans.length > 0">
       <span v-for="(scan, index) in meeting.scans" :key="scan.id">
         <button type="button" class="small-button" :disabled="sending" @click="downloadScan(scan)"
-          >✓ {{ say(T.signedMinutes) }} {{ index + 1 }}</button
+          >✓ {{ t(TEXTS.signedMinutes) }} {{ index + 1 }}</button
         >
         <button
           v-if="canEdit && meeting.state === 'held'"
           type="button"
           class="small-button"
-          :aria-label="`${say(T.removeScan)} ${index + 1}`"
+          :aria-label="`${t(TEXTS.removeScan)} ${index + 1}`"
           :disabled="sending"
           @click="removeScan(scan.id)"
           >{{
-            say(T.removeScan)
+            t(TEXTS.removeScan)
           }}</button
         >
       </span>
     </p>
     <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>
     <div class="actions">
-      <PrintButton v-if="!awaitsSigning" :path="`${meetingApiPath}/minutes`" :name="say(T.printMinutes)" />
+      <PrintButton v-if="!awaitsSigning" :path="`${meetingApiPath}/minutes`" :name="t(TEXTS.printMinutes)" />
       <button
         v-if="meeting.state === 'posted'"
         type="button"
@@ -146,7 +145,7 @@ const removeScan = (file: string): Promise<void> =>
         :disabled="sending"
         @click="downloadEvidence"
         >{{
-          say(T.saveEvidence)
+          t(TEXTS.saveEvidence)
         }}</button
       >
       <ScanButton v-if="canEdit && !awaitsSigning" :path="path" :refresh="refresh" />
@@ -155,12 +154,12 @@ const removeScan = (file: string): Promise<void> =>
         class="button"
         :to="linkTo(`meetings/${meeting.id}/minutes`, community)"
         >{{
-          say(T.changeMinutes)
+          t(TEXTS.changeMinutes)
         }}</RouterLink
       >
     </div>
     <p v-if="canEdit && meeting.state === 'held' && meeting.scans.length > 0" class="hint">{{
-      say(T.signedMinutesNote)
+      t(TEXTS.signedMinutesNote)
     }}</p>
   </section>
 </template>

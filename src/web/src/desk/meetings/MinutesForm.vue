@@ -3,31 +3,21 @@
 import { computed } from 'vue';
 import { useRouter } from 'vue-router';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
+import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { citeLaw } from '../law.ts';
 import { linkTo } from '../link.ts';
-import { labelled, W } from '../words.ts';
+import { DESK_TEXTS, labelled } from '../words.ts';
 import { loadWork } from '../work.ts';
 import { computeVerdict, suggestsOwnersMatter, type Answer, type Meeting } from './meeting.ts';
 import { toUpdateParams } from './requests.ts';
 import './meetings.css';
 import QuorumNote from './QuorumNote.vue';
-import {
-  ANSWERS,
-  describeVoteCount,
-  describeAttendance,
-  describeVerdict,
-  resolutionLabel,
-  T,
-  addVoteLabel,
-  type VerdictTag,
-  describeDepartedMember,
-} from './words.ts';
+import { addVoteLabel, ANSWERS, describeAttendance, describeDepartedMember, describeVerdict, describeVoteCount, resolutionLabel, TEXTS, type VerdictTag } from './words.ts';
 
 interface Vote {
   /** The agenda item that the vote was created from. */
@@ -125,12 +115,12 @@ const save = (): Promise<void> =>
     <h2 lang="zh-CN">{{ meeting.title }}</h2>
     <QuorumNote :meeting="meeting" />
     <fieldset class="field inline">
-      <legend>{{ say(T.membersPresent) }}</legend>
+      <legend>{{ t(TEXTS.membersPresent) }}</legend>
       <p v-if="meeting.needed.absent_votes" class="hint"
-        >{{ say(T.absentMayVote) }}<br />{{ say(citeLaw(meeting.needed.absent_votes)) }}</p
+        >{{ t(TEXTS.absentMayVote) }}<br />{{ t(citeLaw(meeting.needed.absent_votes)) }}</p
       >
-      <p v-else class="hint">{{ say(T.noProxy) }}</p>
-      <p v-for="{ id, name } in formerMembers" :key="id" class="panel warn">{{ say(describeDepartedMember(name)) }}</p>
+      <p v-else class="hint">{{ t(TEXTS.noProxy) }}</p>
+      <p v-for="{ id, name } in formerMembers" :key="id" class="panel warn">{{ t(describeDepartedMember(name)) }}</p>
       <label v-for="{ id, name } in eligibleMembers" :key="id" class="choice"
         ><input v-model="fields.present" type="checkbox" :value="id" /><span>{{ name }}</span></label
       >
@@ -140,96 +130,96 @@ const save = (): Promise<void> =>
           class="small-button"
           @click="fields.present = toIds(meeting.members.filter((member) => !formerMembers.includes(member)))"
           >{{
-            say(T.allCame)
+            t(TEXTS.allCame)
           }}</button
         >
-        <b role="status">{{ say(describeAttendance(presentMembers.length, meeting.needed.present)) }}</b>
+        <b role="status">{{ t(describeAttendance(presentMembers.length, meeting.needed.present)) }}</b>
       </p>
     </fieldset>
     <TextField
       v-model="fields.guests"
-      :label="say(T.guests)"
-      :hint="say(T.guestsHint)"
+      :label="t(TEXTS.guests)"
+      :hint="t(TEXTS.guestsHint)"
       optional
       :wrong="wrong['guests']"
     />
     <TextField
       v-model="fields.discussion"
-      :label="say(T.optionalDiscussion)"
-      :hint="say(T.discussionHint)"
+      :label="t(TEXTS.optionalDiscussion)"
+      :hint="t(TEXTS.discussionHint)"
       :lines="4"
       :most="4000"
       optional
       :wrong="wrong['discussion']"
     />
 
-    <h2>{{ say(T.votes) }}</h2>
-    <FoldPart :title="say(T.powers)"><p>{{ say(T.powersNote) }}</p></FoldPart>
+    <h2>{{ t(TEXTS.votes) }}</h2>
+    <FoldPart :title="t(TEXTS.powers)"><p>{{ t(TEXTS.powersNote) }}</p></FoldPart>
     <div v-for="(resolution, index) in fields.resolutions" :key="index" class="resolution">
-      <p v-if="meeting.agenda.includes(resolution.item)" class="soft">{{ say(labelled(T.agenda, resolution.item)) }}</p>
+      <p v-if="meeting.agenda.includes(resolution.item)" class="soft">{{ t(labelled(TEXTS.agenda, resolution.item)) }}</p>
       <TextField
         v-model="resolution.text"
-        :label="say(resolutionLabel(index + 1))"
-        :hint="say(T.resolutionHint)"
+        :label="t(resolutionLabel(index + 1))"
+        :hint="t(TEXTS.resolutionHint)"
         :lines="2"
         :most="500"
         :wrong="wrong[`resolutions/${index}/text`]"
       />
       <fieldset class="field inline">
-        <legend>{{ say(T.whoDecides) }}</legend>
+        <legend>{{ t(TEXTS.whoDecides) }}</legend>
         <label v-for="answer in [false, true]" :key="String(answer)" class="choice"
           ><input
             type="radio"
             :name="`decides-${index}`"
             :checked="isForOwners(resolution) === answer"
             @change="resolution.isOwnersMatter = answer"
-          /><span>{{ say(answer ? T.ownersDecide : T.committeeDecides) }}</span></label
+          /><span>{{ t(answer ? TEXTS.ownersDecide : TEXTS.committeeDecides) }}</span></label
         >
       </fieldset>
       <p v-if="isSuggested(resolution)" class="panel" :class="{ warn: !isForOwners(resolution) }">{{
-        say(isForOwners(resolution) ? T.ownersSuggested : T.suggestionOverruled)
+        t(isForOwners(resolution) ? TEXTS.ownersSuggested : TEXTS.suggestionOverruled)
       }}</p>
       <fieldset class="field">
-        <legend>{{ say(T.howEachVoted) }}</legend>
-        <p class="hint">{{ say(presentMembers.length === 0 ? T.tickPresentFirst : T.noAnswerAbstains) }}</p>
+        <legend>{{ t(TEXTS.howEachVoted) }}</legend>
+        <p class="hint">{{ t(presentMembers.length === 0 ? TEXTS.tickPresentFirst : TEXTS.noAnswerAbstains) }}</p>
         <button
           type="button"
           class="small-button"
           @click="Object.assign(resolution.answers, assignAnswerToMembers(toIds(presentMembers), 'agreed'))"
           >{{
-            say(T.allAgreed)
+            t(TEXTS.allAgreed)
           }}</button
         >
         <div v-for="{ id, name } in voters" :key="id" class="inline member-votes" role="radiogroup" :aria-label="name">
-          <b>{{ name }}{{ fields.present.includes(id) ? '' : say(T.votesInAbsence) }}</b>
+          <b>{{ name }}{{ fields.present.includes(id) ? '' : t(TEXTS.votesInAbsence) }}</b>
           <label v-for="answer in ANSWER_ORDER" :key="answer" class="choice"
             ><input v-model="resolution.answers[id]" type="radio" :name="`vote-${index}-${id}`" :value="answer" /><span
               >{{
-                say(answer === 'abstained' && !fields.present.includes(id) ? T.noVoteInAbsence : ANSWERS[answer])
+                t(answer === 'abstained' && !fields.present.includes(id) ? TEXTS.noVoteInAbsence : ANSWERS[answer])
               }}</span
             ></label
           >
         </div>
       </fieldset>
       <p role="status">
-        <span class="tag" :class="previewVerdict(resolution).tone">{{ say(previewVerdict(resolution).name) }}</span>
-        {{ say(describeVoteCount(listVoters(resolution, 'agreed').length, meeting.needed.agreed)) }}
+        <span class="tag" :class="previewVerdict(resolution).tone">{{ t(previewVerdict(resolution).name) }}</span>
+        {{ t(describeVoteCount(listVoters(resolution, 'agreed').length, meeting.needed.agreed)) }}
       </p>
       <button type="button" class="small-button" @click="fields.resolutions.splice(index, 1)">{{
-        say(T.removeVote)
+        t(TEXTS.removeVote)
       }}</button>
     </div>
-    <p class="hint">{{ say(T.votesHint) }}</p>
+    <p class="hint">{{ t(TEXTS.votesHint) }}</p>
     <p>
       <button v-for="item in itemsWithoutVote" :key="item" type="button" class="small-button" @click="addVote(item)"
-        >+ {{ say(addVoteLabel(item)) }}</button
+        >+ {{ t(addVoteLabel(item)) }}</button
       >
-      <button type="button" class="small-button" @click="addVote('')">+ {{ say(T.otherVote) }}</button>
+      <button type="button" class="small-button" @click="addVote('')">+ {{ t(TEXTS.otherVote) }}</button>
     </p>
     <FormProblem :problem="problem" />
     <div class="actions">
-      <button class="button main" :disabled="sending">{{ say(T.saveMinutes) }}</button>
-      <RouterLink class="button" :to="meetingLink" @click="clear">{{ say(W.cancel) }}</RouterLink>
+      <button class="button main" :disabled="sending">{{ t(TEXTS.saveMinutes) }}</button>
+      <RouterLink class="button" :to="meetingLink" @click="clear">{{ t(DESK_TEXTS.cancel) }}</RouterLink>
     </div>
   </form>
 </template>

@@ -2,24 +2,23 @@
 /** The form for a meeting's date, place and agenda. */
 import { computed, ref, useId } from 'vue';
 import { useRouter } from 'vue-router';
-import { chineseOnly } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
+import type { Schema } from '../../base/query.ts';
+import { chineseOnly, t } from '../../i18n/index.ts';
 import { dayNamed } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { takeFollowUp } from '../issues/follow-up.ts';
 import { linkTo } from '../link.ts';
-import { W } from '../words.ts';
+import { DESK_TEXTS } from '../words.ts';
 import { loadWork } from '../work.ts';
 import { addDays, findToday, splitAgenda, type Meeting } from './meeting.ts';
 import { toUpdateParams } from './requests.ts';
 import './meetings.css';
-import { requestedMeetingHint, describeFirstMeeting, noticeHint, T } from './words.ts';
+import { describeFirstMeeting, noticeHint, requestedMeetingHint, TEXTS } from './words.ts';
 
 const { community, attendance, isPostponed, draft, prefill } = defineProps<{
   community: string;
@@ -92,23 +91,23 @@ const save = (): Promise<void> =>
 <template>
   <form class="card meeting-form" @submit.prevent="save">
     <p v-if="firstMeetingDue" class="panel">{{
-      say(describeFirstMeeting(dayNamed(firstMeetingDue), firstMeetingDue < today))
+      t(describeFirstMeeting(dayNamed(firstMeetingDue), firstMeetingDue < today))
     }}</p>
     <div class="field moment" :class="{ wrong: wrong['day'] }">
-      <label :for="`${id}-day`">{{ say(T.day) }}</label>
+      <label :for="`${id}-day`">{{ t(TEXTS.day) }}</label>
       <p :id="`${id}-hint`" class="hint">{{
-        say(isRequestedByMembers || firstMeetingDue ? T.postSoon : noticeHint(noticeDays))
+        t(isRequestedByMembers || firstMeetingDue ? TEXTS.postSoon : noticeHint(noticeDays))
       }}</p>
       <input :id="`${id}-day`" v-model="fields.day" type="date" required :aria-describedby="`${id}-hint`" />
-      <input v-model="fields.time" type="time" required :aria-label="say(T.time)" />
+      <input v-model="fields.time" type="time" required :aria-label="t(TEXTS.time)" />
       <p v-if="wrong['day']" class="complaint">✗ {{ wrong['day'] }}</p>
     </div>
     <label class="choice"
-      ><input v-model="isRequestedByMembers" type="checkbox" /><span>{{ say(T.demanded) }}</span></label
+      ><input v-model="isRequestedByMembers" type="checkbox" /><span>{{ t(TEXTS.demanded) }}</span></label
     >
     <div v-if="isRequestedByMembers" class="field moment" :class="{ wrong: wrong['demanded_on'] }">
-      <label :for="`${id}-demand`">{{ say(T.demandedOn) }}</label>
-      <p :id="`${id}-demand-hint`" class="hint">{{ say(requestedMeetingHint(demandDays)) }}</p>
+      <label :for="`${id}-demand`">{{ t(TEXTS.demandedOn) }}</label>
+      <p :id="`${id}-demand-hint`" class="hint">{{ t(requestedMeetingHint(demandDays)) }}</p>
       <input
         :id="`${id}-demand`"
         v-model="fields.demandedOn"
@@ -118,22 +117,22 @@ const save = (): Promise<void> =>
       />
       <p v-if="wrong['demanded_on']" class="complaint">✗ {{ wrong['demanded_on'] }}</p>
     </div>
-    <p v-if="isPast" class="panel warn">{{ say(T.pastDay) }}</p>
-    <TextField v-model="fields.place" :label="say(T.place)" :most="100" :wrong="wrong['place']" />
+    <p v-if="isPast" class="panel warn">{{ t(TEXTS.pastDay) }}</p>
+    <TextField v-model="fields.place" :label="t(TEXTS.place)" :most="100" :wrong="wrong['place']" />
     <TextField
       v-model="fields.agenda"
-      :label="say(T.agenda)"
-      :hint="say(T.agendaHint)"
+      :label="t(TEXTS.agenda)"
+      :hint="t(TEXTS.agendaHint)"
       :lines="4"
       :most="4200"
       :wrong="agendaError"
     />
-    <FoldPart :title="say(T.powers)"><p>{{ say(T.powersNote) }}</p></FoldPart>
+    <FoldPart :title="t(TEXTS.powers)"><p>{{ t(TEXTS.powersNote) }}</p></FoldPart>
     <FormProblem :problem="problem" />
     <div class="actions">
-      <button class="button main" :disabled="sending">{{ say(T.saveAndContinue) }}</button>
+      <button class="button main" :disabled="sending">{{ t(TEXTS.saveAndContinue) }}</button>
       <RouterLink class="button" :to="linkTo(draft ? `meetings/${draft.id}` : 'meetings', community)" @click="clear">{{
-        say(W.cancel)
+        t(DESK_TEXTS.cancel)
       }}</RouterLink>
     </div>
   </form>

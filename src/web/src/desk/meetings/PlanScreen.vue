@@ -4,29 +4,29 @@
  * proposes a new day.
  */
 import { useRoute } from 'vue-router';
-import { ask } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { useQuery } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
 import { readAttendance, readMeeting } from './requests.ts';
 import PlanForm from './PlanForm.vue';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community, id = '' } = defineProps<{ community: string; id?: string }>();
 const { like: copyFromId, later } = useRoute().query;
 const prefillId = id || (typeof copyFromId === 'string' ? copyFromId : '');
-const formQuery = ask(() =>
+const formQuery = useQuery(() =>
   Promise.all([readAttendance(community), prefillId ? readMeeting(community, prefillId) : undefined]),
 );
 </script>
 
 <template>
-  <h1>{{ say(id ? T.changePlan : T.planMeeting) }}</h1>
+  <h1>{{ t(id ? TEXTS.changePlan : TEXTS.planMeeting) }}</h1>
   <AskedPart v-slot="{ value: [attendance, meeting] }" :asked="formQuery">
     <!-- Issues link to this screen even if the community has no committee. -->
     <p v-if="!id && attendance.term_has_ended !== false" class="panel"
-      >{{ say(attendance.term_has_ended ? T.termEnded : T.noTermHint) }}
-      <RouterLink :to="linkTo('term', community)">{{ say(T.toTerm) }}</RouterLink></p
+      >{{ t(attendance.term_has_ended ? TEXTS.termEnded : TEXTS.noTermHint) }}
+      <RouterLink :to="linkTo('term', community)">{{ t(TEXTS.toTerm) }}</RouterLink></p
     >
     <PlanForm
       v-else

@@ -3,10 +3,10 @@
  * Shows the quorum and the majority that a meeting needs, with their legal source. Warns if empty seats affect them.
  */
 import { computed } from 'vue';
-import { say } from '../../base/lang.ts';
+import { t } from '../../i18n/index.ts';
 import { citeLaw } from '../law.ts';
 import type { Meeting } from './meeting.ts';
-import { describeQuorum, T, TOO_FEW, describeEmptySeats } from './words.ts';
+import { describeEmptySeats, describeQuorum, TEXTS, TOO_FEW } from './words.ts';
 
 const { meeting } = defineProps<{ meeting: Meeting }>();
 const laws = computed(() => {
@@ -14,21 +14,21 @@ const laws = computed(() => {
   return quorum.source === majority.source
     ? [{ law: quorum, label: undefined }]
     : [
-        { law: quorum, label: T.quorumLabel },
-        { law: majority, label: T.majorityLabel },
+        { law: quorum, label: TEXTS.quorumLabel },
+        { law: majority, label: TEXTS.majorityLabel },
       ];
 });
 </script>
 
 <template>
   <p
-    >{{ say(describeQuorum(meeting))
+    >{{ t(describeQuorum(meeting))
     }}<small v-for="{ law, label } in laws" :key="law.source"
-      ><br />{{ label && say(label) }}{{ say(citeLaw(law)) }}</small
+      ><br />{{ label && t(label) }}{{ t(citeLaw(law)) }}</small
     ></p
   >
-  <p v-if="meeting.has_too_few" class="panel bad">{{ say(TOO_FEW) }}</p>
+  <p v-if="meeting.has_too_few" class="panel bad">{{ t(TOO_FEW) }}</p>
   <p v-else-if="meeting.needed.agreed < meeting.needed.agreed_of_seats" class="panel warn">{{
-    say(describeEmptySeats(meeting))
+    t(describeEmptySeats(meeting))
   }}</p>
 </template>

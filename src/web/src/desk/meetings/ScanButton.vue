@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** Uploads pictures or a PDF of the signed minutes. */
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
+import { t } from '../../i18n/index.ts';
 import { SCANS } from '../documents.ts';
 import { uploadScans } from './requests.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { path, refresh } = defineProps<{
   path: { community: string; meeting: string };
@@ -21,7 +21,7 @@ async function upload(event: Event): Promise<void> {
 
 <template>
   <label class="button file"
-    >{{ say(T.uploadMinutes)
+    >{{ t(TEXTS.uploadMinutes)
     }}<input type="file" multiple :accept="SCANS" :disabled="sending" @change="upload" /></label
   >
   <span v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</span>

@@ -4,18 +4,18 @@ import { Stamp } from 'lucide';
 import { computed, ref } from 'vue';
 import { useRouter } from 'vue-router';
 import type { Form } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
+import { t } from '../../i18n/index.ts';
 import { dayNamed } from '../calendar.ts';
 import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { tell } from '../told.ts';
-import { W } from '../words.ts';
+import { DESK_TEXTS } from '../words.ts';
 import { loadWork } from '../work.ts';
 import type { Meeting } from './meeting.ts';
 import { toUpdateParams } from './requests.ts';
-import { T, describeShortNotice } from './words.ts';
+import { describeShortNotice, TEXTS } from './words.ts';
 
 export type Step = 'agenda' | 'notice' | 'cancel' | 'postpone' | 'discard';
 
@@ -28,11 +28,11 @@ const { community, meeting, step, refresh } = defineProps<{
 const emit = defineEmits<{ close: [] }>();
 const router = useRouter();
 const WORDS = {
-  agenda: { heading: T.postAgenda, description: T.postAgendaHint, button: T.confirmPost },
-  notice: { heading: T.postResolutions, description: T.postResolutionsHint, button: T.confirmPost },
-  cancel: { heading: T.callOff, description: T.callOffHint, button: T.confirmCallOff },
-  postpone: { heading: T.postpone, description: T.postponeHint, button: T.confirmPostpone },
-  discard: { heading: T.discardMeeting, description: T.discardHint, button: T.removeScan },
+  agenda: { heading: TEXTS.postAgenda, description: TEXTS.postAgendaHint, button: TEXTS.confirmPost },
+  notice: { heading: TEXTS.postResolutions, description: TEXTS.postResolutionsHint, button: TEXTS.confirmPost },
+  cancel: { heading: TEXTS.callOff, description: TEXTS.callOffHint, button: TEXTS.confirmCallOff },
+  postpone: { heading: TEXTS.postpone, description: TEXTS.postponeHint, button: TEXTS.confirmPostpone },
+  discard: { heading: TEXTS.discardMeeting, description: TEXTS.discardHint, button: TEXTS.removeScan },
 };
 
 const missedDeadline = computed(() =>
@@ -49,7 +49,7 @@ async function confirm(key: Form['key']): Promise<void> {
   if (step === 'discard') {
     await api.DELETE('/api/v1/communities/{community}/meetings/{meeting}', { params: { path } });
     await router.replace(linkTo('meetings', community));
-    tell(T.meetingDiscarded);
+    tell(TEXTS.meetingDiscarded);
     return loadWork();
   }
 
@@ -63,7 +63,7 @@ async function confirm(key: Form['key']): Promise<void> {
 
   await refresh();
   if (step === 'postpone') await router.push(`${linkTo('meetings/new', community)}?like=${meeting.id}`);
-  tell(T.noticePosted);
+  tell(TEXTS.noticePosted);
   emit('close');
 }
 </script>
@@ -71,23 +71,23 @@ async function confirm(key: Form['key']): Promise<void> {
 <template>
   <FormDialog
     v-slot="{ wrong }"
-    :heading="say(WORDS[step].heading)"
+    :heading="t(WORDS[step].heading)"
     :icon="step === 'discard' ? undefined : Stamp"
     :submit="confirm"
-    :button="say(WORDS[step].button)"
-    :close-label="say(W.back)"
+    :button="t(WORDS[step].button)"
+    :close-label="t(DESK_TEXTS.back)"
     :danger="step === 'discard'"
     problem-below
     @close="$emit('close')"
   >
-    <p><strong>{{ say(WORDS[step].description) }}</strong></p>
+    <p><strong>{{ t(WORDS[step].description) }}</strong></p>
     <p v-if="missedDeadline" class="panel warn">{{
-      say(meeting.demanded_on ? T.shortNoticeOnDemand : describeShortNotice(dayNamed(missedDeadline.due)))
+      t(meeting.demanded_on ? TEXTS.shortNoticeOnDemand : describeShortNotice(dayNamed(missedDeadline.due)))
     }}</p>
     <TextField
       v-if="needsReason"
       v-model="reason"
-      :label="say(step === 'cancel' ? T.callOffReason : T.postponeReason)"
+      :label="t(step === 'cancel' ? TEXTS.callOffReason : TEXTS.postponeReason)"
       :wrong="wrong['reason']"
     />
     <p v-else-if="step !== 'discard'" class="panel text" lang="zh-CN">{{ meeting.next_notice }}</p>

@@ -1,5 +1,5 @@
 /** Types for committee meetings, and the calculations that their forms do without asking the service. */
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
 import { serviceNow } from '../../base/service.ts';
 import { DAY, toLocal } from '../local-time.ts';
 

@@ -1,5 +1,5 @@
 /** The API requests for committee meetings. */
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
 import { api, read } from '../client.ts';
 import type { Meeting } from './meeting.ts';
 

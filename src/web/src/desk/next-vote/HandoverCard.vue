@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** Lists the settings that a new poll inherits from the previous one. */
-import type { Schema } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
 import { namesPreparatoryGroup } from './leftovers.ts';
 import './next-vote.css';
 import RuleChanges from './RuleChanges.vue';
-import { describePreviousPoll, describeRollChanges, T } from './words.ts';
+import { describePreviousPoll, describeRollChanges, TEXTS } from './words.ts';
 
 defineProps<{
   community: string;
@@ -22,55 +22,55 @@ const joinNames = (names: readonly string[]): string => [...new Set(names)].join
 <template>
   <section class="card">
     <header>
-      <h2>{{ say(T.handover) }}</h2>
-      <p>{{ say(describePreviousPoll(handover.title)) }} {{ say(T.handoverNote) }}</p>
+      <h2>{{ t(TEXTS.handover) }}</h2>
+      <p>{{ t(describePreviousPoll(handover.title)) }} {{ t(TEXTS.handoverNote) }}</p>
     </header>
-    <p v-if="handover.erased" class="panel warn">{{ say(T.erased) }}</p>
+    <p v-if="handover.erased" class="panel warn">{{ t(TEXTS.erased) }}</p>
     <dl class="handover">
       <template v-if="handover.roll">
-        <dt>{{ say(T.roll) }}</dt>
+        <dt>{{ t(TEXTS.roll) }}</dt>
         <dd v-if="handover.roll.changed_units">
-          {{ say(describeRollChanges(handover.roll.changed_units)) }}
+          {{ t(describeRollChanges(handover.roll.changed_units)) }}
           <RouterLink
             :to="{
               path: linkTo(`roll/versions/${handover.roll.version}`, community),
               query: { since: handover.roll.since },
             }"
             >{{
-              say(T.seeChanges)
+              t(TEXTS.seeChanges)
             }}</RouterLink
           >
         </dd>
-        <dd v-else>{{ say(handover.roll.since ? T.rollSame : T.rollPresent) }}</dd>
+        <dd v-else>{{ t(handover.roll.since ? TEXTS.rollSame : TEXTS.rollPresent) }}</dd>
       </template>
-      <dt>{{ say(T.rules) }}</dt>
+      <dt>{{ t(TEXTS.rules) }}</dt>
       <dd><RuleChanges :rules="handover.rules" /></dd>
       <template v-if="handover.contact">
-        <dt>{{ say(T.contact) }}</dt>
+        <dt>{{ t(TEXTS.contact) }}</dt>
         <dd lang="zh-CN">{{ handover.contact.name }} {{ handover.contact.phone }} · {{ handover.contact.place }}</dd>
       </template>
       <template v-if="handover.contact?.boxes?.length">
-        <dt>{{ say(T.boxes) }}</dt>
+        <dt>{{ t(TEXTS.boxes) }}</dt>
         <dd lang="zh-CN">{{ joinNames(handover.contact.boxes) }}</dd>
       </template>
       <template v-if="handover.notice_places.length > 0 && !isPartial">
-        <dt>{{ say(T.places) }}</dt>
+        <dt>{{ t(TEXTS.places) }}</dt>
         <dd lang="zh-CN">{{ joinNames(handover.notice_places) }}</dd>
       </template>
       <template v-if="handover.staff.length > 0">
-        <dt>{{ say(T.staff) }}</dt>
+        <dt>{{ t(TEXTS.staff) }}</dt>
         <dd lang="zh-CN">{{ joinNames(handover.staff.map(({ name }) => name)) }}</dd>
       </template>
       <template v-if="handover.trustees">
-        <dt>{{ say(T.trustees) }}</dt>
+        <dt>{{ t(TEXTS.trustees) }}</dt>
         <dd
           ><span lang="zh-CN">{{ joinNames(handover.trustees.names) }}</span>{{ ' '
-          }}<small>{{ say(T.trusteesNote) }}</small></dd
+          }}<small>{{ t(TEXTS.trusteesNote) }}</small></dd
         >
       </template>
     </dl>
     <p v-if="convener && namesPreparatoryGroup({ convener, contact: handover.contact })" class="panel warn">{{
-      say(T.staleHandover)
+      t(TEXTS.staleHandover)
     }}</p>
   </section>
 </template>

@@ -1,15 +1,15 @@
 <script setup lang="ts">
 /** Shows a field for each placeholder in a template, next to a preview of the resulting text. */
 import { computed, ref } from 'vue';
-import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
 import { serviceNow } from '../../base/service.ts';
+import { t } from '../../i18n/index.ts';
 import AmountField from '../items/AmountField.vue';
 import { majorityOf } from '../items/subjects.ts';
 import { toLocal } from '../local-time.ts';
 import './next-vote.css';
 import { fillIn, isPast, listGaps, type Template } from './templates.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { template } = defineProps<{ template: Template }>();
 const values = defineModel<Record<string, string>>({ required: true });
@@ -33,46 +33,46 @@ function submit(): void {
   <form @submit.prevent="submit">
     <div class="grid halves template-form">
       <section class="card">
-        <h2>{{ say(template.name) }}</h2>
-        <ul class="lines small" :aria-label="say(T.law)">
-          <li v-if="template.needs !== 'offers'">{{ say(majorityOf(template.subject)) }}</li>
-          <li v-for="hint in template.hints" :key="hint.en">{{ say(hint) }}</li>
+        <h2>{{ t(template.name) }}</h2>
+        <ul class="lines small" :aria-label="t(TEXTS.law)">
+          <li v-if="template.needs !== 'offers'">{{ t(majorityOf(template.subject)) }}</li>
+          <li v-for="hint in template.hints" :key="hint.en">{{ t(hint) }}</li>
         </ul>
         <AmountField
           v-if="template.needs === 'amount'"
           v-model="amount"
-          :label="say(T.amount)"
-          :wrong="wasSubmitted && isAmountMissing ? say(T.amountMissing) : ''"
+          :label="t(TEXTS.amount)"
+          :wrong="wasSubmitted && isAmountMissing ? t(TEXTS.amountMissing) : ''"
         />
-        <p class="soft">{{ say(T.gapsNote) }}</p>
+        <p class="soft">{{ t(TEXTS.gapsNote) }}</p>
         <template v-for="{ name, example, lines, isStart } in listGaps(template.wording)" :key="name.zh">
           <TextField
             :model-value="values[name.zh] ?? ''"
-            :label="say(name)"
-            :hint="say(example)"
+            :label="t(name)"
+            :hint="t(example)"
             :lines="lines ?? 1"
             :most="lines ? 20000 : 100"
             optional
             @update:model-value="values[name.zh] = $event"
           />
           <p v-if="isStart && isPast(values[name.zh] ?? '', today)" class="panel warn" role="status">{{
-            say(T.pastDay)
+            t(TEXTS.pastDay)
           }}</p>
         </template>
-        <p v-if="template.needs === 'offers'">{{ say(T.offersNext) }}</p>
+        <p v-if="template.needs === 'offers'">{{ t(TEXTS.offersNext) }}</p>
       </section>
       <section class="card">
-        <h2>{{ say(T.preview) }}</h2>
+        <h2>{{ t(TEXTS.preview) }}</h2>
         <div class="wording" lang="zh-CN">
           <h3>{{ filled.title }}</h3>
           <p>{{ filled.text }}</p>
         </div>
-        <p class="soft">{{ say(T.noAdvice) }}</p>
+        <p class="soft">{{ t(TEXTS.noAdvice) }}</p>
       </section>
     </div>
     <div class="actions kept">
-      <button type="submit" class="button main">{{ say(T.onward) }}</button>
-      <button type="button" class="button" @click="$emit('back')">{{ say(T.back) }}</button>
+      <button type="submit" class="button main">{{ t(TEXTS.onward) }}</button>
+      <button type="button" class="button" @click="$emit('back')">{{ t(TEXTS.back) }}</button>
     </div>
   </form>
 </template>

@@ -1,4 +1,4 @@
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
 import { api, read } from '../client.ts';
 
 /** Loads the settings that a new poll would inherit from this one. */

@@ -1,7 +1,7 @@
 /** Finds text left over from a template or the previous poll that the user still needs to change. */
-import { chineseOnly } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
 import { CONVENERS } from '../../base/conveners.ts';
+import type { Schema } from '../../base/query.ts';
+import { chineseOnly } from '../../i18n/text.ts';
 
 /** The prefix of a placeholder. The server refuses to publish text that contains it. */
 export const GAP_START = chineseOnly('【请填写：');

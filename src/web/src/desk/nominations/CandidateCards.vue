@@ -3,10 +3,10 @@
  * Previews the candidates as the public page (`public/candidates`) will show them. Until publication, only staff can
  * load the photos.
  */
-import type { Schema } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { aboutCandidate } from '../../public/candidates/about.ts';
-import { W } from '../../public/candidates/words.ts';
+import { W as CANDIDATE_TEXTS } from '../../public/candidates/words.ts';
 import PhotoView from './PhotoView.vue';
 
 const { candidates } = defineProps<{
@@ -18,20 +18,20 @@ const { candidates } = defineProps<{
 <template>
   <ol class="candidates">
     <li v-for="(candidate, index) in candidates" :key="index" class="person">
-      <PhotoView v-if="candidate.photo" :path="candidate.photo" :alt="say(W.photoOf) + candidate.name" />
-      <div v-else class="portrait none">{{ say(W.noPhoto) }}</div>
+      <PhotoView v-if="candidate.photo" :path="candidate.photo" :alt="t(CANDIDATE_TEXTS.photoOf) + candidate.name" />
+      <div v-else class="portrait none">{{ t(CANDIDATE_TEXTS.noPhoto) }}</div>
       <div>
         <p class="who"
           ><strong>{{ index + 1 }} <span lang="zh-CN">{{ candidate.name }}</span></strong></p
         >
         <p>{{ aboutCandidate(candidate) }}</p>
         <details v-if="candidate.resume || candidate.plans" open>
-          <summary>{{ say(W.details) }}</summary>
+          <summary>{{ t(CANDIDATE_TEXTS.details) }}</summary>
           <template v-if="candidate.resume"
-            ><h4>{{ say(W.resume) }}</h4><p class="text" lang="zh-CN">{{ candidate.resume }}</p></template
+            ><h4>{{ t(CANDIDATE_TEXTS.resume) }}</h4><p class="text" lang="zh-CN">{{ candidate.resume }}</p></template
           >
           <template v-if="candidate.plans"
-            ><h4>{{ say(W.plans) }}</h4><p class="text" lang="zh-CN">{{ candidate.plans }}</p></template
+            ><h4>{{ t(CANDIDATE_TEXTS.plans) }}</h4><p class="text" lang="zh-CN">{{ candidate.plans }}</p></template
           >
         </details>
       </div>

@@ -1,11 +1,10 @@
 <script setup lang="ts">
 /** Rarely used actions on a nomination: replace the photo, restart the review, or record a withdrawal or death. */
 import { computed, ref } from 'vue';
-import { said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
+import type { Schema } from '../../base/query.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import PhotoPick from '../../public/parts/PhotoPick.vue';
 import { session } from '../session.ts';
 import { tell } from '../told.ts';
@@ -15,7 +14,7 @@ import EndDialog from './EndDialog.vue';
 import type { NominationDetails } from './nominations.ts';
 import RemoveButton from './RemoveButton.vue';
 import { sendPhoto, type NominationPath } from './requests.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { path, version, details, nominee, state, isChair } = defineProps<{
   path: NominationPath;
@@ -56,17 +55,17 @@ const needsPhoto = computed(() => canChangePhoto.value && !nominee.form.photo &&
 const uploadPhoto = (photo: File): Promise<void> =>
   send(async () => {
     await sendPhoto(path, version, photo);
-    tell(T.photoTaken);
+    tell(TEXTS.photoTaken);
     emit('done');
   });
 
 const openDialog = ref<'reopen' | 'withdraw'>();
 async function onActionDone(): Promise<void> {
-  const withdrawal = nominee.is_sent_without_code && !nominee.withdrawal_seen_by ? T.withdrawalWaits : T.withdrawn;
-  const message = openDialog.value === 'reopen' ? T.reopened : withdrawal;
+  const withdrawal = nominee.is_sent_without_code && !nominee.withdrawal_seen_by ? TEXTS.withdrawalWaits : TEXTS.withdrawn;
+  const message = openDialog.value === 'reopen' ? TEXTS.reopened : withdrawal;
 
   openDialog.value = undefined;
-  tell(said(`${nominee.form.name}：${message.zh}`, `${nominee.form.name}: ${message.en}`));
+  tell(bilingual(`${nominee.form.name}：${message.zh}`, `${nominee.form.name}: ${message.en}`));
   emit('done');
   await loadWork();
 }
@@ -76,19 +75,19 @@ async function onActionDone(): Promise<void> {
   <FoldPart
     v-if="canChangePhoto || canReopen || canWithdraw || nominee.identified_by_code"
     :open="needsPhoto"
-    :title="say(T.more)"
+    :title="t(TEXTS.more)"
   >
     <template v-if="canChangePhoto">
-      <h3>{{ say(nominee.form.photo ? T.newPhoto : T.addPhoto) }}</h3>
-      <p v-if="nominee.reviews.length > 0" class="panel warn">{{ say(T.photoVoids) }}</p>
+      <h3>{{ t(nominee.form.photo ? TEXTS.newPhoto : TEXTS.addPhoto) }}</h3>
+      <p v-if="nominee.reviews.length > 0" class="panel warn">{{ t(TEXTS.photoVoids) }}</p>
       <PhotoPick camera="environment" :busy="sending" @picked="uploadPhoto" />
       <ChangeProblem :problem="problem" @stale="$emit('done')" />
     </template>
-    <p v-if="nominee.identified_by_code && nominationStatus !== 'withdrawn'" class="hint">{{ say(T.onlyNominee) }}</p>
+    <p v-if="nominee.identified_by_code && nominationStatus !== 'withdrawn'" class="hint">{{ t(TEXTS.onlyNominee) }}</p>
     <div class="actions">
-      <button v-if="canReopen" type="button" class="button" @click="openDialog = 'reopen'">{{ say(T.reopen) }}</button>
+      <button v-if="canReopen" type="button" class="button" @click="openDialog = 'reopen'">{{ t(TEXTS.reopen) }}</button>
       <button v-if="canWithdraw" type="button" class="button danger" @click="openDialog = 'withdraw'">{{
-        say(T.withdraw)
+        t(TEXTS.withdraw)
       }}</button>
       <RemoveButton
         v-if="canRecordDeath"

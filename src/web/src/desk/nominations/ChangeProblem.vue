@@ -5,9 +5,9 @@
  */
 import { watch } from 'vue';
 import type { Refused } from '../../base/api.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
-import { T } from './words.ts';
+import { t } from '../../i18n/index.ts';
+import { TEXTS } from './words.ts';
 
 const { problem } = defineProps<{ problem: Refused | undefined }>();
 const emit = defineEmits<{ stale: [] }>();
@@ -18,6 +18,6 @@ watch(
 </script>
 
 <template>
-  <p v-if="problem?.code === 'stale'" class="panel warn" role="alert" tabindex="-1">{{ say(T.stale) }}</p>
+  <p v-if="problem?.code === 'stale'" class="panel warn" role="alert" tabindex="-1">{{ t(TEXTS.stale) }}</p>
   <FormProblem v-else :problem="problem" />
 </template>

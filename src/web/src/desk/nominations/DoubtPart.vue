@@ -1,20 +1,20 @@
 <script setup lang="ts">
 /** Explains why a nomination no longer matches the roll, and lets the chair resolve it. */
 import { computed, reactive, ref } from 'vue';
-import type { Schema } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { tell } from '../told.ts';
 import { labelled } from '../words.ts';
 import { loadWork } from '../work.ts';
 import ChangeProblem from './ChangeProblem.vue';
-import { T as FORM } from './form-words.ts';
+import { TEXTS as FORM } from './form-words.ts';
 import { nominationsPath } from './nominations.ts';
 import RemoveButton from './RemoveButton.vue';
 import type { NominationPath } from './requests.ts';
-import { DOUBTS, T } from './ruling-words.ts';
+import { DOUBTS, TEXTS } from './ruling-words.ts';
 
 const { path, version, nominee, pollState } = defineProps<{
   path: NominationPath;
@@ -42,7 +42,7 @@ async function match(): Promise<void> {
   );
 
   isMatching.value = false;
-  tell(T.matched);
+  tell(TEXTS.matched);
   emit('done');
   await loadWork();
 }
@@ -50,11 +50,11 @@ async function match(): Promise<void> {
 
 <template>
   <section class="card warn">
-    <h2>{{ say(DOUBTS[doubt]) }}</h2>
-    <p v-if="doubt === 'not_on_roll'">{{ say(T.askNominee) }}</p>
+    <h2>{{ t(DOUBTS[doubt]) }}</h2>
+    <p v-if="doubt === 'not_on_roll'">{{ t(TEXTS.askNominee) }}</p>
     <div v-if="isChair" class="actions">
       <button v-if="doubt === 'not_on_roll'" type="button" class="button" @click="isMatching = true">
-        {{ say(T.stillOwner) }}
+        {{ t(TEXTS.stillOwner) }}
       </button>
       <RemoveButton
         v-if="canRemove"
@@ -64,25 +64,25 @@ async function match(): Promise<void> {
         :name="nominee.form.name"
         @done="$emit('done')"
       />
-      <RouterLink v-if="canStrike" class="button" :to="nominationsPath(path)">{{ say(T.strike) }}</RouterLink>
+      <RouterLink v-if="canStrike" class="button" :to="nominationsPath(path)">{{ t(TEXTS.strike) }}</RouterLink>
     </div>
-    <p v-else>{{ say(T.chairOnly) }}</p>
+    <p v-else>{{ t(TEXTS.chairOnly) }}</p>
 
     <FormDialog
       v-if="isMatching"
       v-slot="{ wrong, problem }"
-      :heading="say(labelled(T.stillOwner, nominee.form.name))"
+      :heading="t(labelled(TEXTS.stillOwner, nominee.form.name))"
       :submit="match"
-      :button="say(T.match)"
+      :button="t(TEXTS.match)"
       custom-problem
       @close="isMatching = false"
     >
-      <p>{{ say(T.matchHint) }}</p>
-      <TextField v-model="name" :label="say(FORM.name)" :most="60" :wrong="wrong['name']" />
+      <p>{{ t(TEXTS.matchHint) }}</p>
+      <TextField v-model="name" :label="t(FORM.name)" :most="60" :wrong="wrong['name']" />
       <div class="short-fields">
-        <TextField v-model="unit.building" :label="say(FORM.building)" optional :wrong="wrong['unit/building']" />
-        <TextField v-model="unit.stair" :label="say(FORM.stair)" optional :wrong="wrong['unit/stair']" />
-        <TextField v-model="unit.room" :label="say(FORM.room)" :wrong="wrong['unit/room']" />
+        <TextField v-model="unit.building" :label="t(FORM.building)" optional :wrong="wrong['unit/building']" />
+        <TextField v-model="unit.stair" :label="t(FORM.stair)" optional :wrong="wrong['unit/stair']" />
+        <TextField v-model="unit.room" :label="t(FORM.room)" :wrong="wrong['unit/room']" />
       </div>
       <ChangeProblem :problem="problem" @stale="$emit('done')" />
     </FormDialog>

@@ -1,13 +1,12 @@
 <script setup lang="ts">
 /** Asks for confirmation before restarting a nomination's review or recording its withdrawal. */
 import { computed } from 'vue';
-import { said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import ChangeProblem from './ChangeProblem.vue';
 import type { NominationPath } from './requests.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { path, version, act, state, name } = defineProps<{
   path: NominationPath;
@@ -19,7 +18,7 @@ const { path, version, act, state, name } = defineProps<{
   name: string;
 }>();
 defineEmits<{ close: []; done: []; stale: [] }>();
-const actionLabel = computed(() => T[act]);
+const actionLabel = computed(() => TEXTS[act]);
 
 async function confirm(): Promise<void> {
   const params = { path, header: { 'If-Match': version } };
@@ -33,21 +32,21 @@ async function confirm(): Promise<void> {
 <template>
   <FormDialog
     v-slot="{ problem }"
-    :heading="say(said(`${actionLabel.zh}：${name}`, `${actionLabel.en}: ${name}`))"
+    :heading="t(bilingual(`${actionLabel.zh}：${name}`, `${actionLabel.en}: ${name}`))"
     :submit="confirm"
-    :button="say(actionLabel)"
+    :button="t(actionLabel)"
     :danger="act === 'withdraw'"
     custom-problem
     @done="$emit('done')"
     @close="$emit('close')"
   >
-    <p>{{ say(act === 'reopen' ? T.reopenMeans : T.withdrawMeans) }}</p>
-    <p v-if="state === 'candidates_published'" class="panel warn">{{ say(T.reopenList) }}</p>
+    <p>{{ t(act === 'reopen' ? TEXTS.reopenMeans : TEXTS.withdrawMeans) }}</p>
+    <p v-if="state === 'candidates_published'" class="panel warn">{{ t(TEXTS.reopenList) }}</p>
     <p v-if="act === 'withdraw' && ['roll_published', 'nominating'].includes(state)" class="panel warn">{{
-      say(T.withdrawErases)
+      t(TEXTS.withdrawErases)
     }}</p>
     <p v-if="act === 'withdraw' && (state === 'announced' || state === 'open')" class="panel warn">{{
-      say(T.withdrawBallot)
+      t(TEXTS.withdrawBallot)
     }}</p>
     <ChangeProblem :problem="problem" @stale="$emit('stale')" />
   </FormDialog>

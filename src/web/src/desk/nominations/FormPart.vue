@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /** The fields of the nomination form, in the same order as on paper. */
 import { computed } from 'vue';
-import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import TextField from '../../base/parts/TextField.vue';
 import TickField from '../../base/parts/TickField.vue';
+import { t } from '../../i18n/index.ts';
 import { statements } from '../../public/nominations/answers.ts';
-import { W } from '../../public/nominations/words.ts';
-import { T } from './form-words.ts';
+import { W as NOMINATION_TEXTS } from '../../public/nominations/words.ts';
+import { TEXTS } from './form-words.ts';
 import type { PaperForm } from './paper.ts';
 import { STATEMENTS } from './words.ts';
 
@@ -19,12 +19,12 @@ const { wrong, signed } = defineProps<{
 /** The fields are mutated in place, because the parent component stores them as a draft. */
 const form = defineModel<PaperForm>({ required: true });
 const sexes = computed(() => [
-  { value: 'male' as const, name: say(W.male) },
-  { value: 'female' as const, name: say(W.female) },
+  { value: 'male' as const, name: t(NOMINATION_TEXTS.male) },
+  { value: 'female' as const, name: t(NOMINATION_TEXTS.female) },
 ]);
 const yesNo = computed(() => [
-  { value: 'no' as const, name: say(W.no) },
-  { value: 'yes' as const, name: say(W.yes) },
+  { value: 'no' as const, name: t(NOMINATION_TEXTS.no) },
+  { value: 'yes' as const, name: t(NOMINATION_TEXTS.yes) },
 ]);
 function answerNoToAll(): void {
   for (const name of statements) form.value.statements[name] = 'no';
@@ -32,39 +32,39 @@ function answerNoToAll(): void {
 </script>
 
 <template>
-  <h2>{{ say(T.form) }}</h2>
-  <ChoiceField v-model="form.sex" class="inline" :label="say(W.sex)" :choices="sexes" :wrong="wrong['sex']" />
+  <h2>{{ t(TEXTS.form) }}</h2>
+  <ChoiceField v-model="form.sex" class="inline" :label="t(NOMINATION_TEXTS.sex)" :choices="sexes" :wrong="wrong['sex']" />
   <div class="short-fields">
     <TextField
       v-model="form.year"
-      :label="say(T.year)"
+      :label="t(TEXTS.year)"
       :most="4"
       inputmode="numeric"
       :wrong="wrong['birth'] ?? wrong['birth/year']"
     />
-    <TextField v-model="form.month" :label="say(T.month)" :most="2" inputmode="numeric" :wrong="wrong['birth/month']" />
+    <TextField v-model="form.month" :label="t(TEXTS.month)" :most="2" inputmode="numeric" :wrong="wrong['birth/month']" />
   </div>
   <div class="short-fields">
     <TextField
       v-model="form.political"
-      :label="say(T.political)"
-      :hint="say(T.optional)"
+      :label="t(TEXTS.political)"
+      :hint="t(TEXTS.optional)"
       :most="60"
       optional
       :wrong="wrong['political_status']"
     />
     <TextField
       v-model="form.education"
-      :label="say(T.education)"
-      :hint="say(T.optional)"
+      :label="t(TEXTS.education)"
+      :hint="t(TEXTS.optional)"
       :most="60"
       optional
       :wrong="wrong['education']"
     />
     <TextField
       v-model="form.occupation"
-      :label="say(T.occupation)"
-      :hint="say(T.optional)"
+      :label="t(TEXTS.occupation)"
+      :hint="t(TEXTS.optional)"
       :most="60"
       optional
       :wrong="wrong['occupation']"
@@ -72,7 +72,7 @@ function answerNoToAll(): void {
   </div>
   <TextField
     v-model="form.resume"
-    :label="say(W.resume)"
+    :label="t(NOMINATION_TEXTS.resume)"
     :lines="4"
     :most="5000"
     :optional="!signed"
@@ -80,30 +80,30 @@ function answerNoToAll(): void {
   />
   <TextField
     v-model="form.plans"
-    :label="say(W.plans)"
-    :hint="say(T.optional)"
+    :label="t(NOMINATION_TEXTS.plans)"
+    :hint="t(TEXTS.optional)"
     :lines="3"
     :most="5000"
     optional
     :wrong="wrong['plans']"
   />
   <template v-if="signed">
-    <h2>{{ say(T.statements) }}</h2>
+    <h2>{{ t(TEXTS.statements) }}</h2>
     <p
-      ><button type="button" class="small-button" @click="answerNoToAll">{{ say(T.allNo) }}</button>{{ ' '
-      }}<small>{{ say(T.yesNote) }}</small></p
+      ><button type="button" class="small-button" @click="answerNoToAll">{{ t(TEXTS.allNo) }}</button>{{ ' '
+      }}<small>{{ t(TEXTS.yesNote) }}</small></p
     >
     <ChoiceField
       v-for="name in statements"
       :key="name"
       v-model="form.statements[name]"
       class="inline answer"
-      :label="say(STATEMENTS[name])"
+      :label="t(STATEMENTS[name])"
       :choices="yesNo"
       :wrong="form.statements[name] ? undefined : wrong[`statements/${name}`]"
     />
-    <h2>{{ say(T.signatures) }}</h2>
-    <TickField v-model="form.pledged" :wrong="wrong['pledged']">{{ say(T.pledged) }}</TickField>
-    <TickField v-model="form.publishable" :wrong="wrong['publishable']">{{ say(T.publishable) }}</TickField>
+    <h2>{{ t(TEXTS.signatures) }}</h2>
+    <TickField v-model="form.pledged" :wrong="wrong['pledged']">{{ t(TEXTS.pledged) }}</TickField>
+    <TickField v-model="form.publishable" :wrong="wrong['publishable']">{{ t(TEXTS.publishable) }}</TickField>
   </template>
 </template>

@@ -2,32 +2,32 @@
 /** The candidate list (候选人名单), where the chair orders and publishes the accepted candidates. */
 import { computed, ref } from 'vue';
 import { useRouter } from 'vue-router';
-import { ask } from '../../base/asked.ts';
 import { buildingOf } from '../../base/candidate.ts';
 import { translateFlat } from '../../base/flat-label.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
+import { useQuery } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { deadline } from '../calendar.ts';
 import { api, read, readVersion } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { openDueNotices } from '../notices/open-due.ts';
 import { loadWork, rolesIn, usePlace } from '../work.ts';
 import DoubtList from './DoubtList.vue';
-import { T } from './list-words.ts';
+import { TEXTS } from './list-words.ts';
 import LotSteps from './LotSteps.vue';
 import './nominations.css';
 import { nominationsPath } from './nominations.ts';
 import { includesAllCandidates, drawnOrder, type ListedCandidate } from './order.ts';
 import PublishDialog from './PublishDialog.vue';
 import StrokesList from './StrokesList.vue';
-import { T as W } from './words.ts';
+import { TEXTS as NOMINATION_TEXTS } from './words.ts';
 
 const props = defineProps<{ community: string; poll: string }>();
 const router = useRouter();
 const params = { path: { community: props.community, poll: props.poll } };
 const rule = ref<'strokes' | 'draw' | ''>('');
-const listQuery = ask(async () => {
+const listQuery = useQuery(async () => {
   const [versionedPoll, proposal] = await Promise.all([
     readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })),
     read(api.GET('/api/v1/communities/{community}/polls/{poll}/candidates', { params })),
@@ -41,8 +41,8 @@ const listQuery = ask(async () => {
 const context = usePlace();
 const isChair = computed(() => rolesIn(context.community.value).includes('chair'));
 const ruleChoices = computed(() => [
-  { value: 'strokes' as const, name: say(T.strokes) },
-  { value: 'draw' as const, name: say(T.draw) },
+  { value: 'strokes' as const, name: t(TEXTS.strokes) },
+  { value: 'draw' as const, name: t(TEXTS.draw) },
 ]);
 
 const proposal = computed(() => listQuery.value?.proposal);
@@ -95,42 +95,42 @@ function openPublishDialog(): void {
 
 async function onPublished(): Promise<void> {
   isPublishDialogOpen.value = false;
-  await Promise.all([listQuery.again(), loadWork(), openDueNotices(router, params.path, 'candidates', T.done)]);
+  await Promise.all([listQuery.again(), loadWork(), openDueNotices(router, params.path, 'candidates', TEXTS.done)]);
 }
 </script>
 
 <template>
-  <p class="back"><RouterLink :to="nominationsPath(props)">← {{ say(W.back) }}</RouterLink></p>
-  <h1>{{ say(T.heading) }}</h1>
+  <p class="back"><RouterLink :to="nominationsPath(props)">← {{ t(NOMINATION_TEXTS.back) }}</RouterLink></p>
+  <h1>{{ t(TEXTS.heading) }}</h1>
   <AskedPart v-slot="{ value: { version, proposal: currentProposal } }" :asked="listQuery">
     <DoubtList :community="community" :poll="poll" :doubts="currentProposal.doubts" />
     <section v-if="isPublished" class="card">
       <p
-        ><strong class="is-good">✓ {{ say(T.published) }}</strong>{{ ' '
-        }}<template v-if="displayEndsAt">{{ say(T.until) }} {{ say(deadline(displayEndsAt)) }}</template></p
+        ><strong class="is-good">✓ {{ t(TEXTS.published) }}</strong>{{ ' '
+        }}<template v-if="displayEndsAt">{{ t(TEXTS.until) }} {{ t(deadline(displayEndsAt)) }}</template></p
       >
       <ol class="standing"
         ><li v-for="(candidate, index) in publishedCandidates" :key="index" lang="zh-CN"
-          ><span>{{ candidate.name }}</span> <small>{{ say(translateFlat(buildingOf(candidate))) }}</small></li
+          ><span>{{ candidate.name }}</span> <small>{{ t(translateFlat(buildingOf(candidate))) }}</small></li
         ></ol
       >
-      <p v-if="state === 'candidates_published'">{{ say(T.hang) }}</p>
+      <p v-if="state === 'candidates_published'">{{ t(TEXTS.hang) }}</p>
       <RouterLink
         v-if="state === 'candidates_published'"
         class="button main"
         :to="linkTo('notices/write/candidates', community, poll)"
         >{{
-          say(T.toNotices)
+          t(TEXTS.toNotices)
         }}</RouterLink
       >
-      <a class="button" :href="`/p/${poll}#/candidates`" target="_blank" rel="noopener">{{ say(T.publicPage) }}</a>
+      <a class="button" :href="`/p/${poll}#/candidates`" target="_blank" rel="noopener">{{ t(TEXTS.publicPage) }}</a>
     </section>
-    <p v-else-if="candidates.length === 0" class="empty">{{ say(T.nobody) }}</p>
+    <p v-else-if="candidates.length === 0" class="empty">{{ t(TEXTS.nobody) }}</p>
     <section v-else class="card">
-      <p v-if="currentProposal.differs" class="panel warn">{{ say(T.differs) }}</p>
-      <p v-if="currentProposal.undecided > 0" class="panel warn">{{ say(T.undecided) }}</p>
-      <p>{{ say(T.why) }}</p>
-      <ChoiceField v-model="rule" class="inline" :label="say(T.rule)" :choices="ruleChoices" />
+      <p v-if="currentProposal.differs" class="panel warn">{{ t(TEXTS.differs) }}</p>
+      <p v-if="currentProposal.undecided > 0" class="panel warn">{{ t(TEXTS.undecided) }}</p>
+      <p>{{ t(TEXTS.why) }}</p>
+      <ChoiceField v-model="rule" class="inline" :label="t(TEXTS.rule)" :choices="ruleChoices" />
       <StrokesList
         v-if="rule === 'strokes'"
         v-model:order="manualOrder"
@@ -150,14 +150,14 @@ async function onPublished(): Promise<void> {
         :can-draw="isChair && isReviewPeriod"
         @changed="listQuery.again()"
       />
-      <p v-if="!isChair">{{ say(T.chairOnly) }}</p>
+      <p v-if="!isChair">{{ t(TEXTS.chairOnly) }}</p>
       <template
         v-else-if="
           isReviewPeriod && currentProposal.undecided === 0 && currentProposal.doubts.length === 0 && order.length > 0
         "
       >
-        <p class="hint">{{ say(T.lookHint) }}</p>
-        <button type="button" class="button main" @click="openPublishDialog">{{ say(T.check) }}</button>
+        <p class="hint">{{ t(TEXTS.lookHint) }}</p>
+        <button type="button" class="button main" @click="openPublishDialog">{{ t(TEXTS.check) }}</button>
       </template>
     </section>
     <PublishDialog

@@ -1,18 +1,17 @@
 <script setup lang="ts">
 /** Announces a public draw, or enters the number that decides it. Neither action can be undone. */
 import { computed, ref } from 'vue';
-import { chineseOnly } from '../../audit/said.ts';
 import { Refused, type FieldProblem } from '../../base/api.ts';
 import { dayNamed } from '../../base/figures.ts';
 import type { Form } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
 import { serviceNow } from '../../base/service.ts';
+import { chineseOnly, t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { toLocal } from '../local-time.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import TimeField from '../parts/TimeField.vue';
-import { T } from './list-words.ts';
+import { TEXTS } from './list-words.ts';
 import { nextDraw } from './order.ts';
 
 const {
@@ -35,17 +34,17 @@ const drawDay = dayNamed(toLocal(seedKnownAt.value).day);
 const source = ref(chineseOnly(`${drawDay.zh}双色球开奖号码，格式如：03 08 11 19 25 31 + 07`));
 const seed = ref('');
 const repeatedSeed = ref('');
-const name = computed(() => say(act === 'announce' ? T.announce : T.enter));
+const name = computed(() => t(act === 'announce' ? TEXTS.announce : TEXTS.enter));
 
 function validate(): readonly FieldProblem[] {
-  if (act === 'announce') return source.value.trim() ? [] : [{ pointer: '/source', detail: say(T.empty) }];
-  if (!seed.value.trim()) return [{ pointer: '/seed', detail: say(T.empty) }];
-  return seed.value.trim() === repeatedSeed.value.trim() ? [] : [{ pointer: '/again', detail: say(T.seedDiffers) }];
+  if (act === 'announce') return source.value.trim() ? [] : [{ pointer: '/source', detail: t(TEXTS.empty) }];
+  if (!seed.value.trim()) return [{ pointer: '/seed', detail: t(TEXTS.empty) }];
+  return seed.value.trim() === repeatedSeed.value.trim() ? [] : [{ pointer: '/again', detail: t(TEXTS.seedDiffers) }];
 }
 
 async function submit(key: Form['key']): Promise<void> {
   const problems = validate();
-  if (problems.length > 0) throw new Refused('fields', say(T.fix), 422, 0, '', problems);
+  if (problems.length > 0) throw new Refused('fields', t(TEXTS.fix), 422, 0, '', problems);
 
   const path = { community, poll };
   const route = tie
@@ -75,20 +74,20 @@ async function submit(key: Form['key']): Promise<void> {
     <template v-if="act === 'announce'">
       <TextField
         v-model="source"
-        :label="say(T.source)"
-        :hint="say(T.sourceHint)"
+        :label="t(TEXTS.source)"
+        :hint="t(TEXTS.sourceHint)"
         :lines="2"
         :most="200"
         :wrong="wrong['source']"
       />
-      <TimeField v-model="seedKnownAt" :label="say(T.from)" :wrong="wrong['seed_from']" />
-      <p>{{ say(T.announcePublic) }}</p>
-      <p class="panel warn">{{ say(tie ? T.tieFixed : T.announceFixed) }}</p>
+      <TimeField v-model="seedKnownAt" :label="t(TEXTS.from)" :wrong="wrong['seed_from']" />
+      <p>{{ t(TEXTS.announcePublic) }}</p>
+      <p class="panel warn">{{ t(tie ? TEXTS.tieFixed : TEXTS.announceFixed) }}</p>
     </template>
     <template v-else>
-      <p class="panel warn">{{ say(T.seedFixed) }}</p>
-      <TextField v-model="seed" :label="say(T.seed)" :most="200" :wrong="wrong['seed']" />
-      <TextField v-model="repeatedSeed" :label="say(T.seedAgain)" :most="200" :wrong="wrong['again']" />
+      <p class="panel warn">{{ t(TEXTS.seedFixed) }}</p>
+      <TextField v-model="seed" :label="t(TEXTS.seed)" :most="200" :wrong="wrong['seed']" />
+      <TextField v-model="repeatedSeed" :label="t(TEXTS.seedAgain)" :most="200" :wrong="wrong['again']" />
     </template>
   </FormDialog>
 </template>

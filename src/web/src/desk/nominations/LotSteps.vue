@@ -1,16 +1,16 @@
 <script setup lang="ts">
 /** Guides the chair through the draw for the ballot order: announce it, enter the number, and see the result. */
 import { computed, ref } from 'vue';
-import type { Schema } from '../../base/asked.ts';
 import { buildingOf } from '../../base/candidate.ts';
 import { translateFlat } from '../../base/flat-label.ts';
-import { say } from '../../base/lang.ts';
+import type { Schema } from '../../base/query.ts';
 import { serviceNow } from '../../base/service.ts';
+import { t } from '../../i18n/index.ts';
 import { drawn } from '../../public/candidates/draw.ts';
 import { W as PUBLIC } from '../../public/candidates/words.ts';
 import { moment } from '../calendar.ts';
 import { tell } from '../told.ts';
-import { T } from './list-words.ts';
+import { TEXTS } from './list-words.ts';
 import LotDialog from './LotDialog.vue';
 import { includesAllCandidates, type ListedCandidate } from './order.ts';
 
@@ -43,52 +43,52 @@ const isOrderVerified = computed(() => {
 
 const openDialog = ref<'announce' | 'seed'>();
 function onDialogDone(): void {
-  tell(openDialog.value === 'announce' ? T.announced : T.drawn);
+  tell(openDialog.value === 'announce' ? TEXTS.announced : TEXTS.drawn);
   openDialog.value = undefined;
   emit('changed');
 }
 </script>
 
 <template>
-  <p>{{ say(T.drawHow) }}</p>
+  <p>{{ t(TEXTS.drawHow) }}</p>
   <template v-if="!includesEveryone">
-    <p v-if="latestLot" class="panel warn">{{ say(T.more) }}</p>
-    <p v-if="!decided">{{ say(T.announceWhen) }}</p>
+    <p v-if="latestLot" class="panel warn">{{ t(TEXTS.more) }}</p>
+    <p v-if="!decided">{{ t(TEXTS.announceWhen) }}</p>
     <button v-else-if="canDraw" type="button" class="button main" @click="openDialog = 'announce'">{{
-      say(T.announce)
+      t(TEXTS.announce)
     }}</button>
   </template>
   <section v-else-if="latestLot" class="panel">
     <table class="list">
       <tbody>
         <tr
-          ><th scope="row">{{ say(T.which) }}</th><td lang="zh-CN">{{ latestLot.source }}</td></tr
+          ><th scope="row">{{ t(TEXTS.which) }}</th><td lang="zh-CN">{{ latestLot.source }}</td></tr
         >
         <tr
-          ><th scope="row">{{ say(T.announcedAt) }}</th><td>{{ say(moment(latestLot.announced_at)) }}</td></tr
+          ><th scope="row">{{ t(TEXTS.announcedAt) }}</th><td>{{ t(moment(latestLot.announced_at)) }}</td></tr
         >
         <tr
-          ><th scope="row">{{ say(T.knownFrom) }}</th><td>{{ say(moment(latestLot.seed_from)) }}</td></tr
+          ><th scope="row">{{ t(TEXTS.knownFrom) }}</th><td>{{ t(moment(latestLot.seed_from)) }}</td></tr
         >
         <tr v-if="latestLot.seed"
-          ><th scope="row">{{ say(T.number) }}</th><td><strong>{{ latestLot.seed }}</strong></td></tr
+          ><th scope="row">{{ t(TEXTS.number) }}</th><td><strong>{{ latestLot.seed }}</strong></td></tr
         >
       </tbody>
     </table>
-    <p v-if="isOrderVerified === true" class="is-good">✓ {{ say(PUBLIC.recomputed) }}</p>
-    <p v-else-if="isOrderVerified === false" class="panel bad" role="alert">✗ {{ say(PUBLIC.differs) }}</p>
+    <p v-if="isOrderVerified === true" class="is-good">✓ {{ t(PUBLIC.recomputed) }}</p>
+    <p v-else-if="isOrderVerified === false" class="panel bad" role="alert">✗ {{ t(PUBLIC.differs) }}</p>
     <template v-if="latestLot.seed === undefined">
       <button v-if="canDraw && isSeedKnown" type="button" class="button main" @click="openDialog = 'seed'">{{
-        say(T.enter)
+        t(TEXTS.enter)
       }}</button>
-      <p v-else>{{ say(T.waits) }}</p>
+      <p v-else>{{ t(TEXTS.waits) }}</p>
     </template>
   </section>
   <template v-if="order.length > 0">
-    <h2>{{ say(T.order) }}</h2>
+    <h2>{{ t(TEXTS.order) }}</h2>
     <ol class="standing"
       ><li v-for="candidate in order" :key="candidate.number" lang="zh-CN"
-        ><span>{{ candidate.name }}</span> <small>{{ say(translateFlat(buildingOf(candidate))) }}</small></li
+        ><span>{{ candidate.name }}</span> <small>{{ t(translateFlat(buildingOf(candidate))) }}</small></li
       ></ol
     >
   </template>

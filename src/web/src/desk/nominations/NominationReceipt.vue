@@ -4,20 +4,19 @@
  * receipt's QR code is shown only once.
  */
 import { computed, ref, shallowRef } from 'vue';
-import type { Said } from '../../audit/said.ts';
-import { asRefused } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import SheetHead from '../../base/parts/SheetHead.vue';
 import QrCode from '../../base/QrCode.vue';
+import { asRefused } from '../../base/query.ts';
 import { hasPublicAddress, hasSms } from '../../base/service.ts';
+import { t, type Bilingual } from '../../i18n/index.ts';
 import PhotoPick from '../../public/parts/PhotoPick.vue';
 import { COLON } from '../words.ts';
 import { usePlace } from '../work.ts';
-import { T } from './form-words.ts';
+import { TEXTS } from './form-words.ts';
 import { linkToNomination } from './nominations.ts';
 import type { RecordedNomination } from './paper.ts';
 import { sendPhoto } from './requests.ts';
-import { T as W } from './words.ts';
+import { TEXTS as NOMINATION_TEXTS } from './words.ts';
 
 const props = defineProps<{ community: string; poll: string; made: RecordedNomination }>();
 defineEmits<{ another: [] }>();
@@ -27,9 +26,9 @@ const link = computed(
     `${location.origin}/p/${props.poll}#/nominate/${encodeURIComponent(`${props.made.number}.${props.made.secret}`)}`,
 );
 const needsConsent = computed(() => !props.made.agreed || props.made.consentProblem !== '');
-const instructions = computed<Said>(() => {
-  if (needsConsent.value) return hasSms() && hasPublicAddress() ? T.noteAsk : T.noteAskOnPaper;
-  return hasPublicAddress() ? T.noteWhy : T.noteOnPaper;
+const instructions = computed<Bilingual>(() => {
+  if (needsConsent.value) return hasSms() && hasPublicAddress() ? TEXTS.noteAsk : TEXTS.noteAskOnPaper;
+  return hasPublicAddress() ? TEXTS.noteWhy : TEXTS.noteOnPaper;
 });
 
 const problem = shallowRef(props.made.photoProblem);
@@ -52,30 +51,30 @@ const print = (): void => window.print();
 
 <template>
   <div class="made">
-    <h1>✓ {{ say(T.made) }}{{ say(COLON) }}<span lang="zh-CN">{{ made.name }}</span></h1>
-    <p>{{ say(T.onPaper) }}{{ say(COLON) }}<strong class="large-number">{{ made.number }}</strong></p>
-    <p v-if="made.consentProblem" class="panel bad" role="alert">{{ say(T.signFailed) }}{{ made.consentProblem }}</p>
+    <h1>✓ {{ t(TEXTS.made) }}{{ t(COLON) }}<span lang="zh-CN">{{ made.name }}</span></h1>
+    <p>{{ t(TEXTS.onPaper) }}{{ t(COLON) }}<strong class="large-number">{{ made.number }}</strong></p>
+    <p v-if="made.consentProblem" class="panel bad" role="alert">{{ t(TEXTS.signFailed) }}{{ made.consentProblem }}</p>
     <div v-if="problem" class="panel bad" role="alert">
-      <p>{{ say(T.photoFailed) }}{{ problem }}</p>
+      <p>{{ t(TEXTS.photoFailed) }}{{ problem }}</p>
       <PhotoPick camera="environment" :busy="isUploading" @picked="retryPhotoUpload" />
     </div>
-    <p>{{ say(needsConsent ? T.thenAsk : T.then) }}</p>
+    <p>{{ t(needsConsent ? TEXTS.thenAsk : TEXTS.then) }}</p>
     <section class="card nominee-note">
       <SheetHead class="brief" :issuer="currentCommunity?.name ?? ''" />
-      <h2>{{ say(T.note) }}{{ say(COLON) }}<span lang="zh-CN">{{ made.name }}</span></h2>
+      <h2>{{ t(TEXTS.note) }}{{ t(COLON) }}<span lang="zh-CN">{{ made.name }}</span></h2>
       <div class="person">
-        <QrCode v-if="hasPublicAddress()" :text="link" :label="say(T.note)" />
+        <QrCode v-if="hasPublicAddress()" :text="link" :label="t(TEXTS.note)" />
         <div>
-          <p>{{ say(instructions) }}</p>
-          <p>{{ say(T.noteNumber) }}{{ say(COLON) }}<strong>{{ made.number }}</strong></p>
+          <p>{{ t(instructions) }}</p>
+          <p>{{ t(TEXTS.noteNumber) }}{{ t(COLON) }}<strong>{{ made.number }}</strong></p>
         </div>
       </div>
     </section>
     <div class="actions">
-      <button type="button" class="button main" @click="print">{{ say(T.print) }}</button>
-      <button type="button" class="button" @click="$emit('another')">{{ say(T.another) }}</button>
-      <RouterLink class="button" :to="linkToNomination(props, made.id)">{{ say(T.toOne) }}</RouterLink>
-      <small>{{ say(W.looks) }}</small>
+      <button type="button" class="button main" @click="print">{{ t(TEXTS.print) }}</button>
+      <button type="button" class="button" @click="$emit('another')">{{ t(TEXTS.another) }}</button>
+      <RouterLink class="button" :to="linkToNomination(props, made.id)">{{ t(TEXTS.toOne) }}</RouterLink>
+      <small>{{ t(NOMINATION_TEXTS.looks) }}</small>
     </div>
   </div>
 </template>

@@ -5,15 +5,15 @@
  */
 import { computed, ref } from 'vue';
 import { useRouter } from 'vue-router';
-import { ask } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
+import { useQuery } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { useKeys } from '../keys.ts';
 import KeyHint from '../parts/KeyHint.vue';
 import { isInGroup, usePlace } from '../work.ts';
 import { nominationsPath, loadNominations, linkToNomination, nextToReview } from './nominations.ts';
 import OpenNomination from './OpenNomination.vue';
 import { loadForms, selectReady } from './unchecked.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const props = defineProps<{ community: string; poll: string; nomination: string }>();
 const { look } = (history.state ?? {}) as { look?: unknown };
@@ -21,7 +21,7 @@ const isAccessConfirmed = ref(look === true);
 const context = usePlace();
 const canReview = computed(() => isInGroup(context.community.value));
 
-const queueQuery = ask(async () => {
+const queueQuery = useQuery(async () => {
   const [nominations, forms] = await Promise.all([loadNominations(props), loadForms(props)]);
   return context.poll.value?.state === 'candidates_published' ? nominations : [...nominations, ...selectReady(forms)];
 });
@@ -32,9 +32,9 @@ useKeys({ j: () => next.value && router.push(linkToNomination(props, next.value.
 
 <template>
   <p>
-    <RouterLink class="small-button" :to="nominationsPath(props)">← {{ say(T.back) }}</RouterLink>{{ ' ' }}
+    <RouterLink class="small-button" :to="nominationsPath(props)">← {{ t(TEXTS.back) }}</RouterLink>{{ ' ' }}
     <RouterLink v-if="next" class="small-button" :to="linkToNomination(props, next.id)"
-      >{{ say(T.next) }}<KeyHint name="J" /></RouterLink
+      >{{ t(TEXTS.next) }}<KeyHint name="J" /></RouterLink
     >
   </p>
   <!-- Wait for the queue to load, so that the next form is known even if the review is very quick. -->
@@ -47,10 +47,10 @@ useKeys({ j: () => next.value && router.push(linkToNomination(props, next.value.
     @changed="queueQuery.again()"
   />
   <template v-else-if="!isAccessConfirmed">
-    <h1>{{ say(T.heading) }}</h1>
+    <h1>{{ t(TEXTS.heading) }}</h1>
     <div class="empty">
-      <p>{{ say(T.gate) }}</p>
-      <button type="button" class="button main" @click="isAccessConfirmed = true">{{ say(T.open) }}</button>
+      <p>{{ t(TEXTS.gate) }}</p>
+      <button type="button" class="button main" @click="isAccessConfirmed = true">{{ t(TEXTS.open) }}</button>
     </div>
   </template>
 </template>

@@ -2,12 +2,11 @@
 /** The nominations screen (报名与审查), with the next step and the review queue. */
 import { computed, ref } from 'vue';
 import { useRouter } from 'vue-router';
-import { said } from '../../audit/said.ts';
-import { ask } from '../../base/asked.ts';
 import { groupedSerial } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { useQuery } from '../../base/query.ts';
 import { hasPublicAddress } from '../../base/service.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { day } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import { useKeys } from '../keys.ts';
@@ -28,11 +27,11 @@ import {
 } from './nominations.ts';
 import { loadForms, selectReady } from './unchecked.ts';
 import UncheckedForms from './UncheckedForms.vue';
-import { ORIGINS, formatNominationStatus, T } from './words.ts';
+import { formatNominationStatus, ORIGINS, TEXTS } from './words.ts';
 
 const props = defineProps<{ community: string; poll: string }>();
 const params = { path: { community: props.community, poll: props.poll } };
-const screenQuery = ask(async () => {
+const screenQuery = useQuery(async () => {
   const [poll, proposal, all, forms] = await Promise.all([
     read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })),
     read(api.GET('/api/v1/communities/{community}/polls/{poll}/candidates', { params })),
@@ -74,13 +73,13 @@ const isPublished = computed(
 );
 
 const inReviewSummary = computed(() =>
-  said(
+  bilingual(
     `${inReviewCount.value} 份报名在审查。每份要两位同事审查。`,
     `${inReviewCount.value} under review. Each needs two reviewers.`,
   ),
 );
 const acceptedSummary = computed(() =>
-  said(`${accepted.value.length} 人通过了审查。`, `${accepted.value.length} accepted.`),
+  bilingual(`${accepted.value.length} 人通过了审查。`, `${accepted.value.length} accepted.`),
 );
 
 /**
@@ -110,25 +109,25 @@ useKeys({
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.heading) }}</h1>
+  <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
   <AskedPart v-slot="{ value }" :asked="screenQuery">
-    <p v-if="!hasElection" class="empty">{{ say(T.noElection) }}</p>
+    <p v-if="!hasElection" class="empty">{{ t(TEXTS.noElection) }}</p>
     <template v-else>
       <DoubtList :community="community" :poll="poll" :doubts="value.proposal.doubts" />
       <section class="card">
         <template v-if="isBeforeReviews">
-          <p>{{ say(T.notYet) }}</p>
-          <RouterLink class="button" :to="linkTo('', community, poll)">{{ say(T.toRoad) }}</RouterLink>
+          <p>{{ t(TEXTS.notYet) }}</p>
+          <RouterLink class="button" :to="linkTo('', community, poll)">{{ t(TEXTS.toTimeline) }}</RouterLink>
         </template>
         <template v-else-if="isReviewPeriod">
-          <p v-if="isEmpty">{{ say(hasPublicAddress() ? T.nobody : T.nobodyOnPaper) }}</p>
-          <h2 v-if="inReviewCount > 0">{{ say(inReviewSummary) }}</h2>
+          <p v-if="isEmpty">{{ t(hasPublicAddress() ? TEXTS.nobody : TEXTS.nobodyOnPaper) }}</p>
+          <h2 v-if="inReviewCount > 0">{{ t(inReviewSummary) }}</h2>
           <component :is="inReviewCount > 0 ? 'p' : 'h2'" v-if="accepted.length > 0"
-            >{{ say(acceptedSummary) }} {{ isPublished ? say(T.published) : '' }}</component
+            >{{ t(acceptedSummary) }} {{ isPublished ? t(TEXTS.published) : '' }}</component
           >
-          <p v-if="value.proposal.differs" class="panel warn">{{ say(T.differs) }}</p>
+          <p v-if="value.proposal.differs" class="panel warn">{{ t(TEXTS.differs) }}</p>
           <RouterLink v-if="toReview" class="button main" :to="linkToNomination(props, toReview.id)">{{
-            say(T.review)
+            t(TEXTS.review)
           }}</RouterLink>
           <RouterLink
             v-if="accepted.length > 0"
@@ -136,32 +135,32 @@ useKeys({
             :class="{ main: inReviewCount === 0 && !toReview && !isPublished }"
             :to="nominationsPath(props, 'list')"
             >{{
-              say(isPublished ? T.seeList : T.toList)
+              t(isPublished ? TEXTS.seeList : TEXTS.toList)
             }}</RouterLink
           >
         </template>
-        <p v-else>{{ say(state === 'cancelled' ? T.cancelled : T.fixed) }}</p>
+        <p v-else>{{ t(state === 'cancelled' ? TEXTS.cancelled : TEXTS.fixed) }}</p>
         <template v-if="canEnterForms">
           <RouterLink class="button" :class="{ main: isEmpty }" :to="nominationsPath(props, 'new')">{{
-            say(T.paper)
+            t(TEXTS.paper)
           }}</RouterLink>
-          <SheetButton :community="community" :poll="poll" sheet="nomination_form" :name="say(T.blankForm)" />
+          <SheetButton :community="community" :poll="poll" sheet="nomination_form" :name="t(TEXTS.blankForm)" />
         </template>
       </section>
 
       <section v-if="nominations.length > 0" class="card">
         <header
-          ><h2>{{ say(T.all) }}</h2><p>{{ say(T.listLooks) }}</p></header
+          ><h2>{{ t(TEXTS.all) }}</h2><p>{{ t(TEXTS.listLooks) }}</p></header
         >
         <div class="scroll">
           <table class="list">
             <thead>
               <tr>
-                <th scope="col">{{ say(T.number) }}</th>
-                <th scope="col">{{ say(T.name) }}</th>
-                <th scope="col">{{ say(T.standing) }}</th>
-                <th scope="col" class="minor">{{ say(T.origin) }}</th>
-                <th scope="col" class="minor">{{ say(T.since) }}</th>
+                <th scope="col">{{ t(TEXTS.number) }}</th>
+                <th scope="col">{{ t(TEXTS.name) }}</th>
+                <th scope="col">{{ t(TEXTS.standing) }}</th>
+                <th scope="col" class="minor">{{ t(TEXTS.origin) }}</th>
+                <th scope="col" class="minor">{{ t(TEXTS.since) }}</th>
                 <td></td>
               </tr>
             </thead>
@@ -173,31 +172,31 @@ useKeys({
               >
                 <td>{{ groupedSerial(row.number) }}</td>
                 <td v-if="nameOf(row)" lang="zh-CN">{{ nameOf(row) }}</td>
-                <td v-else class="soft">{{ say(T.unseen) }}</td>
+                <td v-else class="soft">{{ t(TEXTS.unseen) }}</td>
                 <td>
                   <span
                     class="tag"
                     :class="{ good: row.standing === 'accepted', warn: row.standing === 'in_review' }"
                     >{{
-                      say(formatNominationStatus(row))
+                      t(formatNominationStatus(row))
                     }}</span
                   >
                   <small v-if="row.standing === 'in_review' && isReviewedByMe(row)"
-                    >{{ ' ' }}{{ say(T.mineDone) }}</small
+                    >{{ ' ' }}{{ t(TEXTS.mineDone) }}</small
                   >
                 </td>
-                <td class="minor">{{ say(ORIGINS[row.origin]) }}</td>
-                <td class="minor">{{ say(day(row.created_at)) }}</td>
+                <td class="minor">{{ t(ORIGINS[row.origin]) }}</td>
+                <td class="minor">{{ t(day(row.created_at)) }}</td>
                 <td
                   ><RouterLink class="small-button" :to="linkToNomination(props, row.id)">{{
-                    say(T.look)
+                    t(TEXTS.look)
                   }}</RouterLink></td
                 >
               </tr>
             </tbody>
           </table>
         </div>
-        <p v-if="usesKeyboard && nominations.length > 1" class="hint minor">{{ say(T.keys) }}</p>
+        <p v-if="usesKeyboard && nominations.length > 1" class="hint minor">{{ t(TEXTS.keys) }}</p>
       </section>
       <UncheckedForms v-if="value.forms.count" :place="props" :first-page="value.forms" />
       <StrikePart
@@ -207,7 +206,7 @@ useKeys({
         :is-chair="isChair"
         @done="screenQuery.again"
       />
-      <p v-else-if="['closed', 'counted', 'published'].includes(state)" class="hint">{{ say(T.tooLateToStrike) }}</p>
+      <p v-else-if="['closed', 'counted', 'published'].includes(state)" class="hint">{{ t(TEXTS.tooLateToStrike) }}</p>
     </template>
   </AskedPart>
 </template>

@@ -1,11 +1,10 @@
 <script setup lang="ts">
 /** Shows a nomination including its personal data, with the form on the left and the actions on the right. */
 import { computed } from 'vue';
-import type { Said } from '../../audit/said.ts';
-import { ask } from '../../base/asked.ts';
 import { groupedSerial } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { useQuery } from '../../base/query.ts';
+import { t, type Bilingual } from '../../i18n/index.ts';
 import { REMOVALS } from '../../public/candidates/dropped.ts';
 import { api, readVersion } from '../client.ts';
 import { staffNames } from '../roll/staff.ts';
@@ -21,7 +20,7 @@ import './nominations.css';
 import { openedNominations, type Nomination } from './nominations.ts';
 import ReviewPart from './ReviewPart.vue';
 import { FORM_OBSTACLES, FORM_STATES } from './unchecked.ts';
-import { ORIGINS, formatNominationStatus, T } from './words.ts';
+import { formatNominationStatus, ORIGINS, TEXTS } from './words.ts';
 
 const props = defineProps<{
   community: string;
@@ -31,7 +30,7 @@ const props = defineProps<{
   next: Nomination | undefined;
 }>();
 const emit = defineEmits<{ changed: [] }>();
-const names = ask(() => staffNames(props.community));
+const names = useQuery(() => staffNames(props.community));
 const path = { community: props.community, poll: props.poll, nomination: props.nomination };
 const context = usePlace();
 const canEdit = computed(() => isInGroup(context.community.value));
@@ -41,7 +40,7 @@ const state = computed(() => context.poll.value?.state ?? '');
 const isReviewPeriod = computed(() => state.value === 'nominating' || state.value === 'candidates_published');
 const acceptsForms = computed<boolean>(() => isReviewPeriod.value || state.value === 'roll_published');
 
-const nominationQuery = ask(async () => {
+const nominationQuery = useQuery(async () => {
   const response = await readVersion(
     api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/look', { params: { path } }),
   );
@@ -56,7 +55,7 @@ const nominationQuery = ask(async () => {
   return response;
 });
 
-const obstacle = computed<Said | undefined>(() => {
+const obstacle = computed<Bilingual | undefined>(() => {
   const formState = nominationQuery.value?.value.form_state;
   return formState && FORM_OBSTACLES[formState];
 });
@@ -72,10 +71,10 @@ async function reload(): Promise<void> {
     <h1>
       <span lang="zh-CN">{{ value.nominee?.form.name ?? value.nomination.number }}</span>{{ ' '
       }}<span class="tag">{{
-        say(value.form_state ? FORM_STATES[value.form_state] : formatNominationStatus(value.nomination))
+        t(value.form_state ? FORM_STATES[value.form_state] : formatNominationStatus(value.nomination))
       }}</span>
     </h1>
-    <p class="soft">{{ groupedSerial(value.nomination.number) }} · {{ say(ORIGINS[value.nomination.origin]) }}</p>
+    <p class="soft">{{ groupedSerial(value.nomination.number) }} · {{ t(ORIGINS[value.nomination.origin]) }}</p>
     <DoubtPart
       v-if="value.doubt && value.nominee"
       :path="path"
@@ -86,12 +85,12 @@ async function reload(): Promise<void> {
       :is-chair="isChair"
       @done="reload"
     />
-    <p v-if="value.nominee?.removal" class="panel">{{ say(REMOVALS[value.nominee.removal]) }}</p>
-    <p v-if="value.nominee?.dismissal" class="panel">{{ say(T.dismissed) }}{{ value.nominee.dismissal }}</p>
+    <p v-if="value.nominee?.removal" class="panel">{{ t(REMOVALS[value.nominee.removal]) }}</p>
+    <p v-if="value.nominee?.dismissal" class="panel">{{ t(TEXTS.dismissed) }}{{ value.nominee.dismissal }}</p>
     <p v-if="value.nominee?.withdrawal_seen_by && value.nomination.standing !== 'withdrawn'" class="panel warn">{{
-      say(T.withdrawalWaits)
+      t(TEXTS.withdrawalWaits)
     }}</p>
-    <p v-if="!value.nominee" class="panel">{{ say(T.erased) }}</p>
+    <p v-if="!value.nominee" class="panel">{{ t(TEXTS.erased) }}</p>
     <div v-else class="grid halves">
       <div>
         <FormSheet :community="community" :poll="poll" :details="value" :nominee="value.nominee" />
@@ -105,10 +104,10 @@ async function reload(): Promise<void> {
           :can-edit="canEdit && acceptsForms"
           @done="reload"
         />
-        <p v-else-if="obstacle" class="panel warn">{{ say(obstacle) }}</p>
+        <p v-else-if="obstacle" class="panel warn">{{ t(obstacle) }}</p>
         <template v-else>
           <IdentityPart :number="value.nomination.number" :nominee="value.nominee" :names="names.value" />
-          <p v-if="state === 'roll_published'" class="card">{{ say(T.reviewLater) }}</p>
+          <p v-if="state === 'roll_published'" class="card">{{ t(TEXTS.reviewLater) }}</p>
           <ReviewPart
             v-else
             :path="path"

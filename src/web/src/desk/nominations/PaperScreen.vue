@@ -2,19 +2,19 @@
 /** The screen for entering a paper nomination form (录入纸质报名) and its photo in one step. */
 import { computed, onBeforeUnmount, ref, shallowRef } from 'vue';
 import { Refused, type FieldProblem } from '../../base/api.ts';
-import { asRefused, type Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import TickField from '../../base/parts/TickField.vue';
+import { asRefused, type Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import PhotoPick from '../../public/parts/PhotoPick.vue';
 import { api, read } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { loadWork } from '../work.ts';
-import { T } from './form-words.ts';
+import { TEXTS } from './form-words.ts';
 import type { ListedVoter } from '../parts/listed-voter.ts';
 import FormPart from './FormPart.vue';
 import NominationReceipt from './NominationReceipt.vue';
@@ -23,7 +23,7 @@ import { nominationsPath } from './nominations.ts';
 import { validatePaperForm, newForm, toForm, type RecordedNomination, type PaperForm } from './paper.ts';
 import RecommenderField from './RecommenderField.vue';
 import { sendIdentity, sendPhoto } from './requests.ts';
-import { T as W } from './words.ts';
+import { TEXTS as NOMINATION_TEXTS } from './words.ts';
 
 const props = defineProps<{ community: string; poll: string }>();
 
@@ -67,13 +67,13 @@ function selectPhoto(file: File | undefined): void {
 onBeforeUnmount(() => selectPhoto(undefined));
 
 const origins = computed(() => [
-  { value: 'self_nominated' as const, name: say(T.self) },
-  { value: 'owners' as const, name: say(T.owners) },
-  { value: 'body' as const, name: say(T.body) },
+  { value: 'self_nominated' as const, name: t(TEXTS.self) },
+  { value: 'owners' as const, name: t(TEXTS.owners) },
+  { value: 'body' as const, name: t(TEXTS.body) },
 ]);
 const signatures = computed(() => [
-  { value: 'yes' as const, name: say(T.signedYes) },
-  { value: 'no' as const, name: say(T.signedNo) },
+  { value: 'yes' as const, name: t(TEXTS.signedYes) },
+  { value: 'no' as const, name: t(TEXTS.signedNo) },
 ]);
 const { sending, problem, wrong, key, send } = useForm('form/');
 const createdNomination = shallowRef<RecordedNomination>();
@@ -83,13 +83,13 @@ function validate(): readonly FieldProblem[] {
   const check = (isValid: boolean, field: string, detail: string): void =>
     void (isValid || problems.push({ pointer: `/${field}`, detail }));
 
-  if (fields.origin === 'owners') check(fields.voters.length > 0, 'origin/voters', say(T.noRecommender));
-  if (fields.origin === 'body') check(fields.body.trim() !== '', 'origin/name', say(T.empty));
-  check(fields.name.trim() !== '', 'name', say(T.empty));
-  check(fields.room.trim() !== '', 'unit/room', say(T.empty));
-  if (!isSelfNominated.value) check(fields.signed !== '', 'signed', say(T.choose));
+  if (fields.origin === 'owners') check(fields.voters.length > 0, 'origin/voters', t(TEXTS.noRecommender));
+  if (fields.origin === 'body') check(fields.body.trim() !== '', 'origin/name', t(TEXTS.empty));
+  check(fields.name.trim() !== '', 'name', t(TEXTS.empty));
+  check(fields.room.trim() !== '', 'unit/room', t(TEXTS.empty));
+  if (!isSelfNominated.value) check(fields.signed !== '', 'signed', t(TEXTS.choose));
   problems.push(...validatePaperForm(fields, signed.value));
-  if (signed.value) check(wasSeenInPerson.value, 'present', say(T.notPresent));
+  if (signed.value) check(wasSeenInPerson.value, 'present', t(TEXTS.notPresent));
 
   return problems;
 }
@@ -105,7 +105,7 @@ function buildOrigin(): Schema<'NominationOrigin'> {
 const save = (): Promise<void> =>
   send(async () => {
     const problems = validate();
-    if (problems.length > 0) throw new Refused('fields', say(T.fix), 422, 0, '', problems);
+    if (problems.length > 0) throw new Refused('fields', t(TEXTS.fix), 422, 0, '', problems);
 
     const form = toForm(fields, signed.value);
     const phone = fields.phone.trim();
@@ -174,15 +174,15 @@ const save = (): Promise<void> =>
     @another="createdNomination = undefined"
   />
   <form v-else class="paper-form" novalidate @submit.prevent="save">
-    <p class="back"><RouterLink :to="nominationsPath(props)">← {{ say(W.back) }}</RouterLink></p>
-    <h1>{{ say(T.heading) }}</h1>
-    <p class="soft">{{ say(T.intro) }}</p>
+    <p class="back"><RouterLink :to="nominationsPath(props)">← {{ t(NOMINATION_TEXTS.back) }}</RouterLink></p>
+    <h1>{{ t(TEXTS.heading) }}</h1>
+    <p class="soft">{{ t(TEXTS.intro) }}</p>
     <section class="card">
-      <h2>{{ say(T.who) }}</h2>
+      <h2>{{ t(TEXTS.who) }}</h2>
       <ChoiceField
         v-model="fields.origin"
         class="inline"
-        :label="say(T.how)"
+        :label="t(TEXTS.how)"
         :choices="origins"
         :wrong="wrong['origin']"
       />
@@ -196,21 +196,21 @@ const save = (): Promise<void> =>
       <TextField
         v-if="fields.origin === 'body'"
         v-model="fields.body"
-        :label="say(T.bodyName)"
-        :hint="say(T.bodyHint)"
+        :label="t(TEXTS.bodyName)"
+        :hint="t(TEXTS.bodyHint)"
         :most="60"
         :wrong="wrong['origin/name']"
       />
       <div class="short-fields">
         <TextField
           v-model="fields.name"
-          :label="say(T.name)"
+          :label="t(TEXTS.name)"
           :most="60"
-          :wrong="wrong['name'] && (fields.name.trim() ? say(T.notOnRoll) : wrong['name'])"
+          :wrong="wrong['name'] && (fields.name.trim() ? t(TEXTS.notOnRoll) : wrong['name'])"
         />
         <TextField
           v-model="fields.phone"
-          :label="say(T.phone)"
+          :label="t(TEXTS.phone)"
           type="tel"
           inputmode="tel"
           :most="20"
@@ -221,27 +221,27 @@ const save = (): Promise<void> =>
       <div class="short-fields">
         <TextField
           v-model="fields.building"
-          :label="say(T.building)"
+          :label="t(TEXTS.building)"
           :most="40"
           optional
           :wrong="wrong['unit/building']"
         />
-        <TextField v-model="fields.stair" :label="say(T.stair)" :most="40" optional :wrong="wrong['unit/stair']" />
-        <TextField v-model="fields.room" :label="say(T.room)" :most="40" :wrong="wrong['unit/room'] ?? wrong['unit']" />
+        <TextField v-model="fields.stair" :label="t(TEXTS.stair)" :most="40" optional :wrong="wrong['unit/stair']" />
+        <TextField v-model="fields.room" :label="t(TEXTS.room)" :most="40" :wrong="wrong['unit/room'] ?? wrong['unit']" />
       </div>
-      <FoldPart :title="say(T.rare)">
+      <FoldPart :title="t(TEXTS.rare)">
         <TextField
           v-model="idNumber"
-          :label="say(T.idNumber)"
-          :hint="say(T.idHint)"
+          :label="t(TEXTS.idNumber)"
+          :hint="t(TEXTS.idHint)"
           :most="40"
           optional
           :wrong="wrong['id_number']"
         />
         <TextField
           v-model="fields.surname"
-          :label="say(T.surname)"
-          :hint="say(T.surnameHint)"
+          :label="t(TEXTS.surname)"
+          :hint="t(TEXTS.surnameHint)"
           :most="1"
           inputmode="numeric"
           optional
@@ -252,27 +252,27 @@ const save = (): Promise<void> =>
         <ChoiceField
           v-model="fields.signed"
           class="inline"
-          :label="say(T.consentAsk)"
+          :label="t(TEXTS.consentAsk)"
           :choices="signatures"
           :wrong="wrong['signed']"
         />
-        <p v-if="fields.signed === 'no'" class="panel">{{ say(T.notYetNote) }}</p>
+        <p v-if="fields.signed === 'no'" class="panel">{{ t(TEXTS.notYetNote) }}</p>
       </template>
       <FormPart :model-value="fields" :wrong="wrong" :signed="signed" />
       <template v-if="signed">
-        <TickField v-model="wasSeenInPerson" :wrong="wrong['present']">{{ say(T.present) }}</TickField>
-        <h2>{{ say(T.photo) }}</h2>
-        <p class="hint">{{ say(T.photoHint) }}</p>
+        <TickField v-model="wasSeenInPerson" :wrong="wrong['present']">{{ t(TEXTS.present) }}</TickField>
+        <h2>{{ t(TEXTS.photo) }}</h2>
+        <p class="hint">{{ t(TEXTS.photoHint) }}</p>
         <p v-if="previewUrl" class="beside">
-          <img :src="previewUrl" :alt="say(T.photo)" class="portrait" />
-          <button type="button" class="small-button" @click="selectPhoto(undefined)">{{ say(T.photoOther) }}</button>
+          <img :src="previewUrl" :alt="t(TEXTS.photo)" class="portrait" />
+          <button type="button" class="small-button" @click="selectPhoto(undefined)">{{ t(TEXTS.photoOther) }}</button>
         </p>
         <PhotoPick v-else camera="environment" @picked="selectPhoto" />
       </template>
     </section>
     <div class="actions kept">
       <FormProblem :problem="problem" />
-      <button type="submit" class="button main" :disabled="sending">{{ say(sending ? T.saving : T.save) }}</button>
+      <button type="submit" class="button main" :disabled="sending">{{ t(sending ? TEXTS.saving : TEXTS.save) }}</button>
     </div>
   </form>
 </template>

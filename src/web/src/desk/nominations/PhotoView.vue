@@ -1,8 +1,7 @@
 <script setup lang="ts">
 /** A nominee's photo, which only the staff can load. */
 import { onBeforeUnmount, ref, shallowRef, watch } from 'vue';
-import { said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { download } from '../client.ts';
 
 const { path, alt } = defineProps<{
@@ -32,11 +31,11 @@ watch(
 );
 onBeforeUnmount(releaseObjectUrl);
 
-const FAILED = said('照片没有读出来，请刷新页面', 'The photo did not load; reload the page');
+const FAILED = bilingual('照片没有读出来，请刷新页面', 'The photo did not load; reload the page');
 </script>
 
 <template>
   <img v-if="objectUrl" class="portrait" :src="objectUrl" :alt="alt" width="96" height="128" />
-  <div v-else-if="failed" class="portrait none">{{ say(FAILED) }}</div>
+  <div v-else-if="failed" class="portrait none">{{ t(FAILED) }}</div>
   <div v-else class="portrait"></div>
 </template>

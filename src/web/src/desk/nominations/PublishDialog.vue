@@ -4,21 +4,21 @@
  * final.
  */
 import { computed, ref } from 'vue';
-import { ask, type Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
 import { serviceNow } from '../../base/service.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
-import StepChecks from '../road/StepChecks.vue';
-import { speaksAgainst } from '../road/warnings.ts';
-import WarningsTick from '../road/WarningsTick.vue';
-import { STEP_WORDS, T as ROAD } from '../road/words.ts';
-import { COLON, W } from '../words.ts';
+import StepChecks from '../timeline/StepChecks.vue';
+import { speaksAgainst } from '../timeline/warnings.ts';
+import WarningsTick from '../timeline/WarningsTick.vue';
+import { STEP_WORDS, TEXTS as TIMELINE } from '../timeline/words.ts';
+import { COLON, DESK_TEXTS } from '../words.ts';
 import CandidateCards from './CandidateCards.vue';
-import { T } from './list-words.ts';
+import { TEXTS } from './list-words.ts';
 import { loadNominations } from './nominations.ts';
 import { ageBand, type ListedCandidate } from './order.ts';
 import { loadForms, describeOmittedForms } from './unchecked.ts';
@@ -37,7 +37,7 @@ const words = STEP_WORDS['publish_candidates'];
 const { sending, problem, send } = useForm();
 
 /** The forms are loaded one at a time, so that a long list does not exceed the account's rate limit. */
-const previewQuery = ask(async () => {
+const previewQuery = useQuery(async () => {
   const nominations = await loadNominations({ community, poll });
   const shown: Schema<'Candidate'>[] = [];
   for (const { number, name, building } of order) {
@@ -65,11 +65,11 @@ const previewQuery = ask(async () => {
     });
   }
 
-  const road = await read(
+  const timeline = await read(
     api.GET('/api/v1/communities/{community}/polls/{poll}/road', { params: { path: { community, poll } } }),
   );
   const forms = await loadForms({ community, poll });
-  return { shown, pollWarnings: road.warnings, formsLeftOut: forms.count };
+  return { shown, pollWarnings: timeline.warnings, formsLeftOut: forms.count };
 });
 
 const relevantWarnings = computed(
@@ -90,30 +90,30 @@ const publish = (): Promise<void> =>
 </script>
 
 <template>
-  <DialogFrame :heading="say(T.publish)" @close="$emit('close')">
+  <DialogFrame :heading="t(TEXTS.publish)" @close="$emit('close')">
     <AskedPart v-slot="{ value }" :asked="previewQuery">
       <StepChecks :warnings="value.pollWarnings" :against="relevantWarnings" />
       <div v-if="warnings.length > 0" class="panel warn">
-        <h3>{{ say(T.warnings) }}</h3>
-        <p v-for="warning in warnings" :key="warning.code">{{ say(warning.words) }}</p>
+        <h3>{{ t(TEXTS.warnings) }}</h3>
+        <p v-for="warning in warnings" :key="warning.code">{{ t(warning.words) }}</p>
       </div>
-      <p v-if="value.formsLeftOut" class="panel warn">{{ say(describeOmittedForms(value.formsLeftOut)) }}</p>
-      <h3>{{ say(T.ownersSee) }}</h3>
+      <p v-if="value.formsLeftOut" class="panel warn">{{ t(describeOmittedForms(value.formsLeftOut)) }}</p>
+      <h3>{{ t(TEXTS.ownersSee) }}</h3>
       <CandidateCards :candidates="value.shown" />
       <p v-if="publication.reason"
-        >{{ say(T.reason) }}{{ say(COLON) }}<span lang="zh-CN">{{ publication.reason }}</span></p
+        >{{ t(TEXTS.reason) }}{{ t(COLON) }}<span lang="zh-CN">{{ publication.reason }}</span></p
       >
       <template v-if="words">
-        <h3>{{ say(ROAD.fixes) }}</h3>
-        <p class="panel warn">{{ say(words.fixes) }}</p>
+        <h3>{{ t(TIMELINE.fixes) }}</h3>
+        <p class="panel warn">{{ t(words.fixes) }}</p>
       </template>
-      <p v-if="problem?.code === 'stale'" class="panel warn" role="alert" tabindex="-1">{{ say(T.stale) }}</p>
+      <p v-if="problem?.code === 'stale'" class="panel warn" role="alert" tabindex="-1">{{ t(TEXTS.stale) }}</p>
       <FormProblem v-else :problem="problem" />
       <div class="actions">
         <button type="button" class="button main" :disabled="sending || !areWarningsAccepted" @click="publish">{{
-          say(T.publish)
+          t(TEXTS.publish)
         }}</button>
-        <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
+        <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
         <WarningsTick :against="relevantWarnings" @settled="areWarningsAccepted = $event" />
       </div>
     </AskedPart>

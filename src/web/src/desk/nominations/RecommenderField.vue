@@ -1,12 +1,11 @@
 <script setup lang="ts">
 /** Collects the flats whose owners recommend a nominee, looking each one up on the published roll. */
-import { said } from '../../audit/said.ts';
 import { room } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import type { ListedVoter } from '../parts/listed-voter.ts';
 import VotersField from '../parts/VotersField.vue';
-import { T } from './form-words.ts';
+import { TEXTS } from './form-words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string; wrong: string | undefined }>();
 const recommenders = defineModel<readonly ListedVoter[]>({ required: true });
@@ -39,12 +38,12 @@ async function search(q: string): Promise<ListedVoter[]> {
     }),
   );
   return items.map(({ number, units, name }) => {
-    const flats = units.map((unit) => say(room(unit))).join(say(said('、', '; ')));
+    const flats = units.map((unit) => t(room(unit))).join(t(bilingual('、', '; ')));
     return { number, words: `${flats} ${name}` };
   });
 }
 </script>
 
 <template>
-  <VotersField v-model="recommenders" :label="say(T.recommenders)" :wrong="wrong" :search="search" />
+  <VotersField v-model="recommenders" :label="t(TEXTS.recommenders)" :wrong="wrong" :search="search" />
 </template>

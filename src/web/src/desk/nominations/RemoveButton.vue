@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** Lets the chair remove a nominee before the announcement, after a confirmation. */
 import { computed, ref } from 'vue';
-import type { Schema } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { tell } from '../told.ts';
@@ -10,7 +10,7 @@ import { labelled } from '../words.ts';
 import { loadWork, usePlace } from '../work.ts';
 import ChangeProblem from './ChangeProblem.vue';
 import type { NominationPath } from './requests.ts';
-import { REMOVAL_ACTIONS, T } from './ruling-words.ts';
+import { REMOVAL_ACTIONS, TEXTS } from './ruling-words.ts';
 
 const { path, version, cause } = defineProps<{
   path: NominationPath;
@@ -34,26 +34,26 @@ async function remove(): Promise<void> {
   );
 
   isOpen.value = false;
-  tell(T.removed);
+  tell(TEXTS.removed);
   emit('done');
   await loadWork();
 }
 </script>
 
 <template>
-  <button type="button" class="button danger" @click="isOpen = true">{{ say(label) }}</button>
+  <button type="button" class="button danger" @click="isOpen = true">{{ t(label) }}</button>
   <FormDialog
     v-if="isOpen"
     v-slot="{ problem }"
-    :heading="say(labelled(label, name))"
+    :heading="t(labelled(label, name))"
     :submit="remove"
-    :button="say(label)"
+    :button="t(label)"
     danger
     custom-problem
     @close="isOpen = false"
   >
-    <p>{{ say(T.removalEffect) }}</p>
-    <p v-if="isPublished" class="panel warn">{{ say(T.republish) }}</p>
+    <p>{{ t(TEXTS.removalEffect) }}</p>
+    <p v-if="isPublished" class="panel warn">{{ t(TEXTS.republish) }}</p>
     <ChangeProblem :problem="problem" @stale="$emit('done')" />
   </FormDialog>
 </template>

@@ -5,13 +5,12 @@
  */
 import { computed } from 'vue';
 import { useRouter } from 'vue-router';
-import { said } from '../../audit/said.ts';
 import { Refused, type FieldProblem } from '../../base/api.ts';
-import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import TextField from '../../base/parts/TextField.vue';
+import type { Schema } from '../../base/query.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { REASONS, STANDINGS } from '../../public/nominations/words.ts';
 import { moment } from '../calendar.ts';
 import { api, read, readVersion } from '../client.ts';
@@ -30,7 +29,7 @@ import {
   type Nomination,
 } from './nominations.ts';
 import type { NominationPath } from './requests.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { path, version, details, nominee, names, canEdit, next } = defineProps<{
   path: NominationPath;
@@ -63,16 +62,16 @@ const { sending, problem, wrong, send } = useForm();
 const REASONS_NEEDING_NOTE = ['untrue_statement', 'objection_upheld', 'local_rule'];
 
 function validateRejection({ reasons, note }: Review): readonly FieldProblem[] {
-  if (reasons.length === 0) return [{ pointer: '/reasons', detail: say(T.chooseReason) }];
+  if (reasons.length === 0) return [{ pointer: '/reasons', detail: t(TEXTS.chooseReason) }];
   return note.trim() === '' && reasons.some((reason) => REASONS_NEEDING_NOTE.includes(reason))
-    ? [{ pointer: '/note', detail: say(T.noteNeeded) }]
+    ? [{ pointer: '/note', detail: t(TEXTS.noteNeeded) }]
     : [];
 }
 
 const submitReview = (verdict: 'accept' | 'reject'): Promise<void> =>
   send(async () => {
     const problems = verdict === 'reject' ? validateRejection(fields) : [];
-    if (problems.length > 0) throw new Refused('fields', say(T.fix), 422, 0, '', problems);
+    if (problems.length > 0) throw new Refused('fields', t(TEXTS.fix), 422, 0, '', problems);
 
     const { note } = fields;
     const sawDocument = verdict === 'accept' ? !identified.value : isUncheckedForm.value;
@@ -107,11 +106,11 @@ const submitReview = (verdict: 'accept' | 'reject'): Promise<void> =>
     // Record the review here, because moving on to the next nomination skips the reload that normally does so.
     openedNominations.set(path.nomination, { name, doneIn: updated.value.version });
 
-    const verdictLabel = verdict === 'accept' ? T.passes : T.fails;
+    const verdictLabel = verdict === 'accept' ? TEXTS.passes : TEXTS.fails;
     if (next) await router.push(linkToNomination(path, next.id));
     else emit('done');
     tell(
-      said(`${name}：${T.given.zh}（${verdictLabel.zh}）`, `${name}: ${T.given.en} (${verdictLabel.en})`),
+      bilingual(`${name}：${TEXTS.given.zh}（${verdictLabel.zh}）`, `${name}: ${TEXTS.given.en} (${verdictLabel.en})`),
       isFirstReview ? undo : undefined,
     );
     await loadWork();
@@ -125,38 +124,38 @@ const accept = ({ detail: clicks }: MouseEvent): Promise<void> | undefined =>
 <template>
   <section class="card">
     <h2
-      >{{ say(T.reviews) }}
+      >{{ t(TEXTS.reviews) }}
       <span v-if="!inReview" class="is-good"
-        >{{ say(T.conclusion) }}{{ say(STANDINGS[details.nomination.standing] ?? T.standing) }}</span
+        >{{ t(TEXTS.conclusion) }}{{ t(STANDINGS[details.nomination.standing] ?? TEXTS.standing) }}</span
       ></h2
     >
-    <p v-if="inReview" class="hint">{{ say(T.rule) }}</p>
-    <p v-if="needsMyReview && nominee.reviews.length > 0" class="panel">{{ say(T.hidden) }}</p>
+    <p v-if="inReview" class="hint">{{ t(TEXTS.rule) }}</p>
+    <p v-if="needsMyReview && nominee.reviews.length > 0" class="panel">{{ t(TEXTS.hidden) }}</p>
     <ul v-else-if="nominee.reviews.length > 0">
       <li v-for="review in nominee.reviews" :key="review.by">
-        <span lang="zh-CN">{{ names?.get(review.by) ?? '…' }}</span>{{ say(COLON)
-        }}<strong>{{ say(review.accepts ? T.passes : T.fails) }}</strong>{{ ' '
-        }}<small>{{ say(moment(review.at)) }}</small>
+        <span lang="zh-CN">{{ names?.get(review.by) ?? '…' }}</span>{{ t(COLON)
+        }}<strong>{{ t(review.accepts ? TEXTS.passes : TEXTS.fails) }}</strong>{{ ' '
+        }}<small>{{ t(moment(review.at)) }}</small>
         <template v-if="review.reasons.length > 0"
-          ><br />{{ review.reasons.map((reason) => say(REASONS[reason] ?? T.reasons)).join('、') }}</template
+          ><br />{{ review.reasons.map((reason) => t(REASONS[reason] ?? TEXTS.reasons)).join('、') }}</template
         >
         <template v-if="review.note"><br /><span class="text" lang="zh-CN">{{ review.note }}</span></template>
       </li>
     </ul>
-    <p v-else-if="inReview && !canEdit">{{ say(T.noReview) }}</p>
-    <p v-if="canEdit && inReview && hasReviewed">{{ say(T.waits) }}</p>
+    <p v-else-if="inReview && !canEdit">{{ t(TEXTS.noReview) }}</p>
+    <p v-if="canEdit && inReview && hasReviewed">{{ t(TEXTS.waits) }}</p>
     <template v-if="canEdit && (hasReviewed || !inReview)">
       <RouterLink v-if="next" class="button main" :to="linkToNomination(path, next.id)"
-        >{{ say(T.next) }}<KeyHint name="J" /></RouterLink
+        >{{ t(TEXTS.next) }}<KeyHint name="J" /></RouterLink
       >
-      <RouterLink v-else class="button" :to="nominationsPath(path)">{{ say(T.back) }}</RouterLink>
+      <RouterLink v-else class="button" :to="nominationsPath(path)">{{ t(TEXTS.back) }}</RouterLink>
     </template>
 
     <form v-if="needsMyReview" novalidate @submit.prevent="submitReview('reject')">
-      <p><strong>{{ say(T.verdict) }}</strong></p>
+      <p><strong>{{ t(TEXTS.verdict) }}</strong></p>
       <p>
         <button type="button" class="button" :class="{ main: !fields.rejects }" :disabled="sending" @click="accept">{{
-          say(identified ? T.accept : T.acceptInPerson)
+          t(identified ? TEXTS.accept : TEXTS.acceptInPerson)
         }}</button>
         <button
           type="button"
@@ -164,22 +163,22 @@ const accept = ({ detail: clicks }: MouseEvent): Promise<void> | undefined =>
           :aria-expanded="fields.rejects"
           @click="fields.rejects = !fields.rejects"
           >{{
-            say(T.reject)
+            t(TEXTS.reject)
           }}</button
         >
       </p>
       <fieldset v-if="fields.rejects" class="field reasons" :class="{ wrong: wrong['reasons'] }">
-        <legend>{{ say(T.reasons) }}</legend>
+        <legend>{{ t(TEXTS.reasons) }}</legend>
         <label v-for="(name, reason) in REASONS" :key="reason" class="tick"
-          ><input v-model="fields.reasons" type="checkbox" :value="reason" />{{ say(name) }}</label
+          ><input v-model="fields.reasons" type="checkbox" :value="reason" />{{ t(name) }}</label
         >
         <p v-if="wrong['reasons']" class="complaint"><span aria-hidden="true">✗ </span>{{ wrong['reasons'] }}</p>
       </fieldset>
-      <FoldPart :title="say(T.addNote)" :open="fields.rejects">
+      <FoldPart :title="t(TEXTS.addNote)" :open="fields.rejects">
         <TextField
           v-model="fields.note"
-          :label="say(T.note)"
-          :hint="say(T.noteHint)"
+          :label="t(TEXTS.note)"
+          :hint="t(TEXTS.noteHint)"
           :lines="2"
           :most="1000"
           optional
@@ -188,7 +187,7 @@ const accept = ({ detail: clicks }: MouseEvent): Promise<void> | undefined =>
       </FoldPart>
       <ChangeProblem :problem="problem" @stale="$emit('done')" />
       <button v-if="fields.rejects" type="submit" class="button main" :disabled="sending">{{
-        say(isUncheckedForm ? T.rejectInPerson : T.give)
+        t(isUncheckedForm ? TEXTS.rejectInPerson : TEXTS.give)
       }}</button>
     </form>
   </section>

@@ -4,13 +4,12 @@
  * their names stay on it, but they cannot win a seat.
  */
 import { computed, ref } from 'vue';
-import { said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
 import type { Form } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import TextField from '../../base/parts/TextField.vue';
+import type { Schema } from '../../base/query.ts';
 import { CAUSES, struckSaid } from '../../base/struck.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { labelled } from '../words.ts';
@@ -23,16 +22,16 @@ const { community, poll } = defineProps<{
 }>();
 const emit = defineEmits<{ done: [] }>();
 
-const T = {
-  heading: said('候选人退出或不能任职', 'Candidates who withdraw or are ineligible to serve'),
-  hint: said(
+const TEXTS = {
+  heading: bilingual('候选人退出或不能任职', 'Candidates who withdraw or are ineligible to serve'),
+  hint: bilingual(
     '选票已经定下，名字留在选票上。登记以后不能当选，由得票在后的依次递补；立刻向所有业主公布，不能撤回。',
     'The name stays on the ballot, but the seat goes to the next candidate by votes. This is published immediately and cannot be undone.',
   ),
-  strike: said('登记退出或除名', 'Strike off'),
-  cause: said('什么情况', 'What happened'),
-  reason: said('原因', 'Reason'),
-  reasonHint: said(
+  strike: bilingual('登记退出或除名', 'Strike off'),
+  cause: bilingual('什么情况', 'What happened'),
+  reason: bilingual('原因', 'Reason'),
+  reasonHint: bilingual(
     '会公布，并写进选举档案。不要写身份证号、电话和病情。',
     'This is published and included in the record. Do not include ID numbers, phone numbers or medical details.',
   ),
@@ -75,37 +74,37 @@ async function strike(key: Form['key']): Promise<void> {
 
 <template>
   <section class="card">
-    <h2>{{ say(T.heading) }}</h2>
-    <p>{{ say(T.hint) }}</p>
+    <h2>{{ t(TEXTS.heading) }}</h2>
+    <p>{{ t(TEXTS.hint) }}</p>
     <ul class="list">
       <li v-for="(name, index) in labels" :key="name">
         <span class="grow" lang="zh-CN">{{ name }}</span>
-        <strong v-if="findStrike(index)">{{ say(struckSaid(findStrike(index)!)) }}</strong>
+        <strong v-if="findStrike(index)">{{ t(struckSaid(findStrike(index)!)) }}</strong>
         <button v-else-if="isChair" type="button" class="small-button" @click="selectedIndex = index"
-          >{{ say(T.strike) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ name }}</span></button
+          >{{ t(TEXTS.strike) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ name }}</span></button
         >
       </li>
     </ul>
     <FormDialog
       v-if="selectedIndex !== undefined"
       v-slot="{ wrong }"
-      :heading="say(labelled(T.strike, labels[selectedIndex] ?? ''))"
+      :heading="t(labelled(TEXTS.strike, labels[selectedIndex] ?? ''))"
       :submit="strike"
-      :button="say(T.strike)"
+      :button="t(TEXTS.strike)"
       danger
       @close="selectedIndex = undefined"
     >
-      <p class="panel warn">{{ say(T.hint) }}</p>
+      <p class="panel warn">{{ t(TEXTS.hint) }}</p>
       <ChoiceField
         v-model="cause"
-        :label="say(T.cause)"
-        :choices="(['withdrew', 'ineligible', 'died'] as const).map((value) => ({ value, name: say(CAUSES[value]!) }))"
+        :label="t(TEXTS.cause)"
+        :choices="(['withdrew', 'ineligible', 'died'] as const).map((value) => ({ value, name: t(CAUSES[value]!) }))"
         :wrong="wrong['cause']"
       />
       <TextField
         v-model="reason"
-        :label="say(T.reason)"
-        :hint="say(T.reasonHint)"
+        :label="t(TEXTS.reason)"
+        :hint="t(TEXTS.reasonHint)"
         :wrong="wrong['reason']"
         :optional="cause === 'withdrew'"
       />

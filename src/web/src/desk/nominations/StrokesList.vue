@@ -4,12 +4,12 @@
  * reason.
  */
 import { computed } from 'vue';
-import type { Schema } from '../../base/asked.ts';
 import { buildingOf } from '../../base/candidate.ts';
 import { translateFlat } from '../../base/flat-label.ts';
-import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
-import { DOUBTS, T } from './list-words.ts';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
+import { DOUBTS, TEXTS } from './list-words.ts';
 import type { ListedCandidate } from './order.ts';
 
 const { groups, missing } = defineProps<{
@@ -38,33 +38,33 @@ function moveUp(index: number): void {
 </script>
 
 <template>
-  <p>{{ say(T.strokesHow) }}</p>
+  <p>{{ t(TEXTS.strokesHow) }}</p>
   <div v-for="group in ambiguousGroups" :key="group.members[0]?.number" class="panel warn">
-    <p>{{ say(T.doubt) }}<strong lang="zh-CN">{{ group.members.map(({ name }) => name).join('、') }}</strong></p>
-    <p>{{ say(DOUBTS[group.doubt ?? '']?.(group.character ?? '') ?? T.doubt) }} {{ say(T.decide) }}</p>
+    <p>{{ t(TEXTS.doubt) }}<strong lang="zh-CN">{{ group.members.map(({ name }) => name).join('、') }}</strong></p>
+    <p>{{ t(DOUBTS[group.doubt ?? '']?.(group.character ?? '') ?? TEXTS.doubt) }} {{ t(TEXTS.decide) }}</p>
   </div>
-  <h2>{{ say(T.order) }}</h2>
+  <h2>{{ t(TEXTS.order) }}</h2>
   <ol class="standing">
     <li v-for="(candidate, index) in candidates" :key="candidate.number">
       <span lang="zh-CN"
-        ><span>{{ candidate.name }}</span> <small>{{ say(translateFlat(buildingOf(candidate))) }}</small></span
+        ><span>{{ candidate.name }}</span> <small>{{ t(translateFlat(buildingOf(candidate))) }}</small></span
       >
       <button
         v-if="canMoveUp(index)"
         type="button"
         class="small-button"
-        :aria-label="`${say(T.up)} ${candidate.name}`"
+        :aria-label="`${t(TEXTS.up)} ${candidate.name}`"
         @click="moveUp(index)"
-        >↑ {{ say(T.up) }}</button
+        >↑ {{ t(TEXTS.up) }}</button
       >
     </li>
   </ol>
   <TextField
     v-if="needsReason"
     v-model="reason"
-    :label="say(T.reason)"
-    :hint="say(T.reasonHint)"
+    :label="t(TEXTS.reason)"
+    :hint="t(TEXTS.reasonHint)"
     :most="200"
-    :wrong="missing && !reason.trim() ? say(T.empty) : ''"
+    :wrong="missing && !reason.trim() ? t(TEXTS.empty) : ''"
   />
 </template>

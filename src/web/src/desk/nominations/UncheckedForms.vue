@@ -1,30 +1,29 @@
 <script setup lang="ts">
 /** Lists the forms whose senders have not been verified in person, with a search by receipt number or name. */
 import { computed, ref, shallowRef } from 'vue';
-import { said } from '../../audit/said.ts';
 import { groupedSerial } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
+import { bilingual, t } from '../../i18n/index.ts';
 import { day } from '../calendar.ts';
 import { formatAddress } from './address.ts';
 import { linkToNomination, type Place } from './nominations.ts';
 import { FORM_STATES, loadForms, type FormPage } from './unchecked.ts';
-import { T } from './words.ts';
+import { TEXTS as NOMINATION_TEXTS } from './words.ts';
 
 const { place, firstPage } = defineProps<{ place: Place; firstPage: FormPage }>();
 
-const W = {
-  heading: said('网上交来的报名表', 'Forms sent online'),
-  hint: said(
+const TEXTS = {
+  heading: bilingual('网上交来的报名表', 'Forms sent online'),
+  hint: bilingual(
     '谁都能交表，看过本人和证件才算报名。没人来核对的，不耽误公布候选人。',
     'Anyone can send a form, so it counts only once you have seen the person and their ID. You can publish the candidate list without waiting for unchecked forms.',
   ),
-  query: said('回执编号或姓名', 'Receipt number or name'),
-  search: said('查找', 'Search'),
-  nothing: said('没有找到。', 'No form was found.'),
-  more: said('显示更多', 'Show more'),
+  query: bilingual('回执编号或姓名', 'Receipt number or name'),
+  search: bilingual('查找', 'Search'),
+  nothing: bilingual('没有找到。', 'No form was found.'),
+  more: bilingual('显示更多', 'Show more'),
 };
 
 const { sending, problem, send } = useForm();
@@ -50,22 +49,22 @@ async function loadMore(): Promise<void> {
 
 <template>
   <section class="card">
-    <h2>{{ say(W.heading) }} · {{ firstPage.count }}</h2>
-    <p class="hint">{{ say(W.hint) }} {{ say(T.listLooks) }}</p>
+    <h2>{{ t(TEXTS.heading) }} · {{ firstPage.count }}</h2>
+    <p class="hint">{{ t(TEXTS.hint) }} {{ t(NOMINATION_TEXTS.listLooks) }}</p>
     <form v-if="firstPage.next" role="search" @submit.prevent="send(search)">
-      <TextField v-model="query" :label="say(W.query)" :most="60" optional />
-      <button type="submit" class="button" :disabled="sending">{{ say(W.search) }}</button>
+      <TextField v-model="query" :label="t(TEXTS.query)" :most="60" optional />
+      <button type="submit" class="button" :disabled="sending">{{ t(TEXTS.search) }}</button>
     </form>
-    <p v-if="page.items.length === 0" role="status">{{ say(W.nothing) }}</p>
+    <p v-if="page.items.length === 0" role="status">{{ t(TEXTS.nothing) }}</p>
     <div v-else class="scroll">
       <table class="list">
         <thead>
           <tr>
-            <th scope="col">{{ say(T.number) }}</th>
-            <th scope="col">{{ say(T.name) }}</th>
-            <th scope="col" class="minor">{{ say(T.unit) }}</th>
-            <th scope="col">{{ say(T.standing) }}</th>
-            <th scope="col" class="minor">{{ say(T.since) }}</th>
+            <th scope="col">{{ t(NOMINATION_TEXTS.number) }}</th>
+            <th scope="col">{{ t(NOMINATION_TEXTS.name) }}</th>
+            <th scope="col" class="minor">{{ t(NOMINATION_TEXTS.unit) }}</th>
+            <th scope="col">{{ t(NOMINATION_TEXTS.standing) }}</th>
+            <th scope="col" class="minor">{{ t(NOMINATION_TEXTS.since) }}</th>
             <td></td>
           </tr>
         </thead>
@@ -73,12 +72,12 @@ async function loadMore(): Promise<void> {
           <tr v-for="{ nomination, address, state } in page.items" :key="nomination.id">
             <td>{{ groupedSerial(nomination.number) }}</td>
             <td lang="zh-CN">{{ nomination.name }}</td>
-            <td class="minor">{{ say(formatAddress(address)) }}</td>
-            <td><span class="tag" :class="{ warn: state === 'ready' }">{{ say(FORM_STATES[state]) }}</span></td>
-            <td class="minor">{{ say(day(nomination.created_at)) }}</td>
+            <td class="minor">{{ t(formatAddress(address)) }}</td>
+            <td><span class="tag" :class="{ warn: state === 'ready' }">{{ t(FORM_STATES[state]) }}</span></td>
+            <td class="minor">{{ t(day(nomination.created_at)) }}</td>
             <td
               ><RouterLink class="small-button" :to="linkToNomination(place, nomination.id)">{{
-                say(T.look)
+                t(NOMINATION_TEXTS.look)
               }}</RouterLink></td
             >
           </tr>
@@ -87,7 +86,7 @@ async function loadMore(): Promise<void> {
     </div>
     <FormProblem :problem="problem" />
     <button v-if="page.next" type="button" class="button" :disabled="sending" @click="send(loadMore)">{{
-      say(W.more)
+      t(TEXTS.more)
     }}</button>
   </section>
 </template>

@@ -1,118 +1,118 @@
 /** Texts for entering a paper nomination form. */
-import { said, type Said } from '../../audit/said.ts';
+import { bilingual, type Bilingual } from '../../i18n/text.ts';
 
-export const T = {
-  heading: said('录入纸质报名', 'Enter a paper form'),
-  intro: said(
+export const TEXTS = {
+  heading: bilingual('录入纸质报名', 'Enter a paper form'),
+  intro: bilingual(
     '照着报名表从上往下填。没填完，内容会留在这里。请本人带着证件先别走：录完还要另一位同事当面看一次。',
     'Copy the paper form from top to bottom. Your entries are saved as you type. Ask the nominee to wait, because a colleague must also check their ID in person.',
   ),
-  who: said('谁报名', 'Nominee'),
-  how: said('怎么报名的', 'Type of nomination'),
-  self: said('本人自荐', 'Self-nominated'),
-  owners: said('业主推荐', 'Recommended by owners'),
-  body: said('居委会、街道推荐', 'Recommended by a public body'),
-  bodyName: said('哪个单位推荐的', 'Recommending organisation'),
-  bodyHint: said('例如：湖光社区居委会', 'For example: the residents’ committee of Huguang'),
-  recommenders: said('推荐人是哪几户', 'Recommending flats'),
-  noRecommender: said('请至少加上一户推荐人。', 'Add at least one flat.'),
-  name: said('姓名', 'Name'),
-  building: said('楼栋', 'Building'),
-  stair: said('单元', 'Stairwell'),
-  room: said('房号', 'Flat'),
-  phone: said('手机号（可不填）', 'Phone (optional)'),
-  notOnRoll: said(
+  who: bilingual('谁报名', 'Nominee'),
+  how: bilingual('怎么报名的', 'Type of nomination'),
+  self: bilingual('本人自荐', 'Self-nominated'),
+  owners: bilingual('业主推荐', 'Recommended by owners'),
+  body: bilingual('居委会、街道推荐', 'Recommended by a public body'),
+  bodyName: bilingual('哪个单位推荐的', 'Recommending organisation'),
+  bodyHint: bilingual('例如：湖光社区居委会', 'For example: the residents’ committee of Huguang'),
+  recommenders: bilingual('推荐人是哪几户', 'Recommending flats'),
+  noRecommender: bilingual('请至少加上一户推荐人。', 'Add at least one flat.'),
+  name: bilingual('姓名', 'Name'),
+  building: bilingual('楼栋', 'Building'),
+  stair: bilingual('单元', 'Stairwell'),
+  room: bilingual('房号', 'Flat'),
+  phone: bilingual('手机号（可不填）', 'Phone (optional)'),
+  notOnRoll: bilingual(
     '名册上这一户没有这个人。请核对姓名和房号；如果同一户有两个同名的人，请在下面填证件号码。',
     'The roll lists nobody with this name in this flat. Check the name and flat against the paper form. If two people there share the name, enter the ID number below.',
   ),
-  rare: said('同一户有同名的人，或者姓氏少见', 'Two people of the same name, or an unusual surname'),
-  idNumber: said('证件号码', 'ID number'),
-  idHint: said('只用来分清同名的人，不保存。', 'Used only to distinguish people with the same name. It is not stored.'),
-  surname: said('姓有几个字', 'Characters in the surname'),
-  surnameHint: said(
+  rare: bilingual('同一户有同名的人，或者姓氏少见', 'Two people of the same name, or an unusual surname'),
+  idNumber: bilingual('证件号码', 'ID number'),
+  idHint: bilingual('只用来分清同名的人，不保存。', 'Used only to distinguish people with the same name. It is not stored.'),
+  surname: bilingual('姓有几个字', 'Characters in the surname'),
+  surnameHint: bilingual(
     '按姓氏笔画排顺序时要用。常见的姓不用填。',
     'Used to sort candidates by the strokes in their surname. Leave it empty for common surnames.',
   ),
-  form: said('报名表', 'The form'),
-  year: said('出生年份', 'Year of birth'),
-  month: said('月份', 'Month'),
-  yearWrong: said('请填四位数的年份，例如 1958。', 'Enter a four-digit year, such as 1958.'),
-  monthWrong: said('请填 1 到 12。', 'Enter a number from 1 to 12.'),
-  political: said('政治面貌', 'Political status'),
-  education: said('文化程度', 'Education'),
-  occupation: said('职业或专长', 'Occupation'),
-  optional: said('没有写就不填', 'leave empty if not stated'),
-  statements: said('本人的回答', 'The nominee’s answers'),
-  allNo: said('五项都写的“否”', 'All five say “no”'),
-  yesNote: said(
+  form: bilingual('报名表', 'The form'),
+  year: bilingual('出生年份', 'Year of birth'),
+  month: bilingual('月份', 'Month'),
+  yearWrong: bilingual('请填四位数的年份，例如 1958。', 'Enter a four-digit year, such as 1958.'),
+  monthWrong: bilingual('请填 1 到 12。', 'Enter a number from 1 to 12.'),
+  political: bilingual('政治面貌', 'Political status'),
+  education: bilingual('文化程度', 'Education'),
+  occupation: bilingual('职业或专长', 'Occupation'),
+  optional: bilingual('没有写就不填', 'leave empty if not stated'),
+  statements: bilingual('本人的回答', 'The nominee’s answers'),
+  allNo: bilingual('五项都写的“否”', 'All five say “no”'),
+  yesNote: bilingual(
     '写了“是”也可以报名，审查时要核对。',
     'A “yes” does not prevent a nomination, but is checked in the review.',
   ),
-  signatures: said('签字', 'Signatures'),
-  consentAsk: said('被推荐的人在报名表上签字了吗？', 'Did the recommended person sign the form?'),
-  signedYes: said('签了，本人同意参选', 'Yes, and agrees to stand'),
-  signedNo: said('还没有', 'Not yet'),
-  notYetNote: said(
+  signatures: bilingual('签字', 'Signatures'),
+  consentAsk: bilingual('被推荐的人在报名表上签字了吗？', 'Did the recommended person sign the form?'),
+  signedYes: bilingual('签了，本人同意参选', 'Yes, and agrees to stand'),
+  signedNo: bilingual('还没有', 'Not yet'),
+  notYetNote: bilingual(
     '先记下推荐。保存以后会有一张报名回条，请交给本人；本人同意以后再审查。',
     'You can record the recommendation now. You will get a receipt to give to the nominee, who must consent before the review.',
   ),
-  pledged: said('本人在承诺书上签了字', 'The nominee signed the pledge'),
-  publishable: said(
+  pledged: bilingual('本人在承诺书上签了字', 'The nominee signed the pledge'),
+  publishable: bilingual(
     '本人签字同意公开：姓名、照片、楼栋（有同名候选人时，加上单元或房号）、年龄段、政治面貌、职业、简历、想法',
     'The nominee agreed in writing to the publication of name, photo, building (with stairwell or flat for namesakes), age band, political status, occupation, résumé and plans',
   ),
-  present: said(
+  present: bilingual(
     '我看过本人和身份证件原件，姓名一致',
     'I saw the person and the original ID document; the name matches',
   ),
-  unsigned: said('没有这个签字，不能报名。请本人补签。', 'This signature is required. Ask the nominee to sign.'),
-  notPresent: said('请看过本人和证件再打勾。', 'Tick this once you have seen the person and the document.'),
-  photo: said('照片', 'Photo'),
-  photoHint: said(
+  unsigned: bilingual('没有这个签字，不能报名。请本人补签。', 'This signature is required. Ask the nominee to sign.'),
+  notPresent: bilingual('请看过本人和证件再打勾。', 'Tick this once you have seen the person and the document.'),
+  photo: bilingual('照片', 'Photo'),
+  photoHint: bilingual(
     '报名表上贴的照片，拍下来就可以；正面、光线好。没有就先空着，以后再加。',
     'Photograph the picture on the form in good light. You can also add it later.',
   ),
-  photoOther: said('不要这张', 'Remove it'),
-  save: said('记下报名', 'Record the nomination'),
-  saving: said('正在保存…', 'Saving…'),
-  fix: said('有的地方还没有填好', 'Please correct the marked fields'),
-  empty: said('这里还没有填。', 'This field is required.'),
-  choose: said('请选一项。', 'Please choose one.'),
+  photoOther: bilingual('不要这张', 'Remove it'),
+  save: bilingual('记下报名', 'Record the nomination'),
+  saving: bilingual('正在保存…', 'Saving…'),
+  fix: bilingual('有的地方还没有填好', 'Please correct the marked fields'),
+  empty: bilingual('这里还没有填。', 'This field is required.'),
+  choose: bilingual('请选一项。', 'Please choose one.'),
 
-  made: said('报名已经记下', 'Nomination recorded'),
-  onPaper: said('请把编号写在纸质报名表上', 'Write this number on the paper form'),
-  photoFailed: said('照片没有存上，请再加一次：', 'The photo was not stored. Please add it again: '),
-  signFailed: said(
+  made: bilingual('报名已经记下', 'Nomination recorded'),
+  onPaper: bilingual('请把编号写在纸质报名表上', 'Write this number on the paper form'),
+  photoFailed: bilingual('照片没有存上，请再加一次：', 'The photo was not stored. Please add it again: '),
+  signFailed: bilingual(
     '本人的同意没有存上，请打开这份报名，再录一次：',
     'The consent was not stored. Open the nomination and enter it again: ',
   ),
-  then: said(
+  then: bilingual(
     '接下来：两位同事各看一次本人和证件，同时审查。',
     'Next, two colleagues each see the person and their ID, and review the form.',
   ),
-  thenAsk: said(
+  thenAsk: bilingual(
     '接下来：把下面的回条交给本人。本人同意以后才审查。',
     'Next, give the receipt below to the nominee. The review begins once they have agreed.',
   ),
-  note: said('给本人的报名回条', 'Nominee’s receipt'),
-  noteWhy: said(
+  note: bilingual('给本人的报名回条', 'Nominee’s receipt'),
+  noteWhy: bilingual(
     '用手机扫码，可以看审查结果、改报名表、退出。回条请不要给别人。',
     'Scan this code with your phone to check the review, edit your form or withdraw. Do not share this receipt.',
   ),
-  noteAsk: said(
+  noteAsk: bilingual(
     '有人推荐您当业主委员会候选人。请用手机扫码，看清楚再决定同意不同意。回条请不要给别人；丢了，可以在小区页的“我家”里办。',
     'You have been recommended for the owners’ committee. Scan this code with your phone to read the details and decide whether to stand. Do not share this receipt. If you lose it, use My Home on the community page.',
   ),
-  noteOnPaper: said(
+  noteOnPaper: bilingual(
     '报名表已经收到。要问结果或退出，请带这张回条找工作人员。',
     'Your form has been received. Take this receipt to a staff member to ask for the result or to withdraw.',
   ),
-  noteAskOnPaper: said(
+  noteAskOnPaper: bilingual(
     '有人推荐您当业主委员会候选人。同意的话，请带身份证找工作人员，在报名表上签字。',
     'You have been recommended for the owners’ committee. If you agree, take your ID card to a staff member and sign the form.',
   ),
-  noteNumber: said('编号', 'Number'),
-  print: said('打印回条', 'Print the receipt'),
-  another: said('再录一份', 'Enter another one'),
-  toOne: said('打开这份报名', 'Open this nomination'),
-} satisfies Record<string, Said>;
+  noteNumber: bilingual('编号', 'Number'),
+  print: bilingual('打印回条', 'Print the receipt'),
+  another: bilingual('再录一份', 'Enter another one'),
+  toOne: bilingual('打开这份报名', 'Open this nomination'),
+} satisfies Record<string, Bilingual>;

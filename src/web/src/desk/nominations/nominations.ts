@@ -1,7 +1,7 @@
 /** Loads a poll's nominations and tracks which ones the user has opened. */
 import { reactive } from 'vue';
 import type { RouteLocationRaw } from 'vue-router';
-import type { RowOf, Schema } from '../../base/asked.ts';
+import type { RowOf, Schema } from '../../base/query.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { readWhole } from '../whole.ts';

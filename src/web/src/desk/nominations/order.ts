@@ -1,5 +1,5 @@
 /** Helpers for ordering and previewing the candidates before publication. */
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
 import { BEIJING, DAY } from '../local-time.ts';
 
 export type ListedCandidate = Schema<'ToBePublished'>;

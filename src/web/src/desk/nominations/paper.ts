@@ -1,9 +1,9 @@
 /** The data on a paper nomination form: the fields of the public form, plus those that only staff enter. */
 import type { FieldProblem } from '../../base/api.ts';
-import type { Schema } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { newAnswers, statements, toForm as toOwnersForm, type Answers } from '../../public/nominations/answers.ts';
-import { T } from './form-words.ts';
+import { TEXTS } from './form-words.ts';
 
 export interface PaperForm extends Answers {
   /** The number of characters in the surname. It is needed only for unusual surnames. */
@@ -32,15 +32,15 @@ export function validatePaperForm(paper: PaperForm, signed: boolean): readonly F
     void (isValid || problems.push({ pointer: `/${field}`, detail }));
 
   const { year, month } = toOwnersForm(paper).birth;
-  check(paper.sex !== '', 'sex', say(T.choose));
-  check(year >= 1900, 'birth', say(T.yearWrong));
-  check(month >= 1 && month <= 12, 'birth/month', say(T.monthWrong));
+  check(paper.sex !== '', 'sex', t(TEXTS.choose));
+  check(year >= 1900, 'birth', t(TEXTS.yearWrong));
+  check(month >= 1 && month <= 12, 'birth/month', t(TEXTS.monthWrong));
   if (!signed) return problems;
 
-  check(paper.resume.trim() !== '', 'resume', say(T.empty));
-  for (const name of statements) check(paper.statements[name] !== '', `statements/${name}`, say(T.choose));
-  check(paper.pledged, 'pledged', say(T.unsigned));
-  check(paper.publishable, 'publishable', say(T.unsigned));
+  check(paper.resume.trim() !== '', 'resume', t(TEXTS.empty));
+  for (const name of statements) check(paper.statements[name] !== '', `statements/${name}`, t(TEXTS.choose));
+  check(paper.pledged, 'pledged', t(TEXTS.unsigned));
+  check(paper.publishable, 'publishable', t(TEXTS.unsigned));
   return problems;
 }
 

@@ -1,5 +1,5 @@
 /** API requests that are shared by several nomination components. */
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
 import { prepared } from '../../public/parts/photo.ts';
 import { api, readVersion, type Versioned } from '../client.ts';
 

@@ -1,6 +1,6 @@
 /** Loads the forms that were sent without a code, and holds their texts. */
-import { said, type Said } from '../../audit/said.ts';
-import type { Answer, RowOf } from '../../base/asked.ts';
+import type { Answer, RowOf } from '../../base/query.ts';
+import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { api, read } from '../client.ts';
 import type { Nomination, Place } from './nominations.ts';
 
@@ -21,28 +21,28 @@ export function selectReady({ items }: FormPage): Nomination[] {
   return items.filter(({ state }) => state === 'ready').map(({ nomination }) => nomination);
 }
 
-export const FORM_STATES: Readonly<Record<FormState, Said>> = {
-  ready: said('等待核对本人', 'Waiting for an ID check'),
-  bulk: said('同一网络交了很多份', 'One of many forms sent from the same network'),
-  unmatched: said('和名册对不上', 'Does not match the roll'),
-  duplicate: said('这位业主已有报名', 'Already nominated'),
-  dismissed: said('已退回', 'Dismissed'),
+export const FORM_STATES: Readonly<Record<FormState, Bilingual>> = {
+  ready: bilingual('等待核对本人', 'Waiting for an ID check'),
+  bulk: bilingual('同一网络交了很多份', 'One of many forms sent from the same network'),
+  unmatched: bilingual('和名册对不上', 'Does not match the roll'),
+  duplicate: bilingual('这位业主已有报名', 'Already nominated'),
+  dismissed: bilingual('已退回', 'Dismissed'),
 };
 
 /** Why a form cannot be reviewed, and what to do instead. */
-export const FORM_OBSTACLES: Readonly<Partial<Record<FormState, Said>>> = {
-  unmatched: said(
+export const FORM_OBSTACLES: Readonly<Partial<Record<FormState, Bilingual>>> = {
+  unmatched: bilingual(
     '名册上这一户没有这个人。表填错了，请本人再交一份；名册错了，请先更正名册。',
     'The roll does not list this person as an owner of this flat. Ask the sender for a new form, or correct the roll if it is wrong.',
   ),
-  duplicate: said(
+  duplicate: bilingual(
     '这位业主已经有一份报名，请到“全部报名”里办那一份。',
     'This owner already has a nomination. Open it under “All nominations”.',
   ),
 };
 
-export function describeOmittedForms(count: number): Said {
-  return said(
+export function describeOmittedForms(count: number): Bilingual {
+  return bilingual(
     `有 ${count} 份网上报名表没有进入审查，不在名单里。《候选人公示》会写明份数。`,
     `Online forms that were not reviewed and are left out: ${count}. The notice will give this number.`,
   );

@@ -3,255 +3,255 @@
  * list.
  */
 import type { NominationOrigin } from '../../api/enums.ts';
-import { said, type Said } from '../../audit/said.ts';
 import { withTitles } from '../../base/titles.ts';
+import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import type { Statement } from '../../public/nominations/answers.ts';
 import { STANDINGS } from '../../public/nominations/words.ts';
 
-export const T = {
-  heading: said('报名与审查', 'Nominations'),
-  noElection: said(
+export const TEXTS = {
+  heading: bilingual('报名与审查', 'Nominations'),
+  noElection: bilingual(
     '这次表决没有选举，不用报名。',
     'This poll does not include an election, so there are no nominations.',
   ),
   notYet: withTitles(({ chair }) =>
-    said(
+    bilingual(
       `公布名册以后，业主就能报名。名册公示期满，${chair.zh}在“进度”里开始审查。`,
       `Owners can stand once the roll is published. After its display period, the ${chair.en} starts the reviews under “Progress”.`,
     ),
   ),
-  reviewLater: said(
+  reviewLater: bilingual(
     '名册公示期满后才能审查。本人现在来了，可以先看证件，到时再记下意见。',
     'Reviews begin after the roll’s display period. You can check the person’s ID now and record your decision once reviews begin.',
   ),
-  toRoad: said('去“进度”', 'Go to “Progress”'),
-  nobody: said(
+  toTimeline: bilingual('去“进度”', 'Go to “Progress”'),
+  nobody: bilingual(
     '还没有人报名。业主可以在公开页上报名，也可以交纸质报名表。',
     'There are no nominations yet. Owners can nominate themselves on the public page or hand in a paper form.',
   ),
-  nobodyOnPaper: said(
+  nobodyOnPaper: bilingual(
     '还没有人报名。请业主交纸质报名表。',
     'There are no nominations yet. Ask owners to hand in a paper form.',
   ),
-  published: said('名单已经公布。', 'The list is published.'),
-  differs: said(
+  published: bilingual('名单已经公布。', 'The list is published.'),
+  differs: bilingual(
     '公布以后候选人有变动。名单要重新公布，公示从头算。',
     'The candidates have changed. You must publish the list again, which restarts the display period.',
   ),
-  fixed: said(
+  fixed: bilingual(
     '会议已经公告，候选人名单不能再改。本人书面退出的，仍然要在这里记下。',
     'The meeting is announced, so the list of candidates is fixed. Withdrawals on paper are still recorded here.',
   ),
-  cancelled: said('这次表决已经取消，报名不再审查。', 'This poll was cancelled; nominations are no longer reviewed.'),
-  review: said('审查下一份', 'Review the next one'),
-  toList: said('候选人名单：排顺序、公布', 'Order and publish the candidates'),
-  seeList: said('候选人名单', 'List of candidates'),
-  blankForm: said('空白报名表', 'Blank nomination form'),
-  paper: said('录入纸质报名', 'Enter a paper form'),
-  all: said('全部报名', 'All nominations'),
-  listLooks: said(
+  cancelled: bilingual('这次表决已经取消，报名不再审查。', 'This poll was cancelled; nominations are no longer reviewed.'),
+  review: bilingual('审查下一份', 'Review the next one'),
+  toList: bilingual('候选人名单：排顺序、公布', 'Order and publish the candidates'),
+  seeList: bilingual('候选人名单', 'List of candidates'),
+  blankForm: bilingual('空白报名表', 'Blank nomination form'),
+  paper: bilingual('录入纸质报名', 'Enter a paper form'),
+  all: bilingual('全部报名', 'All nominations'),
+  listLooks: bilingual(
     '谁看过这里的姓名、打开过哪份报名，系统都会记下。',
     'Viewing these names or opening a form is logged.',
   ),
-  looks: said(
+  looks: bilingual(
     '打开一份会看到报名表和照片，系统会记下是谁、什么时候看的。',
     'Opening a nomination shows its form and photo. Your access is logged.',
   ),
-  number: said('编号', 'No.'),
-  name: said('姓名', 'Name'),
-  unseen: said('打开后显示', 'shown once opened'),
-  standing: said('现在', 'Status'),
-  awaits: said('等本人同意', 'awaiting consent'),
-  mineDone: said('您做完了，等同事', 'reviewed by you; awaiting a colleague'),
-  origin: said('怎么报名的', 'Type'),
-  since: said('报名时间', 'Submitted'),
-  look: said('打开', 'Open'),
-  tooLateToStrike: said(
+  number: bilingual('编号', 'No.'),
+  name: bilingual('姓名', 'Name'),
+  unseen: bilingual('打开后显示', 'shown once opened'),
+  standing: bilingual('现在', 'Status'),
+  awaits: bilingual('等本人同意', 'awaiting consent'),
+  mineDone: bilingual('您做完了，等同事', 'reviewed by you; awaiting a colleague'),
+  origin: bilingual('怎么报名的', 'Type'),
+  since: bilingual('报名时间', 'Submitted'),
+  look: bilingual('打开', 'Open'),
+  tooLateToStrike: bilingual(
     '投票已经截止，不能再登记退出或除名。当选的人不能任职的，等结果生效，到“业委会”登记离任。',
     'Voting has ended, so candidates can no longer be struck off. If a winner cannot serve, record their departure under “Committee” once the result is final.',
   ),
-  keys: said(
+  keys: bilingual(
     '也可以用键盘：按 J 到下一份，按 K 到上一份，按回车打开。',
     'Press J for the next nomination, K for the previous one, and Enter to open it.',
   ),
 
-  gate: said(
+  gate: bilingual(
     '这份报名有个人资料。打开以后，系统会记下是您看的。',
     'This nomination contains personal data. Your access will be logged.',
   ),
-  open: said('打开报名表', 'Open the form'),
-  back: said('全部报名', 'All nominations'),
-  next: said('下一份要审查的', 'Next to review'),
-  erased: said(
+  open: bilingual('打开报名表', 'Open the form'),
+  back: bilingual('全部报名', 'All nominations'),
+  next: bilingual('下一份要审查的', 'Next to review'),
+  erased: bilingual(
     '本人在公布以前退出，资料已经删除。',
     'The nominee withdrew before anything was published, and the data were erased.',
   ),
-  publicPart: said('通过以后会公开', 'Becomes public once accepted'),
-  namesakesFlat: said(
+  publicPart: bilingual('通过以后会公开', 'Becomes public once accepted'),
+  namesakesFlat: bilingual(
     '有同名的候选人时，为了分清是谁，单元或房号也会公开。',
     'If candidates share a name, their stairwell or flat is published to tell them apart.',
   ),
-  privatePart: said('只给审查的人看', 'Visible only to reviewers'),
-  photo: said('照片', 'Photo'),
-  noPhoto: said('还没有照片', 'No photo yet'),
-  born: said('出生', 'Born'),
-  phone: said('手机', 'Phone'),
-  unit: said('房号', 'Flat'),
-  education: said('文化程度', 'Education'),
-  sex: said('性别', 'Sex'),
-  check: said('请留意', 'Please check'),
-  nothing: said('表上没有要特别核对的地方。', 'Nothing in the form stands out.'),
-  phoneWasChanged: said(
+  privatePart: bilingual('只给审查的人看', 'Visible only to reviewers'),
+  photo: bilingual('照片', 'Photo'),
+  noPhoto: bilingual('还没有照片', 'No photo yet'),
+  born: bilingual('出生', 'Born'),
+  phone: bilingual('手机', 'Phone'),
+  unit: bilingual('房号', 'Flat'),
+  education: bilingual('文化程度', 'Education'),
+  sex: bilingual('性别', 'Sex'),
+  check: bilingual('请留意', 'Please check'),
+  nothing: bilingual('表上没有要特别核对的地方。', 'Nothing in the form stands out.'),
+  phoneWasChanged: bilingual(
     '工作人员改过本人的手机号，请另外核对是不是本人。',
     'Staff changed this person’s phone number. Confirm their identity another way.',
   ),
-  otherSubmission: said(
+  otherSubmission: bilingual(
     '这位业主名下还有别的报名或报名表，可能有人冒名。请把这一份给本人看，问清哪一份是本人交的。不是本人交的，不要通过。',
     'There is another nomination or form in this owner’s name, so one may be forged. Show this one to the owner and ask which is theirs. Accept only that one.',
   ),
-  saysYes: said('本人写明：', 'Stated on the form: '),
-  holds: said('本人现在担任工作，要先退出才能参选：', 'Must give up this role before standing: '),
-  sameName: said(
+  saysYes: bilingual('本人写明：', 'Stated on the form: '),
+  holds: bilingual('本人现在担任工作，要先退出才能参选：', 'Must give up this role before standing: '),
+  sameName: bilingual(
     '工作人员里有同名的人，请核对是不是同一个人：',
     'A staff member has the same name. Check whether it is the same person: ',
   ),
 
-  identity: said('1 核对本人', '1 Identity'),
-  byCode: said('本人手机收到过验证码，不用再看证件。', 'Identity was confirmed by SMS code, so no document is needed.'),
-  byDocument: said(
+  identity: bilingual('1 核对本人', '1 Identity'),
+  byCode: bilingual('本人手机收到过验证码，不用再看证件。', 'Identity was confirmed by SMS code, so no document is needed.'),
+  byDocument: bilingual(
     '要有两位同事看过本人和证件原件，才能通过。录入报名表时看过的也算。',
     'Two staff members must see the person and their original ID before acceptance. A check made when entering the form counts.',
   ),
-  sawIt: said('看过证件的：', 'Document seen by: '),
-  nobodySaw: said('还没有同事看过证件。', 'Nobody has checked the nominee’s ID yet.'),
-  compareReceipt: said(
+  sawIt: bilingual('看过证件的：', 'Document seen by: '),
+  nobodySaw: bilingual('还没有同事看过证件。', 'Nobody has checked the nominee’s ID yet.'),
+  compareReceipt: bilingual(
     '别人也能冒名交表。请本人报出回执编号，应当是：',
     'Anyone could have sent this form. Ask the person for their receipt number. It must be: ',
   ),
-  dismissed: said('退回的原因：', 'Dismissed because: '),
+  dismissed: bilingual('退回的原因：', 'Dismissed because: '),
 
-  reviews: said('2 审查', '2 Review'),
-  rule: said(
+  reviews: bilingual('2 审查', '2 Review'),
+  rule: bilingual(
     '两位同事意见相同，就有结论；意见不同，由第三位决定。参选人和推荐人不参加审查。',
     'Two reviewers must agree; if they disagree, a third decides. Nominees and those who recommended them cannot review.',
   ),
-  noReview: said('还没有同事审查。', 'Nobody has reviewed it yet.'),
-  hidden: said(
+  noReview: bilingual('还没有同事审查。', 'Nobody has reviewed it yet.'),
+  hidden: bilingual(
     '已经有同事审查过。写完您的意见，再看同事的。',
     'A colleague has reviewed this nomination. You can read their review after submitting yours.',
   ),
-  verdict: said('符合候选人条件吗？', 'Does the nominee qualify?'),
-  accept: said('符合，通过', 'Yes, accept'),
-  acceptInPerson: said('看过本人和证件，通过', 'I saw the person and their ID: accept'),
-  rejectInPerson: said('看过本人和证件，不通过', 'I saw the person and their ID: reject'),
-  reject: said('不符合，不通过', 'No, reject'),
-  reasons: said('为什么不通过？本人能看到这些原因。', 'Why not? The nominee sees these reasons.'),
-  note: said('查到了什么（只有同事看到）', 'What you found (only colleagues see it)'),
-  noteHint: said(
+  verdict: bilingual('符合候选人条件吗？', 'Does the nominee qualify?'),
+  accept: bilingual('符合，通过', 'Yes, accept'),
+  acceptInPerson: bilingual('看过本人和证件，通过', 'I saw the person and their ID: accept'),
+  rejectInPerson: bilingual('看过本人和证件，不通过', 'I saw the person and their ID: reject'),
+  reject: bilingual('不符合，不通过', 'No, reject'),
+  reasons: bilingual('为什么不通过？本人能看到这些原因。', 'Why not? The nominee sees these reasons.'),
+  note: bilingual('查到了什么（只有同事看到）', 'What you found (only colleagues see it)'),
+  noteHint: bilingual(
     '例如：居委会 6 月 3 日书面答复，情况属实。',
     'For example: the residents’ committee confirmed this in writing on 3 June.',
   ),
-  noteNeeded: said('选了这个原因，要写明查到了什么。', 'This reason needs a note of what you found.'),
-  chooseReason: said('请至少选一个原因。', 'Please choose at least one reason.'),
-  fix: said('有的地方还没有填', 'Something is missing'),
-  give: said('记下：不通过', 'Record the rejection'),
-  addNote: said('写下查到的情况', 'Note what you found'),
-  given: said('您的意见已经记下。', 'Your review is recorded.'),
-  passes: said('通过', 'accept'),
-  fails: said('不通过', 'reject'),
-  waits: said('等另一位同事审查。', 'Waiting for a colleague’s review.'),
-  conclusion: said('结论：', 'Decided: '),
+  noteNeeded: bilingual('选了这个原因，要写明查到了什么。', 'This reason needs a note of what you found.'),
+  chooseReason: bilingual('请至少选一个原因。', 'Please choose at least one reason.'),
+  fix: bilingual('有的地方还没有填', 'Something is missing'),
+  give: bilingual('记下：不通过', 'Record the rejection'),
+  addNote: bilingual('写下查到的情况', 'Note what you found'),
+  given: bilingual('您的意见已经记下。', 'Your review is recorded.'),
+  passes: bilingual('通过', 'accept'),
+  fails: bilingual('不通过', 'reject'),
+  waits: bilingual('等另一位同事审查。', 'Waiting for a colleague’s review.'),
+  conclusion: bilingual('结论：', 'Decided: '),
 
-  stale: said(
+  stale: bilingual(
     '这份报名刚刚在别处改过。下面已经是最新的内容，您写的还在；请看一遍再提交。',
     'This nomination was just changed elsewhere. The latest version is shown, and what you wrote is still here. Check it and submit again.',
   ),
 
-  consent: said('1 本人同意', '1 Consent'),
-  consentHow: said(
+  consent: bilingual('1 本人同意', '1 Consent'),
+  consentHow: bilingual(
     '别人推荐的，要本人同意。本人可以在公开页或“我家”里收验证码同意，也可以在纸上签字，由您录入。',
     'A recommended person must consent. They can use an SMS code on the public page or in My Home, or sign a paper form for you to enter.',
   ),
-  consentOnlyOnPaper: said(
+  consentOnlyOnPaper: bilingual(
     '别人推荐的，要本人在纸质报名表上签字同意，由您录入。',
     'A recommended person must consent by signing a paper form, which you then enter.',
   ),
-  consentPaper: said('录入本人签字的报名表', 'Enter the form that the nominee signed'),
-  consentSave: said('记下：本人同意，我看过证件', 'Record consent and ID check'),
-  consented: said('本人同意已经记下。', 'The consent is recorded.'),
+  consentPaper: bilingual('录入本人签字的报名表', 'Enter the form that the nominee signed'),
+  consentSave: bilingual('记下：本人同意，我看过证件', 'Record consent and ID check'),
+  consented: bilingual('本人同意已经记下。', 'The consent is recorded.'),
 
-  more: said('换照片、重新审查、退出或去世', 'Photo, new review, withdrawal or death'),
-  newPhoto: said('换照片', 'Replace the photo'),
-  addPhoto: said('加照片', 'Add a photo'),
-  photoVoids: said('换照片以后，做过的审查作废，要重新审查。', 'Changing the photo restarts the review.'),
-  photoTaken: said('照片已经存好。', 'The photo has been saved.'),
-  reopen: said('重新审查', 'Review it again'),
-  reopenMeans: said(
+  more: bilingual('换照片、重新审查、退出或去世', 'Photo, new review, withdrawal or death'),
+  newPhoto: bilingual('换照片', 'Replace the photo'),
+  addPhoto: bilingual('加照片', 'Add a photo'),
+  photoVoids: bilingual('换照片以后，做过的审查作废，要重新审查。', 'Changing the photo restarts the review.'),
+  photoTaken: bilingual('照片已经存好。', 'The photo has been saved.'),
+  reopen: bilingual('重新审查', 'Review it again'),
+  reopenMeans: bilingual(
     '做过的审查全部作废，从头再审。公示异议成立，或者发现了新情况，才需要这样做。',
     'This discards all reviews and starts again. Do this only if an objection was upheld or new facts have emerged.',
   ),
-  reopenList: said(
+  reopenList: bilingual(
     '名单已经公布：审查完要重新公布，公示从头算。',
     'The list has already been published. You must publish it again afterwards, which restarts the display period.',
   ),
-  reopened: said('已经重新开始审查。', 'The review has been restarted.'),
-  withdraw: said('记下书面退出', 'Record a withdrawal'),
-  withdrawMeans: said(
+  reopened: bilingual('已经重新开始审查。', 'The review has been restarted.'),
+  withdraw: bilingual('记下书面退出', 'Record a withdrawal'),
+  withdrawMeans: bilingual(
     '只在本人交来签了字的退出说明时做。记下以后不能恢复。',
     'Do this only if the nominee has handed in a signed withdrawal. It cannot be undone.',
   ),
-  withdrawErases: said(
+  withdrawErases: bilingual(
     '还没有公布过的，报名表和照片马上删除。',
     'If the nomination has not been published, its form and photo are erased immediately.',
   ),
-  withdrawBallot: said(
+  withdrawBallot: bilingual(
     '会议已经公告：名字仍在选票上，公告栏会说明已经退出。',
     'The meeting has been announced, so the name stays on the ballot. The notice board will show that the candidate withdrew.',
   ),
-  withdrawn: said('退出已经记下。', 'The withdrawal is recorded.'),
-  withdrawalWaits: said(
+  withdrawn: bilingual('退出已经记下。', 'The withdrawal is recorded.'),
+  withdrawalWaits: bilingual(
     '一位同事记下了书面退出。另一位也记下以后才生效。',
     'One colleague has recorded a written withdrawal. It takes effect when a second colleague records it.',
   ),
-  onlyNominee: said(
+  onlyNominee: bilingual(
     '本人用手机报的名，退出和换照片由本人在公开页上做。',
     'The nominee applied online, so only they can withdraw or change their photo. They can do both on the poll’s public page.',
   ),
-} satisfies Record<string, Said>;
+} satisfies Record<string, Bilingual>;
 
 /** The form's questions, worded for staff. */
-export const STATEMENTS: Readonly<Record<Statement, Said>> = {
-  serves_property_company: said('在本小区物业企业任职吗', 'Works for the property company?'),
-  owes_property_fee: said('欠缴物业费吗', 'Owes property fees?'),
-  owes_maintenance_fund: said('欠缴维修资金吗', 'Owes maintenance fund contributions?'),
-  illegal_building: said('有违法搭建吗', 'Has built illegally?'),
-  dishonest_or_convicted: said(
+export const STATEMENTS: Readonly<Record<Statement, Bilingual>> = {
+  serves_property_company: bilingual('在本小区物业企业任职吗', 'Works for the property company?'),
+  owes_property_fee: bilingual('欠缴物业费吗', 'Owes property fees?'),
+  owes_maintenance_fund: bilingual('欠缴维修资金吗', 'Owes maintenance fund contributions?'),
+  illegal_building: bilingual('有违法搭建吗', 'Has built illegally?'),
+  dishonest_or_convicted: bilingual(
     '是失信被执行人，或受过刑事处罚吗',
     'Listed as a court judgment defaulter, or convicted of a crime?',
   ),
 };
 
-export const ORIGINS: Readonly<Record<NominationOrigin, Said>> = {
-  self_nominated: said('自荐', 'self-nominated'),
-  owners: said('业主推荐', 'by other owners'),
-  body: said('居委会、街道推荐', 'by a public body'),
+export const ORIGINS: Readonly<Record<NominationOrigin, Bilingual>> = {
+  self_nominated: bilingual('自荐', 'self-nominated'),
+  owners: bilingual('业主推荐', 'by other owners'),
+  body: bilingual('居委会、街道推荐', 'by a public body'),
 };
 
 /** Returns a nomination's status for staff, who see "awaiting consent" where the nominee is asked for their consent. */
-export const formatNominationStatus = ({ standing }: { readonly standing: string }): Said =>
-  standing === 'awaits_consent' ? T.awaits : (STANDINGS[standing] ?? T.standing);
+export const formatNominationStatus = ({ standing }: { readonly standing: string }): Bilingual =>
+  standing === 'awaits_consent' ? TEXTS.awaits : (STANDINGS[standing] ?? TEXTS.standing);
 
 /** Warnings for reviewers about nominees who have served on the current committee. */
 export const SEAT_REMARKS = {
-  sitting: said(
+  sitting: bilingual(
     '本人是在任委员，不能参加补选。请选“不通过”，理由选“不符合议事规则或地方规定”，并写明“在任委员”。',
     'This is a sitting member, who cannot stand in a by-election. Reject the nomination as excluded by local rule, and note why.',
   ),
-  recalled: said(
+  recalled: bilingual(
     '本人在本届被业主大会罢免过。请对照议事规则，看能不能再参选。',
     'The assembly recalled this person in this term. See whether the community’s rules let them stand.',
   ),
-  sold_flat: said(
+  sold_flat: bilingual(
     '本人因为卖房离开了业委会。请核对现在还是不是业主。',
     'This person left the committee on selling their flat. Check that they are still an owner.',
   ),

@@ -2,14 +2,14 @@
 /** Uploads photos of several notice boards. The user assigns a location to each, and they are sent one at a time. */
 import { computed, onBeforeUnmount, ref } from 'vue';
 import { randomKey, useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import { t } from '../../i18n/index.ts';
 import { prepared } from '../../public/parts/photo.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
-import { W } from '../words.ts';
+import { DESK_TEXTS } from '../words.ts';
 import { matchPlaces } from './match.ts';
 import { sendPosting, type Board } from './posting.ts';
-import { sendPhotos, T } from './words.ts';
+import { sendPhotos, TEXTS } from './words.ts';
 
 const { files, boards } = defineProps<{ files: readonly File[]; boards: readonly Board[] }>();
 const emit = defineEmits<{ close: [] }>();
@@ -48,15 +48,15 @@ const sendAll = (): Promise<void> =>
 </script>
 
 <template>
-  <DialogFrame :heading="say(T.batch)" :hint="say(T.batchCheck)" :stays="sending" wide @close="$emit('close')">
+  <DialogFrame :heading="t(TEXTS.batch)" :hint="t(TEXTS.batchCheck)" :stays="sending" wide @close="$emit('close')">
     <ul class="batch">
       <li v-for="photo in photos" :key="photo.picture">
-        <img :src="photo.picture" :alt="say(T.photoOfNotice)" loading="lazy" />
+        <img :src="photo.picture" :alt="t(TEXTS.photoOfNotice)" loading="lazy" />
         <p v-if="photo.sent" class="is-good" lang="zh-CN">✓ {{ photo.place }}</p>
         <label v-else class="field">
           <small>{{ photo.file.name }}</small>
           <select v-model="photo.place" :disabled="sending">
-            <option value="">{{ say(T.skip) }}</option>
+            <option value="">{{ t(TEXTS.skip) }}</option>
             <option v-for="place in places" :key="place" lang="zh-CN">{{ place }}</option>
           </select>
         </label>
@@ -65,9 +65,9 @@ const sendAll = (): Promise<void> =>
     <FormProblem :problem="problem" />
     <div class="actions">
       <button type="button" class="button main" :disabled="sending || pendingPhotos.length === 0" @click="sendAll">{{
-        say(sending ? T.sending : sendPhotos(pendingPhotos.length))
+        t(sending ? TEXTS.sending : sendPhotos(pendingPhotos.length))
       }}</button>
-      <button type="button" class="button" :disabled="sending" @click="$emit('close')">{{ say(W.cancel) }}</button>
+      <button type="button" class="button" :disabled="sending" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
     </div>
   </DialogFrame>
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Says why a notice must not be posted, and links to what to do instead. */
-import { say } from '../../base/lang.ts';
+import { t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
 import type { Detour } from './outdated.ts';
 
@@ -9,7 +9,7 @@ defineProps<{ community: string; poll: string; detour: Detour }>();
 
 <template>
   <p class="panel warn">
-    {{ say(detour.reason) }}
-    <RouterLink class="small-button" :to="linkTo(detour.path, community, poll)">{{ say(detour.action) }}</RouterLink>
+    {{ t(detour.reason) }}
+    <RouterLink class="small-button" :to="linkTo(detour.path, community, poll)">{{ t(detour.action) }}</RouterLink>
   </p>
 </template>

@@ -5,13 +5,13 @@
  */
 import { computed, nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { useRouter } from 'vue-router';
-import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { lang, say } from '../../base/lang.ts';
 import { findPart } from '../../base/notice.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
+import type { Schema } from '../../base/query.ts';
+import { locale, t } from '../../i18n/index.ts';
 import { api, read, readVersion, type Versioned } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { linkTo } from '../link.ts';
@@ -22,7 +22,7 @@ import NoticeText from '../parts/NoticeText.vue';
 import StaleNote from '../parts/StaleNote.vue';
 import { tell } from '../told.ts';
 import { loadWork } from '../work.ts';
-import { W } from '../words.ts';
+import { DESK_TEXTS } from '../words.ts';
 import { shareAnswers } from './answers.ts';
 import { listLikelyMistakes } from './doubts.ts';
 import { freeze } from './freeze.ts';
@@ -30,7 +30,7 @@ import FreezeDialog from './FreezeDialog.vue';
 import GapFields from './GapFields.vue';
 import { fillPlaceholders, listPlaceholders } from './gaps.ts';
 import { GAP, listWarnings, replaceDates, formatToday, splitPlaces } from './known.ts';
-import { PARTS, T } from './words.ts';
+import { PARTS, TEXTS } from './words.ts';
 
 type Notice = Schema<'Notice'>;
 
@@ -119,7 +119,7 @@ function findError(pointer: string, current: string, before: string | undefined)
   const found = saved.value.value.missing.filter(
     (fault) => fault.pointer === pointer && fault.code !== 'part_unfinished',
   );
-  return found.map((fault) => (lang.value === 'zh' ? fault.text : fault.english)).join(' ');
+  return found.map((fault) => (locale.value === 'zh' ? fault.text : fault.english)).join(' ');
 }
 
 const findPartError = (index: number): string =>
@@ -229,7 +229,7 @@ function onFinalised(): void {
   localDraft.clear();
   void loadWork();
   emit('frozen');
-  tell(T.frozenNow);
+  tell(TEXTS.frozenNow);
 }
 
 const discarding = ref(false);
@@ -247,19 +247,19 @@ const discard = (): Promise<void> =>
     localDraft.clear();
     void loadWork();
     await router.replace(linkTo('notices', community, poll));
-    tell(T.discarded);
+    tell(TEXTS.discarded);
   });
 </script>
 
 <template>
   <div class="grid drafting">
     <form ref="form" class="card draft" novalidate @submit.prevent="saveDraft">
-      <h2 v-if="isUnfilled">{{ say(T.fillFirst) }}</h2>
-      <h2 v-else-if="hasErrors" class="is-warn">{{ say(T.incomplete) }}</h2>
-      <h2 v-else-if="doubts.length > 0" class="is-warn">{{ say(T.doubtful) }}</h2>
-      <h2 v-else-if="saved.value.warnings.length > 0" class="is-warn">{{ say(T.warned) }}</h2>
-      <h2 v-else class="is-good">✓ {{ say(T.filled) }}</h2>
-      <p v-if="gaps.length > 0" class="soft">{{ say(T.draftNote) }}</p>
+      <h2 v-if="isUnfilled">{{ t(TEXTS.fillFirst) }}</h2>
+      <h2 v-else-if="hasErrors" class="is-warn">{{ t(TEXTS.incomplete) }}</h2>
+      <h2 v-else-if="doubts.length > 0" class="is-warn">{{ t(TEXTS.doubtful) }}</h2>
+      <h2 v-else-if="saved.value.warnings.length > 0" class="is-warn">{{ t(TEXTS.warned) }}</h2>
+      <h2 v-else class="is-good">✓ {{ t(TEXTS.filled) }}</h2>
+      <p v-if="gaps.length > 0" class="soft">{{ t(TEXTS.draftNote) }}</p>
       <StaleNote
         v-if="theirs"
         :theirs="toTextLines(theirs.fields.parts, theirs.fields)"
@@ -268,21 +268,21 @@ const discard = (): Promise<void> =>
       />
       <FormProblem v-if="problem?.code !== 'stale'" :problem="problem" />
       <p v-for="fault in generalErrors" :key="fault.code" class="panel bad">{{
-        lang === 'zh' ? fault.text : fault.english
+        locale === 'zh' ? fault.text : fault.english
       }}</p>
-      <p v-if="isVoting && datesError" class="panel bad">{{ say(T.redo) }}</p>
+      <p v-if="isVoting && datesError" class="panel bad">{{ t(TEXTS.redo) }}</p>
       <p v-for="warning in listWarnings(saved.value)" :key="warning" class="panel warn">{{ warning }}</p>
       <p v-if="findPart(parts, 'date') !== today" class="panel"
-        >{{ say(T.oldDate) }}
-        <button type="button" class="small-button" @click="setDateToToday">{{ say(T.today) }}</button></p
+        >{{ t(TEXTS.oldDate) }}
+        <button type="button" class="small-button" @click="setDateToToday">{{ t(TEXTS.today) }}</button></p
       >
 
       <GapFields v-model="localDraft.fields.values" :gaps="gaps" :marks-empty="isIncomplete" />
-      <p v-for="doubt in doubts" :key="doubt.en" class="panel warn">{{ say(doubt) }}</p>
+      <p v-for="doubt in doubts" :key="doubt.en" class="panel warn">{{ t(doubt) }}</p>
       <TextField
         v-model="fields.places"
-        :label="say(T.places)"
-        :hint="say(T.placesHint)"
+        :label="t(TEXTS.places)"
+        :hint="t(TEXTS.placesHint)"
         :lines="Math.min(6, places.length + 2)"
         :most="30000"
         :wrong="placesError"
@@ -290,27 +290,27 @@ const discard = (): Promise<void> =>
 
       <FoldPart
         v-if="hasDays"
-        :title="say(T.days)"
+        :title="t(TEXTS.days)"
         :open="
           needsDates ||
           saved.value.warnings.length > 0 ||
           saved.value.missing.some(({ pointer }) => pointer === '/window')
         "
       >
-        <fieldset class="field days" :class="{ wrong: datesError }" :aria-label="say(T.days)">
-          <p class="hint">{{ say(T.daysChange) }}</p>
-          <label>{{ say(T.from) }} <input v-model="fields.from" type="date" /></label>
-          <label>{{ say(T.until) }} <input v-model="fields.until" type="date" :min="fields.from" /></label>
+        <fieldset class="field days" :class="{ wrong: datesError }" :aria-label="t(TEXTS.days)">
+          <p class="hint">{{ t(TEXTS.daysChange) }}</p>
+          <label>{{ t(TEXTS.from) }} <input v-model="fields.from" type="date" /></label>
+          <label>{{ t(TEXTS.until) }} <input v-model="fields.until" type="date" :min="fields.from" /></label>
           <p v-if="datesError" class="complaint">✗ {{ datesError }}</p>
         </fieldset>
       </FoldPart>
-      <p v-if="own.value.kind === 'group_formed'" class="panel">{{ say(T.checkGroup) }}</p>
-      <FoldPart :title="say(T.reword)" :open="hadPartError">
+      <p v-if="own.value.kind === 'group_formed'" class="panel">{{ t(TEXTS.checkGroup) }}</p>
+      <FoldPart :title="t(TEXTS.reword)" :open="hadPartError">
         <TextField
           v-for="(part, index) in fields.parts"
           :key="part.part"
           v-model="part.text"
-          :label="say(PARTS[part.part] ?? T.text)"
+          :label="t(PARTS[part.part] ?? TEXTS.text)"
           :lines="SINGLE_LINE_PARTS.includes(part.part) ? 1 : Math.max(2, countRows(part.text))"
           :most="SINGLE_LINE_PARTS.includes(part.part) ? 200 : 20000"
           :wrong="findPartError(index)"
@@ -318,20 +318,20 @@ const discard = (): Promise<void> =>
       </FoldPart>
 
       <div class="actions kept">
-        <p v-if="canFinalise" class="small"><strong>{{ say(T.freezeForever) }}</strong> {{ say(T.freezePublic) }}</p>
-        <p v-else class="soft">{{ say(T.chairOnly) }}</p>
+        <p v-if="canFinalise" class="small"><strong>{{ t(TEXTS.freezeForever) }}</strong> {{ t(TEXTS.freezePublic) }}</p>
+        <p v-else class="soft">{{ t(TEXTS.chairOnly) }}</p>
         <button v-if="canFinalise" type="button" class="button main" :disabled="sending" @click="finalise">{{
-          say(T.check)
+          t(TEXTS.check)
         }}</button>
         <button type="submit" class="button" :class="{ main: !canFinalise }" :disabled="sending">{{
-          say(T.save)
+          t(TEXTS.save)
         }}</button>
-        <button type="button" class="small-button" @click="discarding = true">{{ say(T.discard) }}</button>
-        <span role="status"><template v-if="isSaved">✓ {{ say(T.saved) }}</template></span>
+        <button type="button" class="small-button" @click="discarding = true">{{ t(TEXTS.discard) }}</button>
+        <span role="status"><template v-if="isSaved">✓ {{ t(TEXTS.saved) }}</template></span>
       </div>
     </form>
     <div class="draft-preview">
-      <h2>{{ say(W.noticePreview) }}</h2>
+      <h2>{{ t(DESK_TEXTS.noticePreview) }}</h2>
       <NoticeText
         :kind="own.value.kind"
         :parts="parts"
@@ -352,12 +352,12 @@ const discard = (): Promise<void> =>
     @close="goBack"
     @done="onFinalised"
   />
-  <DialogFrame v-if="discarding" :heading="say(T.discard)" @close="discarding = false">
-    <p>{{ say(T.discardAsk) }}</p>
+  <DialogFrame v-if="discarding" :heading="t(TEXTS.discard)" @close="discarding = false">
+    <p>{{ t(TEXTS.discardAsk) }}</p>
     <FormProblem :problem="problem" />
     <div class="actions">
-      <button type="button" class="button danger" :disabled="sending" @click="discard">{{ say(T.discard) }}</button>
-      <button type="button" class="button" @click="discarding = false">{{ say(W.cancel) }}</button>
+      <button type="button" class="button danger" :disabled="sending" @click="discard">{{ t(TEXTS.discard) }}</button>
+      <button type="button" class="button" @click="discarding = false">{{ t(DESK_TEXTS.cancel) }}</button>
     </div>
   </DialogFrame>
 </template>

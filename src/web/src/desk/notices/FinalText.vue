@@ -1,15 +1,15 @@
 <script setup lang="ts">
 /** Shows the text of a final notice, with a button for drafting a correction. */
 import { useRouter } from 'vue-router';
-import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
 import NoticeText from '../parts/NoticeText.vue';
 import { draftNotice } from './begin.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community, notice } = defineProps<{ community: string; notice: Schema<'Notice'>; canEdit: boolean }>();
 const router = useRouter();
@@ -24,15 +24,15 @@ const draftCorrection = (): Promise<void> =>
 </script>
 
 <template>
-  <FoldPart :title="say(T.text)">
+  <FoldPart :title="t(TEXTS.text)">
     <NoticeText :kind="notice.kind" :parts="notice.parts" :relayed-by="notice.relayed_by" />
   </FoldPart>
   <p v-if="!canEdit"
-    ><a :href="`/api/v1/public/notices/${notice.digest}/print`" target="_blank" rel="noopener">{{ say(T.print) }}</a></p
+    ><a :href="`/api/v1/public/notices/${notice.digest}/print`" target="_blank" rel="noopener">{{ t(TEXTS.print) }}</a></p
   >
-  <FoldPart v-else :title="say(T.mistake)">
-    <p>{{ say(T.mistakeNote) }}</p>
+  <FoldPart v-else :title="t(TEXTS.mistake)">
+    <p>{{ t(TEXTS.mistakeNote) }}</p>
     <FormProblem :problem="problem" />
-    <button type="button" class="button" :disabled="sending" @click="draftCorrection">{{ say(T.correct) }}</button>
+    <button type="button" class="button" :disabled="sending" @click="draftCorrection">{{ t(TEXTS.correct) }}</button>
   </FoldPart>
 </template>

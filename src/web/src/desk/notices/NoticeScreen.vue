@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** Shows one notice, either as a draft to edit or as a final notice to print, post and photograph. */
 import { computed } from 'vue';
-import { ask } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
+import { useQuery } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { isReplaced, loadCurrentDigests } from '../../public/notices/replaced.ts';
 import { nameKind } from '../../public/notices/words.ts';
 import { api, read, readVersion } from '../client.ts';
@@ -18,7 +18,7 @@ import PostingPart from './PostingPart.vue';
 import './notices.css';
 import { explainReplaced, findCandidateListProblem } from './outdated.ts';
 import { mayPost } from './posting.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community, poll, notice } = defineProps<{ community: string; poll: string; notice: string }>();
 const path = { community, poll };
@@ -26,7 +26,7 @@ const context = usePlace();
 const roles = computed(() => rolesIn(context.community.value));
 const canEdit = computed(() => isInGroup(context.community.value));
 
-const noticeQuery = ask(async () => {
+const noticeQuery = useQuery(async () => {
   const [versionedNotice, pollDetails] = await Promise.all([
     readVersion(
       api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', {
@@ -42,12 +42,12 @@ const noticeQuery = ask(async () => {
   const isCurrentList = versionedNotice.value.kind === 'candidates' && pollDetails.state === 'candidates_published';
   if (!isCurrentMeeting && !isCurrentList) return { versionedNotice, pollDetails, due: undefined, detour: undefined };
 
-  const road = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/road', { params: { path } }));
+  const timeline = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/road', { params: { path } }));
   return {
     versionedNotice,
     pollDetails,
-    due: findMeetingNoticeDeadline(pollDetails, road),
-    detour: findCandidateListProblem(road),
+    due: findMeetingNoticeDeadline(pollDetails, timeline),
+    detour: findCandidateListProblem(timeline),
   };
 });
 
@@ -61,12 +61,12 @@ async function showSteps(): Promise<void> {
 </script>
 
 <template>
-  <p class="back"><RouterLink :to="linkTo('notices', community, poll)">← {{ say(T.back) }}</RouterLink></p>
+  <p class="back"><RouterLink :to="linkTo('notices', community, poll)">← {{ t(TEXTS.back) }}</RouterLink></p>
   <AskedPart v-slot="{ value: { versionedNotice, pollDetails, due, detour } }" :asked="noticeQuery">
-    <h1>{{ say(nameKind(versionedNotice.value.kind, versionedNotice.value.delivery)) }}</h1>
+    <h1>{{ t(nameKind(versionedNotice.value.kind, versionedNotice.value.delivery)) }}</h1>
     <template v-if="detour">
       <DetourPanel :community="community" :poll="poll" :detour="detour" />
-      <FoldPart v-if="versionedNotice.value.digest" :title="say(T.record)">
+      <FoldPart v-if="versionedNotice.value.digest" :title="t(TEXTS.record)">
         <PostingPart
           :community="community"
           :poll="pollDetails"

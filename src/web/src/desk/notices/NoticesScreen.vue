@@ -3,21 +3,20 @@
 import { Megaphone } from 'lucide';
 import { computed } from 'vue';
 import { useRouter } from 'vue-router';
-import { said, type Said } from '../../audit/said.ts';
-import { ask, type Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
 import { serviceNow } from '../../base/service.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { isReplaced, loadCurrentDigests } from '../../public/notices/replaced.ts';
 import { nameKind } from '../../public/notices/words.ts';
 import { dayNamed, moment } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
-import { isUnposted } from '../road/warnings.ts';
+import { isUnposted } from '../timeline/warnings.ts';
 import { isInGroup, usePlace } from '../work.ts';
 import { draftNotice } from './begin.ts';
 import DetourPanel from './DetourPanel.vue';
@@ -25,7 +24,7 @@ import { findMeetingNoticeDeadline } from './due.ts';
 import { KINDS, getNoticeTiming, type Kind } from './kinds.ts';
 import './notices.css';
 import { explainReplaced, findCandidateListProblem } from './outdated.ts';
-import { describePostingDeadline, missingParts, missingPlaces, postedAt, T } from './words.ts';
+import { describePostingDeadline, missingParts, missingPlaces, postedAt, TEXTS } from './words.ts';
 
 type Notice = Schema<'Notice'>;
 
@@ -35,8 +34,8 @@ const context = usePlace();
 const canEdit = computed(() => isInGroup(context.community.value));
 const router = useRouter();
 
-const screenQuery = ask(async () => {
-  const [pollDetails, { items }, road] = await Promise.all([
+const screenQuery = useQuery(async () => {
+  const [pollDetails, { items }, timeline] = await Promise.all([
     read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })),
     read(api.GET('/api/v1/communities/{community}/polls/{poll}/notices', { params: { path, query: { limit: 200 } } })),
     read(api.GET('/api/v1/communities/{community}/polls/{poll}/road', { params: { path } })),
@@ -56,16 +55,16 @@ const screenQuery = ask(async () => {
     pollDetails,
     notices,
     digests: await loadCurrentDigests(pollDetails),
-    warnings: road.warnings,
-    due: findMeetingNoticeDeadline(pollDetails, road),
-    detour: findCandidateListProblem(road),
+    warnings: timeline.warnings,
+    due: findMeetingNoticeDeadline(pollDetails, timeline),
+    detour: findCandidateListProblem(timeline),
   };
 });
 
 /** A row of the list, for either an existing notice or one that could be written. */
 interface NoticeRow {
   readonly kind: Kind | undefined;
-  readonly name: Said;
+  readonly name: Bilingual;
   readonly notice?: Notice;
   readonly time: ReturnType<typeof getNoticeTiming>;
 }
@@ -95,7 +94,7 @@ const rows = computed((): readonly NoticeRow[] => {
 
   const corrections = notices
     .filter((notice) => notice.kind === 'correction')
-    .map((notice): NoticeRow => ({ kind: undefined, name: T.corrects, notice, time: 'now' }));
+    .map((notice): NoticeRow => ({ kind: undefined, name: TEXTS.corrects, notice, time: 'now' }));
   return [...standardRows, ...corrections];
 });
 
@@ -138,11 +137,11 @@ const optionalRows = computed(() =>
   canEdit.value ? rows.value.filter((row) => !row.notice && !needsAction(row) && !isOnHold(row.kind?.kind)) : [],
 );
 
-function describeStatus(notice: Notice): Said {
+function describeStatus(notice: Notice): Bilingual {
   if (isReplaced(notice, screenQuery.value?.digests)) return explainReplaced(notice.kind).reason;
   if (notice.kind === 'candidates' && screenQuery.value?.detour) return screenQuery.value.detour.reason;
 
-  if (!notice.digest) return notice.missing.length > 0 ? missingParts(notice.missing.length) : T.ready;
+  if (!notice.digest) return notice.missing.length > 0 ? missingParts(notice.missing.length) : TEXTS.ready;
   const missing = notice.hung?.missing.length ?? 0;
   if (missing > 0) return missingPlaces(missing);
 
@@ -151,7 +150,7 @@ function describeStatus(notice: Notice): Said {
   );
   if (late) return late.words;
   const posted = postedAt(moment(notice.hung?.since ?? ''));
-  return said(`✓ ${posted.zh}`, `✓ ${posted.en}`);
+  return bilingual(`✓ ${posted.zh}`, `✓ ${posted.en}`);
 }
 
 const linkOf = (notice: Notice): string => linkTo(`notices/${notice.id}`, community, poll);
@@ -165,27 +164,27 @@ const createDraft = (kind: string): Promise<void> =>
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.heading) }}</h1>
+  <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
   <FormProblem :problem="problem" />
   <AskedPart v-slot="{ value: { due, detour } }" :asked="screenQuery">
     <section class="card">
-      <h2>{{ say(T.now) }}</h2>
+      <h2>{{ t(TEXTS.now) }}</h2>
       <DetourPanel v-if="detour" :community="community" :poll="poll" :detour="detour" />
-      <p v-else-if="pendingRows.length === 0">{{ cancelled ? say(T.cancelled) : `✓ ${say(T.nothing)}` }}</p>
+      <p v-else-if="pendingRows.length === 0">{{ cancelled ? t(TEXTS.cancelled) : `✓ ${t(TEXTS.nothing)}` }}</p>
       <template v-if="isRound">
-        <p>{{ say(T.togetherNote) }}</p>
+        <p>{{ t(TEXTS.togetherNote) }}</p>
         <RouterLink class="button main" :to="linkTo(`notices/write/${dueKinds.join(',')}`, community, poll)">{{
-          say(T.together)
+          t(TEXTS.together)
         }}</RouterLink>
       </template>
       <ul class="list">
         <li v-for="(row, index) in pendingRows" :key="row.notice?.id ?? row.kind?.kind">
           <span class="tile warn minor"><AppIcon :icon="Megaphone" /></span>
           <div class="grow">
-            <strong>{{ say(row.name) }}</strong>
-            <p>{{ row.notice ? say(describeStatus(row.notice)) : row.kind && say(row.kind.why) }}</p>
+            <strong>{{ t(row.name) }}</strong>
+            <p>{{ row.notice ? t(describeStatus(row.notice)) : row.kind && t(row.kind.why) }}</p>
             <strong v-if="row.kind?.kind === 'meeting' && due" class="is-warn small">{{
-              say(describePostingDeadline(dayNamed(due.day)))
+              t(describePostingDeadline(dayNamed(due.day)))
             }}</strong>
           </div>
           <RouterLink
@@ -194,7 +193,7 @@ const createDraft = (kind: string): Promise<void> =>
             :class="{ main: index === 0 && !isRound }"
             :to="linkOf(row.notice)"
             >{{
-              say(row.notice.digest ? T.hang : T.goOn)
+              t(row.notice.digest ? TEXTS.hang : TEXTS.goOn)
             }}</RouterLink
           >
           <button
@@ -205,27 +204,27 @@ const createDraft = (kind: string): Promise<void> =>
             :disabled="sending"
             @click="createDraft(row.kind!.kind)"
             >{{
-              say(row.time === 'past' ? T.late : T.write)
+              t(row.time === 'past' ? TEXTS.late : TEXTS.write)
             }}</button
           >
         </li>
       </ul>
-      <p v-if="!canEdit" class="soft">{{ say(T.onlyStaff) }}</p>
+      <p v-if="!canEdit" class="soft">{{ t(TEXTS.onlyStaff) }}</p>
     </section>
 
     <section v-if="written.length > 0" class="card">
-      <h2>{{ say(T.all) }}</h2>
-      <div class="scroll" tabindex="0" role="region" :aria-label="say(T.all)">
+      <h2>{{ t(TEXTS.all) }}</h2>
+      <div class="scroll" tabindex="0" role="region" :aria-label="t(TEXTS.all)">
         <table class="list">
           <thead>
             <tr
-              ><th>{{ say(T.notice) }}</th><th>{{ say(T.state) }}</th><td></td></tr
+              ><th>{{ t(TEXTS.notice) }}</th><th>{{ t(TEXTS.state) }}</th><td></td></tr
             >
           </thead>
           <tbody>
             <tr v-for="{ notice, kind, name, time } in written" :key="notice.id">
-              <td><RouterLink :to="linkOf(notice)">{{ say(name) }}</RouterLink></td>
-              <td>{{ say(describeStatus(notice)) }}</td>
+              <td><RouterLink :to="linkOf(notice)">{{ t(name) }}</RouterLink></td>
+              <td>{{ t(describeStatus(notice)) }}</td>
               <td>
                 <button
                   v-if="canEdit && kind && time !== 'later' && notice.digest && !isOnHold(kind.kind)"
@@ -234,7 +233,7 @@ const createDraft = (kind: string): Promise<void> =>
                   :disabled="sending"
                   @click="createDraft(kind.kind)"
                 >
-                  {{ say(T.another) }}<span class="unseen">{{ ' ' }}{{ say(name) }}</span>
+                  {{ t(TEXTS.another) }}<span class="unseen">{{ ' ' }}{{ t(name) }}</span>
                 </button>
               </td>
             </tr>
@@ -243,15 +242,15 @@ const createDraft = (kind: string): Promise<void> =>
       </div>
     </section>
 
-    <FoldPart v-if="optionalRows.length > 0" :title="say(T.spare)">
+    <FoldPart v-if="optionalRows.length > 0" :title="t(TEXTS.spare)">
       <ul class="list">
         <li v-for="{ kind, name } in optionalRows" :key="kind?.kind">
           <div class="grow">
-            <strong>{{ say(name) }}</strong>
-            <p v-if="kind">{{ say(kind.whyOptional ?? kind.why) }}</p>
+            <strong>{{ t(name) }}</strong>
+            <p v-if="kind">{{ t(kind.whyOptional ?? kind.why) }}</p>
           </div>
           <button v-if="kind" type="button" class="small-button" :disabled="sending" @click="createDraft(kind.kind)">
-            {{ say(T.write) }}<span class="unseen">{{ ' ' }}{{ say(name) }}</span>
+            {{ t(TEXTS.write) }}<span class="unseen">{{ ' ' }}{{ t(name) }}</span>
           </button>
         </li>
       </ul>

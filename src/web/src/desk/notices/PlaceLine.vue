@@ -4,16 +4,16 @@
  * no signal.
  */
 import { onBeforeUnmount, ref, shallowRef, useId } from 'vue';
-import type { Schema } from '../../base/asked.ts';
 import { randomKey, useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
-import { W as SHARED } from '../../base/words.ts';
+import type { Schema } from '../../base/query.ts';
+import { COMMON_TEXTS } from '../../base/words.ts';
+import { t } from '../../i18n/index.ts';
 import { prepared } from '../../public/parts/photo.ts';
 import { moment } from '../calendar.ts';
 import { download } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import { sendPosting, type NoticePath } from './posting.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { path, missing, place, last, canPost } = defineProps<{
   path: NoticePath;
@@ -78,14 +78,14 @@ onBeforeUnmount(closePhoto);
   <li>
     <span class="place">
       <strong lang="zh-CN">{{ place }}</strong>
-      <small v-if="last?.seen === 'hangs'">✓ {{ say(moment(last.at)) }}</small>
-      <small v-else-if="last" class="complaint">✗ {{ say(T.isGone) }}</small>
+      <small v-if="last?.seen === 'hangs'">✓ {{ t(moment(last.at)) }}</small>
+      <small v-else-if="last" class="complaint">✗ {{ t(TEXTS.isGone) }}</small>
     </span>
-    <span v-if="sending" role="status">{{ say(pendingPhoto ? T.sending : SHARED.waiting) }}</span>
+    <span v-if="sending" role="status">{{ t(pendingPhoto ? TEXTS.sending : COMMON_TEXTS.waiting) }}</span>
     <span v-else-if="canPost" class="picks">
       <template v-if="last?.seen === 'hangs'">
         <button type="button" class="small-button" @click="viewPhoto"
-          >{{ say(T.see) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></button
+          >{{ t(TEXTS.see) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></button
         >
         <input
           v-if="!isRound"
@@ -97,7 +97,7 @@ onBeforeUnmount(closePhoto);
           @change="onPhotoPicked($event, 'gone')"
         />
         <label v-if="!isRound" :for="`${id}-gone`" class="small-button"
-          >{{ say(T.gone) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></label
+          >{{ t(TEXTS.gone) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></label
         >
       </template>
       <template v-else>
@@ -110,7 +110,7 @@ onBeforeUnmount(closePhoto);
           @change="onPhotoPicked($event, 'hangs')"
         />
         <label :for="`${id}-take`" class="button"
-          >{{ say(T.photo) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></label
+          >{{ t(TEXTS.photo) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></label
         >
         <input
           :id="`${id}-choose`"
@@ -120,19 +120,19 @@ onBeforeUnmount(closePhoto);
           @change="onPhotoPicked($event, 'hangs')"
         />
         <label :for="`${id}-choose`" class="small-button"
-          >{{ say(T.album) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></label
+          >{{ t(TEXTS.album) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></label
         >
       </template>
     </span>
     <p v-if="problem && !sending" class="complaint" role="alert">
       ✗ {{ problem.message }}
       <template v-if="pendingPhoto"
-        >{{ say(T.kept) }}
-        <button type="button" class="small-button" @click="sendPhoto">{{ say(T.again) }}</button></template
+        >{{ t(TEXTS.kept) }}
+        <button type="button" class="small-button" @click="sendPhoto">{{ t(TEXTS.again) }}</button></template
       >
     </p>
     <DialogFrame v-if="photoUrl" :heading="place" @close="closePhoto"
-      ><img class="seen" :src="photoUrl" :alt="say(T.photoOfNotice)" tabindex="0" /></DialogFrame
+      ><img class="seen" :src="photoUrl" :alt="t(TEXTS.photoOfNotice)" tabindex="0" /></DialogFrame
     >
   </li>
 </template>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** Helps staff post final notices together, with one print job and one photo per location. */
 import { computed, shallowRef, useId } from 'vue';
-import { ask, type Schema } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import QrCode from '../../base/QrCode.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
 import { hasPublicAddress } from '../../base/service.ts';
+import { t } from '../../i18n/index.ts';
 import { nameKind } from '../../public/notices/words.ts';
 import { dayNamed, moment } from '../calendar.ts';
 import { linkTo } from '../link.ts';
@@ -18,7 +18,7 @@ import FinalText from './FinalText.vue';
 import PlaceLine from './PlaceLine.vue';
 import { readBoards } from './posting.ts';
 import PrintButtons from './PrintButtons.vue';
-import { describePostingDeadline, photosCount, postedAt, T } from './words.ts';
+import { describePostingDeadline, photosCount, postedAt, TEXTS } from './words.ts';
 
 const { community, poll, notices, canEdit, canPost } = defineProps<{
   community: string;
@@ -43,7 +43,7 @@ const postedSince = computed(() =>
     .pop(),
 );
 
-const boardsQuery = ask(() => readBoards(community, notices));
+const boardsQuery = useQuery(() => readBoards(community, notices));
 const pendingBoards = computed(() => boardsQuery.value?.filter((board) => board.missing.length > 0) ?? []);
 const completedBoards = computed(() => boardsQuery.value?.filter((board) => board.missing.length === 0) ?? []);
 const isPosted = computed(() => boardsQuery.value !== undefined && pendingBoards.value.length === 0);
@@ -54,7 +54,7 @@ async function onPostingRecorded(): Promise<void> {
   if (!isPosted.value) return;
 
   // Dismiss the message that asks the user to print and post the notice.
-  if (told.value?.words === T.frozenNow) quiet();
+  if (told.value?.words === TEXTS.frozenNow) quiet();
   window.scrollTo(0, 0);
   void loadWork();
 }
@@ -76,23 +76,23 @@ async function closeBatch(): Promise<void> {
 </script>
 
 <template>
-  <p v-if="singleNotice && singleNotice.corrected_by.length > 0" class="panel warn">{{ say(T.wasCorrected) }}</p>
+  <p v-if="singleNotice && singleNotice.corrected_by.length > 0" class="panel warn">{{ t(TEXTS.wasCorrected) }}</p>
   <div v-if="hasMeeting && poll.state === 'announced' && pendingBoards.length > 0" class="panel warn">
-    <p><strong>{{ say(T.mustHang) }}</strong></p>
-    <p v-if="due?.isOverdue">{{ say(T.lateForOpening) }}</p>
-    <p v-else-if="due">{{ say(describePostingDeadline(dayNamed(due.day))) }}</p>
+    <p><strong>{{ t(TEXTS.mustHang) }}</strong></p>
+    <p v-if="due?.isOverdue">{{ t(TEXTS.lateForOpening) }}</p>
+    <p v-else-if="due">{{ t(describePostingDeadline(dayNamed(due.day))) }}</p>
   </div>
 
   <section v-if="isPosted" class="card">
-    <h2 class="is-good">✓ {{ say(T.allHang) }}</h2>
-    <p v-if="postedSince">{{ say(postedAt(moment(postedSince))) }}</p>
+    <h2 class="is-good">✓ {{ t(TEXTS.allHang) }}</h2>
+    <p v-if="postedSince">{{ t(postedAt(moment(postedSince))) }}</p>
     <RouterLink v-if="canEdit" class="button main" :to="linkTo('', community, poll.id)">{{
-      say(T.toNextStep)
+      t(TEXTS.toNextStep)
     }}</RouterLink>
   </section>
 
   <section v-if="canEdit" class="card">
-    <h2>{{ say(T.printStep) }}</h2>
+    <h2>{{ t(TEXTS.printStep) }}</h2>
     <PrintButtons
       :community="community"
       :notices="notices"
@@ -102,22 +102,22 @@ async function closeBatch(): Promise<void> {
   </section>
 
   <section class="card">
-    <h2>{{ say(canEdit ? T.hangStep : T.hangOnly) }}</h2>
+    <h2>{{ t(canEdit ? TEXTS.hangStep : TEXTS.hangOnly) }}</h2>
     <AskedPart v-slot="{ value: boards }" :asked="boardsQuery">
-      <p role="status"><strong>{{ say(photosCount(completedBoards.length, boards.length)) }}</strong></p>
+      <p role="status"><strong>{{ t(photosCount(completedBoards.length, boards.length)) }}</strong></p>
       <template v-if="pendingBoards.length > 0">
         <div v-if="canPost" class="to-phone">
-          <QrCode v-if="hasPublicAddress()" :text="pageUrl" :label="say(T.toPhone)" />
+          <QrCode v-if="hasPublicAddress()" :text="pageUrl" :label="t(TEXTS.toPhone)" />
           <div class="grow">
-            <p>{{ say(T.hangNote) }}</p>
+            <p>{{ t(TEXTS.hangNote) }}</p>
             <p v-if="pendingBoards.length > 1" class="picks">
               <input :id="batchId" class="unseen" type="file" accept="image/*" multiple @change="pickBatch" />
-              <label :for="batchId" class="button">{{ say(T.batch) }}</label>
+              <label :for="batchId" class="button">{{ t(TEXTS.batch) }}</label>
             </p>
           </div>
         </div>
-        <p v-if="!singleNotice"><strong>{{ say(T.photoOfAll) }}</strong></p>
-        <h3>{{ say(T.missing) }}</h3>
+        <p v-if="!singleNotice"><strong>{{ t(TEXTS.photoOfAll) }}</strong></p>
+        <h3>{{ t(TEXTS.missing) }}</h3>
         <ul class="places">
           <PlaceLine
             v-for="board in pendingBoards"
@@ -129,8 +129,8 @@ async function closeBatch(): Promise<void> {
           />
         </ul>
       </template>
-      <FoldPart v-if="completedBoards.length > 0" :title="`${say(T.done)} (${completedBoards.length})`">
-        <p v-if="canPost" class="soft">{{ say(T.seeNote) }}</p>
+      <FoldPart v-if="completedBoards.length > 0" :title="`${t(TEXTS.done)} (${completedBoards.length})`">
+        <p v-if="canPost" class="soft">{{ t(TEXTS.seeNote) }}</p>
         <ul class="places">
           <PlaceLine
             v-for="board in completedBoards"
@@ -149,11 +149,11 @@ async function closeBatch(): Promise<void> {
 
   <FinalText v-if="singleNotice" :community="community" :notice="singleNotice" :can-edit="canEdit" />
   <template v-else>
-    <p>{{ say(T.openAlone) }}</p>
+    <p>{{ t(TEXTS.openAlone) }}</p>
     <ul class="list">
       <li v-for="{ id, kind, corrected_by: corrections } in notices" :key="id">
-        <RouterLink :to="linkTo(`notices/${id}`, community, poll.id)">{{ say(nameKind(kind)) }}</RouterLink>
-        <span v-if="corrections.length > 0" class="tag warn">{{ say(T.wasCorrected) }}</span>
+        <RouterLink :to="linkTo(`notices/${id}`, community, poll.id)">{{ t(nameKind(kind)) }}</RouterLink>
+        <span v-if="corrections.length > 0" class="tag warn">{{ t(TEXTS.wasCorrected) }}</span>
       </li>
     </ul>
   </template>

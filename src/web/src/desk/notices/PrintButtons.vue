@@ -1,14 +1,14 @@
 <script setup lang="ts">
 /** Opens the print preview for notices, with or without their attachments. */
 import { computed, shallowRef } from 'vue';
-import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import { findPart } from '../../base/notice.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import SheetView from '../parts/SheetView.vue';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community, notices, printsAtOnce } = defineProps<{
   community: string;
@@ -38,20 +38,20 @@ if (printsAtOnce) void show(hasAnnexes.value);
 
 <template>
   <p
-    >{{ say(T.printNote) }}
+    >{{ t(TEXTS.printNote) }}
     <template v-if="hasAnnexes">{{
-      say(notices.some(({ kind }) => kind === 'roll') ? T.rollNote : T.annexNote)
+      t(notices.some(({ kind }) => kind === 'roll') ? TEXTS.rollNote : TEXTS.annexNote)
     }}</template></p
   >
   <FormProblem :problem="problem" />
   <template v-if="hasAnnexes">
     <button type="button" class="button" :class="{ main }" :disabled="sending" @click="show(true)">{{
-      say(T.printAll)
+      t(TEXTS.printAll)
     }}</button>
-    <button type="button" class="button" :disabled="sending" @click="show(false)">{{ say(T.printAlone) }}</button>
+    <button type="button" class="button" :disabled="sending" @click="show(false)">{{ t(TEXTS.printAlone) }}</button>
   </template>
   <button v-else type="button" class="button" :class="{ main }" :disabled="sending" @click="show(false)">{{
-    say(T.print)
+    t(TEXTS.print)
   }}</button>
   <SheetView v-if="html" :html="html" :name="title" prints-at-once @close="html = undefined" />
 </template>

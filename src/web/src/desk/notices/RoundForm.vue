@@ -4,11 +4,11 @@
  * are finalised.
  */
 import { computed, nextTick, ref, useTemplateRef } from 'vue';
-import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { nameKind } from '../../public/notices/words.ts';
 import { api, readVersion, type Versioned } from '../client.ts';
 import { useDraft } from '../draft.ts';
@@ -23,7 +23,7 @@ import { freeze } from './freeze.ts';
 import GapFields from './GapFields.vue';
 import { fillPlaceholders, listPlaceholders, type Gap } from './gaps.ts';
 import { listWarnings, formatToday, proposeObjectionDeadline, splitPlaces } from './known.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 type Notice = Schema<'Notice'>;
 
@@ -59,14 +59,14 @@ function listOwnGaps(notice: Notice, index: number): Gap[] {
 const listFaults = ({ missing }: Notice): string[] =>
   missing
     .filter(({ code, pointer }) => code !== 'part_unfinished' && pointer !== '/places')
-    .map(({ text, english }) => say({ zh: text, en: english }));
+    .map(({ text, english }) => t({ zh: text, en: english }));
 
 function listNoticeWarnings(notice: Notice): string[] {
   const parts = fillInParts(notice);
   const cautions = listLikelyMistakes(parts);
-  if (notice.kind === 'group_formed') cautions.push(T.checkGroup);
-  else if (namesPreparatoryGroup({ convener: poll.convener, contact: parts })) cautions.push(T.staleContact);
-  return [...listWarnings(notice), ...cautions.map((caution) => say(caution))];
+  if (notice.kind === 'group_formed') cautions.push(TEXTS.checkGroup);
+  else if (namesPreparatoryGroup({ convener: poll.convener, contact: parts })) cautions.push(TEXTS.staleContact);
+  return [...listWarnings(notice), ...cautions.map((caution) => t(caution))];
 }
 
 async function store(): Promise<Versioned<Notice>[]> {
@@ -90,7 +90,7 @@ const attempt = (action: () => Promise<void>): Promise<void> => send(() => actio
 const save = (): Promise<void> =>
   attempt(async () => {
     await store();
-    tell(T.saved);
+    tell(TEXTS.saved);
   });
 
 const form = useTemplateRef<HTMLFormElement>('form');
@@ -112,7 +112,7 @@ async function finalise(): Promise<void> {
 
     for (const { value, version } of saved) await freeze({ ...path, notice: value.id }, version);
     void loadWork();
-    tell(T.frozenNow);
+    tell(TEXTS.frozenNow);
     emit('finalised');
   });
 }
@@ -121,38 +121,38 @@ async function finalise(): Promise<void> {
 <template>
   <form ref="form" class="draft round" novalidate @submit.prevent>
     <FormProblem :problem="problem" />
-    <p v-if="isRejected" class="panel bad" role="alert">{{ say(T.incomplete) }}</p>
+    <p v-if="isRejected" class="panel bad" role="alert">{{ t(TEXTS.incomplete) }}</p>
     <div class="card">
-      <p v-if="drafts.length > 1">{{ say(T.togetherNote) }}</p>
+      <p v-if="drafts.length > 1">{{ t(TEXTS.togetherNote) }}</p>
       <TextField
         v-model="fields.places"
-        :label="say(T.places)"
-        :hint="say(T.placesHint)"
+        :label="t(TEXTS.places)"
+        :hint="t(TEXTS.placesHint)"
         :lines="Math.min(6, places.length + 2)"
         :most="30000"
-        :wrong="highlightsEmptyFields && places.length === 0 ? say(T.unfilled) : ''"
+        :wrong="highlightsEmptyFields && places.length === 0 ? t(TEXTS.unfilled) : ''"
       />
     </div>
 
     <section v-for="({ value: notice }, index) in drafts" :key="notice.id" class="card">
-      <h2>{{ say(nameKind(notice.kind)) }}</h2>
+      <h2>{{ t(nameKind(notice.kind)) }}</h2>
       <p v-for="fault in listFaults(notice)" :key="fault" class="panel bad">{{ fault }}</p>
       <GapFields v-model="fields.values" :gaps="listOwnGaps(notice, index)" :marks-empty="highlightsEmptyFields" />
       <p v-for="caution in listNoticeWarnings(notice)" :key="caution" class="panel warn">{{ caution }}</p>
       <NoticeText :kind="notice.kind" :parts="fillInParts(notice)" :relayed-by="notice.relayed_by" />
       <RouterLink :to="linkTo(`notices/${notice.id}`, poll.community, poll.id)">{{
-        say(drafts.length > 1 ? T.editAlone : T.editOne)
+        t(drafts.length > 1 ? TEXTS.editAlone : TEXTS.editOne)
       }}</RouterLink>
     </section>
 
     <div class="card">
-      <p v-if="canFinalise"><strong>{{ say(T.freezeForever) }}</strong> {{ say(T.freezePublic) }}</p>
-      <p v-else>{{ say(T.chairOnly) }}</p>
+      <p v-if="canFinalise"><strong>{{ t(TEXTS.freezeForever) }}</strong> {{ t(TEXTS.freezePublic) }}</p>
+      <p v-else>{{ t(TEXTS.chairOnly) }}</p>
       <button v-if="canFinalise" type="button" class="button main" :disabled="sending" @click="finalise">{{
-        say(drafts.length > 1 ? T.freezeAll : T.freezeOne)
+        t(drafts.length > 1 ? TEXTS.freezeAll : TEXTS.freezeOne)
       }}</button>
       <button type="button" class="button" :class="{ main: !canFinalise }" :disabled="sending" @click="save">{{
-        say(T.save)
+        t(TEXTS.save)
       }}</button>
     </div>
   </form>

@@ -1,19 +1,19 @@
 <script setup lang="ts">
 /** Notices that are due together. They keep their own texts and digests, but are finalised and posted in one go. */
 import { computed, ref } from 'vue';
-import { ask } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { useQuery } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, readVersion } from '../client.ts';
 import { linkTo } from '../link.ts';
-import { readProgress } from '../road/progress.ts';
+import { readProgress } from '../timeline/progress.ts';
 import { isInGroup, rolesIn, usePlace } from '../work.ts';
 import { findMeetingNoticeDeadline } from './due.ts';
 import PostingPart from './PostingPart.vue';
 import './notices.css';
 import { mayPost } from './posting.ts';
 import RoundForm from './RoundForm.vue';
-import { roundHeading, T } from './words.ts';
+import { roundHeading, TEXTS } from './words.ts';
 
 const { community, poll, notices } = defineProps<{
   community: string;
@@ -26,7 +26,7 @@ const context = usePlace();
 const roles = computed(() => rolesIn(context.community.value));
 const canEdit = computed(() => isInGroup(context.community.value));
 
-const screenQuery = ask(async () => {
+const screenQuery = useQuery(async () => {
   const requests = ids.map((notice) =>
     readVersion(
       api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', {
@@ -38,7 +38,7 @@ const screenQuery = ask(async () => {
 
   return {
     pollDetails: progress.poll,
-    due: findMeetingNoticeDeadline(progress.poll, progress.road),
+    due: findMeetingNoticeDeadline(progress.poll, progress.timeline),
     drafts: all.filter(({ value }) => !value.digest),
     finals: all.map(({ value }) => value).filter(({ digest }) => digest),
   };
@@ -53,9 +53,9 @@ async function reload(): Promise<void> {
 </script>
 
 <template>
-  <p class="back"><RouterLink :to="linkTo('notices', community, poll)">← {{ say(T.back) }}</RouterLink></p>
+  <p class="back"><RouterLink :to="linkTo('notices', community, poll)">← {{ t(TEXTS.back) }}</RouterLink></p>
   <AskedPart v-slot="{ value: { pollDetails, due, drafts, finals } }" :asked="screenQuery">
-    <h1>{{ say(ids.length > 1 ? roundHeading(ids.length) : T.postOne) }}</h1>
+    <h1>{{ t(ids.length > 1 ? roundHeading(ids.length) : TEXTS.postOne) }}</h1>
     <template v-if="drafts.length > 0">
       <RoundForm
         v-if="canEdit"
@@ -65,7 +65,7 @@ async function reload(): Promise<void> {
         :reload="reload"
         @finalised="isJustFinalised = true"
       />
-      <p v-else>{{ say(T.onlyStaff) }}</p>
+      <p v-else>{{ t(TEXTS.onlyStaff) }}</p>
     </template>
     <PostingPart
       v-if="finals.length > 0"

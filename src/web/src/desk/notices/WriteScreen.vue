@@ -1,16 +1,16 @@
 <script setup lang="ts">
 /** The target of notice tasks. It finds or drafts a notice of each kind named in the URL, and opens them together. */
 import { useRouter } from 'vue-router';
-import { ask, type Schema } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { isReplaced, loadCurrentDigests } from '../../public/notices/replaced.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { told } from '../told.ts';
 import { isInGroup, usePlace } from '../work.ts';
 import { draftNotice } from './begin.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 type NoticeSummary = Pick<Schema<'Notice'>, 'id' | 'digest'>;
 
@@ -71,7 +71,7 @@ async function findNotice(kind: string): Promise<string | undefined> {
 const initialPath = router.currentRoute.value.path;
 /** A draft that follows a step rarely needs the editor, so it is shown ready to finalise even if it is alone. */
 const prefersRound = router.currentRoute.value.query['view'] === 'round';
-const redirectQuery = ask(async () => {
+const redirectQuery = useQuery(async () => {
   const ids: string[] = [];
   for (const kind of new Set(kinds.split(','))) {
     const id = await findNotice(kind);
@@ -89,6 +89,6 @@ const redirectQuery = ask(async () => {
 </script>
 
 <template>
-  <p class="back"><RouterLink :to="linkTo('notices', community, poll)">← {{ say(T.back) }}</RouterLink></p>
+  <p class="back"><RouterLink :to="linkTo('notices', community, poll)">← {{ t(TEXTS.back) }}</RouterLink></p>
   <AskedPart :asked="redirectQuery" />
 </template>

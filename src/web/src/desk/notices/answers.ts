@@ -1,5 +1,5 @@
 /** Shares placeholder values between a draft and its poll or community, so that the user enters each only once. */
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
 import { saveHelper } from '../items/contact.ts';
 import { saveFormationDay } from '../office/formation-day.ts';
 

@@ -1,4 +1,4 @@
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
 import { api, read } from '../client.ts';
 import { loadWork } from '../work.ts';
 

@@ -1,12 +1,12 @@
 /** Finds likely typos in a draft. These are only warnings and do not prevent finalising the notice. */
-import { said, type Said } from '../../audit/said.ts';
 import { dayNamed } from '../../base/figures.ts';
 import type { NoticePart } from '../../base/notice.ts';
 import { serviceNow } from '../../base/service.ts';
+import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { isMistypedMobile } from '../items/contact.ts';
 import { toLocal } from '../local-time.ts';
 
-function findPastDeadline(text: string): Said[] {
+function findPastDeadline(text: string): Bilingual[] {
   const found = text.match(/请在\s*(\d{4})[年./-](\d{1,2})[月./-](\d{1,2})/);
   if (!found) return [];
 
@@ -15,17 +15,17 @@ function findPastDeadline(text: string): Said[] {
   if (Number.isNaN(Date.parse(date)) || date >= toLocal(new Date(serviceNow()).toISOString()).day) return [];
 
   const { zh, en } = dayNamed(date);
-  return [said(`写的期限 ${zh} 已经过了，请核对年月日。`, `The deadline, ${en}, has passed. Please check the date.`)];
+  return [bilingual(`写的期限 ${zh} 已经过了，请核对年月日。`, `The deadline, ${en}, has passed. Please check the date.`)];
 }
 
-function findMistypedMobile(text: string): Said[] {
+function findMistypedMobile(text: string): Bilingual[] {
   const phone = text.match(/电话[：\s]*(\+?\d[\d -]*)/)?.[1]?.trim() ?? '';
   return isMistypedMobile(phone)
-    ? [said(`手机号是 11 位，${phone} 位数不对，请核对。`, `A mobile number has 11 digits, and ${phone} does not.`)]
+    ? [bilingual(`手机号是 11 位，${phone} 位数不对，请核对。`, `A mobile number has 11 digits, and ${phone} does not.`)]
     : [];
 }
 
-export function listLikelyMistakes(parts: readonly NoticePart[]): Said[] {
+export function listLikelyMistakes(parts: readonly NoticePart[]): Bilingual[] {
   const text = parts.map((part) => part.text).join('\n');
   return [...findPastDeadline(text), ...findMistypedMobile(text)];
 }

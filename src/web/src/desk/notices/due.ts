@@ -1,4 +1,4 @@
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
 import { toLocal } from '../local-time.ts';
 
 export interface Due {

@@ -2,103 +2,103 @@
  * Turns a draft's placeholders into labelled fields. A placeholder is identified by the text before it, and repeated
  * placeholders share one field.
  */
-import { chineseOnly, said, type Said } from '../../audit/said.ts';
 import { dayNamed } from '../../base/figures.ts';
 import type { NoticePart } from '../../base/notice.ts';
-import { PARTS, T } from './words.ts';
+import { bilingual, chineseOnly, type Bilingual } from '../../i18n/text.ts';
+import { PARTS, TEXTS } from './words.ts';
 
 export interface Gap {
   /** Placeholders with the same key share a value. `name`, `phone`, `place` and `boxes` refer to the poll's contact. */
   readonly key: string;
-  readonly label: Said;
-  readonly example?: Said;
+  readonly label: Bilingual;
+  readonly example?: Bilingual;
   readonly lines?: number;
   /** Whether the value comes from a date picker, in the format `2026-06-01`. */
   readonly isDate?: boolean;
 }
 
-const DEADLINE_HINT = said(
+const DEADLINE_HINT = bilingual(
   '一般留 7 天以上。写上哪年哪月哪日。',
   'Allow at least 7 days after posting in most cases. Write the year, month and day in Chinese.',
 );
-const NAMES_HINT = said('几个人的，用顿号隔开。', 'List all names on one line.');
-const PLACE_HINT = said('例：社区服务站', 'For example: the community office');
+const NAMES_HINT = bilingual('几个人的，用顿号隔开。', 'List all names on one line.');
+const PLACE_HINT = bilingual('例：社区服务站', 'For example: the community office');
 
 /** `after` lists the phrases that can precede the placeholder, separated by `|`. The first matching entry is used. */
 const KNOWN_PLACEHOLDERS: readonly (Gap & { readonly after: string })[] = [
   {
     key: 'name',
     after: chineseOnly('受理人：'),
-    label: said('联系人', 'Contact'),
-    example: said('例：王书记', 'For example: Secretary Wang'),
+    label: bilingual('联系人', 'Contact'),
+    example: bilingual('例：王书记', 'For example: Secretary Wang'),
   },
   {
     key: 'phone',
     after: chineseOnly('电话：|请打电话 '),
-    label: said('联系电话', 'Telephone'),
-    example: said('例：0431-88880000', 'For example: 0431-88880000'),
+    label: bilingual('联系电话', 'Telephone'),
+    example: bilingual('例：0431-88880000', 'For example: 0431-88880000'),
   },
   {
     key: 'place',
     after: chineseOnly('联系地点：|；地点：|也可以到'),
-    label: said('联系地点', 'Where to find the contact'),
+    label: bilingual('联系地点', 'Where to find the contact'),
     example: PLACE_HINT,
   },
   {
     key: 'boxes',
     after: chineseOnly('投票箱在：'),
-    label: said('投票箱放在哪里', 'Where the ballot boxes are'),
+    label: bilingual('投票箱放在哪里', 'Where the ballot boxes are'),
     example: PLACE_HINT,
   },
   {
     key: 'venue',
     after: chineseOnly('地点：'),
-    label: said('在哪里举行', 'Where it takes place'),
+    label: bilingual('在哪里举行', 'Where it takes place'),
     example: PLACE_HINT,
   },
   {
     key: 'formed',
     after: chineseOnly('筹备组已于'),
-    label: said('筹备组哪天成立的', 'When the group was formed'),
+    label: bilingual('筹备组哪天成立的', 'When the group was formed'),
     isDate: true,
   },
   {
     key: 'chairs',
     after: chineseOnly('组长：'),
-    label: said('筹备组组长是谁', 'Who chairs the group'),
+    label: bilingual('筹备组组长是谁', 'Who chairs the group'),
     example: NAMES_HINT,
   },
   {
     key: 'members',
     after: chineseOnly('成员：'),
-    label: said('筹备组成员有谁', 'The members of the group'),
+    label: bilingual('筹备组成员有谁', 'The members of the group'),
     example: NAMES_HINT,
   },
   // Drafts from earlier releases use the second term.
   {
     key: 'tellers',
     after: chineseOnly('计票人：|监票人：'),
-    label: said('计票人有谁', 'The tellers'),
+    label: bilingual('计票人有谁', 'The tellers'),
     example: NAMES_HINT,
   },
   {
     key: 'until',
     after: chineseOnly('请在'),
-    label: said('有异议的，哪天以前提', 'Deadline for objections'),
+    label: bilingual('有异议的，哪天以前提', 'Deadline for objections'),
     example: DEADLINE_HINT,
   },
   {
     key: 'opening',
     after: chineseOnly('开箱时间：'),
-    label: said('什么时候开箱', 'When the boxes are opened'),
-    example: said('写上哪天几点，要在投票截止以后。', 'Enter a date and time after voting ends.'),
+    label: bilingual('什么时候开箱', 'When the boxes are opened'),
+    example: bilingual('写上哪天几点，要在投票截止以后。', 'Enter a date and time after voting ends.'),
   },
-  { key: 'filed', after: chineseOnly('已于'), label: said('哪天备案的', 'When it was filed'), isDate: true },
-  { key: 'office', after: chineseOnly('向'), label: said('向哪个单位备案的', 'Office it was filed with') },
+  { key: 'filed', after: chineseOnly('已于'), label: bilingual('哪天备案的', 'When it was filed'), isDate: true },
+  { key: 'office', after: chineseOnly('向'), label: bilingual('向哪个单位备案的', 'Office it was filed with') },
   {
     key: 'correction',
     after: chineseOnly('内容不变：'),
-    label: said('哪里写错了，应该怎么写', 'The mistake and its correction'),
+    label: bilingual('哪里写错了，应该怎么写', 'The mistake and its correction'),
     lines: 4,
   },
 ];
@@ -107,9 +107,9 @@ const KNOWN_PLACEHOLDERS: readonly (Gap & { readonly after: string })[] = [
 const GAP = /【请填写(?:：([^】]*))?】/g;
 
 function identifyPlaceholder(part: string, before: string, name: string | undefined): Gap {
-  if (name) return { key: `named/${name}`, label: said(name, name) };
+  if (name) return { key: `named/${name}`, label: bilingual(name, name) };
   const known = KNOWN_PLACEHOLDERS.find(({ after }) => after.split('|').some((words) => before.endsWith(words)));
-  return known ?? { key: `${part}/${before.length}`, label: PARTS[part] ?? T.text, lines: 3 };
+  return known ?? { key: `${part}/${before.length}`, label: PARTS[part] ?? TEXTS.text, lines: 3 };
 }
 
 /** Returns the distinct placeholders of a draft, in order of appearance. */

@@ -1,9 +1,8 @@
 /** Helpers for the placeholders, warnings and dates in a draft notice. */
-import type { Schema } from '../../base/asked.ts';
-import { chineseOnly } from '../../audit/said.ts';
 import { dayNamed } from '../../base/figures.ts';
-import { lang } from '../../base/lang.ts';
+import type { Schema } from '../../base/query.ts';
 import { serviceNow } from '../../base/service.ts';
+import { chineseOnly, locale } from '../../i18n/index.ts';
 import { DAY, toLocal } from '../local-time.ts';
 
 export const GAP = chineseOnly('【请填写】');
@@ -13,7 +12,7 @@ export const countPlaceholders = (text: string): number => text.split(GAP).lengt
 
 /** The service gives each warning twice: in Chinese, then in English. */
 export const listWarnings = ({ warnings }: Schema<'Notice'>): string[] =>
-  warnings.filter((_, index) => index % 2 === (lang.value === 'zh' ? 0 : 1));
+  warnings.filter((_, index) => index % 2 === (locale.value === 'zh' ? 0 : 1));
 
 const formatDay = (at: number): string => dayNamed(toLocal(new Date(at).toISOString()).day).zh;
 

@@ -1,6 +1,6 @@
 /** Takes the chair from a step straight to the notices that it made due. */
 import type { Router } from 'vue-router';
-import type { Said } from '../../audit/said.ts';
+import type { Bilingual } from '../../i18n/text.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { tell } from '../told.ts';
@@ -11,7 +11,7 @@ export async function openDueNotices(
   router: Router,
   { community, poll }: { readonly community: string; readonly poll: string },
   kind: string,
-  message: Said,
+  message: Bilingual,
 ): Promise<void> {
   const startingPath = router.currentRoute.value.path;
   const request = read(api.GET('/api/v1/communities/{community}/tasks', { params: { path: { community } } }));

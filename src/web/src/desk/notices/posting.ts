@@ -1,5 +1,5 @@
 /** Loads and records the photos that show whether notices are posted. */
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
 import { api, read } from '../client.ts';
 import type { Role } from '../screen.ts';
 import { readWhole } from '../whole.ts';

@@ -1,4 +1,4 @@
-import { said } from '../../audit/said.ts';
+import { bilingual } from '../../i18n/text.ts';
 import type { Role, Screen } from '../screen.ts';
 
 const ALL: readonly Role[] = ['chair', 'member', 'supervisor', 'teller', 'canvasser', 'auditor'];
@@ -7,28 +7,28 @@ export const SCREENS: readonly Screen[] = [
   {
     path: 'notices',
     of: 'poll',
-    name: said('公告与张贴', 'Notices'),
+    name: bilingual('公告与张贴', 'Notices'),
     roles: ALL,
     load: () => import('./NoticesScreen.vue'),
   },
   {
     path: 'notices/write/:kind',
     of: 'poll',
-    name: said('公告', 'Notice'),
+    name: bilingual('公告', 'Notice'),
     roles: ALL,
     load: () => import('./WriteScreen.vue'),
   },
   {
     path: 'notices/round/:notices',
     of: 'poll',
-    name: said('公告', 'Notices'),
+    name: bilingual('公告', 'Notices'),
     roles: ALL,
     load: () => import('./RoundScreen.vue'),
   },
   {
     path: 'notices/:notice',
     of: 'poll',
-    name: said('公告', 'Notice'),
+    name: bilingual('公告', 'Notice'),
     roles: ALL,
     load: () => import('./NoticeScreen.vue'),
   },

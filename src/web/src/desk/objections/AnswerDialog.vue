@@ -1,24 +1,23 @@
 <script setup lang="ts">
 /** Shows an objection and the form for its public answer. Opening the dialog is recorded in the audit log. */
 import { computed, ref, shallowRef } from 'vue';
-import { said } from '../../audit/said.ts';
 import { Refused } from '../../base/api.ts';
-import { ask } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
-import { ABOUT, DECISIONS as NAMES, W } from '../../public/objections/words.ts';
+import { useQuery } from '../../base/query.ts';
+import { bilingual, t } from '../../i18n/index.ts';
+import { ABOUT, DECISIONS as NAMES, W as OBJECTION_TEXTS } from '../../public/objections/words.ts';
 import { api, read } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { linkTo } from '../link.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import { addressOf } from '../roll/flats.ts';
 import { readWhole } from '../whole.ts';
-import { labelled, W as DESK } from '../words.ts';
+import { DESK_TEXTS, labelled } from '../words.ts';
 import { rolesIn, usePlace } from '../work.ts';
 import {
   DECISIONS,
@@ -32,7 +31,7 @@ import {
 import CastDetails from './CastDetails.vue';
 import FindingFields from './FindingFields.vue';
 import StatementPart from './StatementPart.vue';
-import { FOLLOW_UP_HINTS, T } from './words.ts';
+import { FOLLOW_UP_HINTS, TEXTS } from './words.ts';
 
 const { community, poll, objection, canAnswer } = defineProps<{
   community: string;
@@ -43,7 +42,7 @@ const { community, poll, objection, canAnswer } = defineProps<{
 }>();
 const emit = defineEmits<{ close: []; done: [] }>();
 const path = { community, poll, objection: objection.number };
-const detailsQuery = ask(() =>
+const detailsQuery = useQuery(() =>
   read(api.POST('/api/v1/communities/{community}/polls/{poll}/objections/{objection}/look', { params: { path } })),
 );
 
@@ -54,8 +53,8 @@ const flat = computed(() => {
 
 const context = usePlace();
 const isSupervisor = computed(() => rolesIn(context.community.value).includes('supervisor'));
-const FLAT = said('异议针对：', 'Flat concerned: ');
-const ASK_SUPERVISOR = said(
+const FLAT = bilingual('异议针对：', 'Flat concerned: ');
+const ASK_SUPERVISOR = bilingual(
   '这一户的票是什么时候、怎么来的，只有监督人员能查。答复以前，可以请他们打开这条异议看一看。',
   'Only a supervisor can see when and by what method this flat voted. You can ask a supervisor to open this objection before you answer.',
 );
@@ -66,10 +65,10 @@ const wasChangedElsewhere = computed(() => current.value !== objection);
 const { fields, clear } = useDraft(`objection/${poll}/${objection.number}`, toAnswerFields(objection));
 const otherNumbers = ref('');
 const { sending, problem, wrong, send } = useForm();
-const choices = computed(() => DECISIONS.map((value) => ({ value, name: say(NAMES[value] ?? T.decision) })));
+const choices = computed(() => DECISIONS.map((value) => ({ value, name: t(NAMES[value] ?? TEXTS.decision) })));
 const heading = computed(() => {
-  const about = ABOUT[objection.about] ?? T.heading;
-  return say(said(`第 ${objection.number} 号：${about.zh}`, `No. ${objection.number}: ${about.en}`));
+  const about = ABOUT[objection.about] ?? TEXTS.heading;
+  return t(bilingual(`第 ${objection.number} 号：${about.zh}`, `No. ${objection.number}: ${about.en}`));
 });
 
 async function reloadObjection(): Promise<void> {
@@ -90,8 +89,8 @@ const publish = (): Promise<void> =>
 
     const numbers = parseNumbers(otherNumbers.value)?.filter((number) => number !== objection.number);
     const problems = [...validateAnswer(fields, objection.late)];
-    if (!numbers) problems.push({ pointer: '/numbers', detail: say(T.numbersWrong) });
-    if (problems.length > 0) throw new Refused('fields', say(W.fix), 422, 0, '', problems);
+    if (!numbers) problems.push({ pointer: '/numbers', detail: t(TEXTS.numbersWrong) });
+    if (problems.length > 0) throw new Refused('fields', t(OBJECTION_TEXTS.fix), 422, 0, '', problems);
 
     // Answer this objection first. The server rejects text that identifies this objector, and such text must not be
     // published under the other objections either.
@@ -133,17 +132,17 @@ const publish = (): Promise<void> =>
   <DialogFrame :heading="heading" @close="$emit('close')">
     <AskedPart v-slot="{ value }" :asked="detailsQuery">
       <StatementPart :statement="value" :at="objection.at" />
-      <p v-if="value.flat">{{ say(FLAT) }}<b>{{ say(room(value.flat)) }}</b></p>
+      <p v-if="value.flat">{{ t(FLAT) }}<b>{{ t(room(value.flat)) }}</b></p>
       <template v-if="objection.about === 'ballot'">
         <CastDetails v-if="isSupervisor" :community="community" :poll="poll" :objection="objection.number" />
-        <p v-else class="hint">{{ say(ASK_SUPERVISOR) }}</p>
+        <p v-else class="hint">{{ t(ASK_SUPERVISOR) }}</p>
       </template>
       <p v-if="canAnswer && objection.about === 'roll'"
-        ><RouterLink :to="linkTo(`roll/${encodeURIComponent(value.room)}`, community)">{{ say(T.flat) }}</RouterLink></p
+        ><RouterLink :to="linkTo(`roll/${encodeURIComponent(value.room)}`, community)">{{ t(TEXTS.flat) }}</RouterLink></p
       >
     </AskedPart>
     <div v-if="wasChangedElsewhere && current.answer" class="panel warn" role="status">
-      <p>{{ say(T.nowShown) }}</p>
+      <p>{{ t(TEXTS.nowShown) }}</p>
       <p lang="zh-CN">{{ NAMES[current.answer.decision]?.zh }} · {{ current.answer.summary }}</p>
       <p class="text" lang="zh-CN">{{ current.answer.text }}</p>
     </div>
@@ -151,12 +150,12 @@ const publish = (): Promise<void> =>
       <ChoiceField
         v-model="fields.decision"
         class="inline"
-        :label="say(T.decision)"
+        :label="t(TEXTS.decision)"
         :choices="choices"
         :wrong="wrong['decision']"
       />
       <p v-if="FOLLOW_UP_HINTS[objection.about] && !objection.late && upholds(fields.decision)" class="panel warn">{{
-        say(FOLLOW_UP_HINTS[objection.about]!)
+        t(FOLLOW_UP_HINTS[objection.about]!)
       }}</p>
       <FindingFields
         v-if="objection.late && upholds(fields.decision)"
@@ -170,40 +169,40 @@ const publish = (): Promise<void> =>
       />
       <TextField
         v-model="fields.summary"
-        :label="say(T.summary)"
-        :hint="say(T.summaryHint)"
+        :label="t(TEXTS.summary)"
+        :hint="t(TEXTS.summaryHint)"
         :most="200"
         :wrong="wrong['summary']"
       />
       <TextField
         v-model="fields.answer"
-        :label="say(T.reply)"
-        :hint="say(T.replyHint)"
+        :label="t(TEXTS.reply)"
+        :hint="t(TEXTS.replyHint)"
         :lines="3"
         :most="2000"
         :wrong="wrong['answer']"
       />
       <details v-if="!objection.answer">
-        <summary>{{ say(T.common) }}</summary>
+        <summary>{{ t(TEXTS.common) }}</summary>
         <TextField
           v-model="otherNumbers"
-          :label="say(T.numbers)"
-          :hint="say(T.numbersHint)"
+          :label="t(TEXTS.numbers)"
+          :hint="t(TEXTS.numbersHint)"
           :most="200"
           :wrong="wrong['numbers']"
         />
       </details>
       <FormProblem :problem="problem" />
-      <p class="hint">{{ say(T.atOnce) }}</p>
+      <p class="hint">{{ t(TEXTS.atOnce) }}</p>
       <div class="actions">
         <button type="submit" class="button main" :disabled="sending || !detailsQuery.value">{{
-          say(current.answer ? T.replace : T.publish)
+          t(current.answer ? TEXTS.replace : TEXTS.publish)
         }}</button>
-        <button type="button" class="button" @click="$emit('close')">{{ say(DESK.cancel) }}</button>
+        <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
       </div>
     </form>
     <template v-else-if="current.answer">
-      <h3>{{ say(labelled(T.answer, NAMES[current.answer.decision] ?? T.answer)) }}</h3>
+      <h3>{{ t(labelled(TEXTS.answer, NAMES[current.answer.decision] ?? TEXTS.answer)) }}</h3>
       <p class="text" lang="zh-CN">{{ current.answer.text }}</p>
     </template>
   </DialogFrame>

@@ -1,54 +1,53 @@
 <script setup lang="ts">
 /** Shows a supervisor when and how the disputed ballots were cast. Each request is recorded in the audit log. */
 import { shallowRef } from 'vue';
-import { said, type Said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import type { Schema } from '../../base/query.ts';
 import { saveBytes } from '../../base/save.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { api, read } from '../client.ts';
 
 const { community, poll, objection } = defineProps<{ community: string; poll: string; objection: number }>();
 type Ballot = Schema<'ObjectedBallot'>;
 
-const T = {
-  show: said('看这一户的票是怎么来的', 'See when and by what method this flat voted'),
-  logged: said(
+const TEXTS = {
+  show: bilingual('看这一户的票是怎么来的', 'See when and by what method this flat voted'),
+  logged: bilingual(
     '只有监督人员能看，每次都记入操作记录。看不到选了什么。',
     'Only supervisors may see these details, and each access is logged. The choices are not shown.',
   ),
-  unknown: said(
+  unknown: bilingual(
     '名册上找不到异议里写的房号。请联系提出人，按名册上的房号重新提一条。',
     'The flat in this objection is not on the roll. Ask the objector to submit it again, using the flat number shown on the roll.',
   ),
-  none: said('这一户名下没有票。', 'There is no ballot in this flat’s name.'),
-  time: said('时间', 'Time'),
-  channel: said('方式', 'Voting method'),
-  level: said('怎么核验的', 'ID method'),
-  witness: said('见证人', 'Witness'),
-  state: said('情况', 'Status'),
-  stands: said('有效', 'valid'),
-  replaced: said('已作废或被替换', 'void or replaced'),
-  discreet: said(
+  none: bilingual('这一户名下没有票。', 'There is no ballot in this flat’s name.'),
+  time: bilingual('时间', 'Time'),
+  channel: bilingual('方式', 'Voting method'),
+  level: bilingual('怎么核验的', 'ID method'),
+  witness: bilingual('见证人', 'Witness'),
+  state: bilingual('情况', 'Status'),
+  stands: bilingual('有效', 'valid'),
+  replaced: bilingual('已作废或被替换', 'void or replaced'),
+  discreet: bilingual(
     '投票方式和见证人请不要写进公开的答复：用纸质选票的人少时，别人能由此推算这一户的选择。',
     'Leave the voting method and witness out of the public answer. If few owners voted on paper, those details could reveal this flat’s choice.',
   ),
-  extract: said('下载参加证明', 'Download proof of participation'),
-  file: said('参加证明', 'proof of participation'),
+  extract: bilingual('下载参加证明', 'Download proof of participation'),
+  file: bilingual('参加证明', 'proof of participation'),
 };
-const CHANNELS: Readonly<Record<Ballot['channel'], Said>> = {
-  electronic: said('手机', 'phone'),
-  paper: said('纸质（登记信封的时间）', 'paper (time the envelope was recorded)'),
-  assisted: said('别人协助', 'assisted'),
+const CHANNELS: Readonly<Record<Ballot['channel'], Bilingual>> = {
+  electronic: bilingual('手机', 'phone'),
+  paper: bilingual('纸质（登记信封的时间）', 'paper (time the envelope was recorded)'),
+  assisted: bilingual('别人协助', 'assisted'),
 };
-const LEVELS: Readonly<Record<Ballot['level'], Said>> = {
-  sms: said('短信验证码', 'SMS code'),
-  witness: said('当面核验', 'in person'),
-  official: said('实名认证', 'real-name service'),
-  digits: said('证件号码后四位', 'last four digits of the ID number'),
+const LEVELS: Readonly<Record<Ballot['level'], Bilingual>> = {
+  sms: bilingual('短信验证码', 'SMS code'),
+  witness: bilingual('当面核验', 'in person'),
+  official: bilingual('实名认证', 'real-name service'),
+  digits: bilingual('证件号码后四位', 'last four digits of the ID number'),
 };
 
 const voters = shallowRef<readonly Schema<'ObjectedVoter'>[]>();
@@ -61,42 +60,42 @@ const load = (): Promise<void> =>
     );
     voters.value = flat.voters;
   });
-const saveExtract = (extract: string): void => saveBytes(new Blob([extract]), `${say(T.file)}.txt`);
+const saveExtract = (extract: string): void => saveBytes(new Blob([extract]), `${t(TEXTS.file)}.txt`);
 </script>
 
 <template>
   <template v-if="!voters">
     <FormProblem :problem="problem" />
-    <button type="button" class="button" :disabled="sending" @click="load">{{ say(T.show) }}</button>
-    <p class="hint">{{ say(T.logged) }}</p>
+    <button type="button" class="button" :disabled="sending" @click="load">{{ t(TEXTS.show) }}</button>
+    <p class="hint">{{ t(TEXTS.logged) }}</p>
   </template>
-  <p v-else-if="voters.length === 0" class="panel warn" role="status">{{ say(T.unknown) }}</p>
+  <p v-else-if="voters.length === 0" class="panel warn" role="status">{{ t(TEXTS.unknown) }}</p>
   <div v-else role="status">
     <template v-for="{ voter, ballots, extract } in voters" :key="voter.number">
-      <h3>{{ voter.units.map((unit) => say(room(unit))).join(' · ') }} · <span lang="zh-CN">{{ voter.name }}</span></h3>
-      <p v-if="ballots.length === 0">{{ say(T.none) }}</p>
+      <h3>{{ voter.units.map((unit) => t(room(unit))).join(' · ') }} · <span lang="zh-CN">{{ voter.name }}</span></h3>
+      <p v-if="ballots.length === 0">{{ t(TEXTS.none) }}</p>
       <table v-else class="list">
         <thead>
           <tr>
-            <th v-for="column in [T.time, T.channel, T.level, T.witness, T.state]" :key="column.en" scope="col">{{
-              say(column)
+            <th v-for="column in [TEXTS.time, TEXTS.channel, TEXTS.level, TEXTS.witness, TEXTS.state]" :key="column.en" scope="col">{{
+              t(column)
             }}</th>
           </tr>
         </thead>
         <tbody>
           <tr v-for="(ballot, index) in ballots" :key="index">
-            <td>{{ say(moment(ballot.at)) }}</td>
-            <td>{{ say(CHANNELS[ballot.channel]) }}</td>
-            <td>{{ say(LEVELS[ballot.level]) }}</td>
+            <td>{{ t(moment(ballot.at)) }}</td>
+            <td>{{ t(CHANNELS[ballot.channel]) }}</td>
+            <td>{{ t(LEVELS[ballot.level]) }}</td>
             <td lang="zh-CN">{{ ballot.witnesses.join(', ') || '—' }}</td>
-            <td>{{ say(ballot.stands ? T.stands : T.replaced) }}</td>
+            <td>{{ t(ballot.stands ? TEXTS.stands : TEXTS.replaced) }}</td>
           </tr>
         </tbody>
       </table>
       <p v-if="extract">
-        <button type="button" class="button" @click="saveExtract(extract)">{{ say(T.extract) }}</button>
+        <button type="button" class="button" @click="saveExtract(extract)">{{ t(TEXTS.extract) }}</button>
       </p>
     </template>
-    <p class="hint">{{ say(T.discreet) }}</p>
+    <p class="hint">{{ t(TEXTS.discreet) }}</p>
   </div>
 </template>

@@ -3,15 +3,15 @@
 import { computed } from 'vue';
 import type { Form } from '../../base/form.ts';
 import { room } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import type { ListedVoter } from '../parts/listed-voter.ts';
 import VotersField from '../parts/VotersField.vue';
-import { isCounted } from '../road/progress.ts';
+import { isCounted } from '../timeline/progress.ts';
 import { usePlace } from '../work.ts';
 import { upholds, type Finding, type Objection } from './answer.ts';
-import { FINDINGS, T } from './words.ts';
+import { FINDINGS, TEXTS } from './words.ts';
 
 const { community, poll, objection } = defineProps<{
   community: string;
@@ -30,7 +30,7 @@ const choices = computed(() => {
   const findings: Finding[] = ['voters', 'none'];
   if (isCounted(state.value)) findings.unshift('miscount');
   if (upholds(objection.answer?.decision)) findings.unshift('unchanged');
-  return findings.map((value) => ({ value, name: say(FINDINGS[value]) }));
+  return findings.map((value) => ({ value, name: t(FINDINGS[value]) }));
 });
 
 /** Searches the poll's locked voter list, because the community's roll may number its voters differently. */
@@ -40,22 +40,22 @@ async function search(q: string): Promise<ListedVoter[]> {
       params: { path: { community, poll }, query: { q, limit: 2 } },
     }),
   );
-  return items.map(({ number, address, name }) => ({ number, words: `${say(room(address))} ${name}` }));
+  return items.map(({ number, address, name }) => ({ number, words: `${t(room(address))} ${name}` }));
 }
 </script>
 
 <template>
-  <ChoiceField v-model="finding" :label="say(T.finding)" :choices="choices" :wrong="wrong['miscount']" />
-  <p v-if="finding === 'miscount'" class="panel warn">{{ say(T.miscountEffect) }}</p>
+  <ChoiceField v-model="finding" :label="t(TEXTS.finding)" :choices="choices" :wrong="wrong['miscount']" />
+  <p v-if="finding === 'miscount'" class="panel warn">{{ t(TEXTS.miscountEffect) }}</p>
   <template v-if="finding === 'voters'">
     <VotersField
       v-model="voters"
-      :label="say(T.voters)"
+      :label="t(TEXTS.voters)"
       :wrong="wrong['voters']"
       :search="search"
       :first-flat="objection.about === 'ballot' ? flat : undefined"
     />
-    <p class="panel warn">{{ say(T.votersEffect) }}</p>
-    <p v-if="objection.about === 'ballot' && state === 'open'" class="panel">{{ say(T.replacePaper) }}</p>
+    <p class="panel warn">{{ t(TEXTS.votersEffect) }}</p>
+    <p v-if="objection.about === 'ballot' && state === 'open'" class="panel">{{ t(TEXTS.replacePaper) }}</p>
   </template>
 </template>

@@ -1,19 +1,18 @@
 <script setup lang="ts">
 /** A table of objections. The J and K keys move the selection, and Enter opens it. */
 import { computed, ref } from 'vue';
-import type { Said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
-import { ABOUT, DECISIONS, W } from '../../public/objections/words.ts';
+import { t, type Bilingual } from '../../i18n/index.ts';
+import { ABOUT, DECISIONS, W as OBJECTION_TEXTS } from '../../public/objections/words.ts';
 import { day } from '../calendar.ts';
 import { useKeys } from '../keys.ts';
 import { usesKeyboard } from '../parts/keyboard.ts';
 import type { Objection } from './answer.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { rows, canAnswer } = defineProps<{
   rows: readonly Objection[];
   /** The deadline for answering open objections. */
-  until: Said;
+  until: Bilingual;
   /** Whether the user can answer objections. */
   canAnswer: boolean;
 }>();
@@ -33,7 +32,7 @@ useKeys({
 });
 
 const actionLabel = (row: Objection): string =>
-  say(!canAnswer || (row.withdrawn_at && !row.answer) ? T.read : row.answer ? T.again : T.open);
+  t(!canAnswer || (row.withdrawn_at && !row.answer) ? TEXTS.read : row.answer ? TEXTS.again : TEXTS.open);
 const hasSeveralRows = computed(() => rows.length > 1);
 </script>
 
@@ -42,26 +41,26 @@ const hasSeveralRows = computed(() => rows.length > 1);
     <table class="list">
       <thead>
         <tr>
-          <th scope="col" class="number">{{ say(T.number) }}</th>
-          <th scope="col">{{ say(T.about) }}</th>
-          <th scope="col">{{ say(T.by) }}</th>
-          <th scope="col">{{ say(T.at) }}</th>
-          <th scope="col">{{ say(rows[0]?.answer || rows[0]?.withdrawn_at ? T.answer : T.until) }}</th>
+          <th scope="col" class="number">{{ t(TEXTS.number) }}</th>
+          <th scope="col">{{ t(TEXTS.about) }}</th>
+          <th scope="col">{{ t(TEXTS.by) }}</th>
+          <th scope="col">{{ t(TEXTS.at) }}</th>
+          <th scope="col">{{ t(rows[0]?.answer || rows[0]?.withdrawn_at ? TEXTS.answer : TEXTS.until) }}</th>
           <td></td>
         </tr>
       </thead>
       <tbody>
         <tr v-for="(row, index) in rows" :key="row.number" :class="{ chosen: usesKeyboard && index === selectedIndex }">
           <td class="number">{{ row.number }}</td>
-          <td>{{ say(ABOUT[row.about] ?? T.about) }}</td>
+          <td>{{ t(ABOUT[row.about] ?? TEXTS.about) }}</td>
           <td lang="zh-CN">{{ row.name }}</td>
-          <td>{{ say(day(row.at)) }}</td>
+          <td>{{ t(day(row.at)) }}</td>
           <td v-if="row.answer">
-            <span class="tag">{{ say(DECISIONS[row.answer.decision] ?? T.answer) }}</span>{{ ' '
+            <span class="tag">{{ t(DECISIONS[row.answer.decision] ?? TEXTS.answer) }}</span>{{ ' '
             }}<span lang="zh-CN">{{ row.answer.summary }}</span>
           </td>
-          <td v-else-if="row.withdrawn_at"><span class="tag">{{ say(W.withdrawn) }}</span></td>
-          <td v-else>{{ say(until) }} <span v-if="row.added_to" class="tag warn">{{ say(T.addedTo) }}</span></td>
+          <td v-else-if="row.withdrawn_at"><span class="tag">{{ t(OBJECTION_TEXTS.withdrawn) }}</span></td>
+          <td v-else>{{ t(until) }} <span v-if="row.added_to" class="tag warn">{{ t(TEXTS.addedTo) }}</span></td>
           <td
             ><button
               type="button"
@@ -79,5 +78,5 @@ const hasSeveralRows = computed(() => rows.length > 1);
       </tbody>
     </table>
   </div>
-  <p v-if="usesKeyboard && hasSeveralRows" class="hint minor">{{ say(T.next) }}</p>
+  <p v-if="usesKeyboard && hasSeveralRows" class="hint minor">{{ t(TEXTS.next) }}</p>
 </template>

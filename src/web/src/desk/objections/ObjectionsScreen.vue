@@ -2,9 +2,8 @@
 /** Lists owners' objections (异议) with their deadline, and lets staff answer them. */
 import { computed, ref, shallowRef } from 'vue';
 import { useRoute } from 'vue-router';
-import { said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
+import { bilingual, t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import type { ListQuery } from '../pages.ts';
@@ -18,7 +17,7 @@ import type { Objection } from './answer.ts';
 import AnswerDialog from './AnswerDialog.vue';
 import ObjectionTable from './ObjectionTable.vue';
 import PaperDialog from './PaperDialog.vue';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const path = { community, poll };
@@ -33,8 +32,8 @@ const rulingTask = computed(() =>
   tasksOf(context.community.value)?.tasks.find((entry) => entry.kind === 'propose_ruling' && entry.poll === poll),
 );
 const states = computed(() => [
-  { value: 'open', name: say(T.waiting) },
-  { value: 'answered', name: say(T.answered) },
+  { value: 'open', name: t(TEXTS.waiting) },
+  { value: 'answered', name: t(TEXTS.answered) },
 ]);
 const route = useRoute();
 const showsAnswered = computed(() => route.query['state'] === 'answered');
@@ -49,7 +48,7 @@ async function onAnswered(): Promise<void> {
   const number = selectedObjection.value?.number ?? 0;
   selectedObjection.value = undefined;
   refreshCount.value += 1;
-  tell(said(`第 ${number} 号：${T.done.zh}`, `No. ${number}: ${T.done.en}`));
+  tell(bilingual(`第 ${number} 号：${TEXTS.done.zh}`, `No. ${number}: ${TEXTS.done.en}`));
   await loadWork();
 }
 
@@ -57,44 +56,44 @@ const isPaperDialogOpen = ref(false);
 async function showEntered(number: number): Promise<void> {
   isPaperDialogOpen.value = false;
   refreshCount.value += 1;
-  tell(said(`第 ${number} 号：${T.entered.zh}`, `No. ${number}: ${T.entered.en}`));
+  tell(bilingual(`第 ${number} 号：${TEXTS.entered.zh}`, `No. ${number}: ${TEXTS.entered.en}`));
   await loadWork();
 }
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.heading) }}</h1>
+  <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
   <PageActions v-if="canAnswer">
-    <SheetButton v-bind="path" sheet="objection_form" :name="say(T.form)" />
-    <button type="button" class="button" @click="isPaperDialogOpen = true">{{ say(T.enter) }}</button>
+    <SheetButton v-bind="path" sheet="objection_form" :name="t(TEXTS.form)" />
+    <button type="button" class="button" @click="isPaperDialogOpen = true">{{ t(TEXTS.enter) }}</button>
   </PageActions>
-  <p class="soft">{{ say(T.intro) }}</p>
-  <p v-if="task" class="panel warn"><b>{{ say(task.title) }}</b>{{ say(COLON) }}{{ say(task.hint) }}</p>
+  <p class="soft">{{ t(TEXTS.intro) }}</p>
+  <p v-if="task" class="panel warn"><b>{{ t(task.title) }}</b>{{ t(COLON) }}{{ t(task.hint) }}</p>
   <p v-if="rulingTask" class="panel warn"
-    ><b>{{ say(rulingTask.title) }}</b
+    ><b>{{ t(rulingTask.title) }}</b
     ><RouterLink class="small-button apart" :to="linkTo('result', community, poll)">{{
-      say(T.toRuling)
+      t(TEXTS.toRuling)
     }}</RouterLink></p
   >
   <ListFrame
     :key="refreshCount"
     :page="loadPage"
-    :search="say(T.find)"
+    :search="t(TEXTS.find)"
     :states="states"
-    :sheet="{ path: `/api/v1/communities/${community}/polls/${poll}/objections`, name: say(T.heading) }"
+    :sheet="{ path: `/api/v1/communities/${community}/polls/${poll}/objections`, name: t(TEXTS.heading) }"
   >
     <template #default="{ rows }">
       <ObjectionTable
         :rows="rows"
-        :until="(task?.due && task.when) || T.soon"
+        :until="(task?.due && task.when) || TEXTS.soon"
         :can-answer="canAnswer"
         @open="selectedObjection = $event"
       />
     </template>
-    <template #none><p class="empty">{{ say(showsAnswered ? T.noneAnswered : T.none) }}</p></template>
+    <template #none><p class="empty">{{ t(showsAnswered ? TEXTS.noneAnswered : TEXTS.none) }}</p></template>
   </ListFrame>
-  <p class="hint">{{ say(T.looks) }}</p>
-  <FoldPart :title="say(T.holdsWhat)"><p>{{ say(T.holds) }}</p></FoldPart>
+  <p class="hint">{{ t(TEXTS.looks) }}</p>
+  <FoldPart :title="t(TEXTS.holdsWhat)"><p>{{ t(TEXTS.holds) }}</p></FoldPart>
   <PaperDialog v-if="isPaperDialogOpen" :poll="poll" @close="isPaperDialogOpen = false" @done="showEntered" />
   <AnswerDialog
     v-if="selectedObjection"

@@ -2,14 +2,14 @@
 /** Enters an objection that was handed in on paper. It uses the public endpoint, so it is numbered like any other. */
 import { reactive } from 'vue';
 import type { Form } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
+import { t } from '../../i18n/index.ts';
 import { emptyStatement, readStatement } from '../../public/objections/statement.ts';
 import StatementFields from '../../public/objections/StatementFields.vue';
 import { ABOUT } from '../../public/objections/words.ts';
 import { api, read } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
-import { ON_PAPER, T } from './words.ts';
+import { ON_PAPER, TEXTS } from './words.ts';
 
 const { poll } = defineProps<{ poll: string }>();
 const emit = defineEmits<{ close: []; done: [number: number] }>();
@@ -27,10 +27,10 @@ async function submit(key: Form['key']): Promise<void> {
 <template>
   <FormDialog
     v-slot="{ wrong }"
-    :heading="say(T.enter)"
-    :hint="say(T.enterHint)"
+    :heading="t(TEXTS.enter)"
+    :hint="t(TEXTS.enterHint)"
     :submit="submit"
-    :button="say(T.enterSave)"
+    :button="t(TEXTS.enterSave)"
     novalidate
     problem-below
     @close="$emit('close')"
@@ -38,8 +38,8 @@ async function submit(key: Form['key']): Promise<void> {
     <ChoiceField
       v-model="fields.about"
       class="inline"
-      :label="say(T.enterAbout)"
-      :choices="Object.entries(ABOUT).map(([value, name]) => ({ value, name: say(name) }))"
+      :label="t(TEXTS.enterAbout)"
+      :choices="Object.entries(ABOUT).map(([value, name]) => ({ value, name: t(name) }))"
       :wrong="wrong['about'] ?? ''"
     />
     <StatementFields :model-value="fields" :words="ON_PAPER" :wrong="wrong" />

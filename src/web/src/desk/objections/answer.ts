@@ -1,9 +1,9 @@
 /** The form for answering an objection: its fields, validation and request body. */
 import type { FieldProblem } from '../../base/api.ts';
-import type { RowOf, Schema } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
+import type { RowOf, Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import type { ListedVoter } from '../parts/listed-voter.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 export type Objection = RowOf<'/api/v1/communities/{community}/polls/{poll}/objections'>;
 
@@ -62,7 +62,7 @@ export function parseNumbers(text: string): number[] | undefined {
  */
 export const findEmptyTexts = (texts: Readonly<Record<string, string>>): FieldProblem[] =>
   Object.entries(texts).flatMap(([field, text]) =>
-    text.trim() === '' ? [{ pointer: `/${field}`, detail: say(T.missing) }] : [],
+    text.trim() === '' ? [{ pointer: `/${field}`, detail: t(TEXTS.missing) }] : [],
   );
 
 /** Lists the missing or invalid fields of an answer. */
@@ -70,12 +70,12 @@ export function validateAnswer(fields: AnswerFields, late: boolean): readonly Fi
   const problems: FieldProblem[] = [];
   const add = (field: string, detail: string): void => void problems.push({ pointer: `/${field}`, detail });
 
-  if (!fields.decision) add('decision', say(T.choose));
+  if (!fields.decision) add('decision', t(TEXTS.choose));
   problems.push(...findEmptyTexts({ summary: fields.summary, answer: fields.answer }));
   if (!late || !upholds(fields.decision)) return problems;
 
-  if (!fields.finding) add('miscount', say(T.choose));
-  if (fields.finding === 'voters' && fields.voters.length === 0) add('voters', say(T.noVoters));
+  if (!fields.finding) add('miscount', t(TEXTS.choose));
+  if (fields.finding === 'voters' && fields.voters.length === 0) add('voters', t(TEXTS.noVoters));
   return problems;
 }
 

@@ -1,14 +1,14 @@
 <script setup lang="ts">
 /** The audit log (操作记录): who did what, and who viewed whose data. */
-import type { RowOf } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
+import type { RowOf } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import type { ListQuery } from '../pages.ts';
 import ListFrame from '../parts/ListFrame.vue';
 import { PURPOSES } from '../roll/words.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const path = { community };
@@ -22,7 +22,7 @@ const loadPage = (query: ListQuery) =>
 /** Returns the reason that the user gave for viewing an owner's data. */
 function describePurpose({ details }: RowOf<'/api/v1/communities/{community}/audit'>): string {
   const purpose = PURPOSES.find(({ value }) => value === (details as Readonly<Record<string, unknown>>)['purpose']);
-  return purpose ? say(purpose.name) : '';
+  return purpose ? t(purpose.name) : '';
 }
 
 /** Returns the flats affected by a decision about owners with the same name. */
@@ -33,43 +33,43 @@ function listFlats({ details }: RowOf<'/api/v1/communities/{community}/audit'>):
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.log) }}</h1>
-  <p class="soft">{{ say(T.logNote) }}</p>
+  <h1 class="unseen">{{ t(TEXTS.log) }}</h1>
+  <p class="soft">{{ t(TEXTS.logNote) }}</p>
   <ListFrame
     :page="loadPage"
-    :search="say(T.findLog)"
+    :search="t(TEXTS.findLog)"
     :states="[
-      { value: 'all', name: say(T.all) },
-      { value: 'look', name: say(T.dataAccess) },
-      { value: 'change', name: say(T.changes) },
+      { value: 'all', name: t(TEXTS.all) },
+      { value: 'look', name: t(TEXTS.dataAccess) },
+      { value: 'change', name: t(TEXTS.changes) },
     ]"
     :orders="[
-      { value: 'newest', name: say(T.newest) },
-      { value: 'oldest', name: say(T.oldest) },
+      { value: 'newest', name: t(TEXTS.newest) },
+      { value: 'oldest', name: t(TEXTS.oldest) },
     ]"
-    :sheet="{ path: `/api/v1/communities/${community}/audit`, name: say(T.log) }"
+    :sheet="{ path: `/api/v1/communities/${community}/audit`, name: t(TEXTS.log) }"
   >
     <template #default="{ rows }">
       <div class="scroll">
         <table class="list">
           <thead>
             <tr>
-              <th scope="col">{{ say(T.time) }}</th>
-              <th scope="col">{{ say(T.who) }}</th>
-              <th scope="col">{{ say(T.what) }}</th>
-              <th scope="col">{{ say(T.flat) }}</th>
+              <th scope="col">{{ t(TEXTS.time) }}</th>
+              <th scope="col">{{ t(TEXTS.who) }}</th>
+              <th scope="col">{{ t(TEXTS.what) }}</th>
+              <th scope="col">{{ t(TEXTS.flat) }}</th>
             </tr>
           </thead>
           <tbody>
             <tr v-for="entry in rows" :key="entry.seq">
-              <td>{{ say(moment(entry.at)) }}</td>
-              <td lang="zh-CN">{{ entry.name ?? say(T.service) }}</td>
+              <td>{{ t(moment(entry.at)) }}</td>
+              <td lang="zh-CN">{{ entry.name ?? t(TEXTS.service) }}</td>
               <td>
-                {{ say(entry.words) }}
-                <small v-if="describePurpose(entry)">{{ say(T.why) }} {{ describePurpose(entry) }}</small>
+                {{ t(entry.words) }}
+                <small v-if="describePurpose(entry)">{{ t(TEXTS.why) }} {{ describePurpose(entry) }}</small>
               </td>
               <td lang="zh-CN"
-                >{{ entry.address ? say(room(entry.address)) : (entry.room ?? listFlats(entry)) }}
+                >{{ entry.address ? t(room(entry.address)) : (entry.room ?? listFlats(entry)) }}
                 {{ entry.nominee }}</td
               >
             </tr>
@@ -77,6 +77,6 @@ function listFlats({ details }: RowOf<'/api/v1/communities/{community}/audit'>):
         </table>
       </div>
     </template>
-    <template #none><p class="empty">{{ say(T.noEntry) }}</p></template>
+    <template #none><p class="empty">{{ t(TEXTS.noEntry) }}</p></template>
   </ListFrame>
 </template>

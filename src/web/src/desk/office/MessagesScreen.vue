@@ -2,11 +2,11 @@
 /** Messages (短信): shows the delivery status of SMS messages without revealing their recipients. */
 import { Send } from 'lucide';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import { hasSms, sendsNotices, service } from '../../base/service.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import OutageNote from '../../base/parts/OutageNote.vue';
+import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import type { ListQuery } from '../pages.ts';
@@ -15,7 +15,7 @@ import ListFrame from '../parts/ListFrame.vue';
 import PageActions from '../parts/PageActions.vue';
 import { tell } from '../told.ts';
 import { rolesIn, usePlace } from '../work.ts';
-import { FAILURES, MESSAGES, SENT, T } from './words.ts';
+import { FAILURES, MESSAGES, SENT, TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const path = { community };
@@ -28,12 +28,12 @@ const { sending, problem, key, send } = useForm();
 const sendTestMessage = (): Promise<void> =>
   send(async () => {
     await read(api.POST('/api/v1/communities/{community}/messages/trial', { params: { path, header: key('trial') } }));
-    tell(T.testSent);
+    tell(TEXTS.testSent);
   });
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.messages) }}</h1>
+  <h1 class="unseen">{{ t(TEXTS.messages) }}</h1>
   <PageActions
     ><button
       v-if="maySendTest && sendsNotices()"
@@ -41,58 +41,58 @@ const sendTestMessage = (): Promise<void> =>
       class="button"
       :disabled="sending"
       @click="sendTestMessage"
-      ><AppIcon :icon="Send" />{{ say(T.sendTest) }}</button
+      ><AppIcon :icon="Send" />{{ t(TEXTS.sendTest) }}</button
     ></PageActions
   >
   <OutageNote :when="['voting_codes_out', 'nomination_codes_out', 'estate_codes_out']">{{
-    say(T.smsOutage)
+    t(TEXTS.smsOutage)
   }}</OutageNote>
-  <OutageNote :when="['signature_unfiled']">{{ say(T.signatureUnfiled) }}</OutageNote>
-  <p v-if="!hasSms()" class="panel">{{ say(T.noSms) }}</p>
-  <CodesOnlyNote :instead="T.lostMessages" />
-  <p v-if="service.sms?.phone_change_notices === 0 && sendsNotices()" class="panel">{{ say(T.noPhoneNotices) }}</p>
-  <p class="soft">{{ say(T.noNumbers) }}</p>
+  <OutageNote :when="['signature_unfiled']">{{ t(TEXTS.signatureUnfiled) }}</OutageNote>
+  <p v-if="!hasSms()" class="panel">{{ t(TEXTS.noSms) }}</p>
+  <CodesOnlyNote :instead="TEXTS.lostMessages" />
+  <p v-if="service.sms?.phone_change_notices === 0 && sendsNotices()" class="panel">{{ t(TEXTS.noPhoneNotices) }}</p>
+  <p class="soft">{{ t(TEXTS.noNumbers) }}</p>
   <p v-if="problem?.code === 'no_phone'" class="panel warn" role="alert">{{ problem.message }}</p>
   <FormProblem v-else :problem="problem" />
   <ListFrame
     :page="loadPage"
-    :search="say(T.find)"
+    :search="t(TEXTS.find)"
     :states="[
-      { value: 'failed', name: say(SENT.failed) },
-      { value: 'all', name: say(T.everything) },
-      ...(['waiting', 'accepted', 'delivered'] as const).map((value) => ({ value, name: say(SENT[value]) })),
+      { value: 'failed', name: t(SENT.failed) },
+      { value: 'all', name: t(TEXTS.everything) },
+      ...(['waiting', 'accepted', 'delivered'] as const).map((value) => ({ value, name: t(SENT[value]) })),
     ]"
     :orders="[
-      { value: 'newest', name: say(T.newest) },
-      { value: 'oldest', name: say(T.oldest) },
+      { value: 'newest', name: t(TEXTS.newest) },
+      { value: 'oldest', name: t(TEXTS.oldest) },
     ]"
-    :sheet="{ path: `/api/v1/communities/${community}/messages`, name: say(T.messages) }"
+    :sheet="{ path: `/api/v1/communities/${community}/messages`, name: t(TEXTS.messages) }"
   >
     <template #default="{ rows }">
       <div class="scroll">
         <table class="list">
           <thead>
             <tr>
-              <th scope="col">{{ say(T.time) }}</th>
-              <th scope="col">{{ say(T.about) }}</th>
-              <th scope="col">{{ say(T.state) }}</th>
+              <th scope="col">{{ t(TEXTS.time) }}</th>
+              <th scope="col">{{ t(TEXTS.about) }}</th>
+              <th scope="col">{{ t(TEXTS.state) }}</th>
             </tr>
           </thead>
           <tbody>
             <tr v-for="message in rows" :key="message.id">
-              <td>{{ say(moment(message.created_at)) }}</td>
-              <td>{{ say(MESSAGES[message.template]) }}</td>
+              <td>{{ t(moment(message.created_at)) }}</td>
+              <td>{{ t(MESSAGES[message.template]) }}</td>
               <td>
                 <span class="tag" :class="{ bad: message.state === 'failed', good: message.state === 'delivered' }">{{
-                  say(SENT[message.state])
+                  t(SENT[message.state])
                 }}</span>
-                <small v-if="message.because" class="apart">{{ say(FAILURES[message.because]) }}</small>
+                <small v-if="message.because" class="apart">{{ t(FAILURES[message.because]) }}</small>
               </td>
             </tr>
           </tbody>
         </table>
       </div>
     </template>
-    <template #none><p class="empty">{{ say(T.noMessage) }}</p></template>
+    <template #none><p class="empty">{{ t(TEXTS.noMessage) }}</p></template>
   </ListFrame>
 </template>

@@ -3,20 +3,20 @@
 import { computed } from 'vue';
 import { useRouter } from 'vue-router';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { tell } from '../told.ts';
 import { loadWork, usePlace, work } from '../work.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const router = useRouter();
 const path = { community };
 const context = usePlace();
 const isRehearsal = computed(() => context.community.value?.rehearsal_until !== undefined);
-const runningRehearsal = computed(() => work.value?.communities.find((estate) => estate.rehearsal_of === community));
+const runningRehearsal = computed(() => work.value?.communities.find((communityWork) => communityWork.rehearsal_of === community));
 
 const { sending, problem, key, send } = useForm();
 const startRehearsal = (): Promise<void> =>
@@ -26,7 +26,7 @@ const startRehearsal = (): Promise<void> =>
     );
     await loadWork();
     await router.push(linkTo('polls/new', id));
-    tell(T.rehearsalStarted);
+    tell(TEXTS.rehearsalStarted);
   });
 
 const endRehearsal = (): Promise<void> =>
@@ -34,29 +34,29 @@ const endRehearsal = (): Promise<void> =>
     await read(api.DELETE('/api/v1/communities/{community}/rehearsal', { params: { path } }));
     await loadWork();
     await router.push('/');
-    tell(T.rehearsalEnded);
+    tell(TEXTS.rehearsalEnded);
   });
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.rehearsal) }}</h1>
+  <h1 class="unseen">{{ t(TEXTS.rehearsal) }}</h1>
   <FormProblem :problem="problem" />
   <section v-if="isRehearsal" class="card">
-    <p>{{ say(T.inRehearsal) }} {{ say(T.rehearsalFacts) }}</p>
+    <p>{{ t(TEXTS.inRehearsal) }} {{ t(TEXTS.rehearsalFacts) }}</p>
     <button type="button" class="button danger" :disabled="sending" @click="endRehearsal">{{
-      say(T.endRehearsal)
+      t(TEXTS.endRehearsal)
     }}</button>
   </section>
   <section v-else class="card">
-    <h2>{{ say(T.rehearsalHeading) }}</h2>
-    <p>{{ say(T.rehearsalIntro) }}</p>
-    <p class="soft">{{ say(T.rehearsalFacts) }}</p>
+    <h2>{{ t(TEXTS.rehearsalHeading) }}</h2>
+    <p>{{ t(TEXTS.rehearsalIntro) }}</p>
+    <p class="soft">{{ t(TEXTS.rehearsalFacts) }}</p>
     <p v-if="runningRehearsal" class="panel"
-      >{{ say(T.rehearsalRunning) }}
-      <RouterLink :to="linkTo('rehearsal', runningRehearsal.community)">{{ say(T.openRehearsal) }}</RouterLink></p
+      >{{ t(TEXTS.rehearsalRunning) }}
+      <RouterLink :to="linkTo('rehearsal', runningRehearsal.community)">{{ t(TEXTS.openRehearsal) }}</RouterLink></p
     >
     <button v-else type="button" class="button main" :disabled="sending" @click="startRehearsal">{{
-      say(T.startRehearsal)
+      t(TEXTS.startRehearsal)
     }}</button>
   </section>
 </template>

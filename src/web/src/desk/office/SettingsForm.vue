@@ -1,23 +1,23 @@
 <script setup lang="ts">
 /** The form for editing a community's details. */
-import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, readVersion, type Versioned } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { sourceOf, useEdition } from '../parts/edition.ts';
 import StaleNote from '../parts/StaleNote.vue';
 import { tell } from '../told.ts';
 import { loadWork } from '../work.ts';
-import { W } from '../words.ts';
-import { bodyOf, fieldsOf, type EstateFields } from './estate.ts';
-import EstateForm from './EstateForm.vue';
-import { T } from './words.ts';
+import { DESK_TEXTS } from '../words.ts';
+import { bodyOf, fieldsOf, type CommunityFields } from './community.ts';
+import CommunityForm from './CommunityForm.vue';
+import { TEXTS } from './words.ts';
 
 const { community, own } = defineProps<{ community: string; own: Versioned<Schema<'Community'>> }>();
 const params = { path: { community } };
-const toVersionedFields = ({ value, version }: Versioned<Schema<'Community'>>): Versioned<EstateFields> => ({
+const toVersionedFields = ({ value, version }: Versioned<Schema<'Community'>>): Versioned<CommunityFields> => ({
   value: fieldsOf(value),
   version,
 });
@@ -39,7 +39,7 @@ const submit = (): Promise<void> =>
         ),
       ),
     );
-    tell(T.saved);
+    tell(TEXTS.saved);
     await loadWork();
   });
 </script>
@@ -50,7 +50,7 @@ const submit = (): Promise<void> =>
       ><p lang="zh-CN">{{ theirs.name }} {{ theirs.address }} {{ theirs.formed }}</p></StaleNote
     >
     <FormProblem v-if="problem?.code !== 'stale'" :problem="problem" />
-    <EstateForm v-model="draft.fields" :wrong="wrong" />
-    <button type="submit" class="button main" :disabled="sending">{{ say(W.save) }}</button>
+    <CommunityForm v-model="draft.fields" :wrong="wrong" />
+    <button type="submit" class="button main" :disabled="sending">{{ t(DESK_TEXTS.save) }}</button>
   </form>
 </template>

@@ -3,12 +3,11 @@
 import { Check } from 'lucide';
 import { computed, ref, useTemplateRef, watch } from 'vue';
 import { useRouter } from 'vue-router';
-import { said } from '../../audit/said.ts';
-import { ask, type Schema } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
 import { serviceNow } from '../../base/service.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { linkTo } from '../link.ts';
 import SecrecyNote from '../parts/SecrecyNote.vue';
@@ -23,12 +22,12 @@ import { countPaperSlips, readPreparation, listPreparationSteps, type StepName }
 import TrusteesDialog from './TrusteesDialog.vue';
 import TrusteesPart from './TrusteesPart.vue';
 import VotersDialog from './VotersDialog.vue';
-import { N, PAPER_ONLY, PAPER_ONLY_REASONS, STEPS, T } from './words.ts';
+import { COUNT_TEXTS, PAPER_ONLY, PAPER_ONLY_REASONS, STEPS, TEXTS } from './words.ts';
 import './opening.css';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const router = useRouter();
-const preparation = ask(() => readPreparation(community, poll));
+const preparation = useQuery(() => readPreparation(community, poll));
 const steps = computed(() => (preparation.value ? listPreparationSteps(preparation.value) : []));
 const context = usePlace();
 const isChair = computed(() => rolesIn(context.community.value).includes('chair'));
@@ -40,7 +39,7 @@ const isBeforeVoting = computed(() =>
   ),
 );
 const hasLapsed = computed(() => hasLapsedIn(context.community.value, poll));
-const tellers = ask(async () => (await readAppointedStaff(community, poll)).filter(({ role }) => role === 'teller'));
+const tellers = useQuery(async () => (await readAppointedStaff(community, poll)).filter(({ role }) => role === 'teller'));
 const needsTellers = computed(() => tellers.value !== undefined && tellers.value.length < 2);
 
 const openDialog = ref<StepName>();
@@ -56,7 +55,7 @@ async function reload(): Promise<void> {
 
 async function finishStep(step: StepName): Promise<void> {
   openDialog.value = undefined;
-  tell(said(`已完成：${STEPS[step].name.zh}`, `Done: ${STEPS[step].name.en}`));
+  tell(bilingual(`已完成：${STEPS[step].name.zh}`, `Done: ${STEPS[step].name.en}`));
   await reload();
 }
 
@@ -65,7 +64,7 @@ function saveTrusteeLinks(links: readonly Schema<'TrusteeLink'>[]): void {
   void finishStep('trustees');
 }
 
-const STATUS_LABELS = { done: T.done, now: T.next, waits: T.waits, later: T.later };
+const STATUS_LABELS = { done: TEXTS.done, now: TEXTS.next, waits: TEXTS.waits, later: TEXTS.later };
 /** Until a trustee has submitted something, assume that the links still need to be sent. */
 const needsLinks = computed(() => isChair.value && preparation.value?.trustees?.messages.length === 0);
 const next = computed(
@@ -86,32 +85,32 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], getCount: (stair: Schema
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.heading) }}</h1>
+  <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
   <AskedPart v-slot="{ value }" :asked="preparation">
-    <p v-if="!isBeforeVoting" class="panel">{{ say(value.poll.paper_only ? PAPER_ONLY.past : T.past) }}</p>
+    <p v-if="!isBeforeVoting" class="panel">{{ t(value.poll.paper_only ? PAPER_ONLY.past : TEXTS.past) }}</p>
     <p v-else-if="hasLapsed" class="panel warn"
-      >{{ say(T.lapsed) }} <RouterLink :to="linkTo('', community, poll)">{{ say(T.road) }}</RouterLink></p
+      >{{ t(TEXTS.lapsed) }} <RouterLink :to="linkTo('', community, poll)">{{ t(TEXTS.timeline) }}</RouterLink></p
     >
-    <p v-else-if="!value.poll.meeting" class="panel">{{ say(value.poll.paper_only ? PAPER_ONLY.notYet : T.notYet) }}</p>
+    <p v-else-if="!value.poll.meeting" class="panel">{{ t(value.poll.paper_only ? PAPER_ONLY.notYet : TEXTS.notYet) }}</p>
     <template v-else>
       <p v-if="!value.opening"
-        >{{ say(value.isDelayed ? T.planned : T.begins) }}<strong>{{ say(moment(value.poll.meeting.opens)) }}</strong>
+        >{{ t(value.isDelayed ? TEXTS.planned : TEXTS.begins) }}<strong>{{ t(moment(value.poll.meeting.opens)) }}</strong>
         {{
-          say(Date.parse(value.poll.meeting.opens) > serviceNow() ? (value.isDelayed ? T.delayed : T.before) : T.late)
+          t(Date.parse(value.poll.meeting.opens) > serviceNow() ? (value.isDelayed ? TEXTS.delayed : TEXTS.before) : TEXTS.late)
         }}</p
       >
       <p v-else-if="value.blockers.length === 0 && !value.isDelayed" class="panel good"
-        >✓ {{ say(T.ready) }} <strong>{{ say(moment(value.poll.meeting.opens)) }}</strong></p
+        >✓ {{ t(TEXTS.ready) }} <strong>{{ t(moment(value.poll.meeting.opens)) }}</strong></p
       >
       <div v-else class="panel warn">
-        <p>{{ say(T.blocked) }}</p>
+        <p>{{ t(TEXTS.blocked) }}</p>
         <ul class="lines"
-          ><li v-for="blocker in value.blockers" :key="blocker.code">{{ say(blocker.words) }}</li></ul
+          ><li v-for="blocker in value.blockers" :key="blocker.code">{{ t(blocker.words) }}</li></ul
         >
-        <RouterLink :to="linkTo('', community, poll)">{{ say(T.road) }}</RouterLink>
+        <RouterLink :to="linkTo('', community, poll)">{{ t(TEXTS.timeline) }}</RouterLink>
       </div>
     </template>
-    <p v-if="isBeforeVoting && !isChair && !hasLapsed" class="soft">{{ say(T.chairActs) }}</p>
+    <p v-if="isBeforeVoting && !isChair && !hasLapsed" class="soft">{{ t(TEXTS.chairActs) }}</p>
 
     <ol v-if="!hasLapsed" ref="list" class="card steps">
       <li
@@ -123,27 +122,27 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], getCount: (stair: Schema
         <h2>
           <span class="sign" aria-hidden="true"
             ><AppIcon v-if="status === 'done'" :icon="Check" /><template v-else>{{ index + 1 }}</template></span
-          >{{ say(STEPS[name].name) }}
+          >{{ t(STEPS[name].name) }}
           <span
             v-if="status !== 'now' || name === next"
             class="tag"
             :class="{ good: status === 'done', lamp: name === next }"
             >{{
-              say(name === 'keys' && status === 'waits' && needsLinks ? T.needsLinks : STATUS_LABELS[status])
+              t(name === 'keys' && status === 'waits' && needsLinks ? TEXTS.needsLinks : STATUS_LABELS[status])
             }}</span
           >
         </h2>
         <p v-if="status === 'now' || status === 'waits'">{{
-          say((value.poll.paper_only ? PAPER_ONLY_REASONS[name] : undefined) ?? STEPS[name].why)
+          t((value.poll.paper_only ? PAPER_ONLY_REASONS[name] : undefined) ?? STEPS[name].why)
         }}</p>
 
         <template v-if="name === 'voters' && value.voters">
-          <p v-if="value.poll.paper_only">{{ say(N.voters(value.voters.voters)) }}</p>
+          <p v-if="value.poll.paper_only">{{ t(COUNT_TEXTS.voters(value.voters.voters)) }}</p>
           <p v-else
-            >{{ say(N.voters(value.voters.voters)) }} ·
-            {{ say(value.voters.made_by === 'service' ? T.byService : T.byAuthority)
+            >{{ t(COUNT_TEXTS.voters(value.voters.voters)) }} ·
+            {{ t(value.voters.made_by === 'service' ? TEXTS.byService : TEXTS.byAuthority)
             }}<template v-if="value.voters.because"
-              >{{ say(COLON) }}<span lang="zh-CN">{{ value.voters.because }}</span></template
+              >{{ t(COLON) }}<span lang="zh-CN">{{ value.voters.because }}</span></template
             ></p
           >
         </template>
@@ -166,10 +165,10 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], getCount: (stair: Schema
           @changed="reload"
         />
         <template v-else-if="name === 'slips' && value.stairs.length > 0">
-          <p v-if="value.voters?.made_by === 'authority'">{{ say(T.authorityPrints) }}</p>
+          <p v-if="value.voters?.made_by === 'authority'">{{ t(TEXTS.authorityPrints) }}</p>
           <p>{{
-            say(
-              N.slips(
+            t(
+              COUNT_TEXTS.slips(
                 sum(value.stairs, countPaperSlips),
                 sum(value.stairs, (stair) => countPaperSlips(stair) - stair.waiting),
               ),
@@ -185,7 +184,7 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], getCount: (stair: Schema
             :class="{ main: name === next }"
             @click="startStep(name)"
             >{{
-              say(STEPS[name].act)
+              t(STEPS[name].act)
             }}</button
           >
           <button
@@ -194,7 +193,7 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], getCount: (stair: Schema
             class="small-button"
             @click="startStep(name)"
             >{{
-              say(T.anew)
+              t(TEXTS.anew)
             }}</button
           >
           <button
@@ -203,7 +202,7 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], getCount: (stair: Schema
             class="small-button"
             @click="startStep(name)"
             >{{
-              say(STEPS[name].act)
+              t(STEPS[name].act)
             }}</button
           >
         </template>
@@ -211,7 +210,7 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], getCount: (stair: Schema
     </ol>
     <SecrecyNote v-if="isChair && isBeforeVoting && value.opening" :community="community" :poll="poll" stage="before" />
     <p v-if="needsTellers && !hasLapsed && ['announced', 'open'].includes(value.poll.state)" class="panel warn"
-      >{{ say(T.fewTellers) }} <RouterLink :to="linkTo('staff', community, poll)">{{ say(T.toTellers) }}</RouterLink></p
+      >{{ t(TEXTS.fewTellers) }} <RouterLink :to="linkTo('staff', community, poll)">{{ t(TEXTS.toTellers) }}</RouterLink></p
     >
 
     <TrusteesDialog

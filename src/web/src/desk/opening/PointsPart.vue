@@ -1,14 +1,14 @@
 <script setup lang="ts">
 /** Exports the voter list for the credential authority and uploads the public credentials that it returns. */
-import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import OfflinePage from '../../base/parts/OfflinePage.vue';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { saveBytes } from '../file.ts';
 import { tell } from '../told.ts';
-import { N, T } from './words.ts';
+import { COUNT_TEXTS, TEXTS } from './words.ts';
 
 const { community, poll, voters } = defineProps<{
   community: string;
@@ -47,7 +47,7 @@ const uploadPoints = (input: HTMLInputElement): Promise<void> =>
       }),
     );
 
-    tell(T.imported);
+    tell(TEXTS.imported);
     emit('changed');
   });
 </script>
@@ -59,29 +59,29 @@ const uploadPoints = (input: HTMLInputElement): Promise<void> =>
   </ul>
   <p v-if="isLocked"
     ><button type="button" class="small-button" :disabled="sending" @click="exportVoters">{{
-      say(T.export)
+      t(TEXTS.export)
     }}</button></p
   >
   <ol v-else>
     <li
-      >{{ say(T.export1) }}
+      >{{ t(TEXTS.export1) }}
       <button type="button" class="small-button" :disabled="sending" @click="exportVoters">{{
-        say(T.export)
+        t(TEXTS.export)
       }}</button></li
     >
-    <li>{{ say(T.export2) }} <OfflinePage name="yepiao-credentials.html" /></li>
+    <li>{{ t(TEXTS.export2) }} <OfflinePage name="yepiao-credentials.html" /></li>
     <li
-      >{{ say(T.export3) }}
+      >{{ t(TEXTS.export3) }}
       <label class="small-button file"
         ><input
           type="file"
           accept=".json"
           :disabled="sending"
           @change="uploadPoints($event.target as HTMLInputElement)"
-        />{{ say(T.import) }}</label
+        />{{ t(TEXTS.import) }}</label
       ></li
     >
   </ol>
-  <p v-if="voters.waiting > 0" role="status">{{ say(N.lacking(voters.waiting)) }}</p>
-  <p class="hint">{{ say(T.again) }}</p>
+  <p v-if="voters.waiting > 0" role="status">{{ t(COUNT_TEXTS.lacking(voters.waiting)) }}</p>
+  <p class="hint">{{ t(TEXTS.again) }}</p>
 </template>

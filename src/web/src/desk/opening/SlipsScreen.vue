@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /** Prints a test slip, the slips for each stairwell, and reprints of damaged slips. */
 import { ref, shallowRef } from 'vue';
-import { ask, type Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import { remember, remembered } from '../../base/memory.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
 import { hasPublicAddress } from '../../base/service.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import SheetView from '../parts/SheetView.vue';
@@ -15,11 +15,11 @@ import TestPage from '../parts/TestPage.vue';
 import { nameStair } from '../words.ts';
 import ReprintDialog from './ReprintDialog.vue';
 import { countPaperSlips, readStairs } from './steps.ts';
-import { S } from './words.ts';
+import { SLIP_TEXTS } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const params = { path: { community, poll } };
-const slipsQuery = ask(async () => {
+const slipsQuery = useQuery(async () => {
   const [details, stairs] = await Promise.all([
     read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })),
     readStairs(community, poll),
@@ -63,26 +63,26 @@ const showSheet = (selection: Schema<'SheetAsked'>, name: string, stairs: readon
 const stairToReprint = shallowRef<Schema<'SlipsOfStair'>>();
 function reprint(numbers: number[]): Promise<void> {
   stairToReprint.value = undefined;
-  return showSheet({ numbers }, say(S.reprint), []);
+  return showSheet({ numbers }, t(SLIP_TEXTS.reprint), []);
 }
 </script>
 
 <template>
-  <p class="back"><RouterLink :to="linkTo('opening', community, poll)">← {{ say(S.back) }}</RouterLink></p>
-  <h1>{{ say(S.heading) }}</h1>
+  <p class="back"><RouterLink :to="linkTo('opening', community, poll)">← {{ t(SLIP_TEXTS.back) }}</RouterLink></p>
+  <h1>{{ t(SLIP_TEXTS.heading) }}</h1>
   <AskedPart v-slot="{ value: { contact, stairs } }" :asked="slipsQuery">
-    <p v-if="stairs.length === 0" class="empty">{{ say(S.none) }}</p>
-    <p v-else-if="!hasPublicAddress()" class="panel warn">{{ say(S.noAddress) }}</p>
+    <p v-if="stairs.length === 0" class="empty">{{ t(SLIP_TEXTS.none) }}</p>
+    <p v-else-if="!hasPublicAddress()" class="panel warn">{{ t(SLIP_TEXTS.noAddress) }}</p>
     <template v-else>
-      <p class="panel warn">{{ say(S.secret) }}</p>
+      <p class="panel warn">{{ t(SLIP_TEXTS.secret) }}</p>
       <p v-if="!contact" class="panel bad"
-        >{{ say(S.contact) }} <RouterLink :to="linkTo('items', community, poll)">{{ say(S.fill) }}</RouterLink></p
+        >{{ t(SLIP_TEXTS.contact) }} <RouterLink :to="linkTo('items', community, poll)">{{ t(SLIP_TEXTS.fill) }}</RouterLink></p
       >
       <FormProblem :problem="problem" />
       <section class="card">
-        <p>{{ say(savesPaper ? S.pages : S.wholePages) }}</p>
+        <p>{{ t(savesPaper ? SLIP_TEXTS.pages : SLIP_TEXTS.wholePages) }}</p>
         <p
-          ><label class="choice"><input v-model="savesPaper" type="checkbox" /> {{ say(S.savesPaper) }}</label></p
+          ><label class="choice"><input v-model="savesPaper" type="checkbox" /> {{ t(SLIP_TEXTS.savesPaper) }}</label></p
         >
         <TestPage :poll="poll" />
         <p>
@@ -91,24 +91,24 @@ function reprint(numbers: number[]): Promise<void> {
             class="button"
             :class="{ main: printed.size === 0 }"
             :disabled="sending"
-            @click="showSheet({ number: 1 }, say(S.trial), [])"
+            @click="showSheet({ number: 1 }, t(SLIP_TEXTS.trial), [])"
             >{{
-              say(S.trial)
+              t(SLIP_TEXTS.trial)
             }}</button
           >
-          <span class="hint">{{ say(S.trialHint) }}</span>
+          <span class="hint">{{ t(SLIP_TEXTS.trialHint) }}</span>
         </p>
         <div class="scroll">
           <table class="list">
             <thead>
               <tr
-                ><th>{{ say(S.place) }}</th><th class="number">{{ say(S.count) }}</th
-                ><th class="number">{{ say(S.state) }}</th><td></td></tr
+                ><th>{{ t(SLIP_TEXTS.place) }}</th><th class="number">{{ t(SLIP_TEXTS.count) }}</th
+                ><th class="number">{{ t(SLIP_TEXTS.state) }}</th><td></td></tr
               >
             </thead>
             <tbody>
               <tr v-for="stair in stairs" :key="nameOf(stair)">
-                <td>{{ say(nameStair(stair)) }}</td>
+                <td>{{ t(nameStair(stair)) }}</td>
                 <td class="number">{{ countPaperSlips(stair) }}</td>
                 <td class="number">{{ countPaperSlips(stair) - stair.waiting }}</td>
                 <td>
@@ -116,10 +116,10 @@ function reprint(numbers: number[]): Promise<void> {
                     type="button"
                     class="small-button"
                     :disabled="sending"
-                    :aria-label="`${say(S.print)} ${say(nameStair(stair))}`"
+                    :aria-label="`${t(SLIP_TEXTS.print)} ${t(nameStair(stair))}`"
                     @click="showSheet({ building: stair.building, stair: stair.stair }, nameOf(stair), [nameOf(stair)])"
                     >{{
-                      say(S.print)
+                      t(SLIP_TEXTS.print)
                     }}</button
                   >
                   {{ ' '
@@ -127,13 +127,13 @@ function reprint(numbers: number[]): Promise<void> {
                     v-if="stair.waiting > 0"
                     type="button"
                     class="small-button"
-                    :aria-label="`${say(S.reprint)} ${say(nameStair(stair))}`"
+                    :aria-label="`${t(SLIP_TEXTS.reprint)} ${t(nameStair(stair))}`"
                     @click="stairToReprint = stair"
                     >{{
-                      say(S.reprint)
+                      t(SLIP_TEXTS.reprint)
                     }}</button
                   >
-                  <small v-if="printed.has(nameOf(stair))" class="is-good"> ✓ {{ say(S.opened) }}</small>
+                  <small v-if="printed.has(nameOf(stair))" class="is-good"> ✓ {{ t(SLIP_TEXTS.opened) }}</small>
                 </td>
               </tr>
             </tbody>
@@ -144,9 +144,9 @@ function reprint(numbers: number[]): Promise<void> {
             type="button"
             class="button"
             :disabled="sending"
-            @click="showSheet({}, say(S.all), stairs.map(nameOf))"
+            @click="showSheet({}, t(SLIP_TEXTS.all), stairs.map(nameOf))"
             >{{
-              say(S.all)
+              t(SLIP_TEXTS.all)
             }}</button
           ></p
         >

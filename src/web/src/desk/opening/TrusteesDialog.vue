@@ -1,16 +1,15 @@
 <script setup lang="ts">
 /** Appoints the trustees and sets how many of them are needed for the count. */
 import { computed, useId } from 'vue';
-import { said, type Said } from '../../audit/said.ts';
-import { ask, type Schema } from '../../base/asked.ts';
 import type { Form } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
+import { useQuery, type Schema } from '../../base/query.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { readHandover } from '../next-vote/handover.ts';
-import { T as NEXT } from '../next-vote/words.ts';
+import { TEXTS as NEXT } from '../next-vote/words.ts';
 import FormDialog from '../parts/FormDialog.vue';
-import { STEPS, T } from './words.ts';
+import { STEPS, TEXTS } from './words.ts';
 
 const {
   community,
@@ -38,7 +37,7 @@ const { fields, clear } = useDraft(`trustees/${poll}`, {
 });
 const enteredNames = computed(() => fields.names.map((name) => name.trim()).filter(Boolean));
 
-const isProposed = ask(async () => {
+const isProposed = useQuery(async () => {
   const trustees = beganFrom ? (await readHandover(community, beganFrom)).trustees : undefined;
   if (!trustees) return false;
 
@@ -48,7 +47,7 @@ const isProposed = ask(async () => {
   return enteredNames.value.join('\n') === trustees.names.join('\n');
 });
 
-const candidates = ask(async () => {
+const candidates = useQuery(async () => {
   const { items } = await read(
     api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path: { community, poll } } }),
   );
@@ -60,8 +59,8 @@ const namesakes = computed(() =>
     candidates.value?.some((candidate) => removeSpaces(candidate) === removeSpaces(typed)),
   ),
 );
-const formatCandidateWarning = (names: readonly string[]): Said =>
-  said(
+const formatCandidateWarning = (names: readonly string[]): Bilingual =>
+  bilingual(
     `“${names.join('、')}”和候选人同名。是同一个人的，请换一位：候选人不应保管开票的钥匙。`,
     'A trustee has the same name as a candidate. If they are the same person, choose someone else. Candidates should not hold a key.',
   );
@@ -96,30 +95,30 @@ async function appointTrustees(key: Form['key']): Promise<void> {
   emit('done', created.links);
 }
 
-const describeThreshold = (count: number) => said(`${count} 位`, `${count} of them`);
+const describeThreshold = (count: number) => bilingual(`${count} 位`, `${count} of them`);
 </script>
 
 <template>
   <FormDialog
     v-slot="{ wrong }"
     class="growing"
-    :heading="say(hasSubmissions ? T.anew : STEPS.trustees.name)"
-    :button="say(T.name)"
+    :heading="t(hasSubmissions ? TEXTS.anew : STEPS.trustees.name)"
+    :button="t(TEXTS.name)"
     :submit="appointTrustees"
     @close="$emit('close')"
   >
-    <p>{{ say(T.who) }}</p>
-    <p v-if="isProposed.value" class="panel">{{ say(NEXT.trusteesProposed) }}</p>
-    <p v-if="hasSubmissions" class="panel warn">{{ say(T.anewNote) }}</p>
+    <p>{{ t(TEXTS.who) }}</p>
+    <p v-if="isProposed.value" class="panel">{{ t(NEXT.trusteesProposed) }}</p>
+    <p v-if="hasSubmissions" class="panel warn">{{ t(TEXTS.anewNote) }}</p>
     <fieldset class="field" :class="{ wrong: wrong['singles'] ?? wrong['members'] }">
-      <legend>{{ say(T.names) }}</legend>
+      <legend>{{ t(TEXTS.names) }}</legend>
       <p v-for="(_, index) in fields.names" :key="index" class="entry-line">
         <input
           v-model="fields.names[index]"
           type="text"
           maxlength="40"
           :required="index === 0"
-          :aria-label="`${say(T.trustee)} ${index + 1}`"
+          :aria-label="`${t(TEXTS.trustee)} ${index + 1}`"
           autocomplete="off"
         />
         <button
@@ -127,10 +126,10 @@ const describeThreshold = (count: number) => said(`${count} 位`, `${count} of t
           type="button"
           class="small-button"
           tabindex="-1"
-          :aria-label="`${say(T.drop)} ${index + 1}`"
+          :aria-label="`${t(TEXTS.drop)} ${index + 1}`"
           @click="fields.names.splice(index, 1)"
           >{{
-            say(T.drop)
+            t(TEXTS.drop)
           }}</button
         >
       </p>
@@ -141,23 +140,23 @@ const describeThreshold = (count: number) => said(`${count} 位`, `${count} of t
         class="small-button"
         @click="fields.names.push('')"
         >{{
-          say(T.more)
+          t(TEXTS.more)
         }}</button
       >
     </fieldset>
-    <p v-if="namesakes.length > 0" class="panel warn" role="alert">{{ say(formatCandidateWarning(namesakes)) }}</p>
+    <p v-if="namesakes.length > 0" class="panel warn" role="alert">{{ t(formatCandidateWarning(namesakes)) }}</p>
     <p v-if="enteredNames.length === 1 || enteredNames.length === 2" class="panel warn">{{
-      say(enteredNames.length === 1 ? T.oneNote : T.twoNote)
+      t(enteredNames.length === 1 ? TEXTS.oneNote : TEXTS.twoNote)
     }}</p>
     <fieldset v-if="thresholds.length > 0" class="field">
-      <legend>{{ say(T.threshold) }}</legend>
-      <p class="hint">{{ say(T.thresholdHint) }}</p>
+      <legend>{{ t(TEXTS.threshold) }}</legend>
+      <p class="hint">{{ t(TEXTS.thresholdHint) }}</p>
       <div>
         <label v-for="count in thresholds" :key="count" class="choice">
           <input v-model="needed" type="radio" :name="id" :value="count" />
           <span
-            >{{ say(describeThreshold(count)) }} <small v-if="count === thresholds[0]">{{ say(T.advised) }}</small
-            ><small v-else-if="count === enteredNames.length">{{ say(T.allHint) }}</small></span
+            >{{ t(describeThreshold(count)) }} <small v-if="count === thresholds[0]">{{ t(TEXTS.advised) }}</small
+            ><small v-else-if="count === enteredNames.length">{{ t(TEXTS.allHint) }}</small></span
           >
         </label>
       </div>

@@ -4,14 +4,13 @@
  * with trustees who work offline.
  */
 import { computed, ref, watch } from 'vue';
-import { said, type Said } from '../../audit/said.ts';
-import { ask, type Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import OfflinePage from '../../base/parts/OfflinePage.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
 import { saveBytes } from '../../base/save.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { BOARD_FORMAT, boardOf, fileOf, findPendingRound, type Colleague } from '../../trustee/board.ts';
 import { STANDINGS } from '../../trustee/standings.ts';
 import { linkTo } from '../link.ts';
@@ -19,12 +18,12 @@ import CopyButton from '../parts/CopyButton.vue';
 import { useRepeat } from '../repeat.ts';
 import { session } from '../session.ts';
 import { readTeam } from '../team/team.ts';
-import { T as TEAM } from '../team/words.ts';
+import { TEXTS as TEAM } from '../team/words.ts';
 import { tell } from '../told.ts';
 import { uploadTrusteeFile, linkOf, makeLink } from './links.ts';
 import type { Trustees } from './steps.ts';
 import { askTrustee, type Task } from './trustee-words.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 import './opening.css';
 
 const { community, poll, title, table, count, mayManage, needsLinks } = defineProps<{
@@ -42,7 +41,7 @@ const { community, poll, title, table, count, mayManage, needsLinks } = definePr
 const emit = defineEmits<{ changed: [] }>();
 
 /** Trustees on the team open their page from their own account, so they need no link. */
-const team = ask(async () => (await readTeam(community, poll)).filter((member) => member.is_trustee));
+const team = useQuery(async () => (await readTeam(community, poll)).filter((member) => member.is_trustee));
 const isTeam = computed(() => Boolean(team.value?.length));
 const ownTrusteeNumber = computed(() => team.value?.find(({ account }) => account === session.me?.id)?.place);
 watch(
@@ -76,7 +75,7 @@ const rows = computed(() =>
       task,
       hasLink: Boolean(link),
       status: task ? STANDINGS[task] : completedLabel,
-      words: task ? say(askTrustee(trustee.name, title, task, link, Boolean(trustee.member))) : '',
+      words: task ? t(askTrustee(trustee.name, title, task, link, Boolean(trustee.member))) : '',
     };
   }),
 );
@@ -84,12 +83,12 @@ const rows = computed(() =>
 const pendingNames = computed(() => rows.value.filter(({ task }) => task).map(({ name }) => name));
 const reminder = computed(() => {
   if (isTeam.value) return TEAM.askToSignIn;
-  return needsLinks ? T.sendLinks : T.call;
+  return needsLinks ? TEXTS.sendLinks : TEXTS.call;
 });
 const thresholdSummary = computed(() => {
   const total = rows.value.length;
   const required = board.value.threshold + rows.value.filter(({ member }) => !member).length;
-  return said(`一共 ${total} 位，开票要 ${required} 位到场。`, `Trustees: ${total}. Needed at the count: ${required}.`);
+  return bilingual(`一共 ${total} 位，开票要 ${required} 位到场。`, `Trustees: ${total}. Needed at the count: ${required}.`);
 });
 
 // Poll for updates, because the trustees work on their own devices while the chair watches.
@@ -110,7 +109,7 @@ const uploadFile = (trustee: Colleague, input: HTMLInputElement): Promise<void> 
     if (!file || !task) return;
 
     await uploadTrusteeFile(community, poll, trustee.place, task, file);
-    tell(said(`收下了${trustee.name}的文件`, `Received ${trustee.name}’s file`));
+    tell(bilingual(`收下了${trustee.name}的文件`, `Received ${trustee.name}’s file`));
     emit('changed');
   });
 
@@ -123,8 +122,8 @@ const renewLink = ({ place }: Colleague): Promise<void> =>
  */
 function saveBoard({ place, name }: Colleague): void {
   const number = 1 + table.messages.length + (count ? 1 : 0) + rows.value.filter(({ signature }) => signature).length;
-  const file: Said = said(`给${name}-${number}.json`, `for-${name}-${number}.json`);
-  saveBytes(new Blob([JSON.stringify({ format: BOARD_FORMAT, ...boardFor(place) })]), say(file));
+  const file: Bilingual = bilingual(`给${name}-${number}.json`, `for-${name}-${number}.json`);
+  saveBytes(new Blob([JSON.stringify({ format: BOARD_FORMAT, ...boardFor(place) })]), t(file));
 }
 
 /** The last round that all trustees have completed, or 0 if there is none. */
@@ -142,7 +141,7 @@ function saveRound(): void {
 }
 
 const saveRoundLabel = computed(() =>
-  said(
+  bilingual(
     `给用命令行程序的保管人：存下第 ${completedRound.value} 轮的文件`,
     `For command-line trustees: save the files for round ${completedRound.value}`,
   ),
@@ -150,23 +149,23 @@ const saveRoundLabel = computed(() =>
 </script>
 
 <template>
-  <p>{{ say(thresholdSummary) }}</p>
+  <p>{{ t(thresholdSummary) }}</p>
   <p v-if="pendingNames.length > 0" class="panel warn"
-    >{{ say(reminder) }}<strong lang="zh-CN">{{ pendingNames.join('、') }}</strong></p
+    >{{ t(reminder) }}<strong lang="zh-CN">{{ pendingNames.join('、') }}</strong></p
   >
-  <p v-else-if="table.list && !count" class="is-good">✓ {{ say(T.allDid) }}</p>
+  <p v-else-if="table.list && !count" class="is-good">✓ {{ t(TEXTS.allDid) }}</p>
   <FormProblem :problem="problem" />
   <p v-for="(message, field) in wrong" :key="field" class="complaint">✗ {{ message }}</p>
   <ul class="lines trustees">
     <li v-for="trustee in rows" :key="trustee.place">
       <strong lang="zh-CN">{{ trustee.name }}</strong>
-      <span :class="trustee.task ? 'tag' : 'is-good'">{{ say(trustee.status) }}</span>
+      <span :class="trustee.task ? 'tag' : 'is-good'">{{ t(trustee.status) }}</span>
       <RouterLink
         v-if="trustee.task && trustee.place === ownTrusteeNumber"
         class="small-button"
         :to="linkTo('team/key', community, poll)"
         >{{
-          say(TEAM.myKey)
+          t(TEAM.myKey)
         }}</RouterLink
       >
       <template v-if="mayManage && trustee.task && !isTeam">
@@ -176,14 +175,14 @@ const saveRoundLabel = computed(() =>
           :aria-expanded="expandedTrusteeNumber === trustee.place"
           @click="expandedTrusteeNumber = expandedTrusteeNumber === trustee.place ? 0 : trustee.place"
           >{{
-            say(expandedTrusteeNumber === trustee.place ? T.hide : T.words)
+            t(expandedTrusteeNumber === trustee.place ? TEXTS.hide : TEXTS.words)
           }}</button
         >
         <div v-if="expandedTrusteeNumber === trustee.place" class="panel">
-          <p v-if="!trustee.hasLink" class="panel warn">{{ say(T.linkMissing) }}</p>
+          <p v-if="!trustee.hasLink" class="panel warn">{{ t(TEXTS.linkMissing) }}</p>
           <p class="words">{{ trustee.words }}</p>
           <CopyButton class="button" :class="{ main: trustee.hasLink || trustee.task !== 1 }" :text="trustee.words">{{
-            say(T.copy)
+            t(TEXTS.copy)
           }}</CopyButton>
           <button
             v-if="!trustee.hasLink"
@@ -193,7 +192,7 @@ const saveRoundLabel = computed(() =>
             :disabled="sending"
             @click="renewLink(trustee)"
             >{{
-              say(T.noLink)
+              t(TEXTS.noLink)
             }}</button
           >
         </div>
@@ -201,31 +200,31 @@ const saveRoundLabel = computed(() =>
     </li>
   </ul>
   <template v-if="mayManage">
-    <FoldPart :title="say(T.byFiles)">
-      <p>{{ say(T.byFilesHow) }} <template v-if="completedRound > 0 && !count">{{ say(T.lastRound) }}</template></p>
+    <FoldPart :title="t(TEXTS.byFiles)">
+      <p>{{ t(TEXTS.byFilesHow) }} <template v-if="completedRound > 0 && !count">{{ t(TEXTS.lastRound) }}</template></p>
       <OfflinePage name="yepiao-trustee.html" />
       <p v-if="count"
-        ><a :href="`/api/v1/public/polls/${poll}/record`" download="record.zip">{{ say(T.sendRecord) }}</a></p
+        ><a :href="`/api/v1/public/polls/${poll}/record`" download="record.zip">{{ t(TEXTS.sendRecord) }}</a></p
       >
       <ul class="lines trustees files">
         <li v-for="trustee in rows" :key="trustee.place">
           <strong lang="zh-CN">{{ trustee.name }}</strong>
-          <button type="button" class="small-button" @click="saveBoard(trustee)">{{ say(T.saveBoard) }}</button>
+          <button type="button" class="small-button" @click="saveBoard(trustee)">{{ t(TEXTS.saveBoard) }}</button>
           <label v-if="trustee.task" class="small-button file"
             ><input
               type="file"
               :disabled="sending"
               @change="uploadFile(trustee, $event.target as HTMLInputElement)"
-            />{{ say(T.takeFile) }}</label
+            />{{ t(TEXTS.takeFile) }}</label
           >
         </li>
       </ul>
       <p v-if="completedRound > 0 && !count"
-        ><button type="button" class="small-button" @click="saveRound">{{ say(saveRoundLabel) }}</button></p
+        ><button type="button" class="small-button" @click="saveRound">{{ t(saveRoundLabel) }}</button></p
       >
     </FoldPart>
-    <FoldPart :title="say(T.link)">
-      <p>{{ say(T.linkNote) }}</p>
+    <FoldPart :title="t(TEXTS.link)">
+      <p>{{ t(TEXTS.linkNote) }}</p>
       <ul class="lines trustees">
         <li v-for="trustee in rows" :key="trustee.place">
           <strong lang="zh-CN">{{ trustee.name }}</strong>
@@ -234,11 +233,11 @@ const saveRoundLabel = computed(() =>
             class="small-button"
             :text="linkOf(poll, trustee.place) ?? ''"
             >{{
-              say(T.copyLink)
+              t(TEXTS.copyLink)
             }}</CopyButton
           >
           <button type="button" class="small-button" :disabled="sending" @click="renewLink(trustee)">{{
-            say(T.makeLink)
+            t(TEXTS.makeLink)
           }}</button>
         </li>
       </ul>

@@ -1,18 +1,18 @@
 <script setup lang="ts">
 /** Locks the voter list and chooses who generates the credentials. */
 import { computed, ref } from 'vue';
-import { ask } from '../../base/asked.ts';
 import type { Form } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import TextField from '../../base/parts/TextField.vue';
+import { useQuery } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import FormDialog from '../parts/FormDialog.vue';
-import StepChecks from '../road/StepChecks.vue';
-import WarningsTick from '../road/WarningsTick.vue';
+import StepChecks from '../timeline/StepChecks.vue';
+import WarningsTick from '../timeline/WarningsTick.vue';
 import { lockVoters } from './locks.ts';
-import { PAPER_ONLY, REASONS, STEPS, T } from './words.ts';
+import { PAPER_ONLY, REASONS, STEPS, TEXTS } from './words.ts';
 
 const { community, poll, isPaperOnly } = defineProps<{ community: string; poll: string; isPaperOnly: boolean }>();
 const emit = defineEmits<{ close: []; done: [] }>();
@@ -20,16 +20,16 @@ const issuer = ref<'service' | 'authority'>('service');
 const { fields, clear } = useDraft(`voters/${poll}`, { reason: '', because: '' });
 const OTHER = 'other';
 const reasons = computed(() => [
-  ...Object.values(REASONS).map((reason) => ({ value: reason.zh, name: say(reason) })),
-  { value: OTHER, name: say(T.otherReason) },
+  ...Object.values(REASONS).map((reason) => ({ value: reason.zh, name: t(reason) })),
+  { value: OTHER, name: t(TEXTS.otherReason) },
 ]);
 
-const road = ask(() =>
+const timeline = useQuery(() =>
   read(api.GET('/api/v1/communities/{community}/polls/{poll}/road', { params: { path: { community, poll } } })),
 );
 /** The warnings for this step apply only when an independent authority generates the credentials. */
 const warnings = computed(() =>
-  issuer.value === 'authority' ? (road.value?.warnings.filter(({ step }) => step === 'freeze_voters') ?? []) : [],
+  issuer.value === 'authority' ? (timeline.value?.warnings.filter(({ step }) => step === 'freeze_voters') ?? []) : [],
 );
 const areWarningsAccepted = ref(false);
 
@@ -45,26 +45,26 @@ async function submit(key: Form['key']): Promise<void> {
 
 <template>
   <FormDialog
-    :heading="say(STEPS.voters.name)"
-    :button="say(STEPS.voters.act)"
-    :disabled="road.waiting || !areWarningsAccepted"
+    :heading="t(STEPS.voters.name)"
+    :button="t(STEPS.voters.act)"
+    :disabled="timeline.waiting || !areWarningsAccepted"
     :submit="submit"
     @close="$emit('close')"
   >
     <template #default="{ wrong }">
       <fieldset v-if="!isPaperOnly" class="field">
-        <legend>{{ say(T.maker) }}</legend>
-        <p class="hint">{{ say(T.makerHint) }}</p>
+        <legend>{{ t(TEXTS.maker) }}</legend>
+        <p class="hint">{{ t(TEXTS.makerHint) }}</p>
         <div>
           <label class="choice"
             ><input v-model="issuer" type="radio" name="maker" value="service" required /><span
-              ><strong>{{ say(T.service) }}</strong> <span class="tag good">{{ say(T.serviceAdvised) }}</span>{{ ' '
-              }}<small>{{ say(T.serviceWhy) }}</small></span
+              ><strong>{{ t(TEXTS.service) }}</strong> <span class="tag good">{{ t(TEXTS.serviceAdvised) }}</span>{{ ' '
+              }}<small>{{ t(TEXTS.serviceWhy) }}</small></span
             ></label
           >
           <label class="choice"
             ><input v-model="issuer" type="radio" name="maker" value="authority" required /><span
-              ><strong>{{ say(T.authority) }}</strong> <small>{{ say(T.authorityWhy) }}</small></span
+              ><strong>{{ t(TEXTS.authority) }}</strong> <small>{{ t(TEXTS.authorityWhy) }}</small></span
             ></label
           >
         </div>
@@ -72,21 +72,21 @@ async function submit(key: Form['key']): Promise<void> {
       <ChoiceField
         v-if="!isPaperOnly && issuer === 'service'"
         v-model="fields.reason"
-        :label="say(T.because)"
+        :label="t(TEXTS.because)"
         :choices="reasons"
       />
       <TextField
         v-if="issuer === 'service' && fields.reason === OTHER"
         v-model="fields.because"
-        :label="say(T.ownReason)"
-        :hint="say(T.becauseHint)"
+        :label="t(TEXTS.ownReason)"
+        :hint="t(TEXTS.becauseHint)"
         :lines="2"
         :most="400"
         :wrong="wrong['because']"
       />
       <StepChecks v-if="warnings.length > 0" :warnings="warnings" :against="warnings" />
-      <p v-if="isPaperOnly" class="panel warn">{{ say(PAPER_ONLY.votersFix) }}</p>
-      <p v-else class="panel warn">{{ say(T.votersFix) }} {{ say(T.votersPublish) }}</p>
+      <p v-if="isPaperOnly" class="panel warn">{{ t(PAPER_ONLY.votersFix) }}</p>
+      <p v-else class="panel warn">{{ t(TEXTS.votersFix) }} {{ t(TEXTS.votersPublish) }}</p>
     </template>
     <template #actions><WarningsTick :against="warnings" @settled="areWarningsAccepted = $event" /></template>
   </FormDialog>

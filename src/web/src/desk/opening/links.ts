@@ -3,15 +3,14 @@
  * only once. A trustee's link also authorises the files that the chair uploads for them.
  */
 import { ref } from 'vue';
-import { said } from '../../audit/said.ts';
 import { Refused } from '../../base/api.ts';
-import type { Schema } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
+import type { Schema } from '../../base/query.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { readDraft, saveDraft } from '../draft.ts';
 import type { Task } from './trustee-words.ts';
 
-const KEY_FILE_WARNING = said(
+const KEY_FILE_WARNING = bilingual(
   '这是他的钥匙文件，不该发给任何人。请删掉它，让他发以 .json 结尾的那个。',
   'This is the trustee’s private key file, which nobody else should have. Delete it, and ask for the file that ends in .json.',
 );
@@ -56,7 +55,7 @@ export async function uploadTrusteeFile(
 ): Promise<void> {
   // Email clients may append a newline, which is not part of the message.
   const text = (await file.text()).trimEnd();
-  if (text.startsWith('age-encryption')) throw new Refused('key_file', say(KEY_FILE_WARNING));
+  if (text.startsWith('age-encryption')) throw new Refused('key_file', t(KEY_FILE_WARNING));
 
   const link = linkOf(poll, place) ?? (await makeLink(community, poll, place));
   const secret = link.slice(link.indexOf('#') + 1);

@@ -1,6 +1,6 @@
 /** The requests that lock a poll's voter list and setup. */
-import type { Schema } from '../../base/asked.ts';
 import type { Form } from '../../base/form.ts';
+import type { Schema } from '../../base/query.ts';
 import { api, read } from '../client.ts';
 import { readPreparation, usesServiceKey, type Preparation } from './steps.ts';
 
@@ -19,11 +19,11 @@ export async function lockVoters(path: PollPath, because: string | undefined, ke
 /** Lists the warnings that the chair must accept. They concern the trustees, whom the service's key would replace. */
 export function listLockWarnings(preparation: Preparation): Schema<'StepWarning'>[] {
   if (usesServiceKey(preparation)) return [];
-  return preparation.road.warnings.filter(({ step }) => step === 'prepare_opening');
+  return preparation.timeline.warnings.filter(({ step }) => step === 'prepare_opening');
 }
 
 /** The default is the longest extension, because the option cannot be added later. It is empty if there is none. */
-export const proposeExtension = ({ road }: Preparation): string => road.extension_ends?.slice(-1)[0] ?? '';
+export const proposeExtension = ({ timeline }: Preparation): string => timeline.extension_ends?.slice(-1)[0] ?? '';
 
 export async function lockSetup(preparation: Preparation, extendUntil: string, key?: Form['key']): Promise<void> {
   const { community, id: poll } = preparation.poll;

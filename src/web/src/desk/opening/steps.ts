@@ -1,6 +1,6 @@
 /** Works out the status of each step between announcing a poll and opening it. */
 import { Refused } from '../../base/api.ts';
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
 import { api, read } from '../client.ts';
 
 export type Trustees = Schema<'TrusteeTable'>;
@@ -8,7 +8,7 @@ export type Trustees = Schema<'TrusteeTable'>;
 /** The state of a poll's preparation. A field is `undefined` until its step has been completed. */
 export interface Preparation {
   readonly poll: Schema<'Poll'>;
-  readonly road: Schema<'PollRoad'>;
+  readonly timeline: Schema<'PollRoad'>;
   readonly trustees: Trustees | undefined;
   readonly voters: Schema<'VotersShown'> | undefined;
   readonly opening: Schema<'OpeningShown'> | undefined;
@@ -27,7 +27,7 @@ const unlessMissing = <T>(request: Promise<T>): Promise<T | undefined> =>
 
 export async function readPreparation(community: string, id: string): Promise<Preparation> {
   const params = { path: { community, poll: id } };
-  const [poll, trustees, voters, opening, road] = await Promise.all([
+  const [poll, trustees, voters, opening, timeline] = await Promise.all([
     read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })),
     unlessMissing(read(api.GET('/api/v1/communities/{community}/polls/{poll}/trustees', { params }))),
     unlessMissing(read(api.GET('/api/v1/communities/{community}/polls/{poll}/voters', { params }))),
@@ -39,17 +39,17 @@ export async function readPreparation(community: string, id: string): Promise<Pr
   // Ignore blockers that will expire before voting is due to open.
   const blocksOpening = ({ code, until }: Schema<'Blocker'>): boolean =>
     code !== 'too_early' && (until === undefined || Date.parse(until) > Date.parse(opens));
-  const blockers = road.next?.action === 'open' ? road.next.blockers.filter(blocksOpening) : [];
+  const blockers = timeline.next?.action === 'open' ? timeline.next.blockers.filter(blocksOpening) : [];
 
   return {
     poll,
-    road,
+    timeline,
     trustees,
     voters,
     opening,
     stairs: voters ? await readStairs(community, id) : [],
     blockers,
-    isDelayed: road.start_delayed ?? false,
+    isDelayed: timeline.start_delayed ?? false,
   };
 }
 

@@ -1,49 +1,49 @@
-import { chineseOnly, said, type Said } from '../../audit/said.ts';
-import { saidIf } from '../../base/said-if.ts';
 import { hasSms } from '../../base/service.ts';
 import { withTitles } from '../../base/titles.ts';
+import { bilingualIf } from '../../i18n/conditional.ts';
+import { bilingual, chineseOnly, type Bilingual } from '../../i18n/text.ts';
 import type { StepName } from './steps.ts';
 
 /** The name, explanation and button label of each step. */
-export const STEPS: Readonly<Record<StepName, { readonly name: Said; readonly why: Said; readonly act: Said }>> = {
+export const STEPS: Readonly<Record<StepName, { readonly name: Bilingual; readonly why: Bilingual; readonly act: Bilingual }>> = {
   trustees: {
-    name: said('指定钥匙保管人', 'Name the trustees'),
-    why: said(
+    name: bilingual('指定钥匙保管人', 'Name the trustees'),
+    why: bilingual(
       '他们分开保管电子票箱的钥匙。没有他们，谁也算不出手机票的票数，管系统的人也不行。清点纸质选票的是计票人，另外指定。',
       'Trustees share the key that decrypts the result. Without them, nobody can decrypt the online totals, not even the operator. Paper ballots are counted by tellers, who are appointed separately.',
     ),
-    act: said('指定保管人', 'Name the trustees'),
+    act: bilingual('指定保管人', 'Name the trustees'),
   },
   voters: {
-    name: said('锁定名册', 'Lock the voter list'),
-    why: said('定下谁能投票，每户得到一张投票通知单。', 'This finalises who can vote and gives each voter a slip.'),
-    act: said('锁定名册', 'Lock the voter list'),
+    name: bilingual('锁定名册', 'Lock the voter list'),
+    why: bilingual('定下谁能投票，每户得到一张投票通知单。', 'This finalises who can vote and gives each voter a slip.'),
+    act: bilingual('锁定名册', 'Lock the voter list'),
   },
   points: {
-    name: said('制作投票资格码', 'Generate the credentials'),
-    why: said(
+    name: bilingual('制作投票资格码', 'Generate the credentials'),
+    why: bilingual(
       '把业主名单交给资格码制作方，再把他们做好的文件放进来。',
       'Give the credential authority the list of voters, then upload the file they return.',
     ),
-    act: said('交接文件', 'Exchange the files'),
+    act: bilingual('交接文件', 'Exchange the files'),
   },
   keys: {
-    name: said('保管人做钥匙', 'The trustees create their keys'),
-    why: said('请大家聚在一起，各用自己的手机或电脑来做。', 'Meet in one room, each with your own phone or computer.'),
-    act: said('看谁还没做', 'See who is missing'),
+    name: bilingual('保管人做钥匙', 'The trustees create their keys'),
+    why: bilingual('请大家聚在一起，各用自己的手机或电脑来做。', 'Meet in one room, each with your own phone or computer.'),
+    act: bilingual('看谁还没做', 'See who is missing'),
   },
   opening: {
-    name: said('全部锁定', 'Lock the setup'),
-    why: said(
+    name: bilingual('全部锁定', 'Lock the setup'),
+    why: bilingual(
       '把保管人、名册、通知单和规则锁在一起。锁定了，才能开始投票。',
       'Locks the trustees, voters, slips and rules. Voting cannot begin until this is done.',
     ),
-    act: said('全部锁定', 'Lock the setup'),
+    act: bilingual('全部锁定', 'Lock the setup'),
   },
   slips: {
-    name: said('打印通知单', 'Print the slips'),
-    why: said('按单元打印，再送到各家。', 'Print them by stairwell and deliver them to each home.'),
-    act: said('打印通知单', 'Print the slips'),
+    name: bilingual('打印通知单', 'Print the slips'),
+    why: bilingual('按单元打印，再送到各家。', 'Print them by stairwell and deliver them to each home.'),
+    act: bilingual('打印通知单', 'Print the slips'),
   },
 };
 
@@ -52,285 +52,285 @@ export const STEPS: Readonly<Record<StepName, { readonly name: Said; readonly wh
  * a meeting was held or that the owners agreed.
  */
 export const REASONS = {
-  nobody: said('小区没有合适的独立制作方', 'The community has no suitable independent credential authority'),
-  time: said('时间紧，来不及另请制作方', 'There is no time to find a credential authority'),
-  simple: said('为了省事，通知单由工作人员统一打印、补发', 'It is simpler for staff to print and replace all slips'),
+  nobody: bilingual('小区没有合适的独立制作方', 'The community has no suitable independent credential authority'),
+  time: bilingual('时间紧，来不及另请制作方', 'There is no time to find a credential authority'),
+  simple: bilingual('为了省事，通知单由工作人员统一打印、补发', 'It is simpler for staff to print and replace all slips'),
 };
 
 /** Alternative text for paper-only polls. */
 export const PAPER_ONLY = {
   reason: chineseOnly('只用纸质选票，不发投票通知单'),
-  votersFix: said(
+  votersFix: bilingual(
     '谁能投票，以现在的名册为准，以后不能再改。',
     'The current roll decides who can vote. This cannot be changed later.',
   ),
-  notYet: said(
+  notYet: bilingual(
     '现在不用做。发布会议公告时，下面的会一起办好。',
     'There is nothing to do yet. These steps are done for you when you announce the meeting.',
   ),
-  past: said('投票已经开始，名册不能再改。', 'Voting has begun, so the voter list is locked.'),
-  openingPublish: said(
+  past: bilingual('投票已经开始，名册不能再改。', 'Voting has begun, so the voter list is locked.'),
+  openingPublish: bilingual(
     '以后名册或规则有没有被改过，谁都能核对。',
     'Anyone can then check that the roll and the rules have not changed.',
   ),
-  openingFix: said(
+  openingFix: bilingual(
     '名册和规则不能再换。错了只能取消这次表决，重新开始。',
     'The voters and rules cannot be changed. To fix a mistake, you must cancel the poll and start again.',
   ),
 };
 
-export const PAPER_ONLY_REASONS: Readonly<Partial<Record<StepName, Said>>> = {
-  voters: said('定下谁能投票，每户一张纸质选票。', 'This finalises who can vote. Each home gets one paper ballot.'),
-  keys: said(
+export const PAPER_ONLY_REASONS: Readonly<Partial<Record<StepName, Bilingual>>> = {
+  voters: bilingual('定下谁能投票，每户一张纸质选票。', 'This finalises who can vote. Each home gets one paper ballot.'),
+  keys: bilingual(
     '请收好钥匙文件和口令，丢了就出不了结果。',
     'Keep the key file and its passphrase safe. The result cannot be produced without them.',
   ),
-  opening: said(
+  opening: bilingual(
     '把名册和规则锁在一起。锁定了，才能开始投票。',
     'Locks the voters and rules. Only then can voting begin.',
   ),
 };
 
-export const T = {
-  heading: said('投票准备', 'Prepare for voting'),
-  begins: said('投票开始：', 'Voting begins: '),
-  delayed: said(
+export const TEXTS = {
+  heading: bilingual('投票准备', 'Prepare for voting'),
+  begins: bilingual('投票开始：', 'Voting begins: '),
+  delayed: bilingual(
     '公告没有按时贴好，投票不会自动开始。请先做完下面各步，再照“今天”的提示办。',
     'The notice was posted late, so voting will not open automatically. Finish the steps below, then check “Today”.',
   ),
-  planned: said('原定开始：', 'Planned start: '),
-  before: said('下面各步都要在那以前做完。', 'Everything below has to be done by then.'),
-  lapsed: said(
+  planned: bilingual('原定开始：', 'Planned start: '),
+  before: bilingual('下面各步都要在那以前做完。', 'Everything below has to be done by then.'),
+  lapsed: bilingual(
     '投票的时间已经过了，这次表决只能取消，再重新发起。',
     'The voting period has passed. Cancel this poll and start a new one.',
   ),
-  late: said(
+  late: bilingual(
     '这个时间已经过了；做完下面各步，才能开始投票。',
     'That time has passed. Voting can begin once everything below is done.',
   ),
-  notYet: said(
+  notYet: bilingual(
     '会议公告发布以后才能做完。保管人可以现在就指定，他们需要时间。',
     'You can finish these steps once the meeting is announced. Name the trustees now to give them time to prepare.',
   ),
   fewTellers: withTitles(({ chair }) =>
-    said(
+    bilingual(
       `收纸质选票还要两位计票人。光有账号不够，要由${chair.zh}选进这次表决。`,
       `Paper ballots also need two tellers. The ${chair.en} must appoint them for each poll, even if they already have accounts.`,
     ),
   ),
-  toTellers: said('去选计票人', 'Choose the tellers'),
-  ready: said('都锁定好了，投票到时间会自动开始。', 'Everything is locked. Voting will open automatically.'),
-  blocked: said('还有别的事会拦住投票开始：', 'Other problems still prevent voting from opening:'),
-  road: said('去“进度”看看', 'See “Progress”'),
-  past: said(
+  toTellers: bilingual('去选计票人', 'Choose the tellers'),
+  ready: bilingual('都锁定好了，投票到时间会自动开始。', 'Everything is locked. Voting will open automatically.'),
+  blocked: bilingual('还有别的事会拦住投票开始：', 'Other problems still prevent voting from opening:'),
+  timeline: bilingual('去“进度”看看', 'See “Progress”'),
+  past: bilingual(
     '投票已经开始。保管人和名册不能再改；通知单还可以补印。',
     'Voting has begun, so the trustees and voters are locked. You can still print slips.',
   ),
-  chairActs: withTitles(({ chair }) => said(`这些由${chair.zh}来做。`, `The ${chair.en} does this.`)),
-  next: said('下一步', 'Next step'),
-  done: said('已完成', 'done'),
-  waits: said('等别人', 'waiting for others'),
-  needsLinks: said('请通知大家', 'tell the trustees'),
-  later: said('还没轮到', 'later'),
+  chairActs: withTitles(({ chair }) => bilingual(`这些由${chair.zh}来做。`, `The ${chair.en} does this.`)),
+  next: bilingual('下一步', 'Next step'),
+  done: bilingual('已完成', 'done'),
+  waits: bilingual('等别人', 'waiting for others'),
+  needsLinks: bilingual('请通知大家', 'tell the trustees'),
+  later: bilingual('还没轮到', 'later'),
 
-  who: said(
+  who: bilingual(
     '请找互相独立、开票那天一定能来的人，例如街道、居委会和业主代表各一位。候选人、物业公司和管系统的人不合适。',
     'Choose people who are independent of each other and sure to come on the day of the count, such as one person each from the subdistrict office, the residents’ committee and the owners. Candidates, the property company and whoever runs the service are a poor choice.',
   ),
-  trustee: said('保管人', 'Trustee'),
-  names: said('保管人的姓名或单位（会公开）', 'Names of people or offices (published)'),
-  more: said('再加一位', 'Add another'),
-  drop: said('去掉', 'Remove'),
-  threshold: said('开票那天至少要几位到场？', 'How many trustees must attend the count?'),
-  thresholdHint: said(
+  trustee: bilingual('保管人', 'Trustee'),
+  names: bilingual('保管人的姓名或单位（会公开）', 'Names of people or offices (published)'),
+  more: bilingual('再加一位', 'Add another'),
+  drop: bilingual('去掉', 'Remove'),
+  threshold: bilingual('开票那天至少要几位到场？', 'How many trustees must attend the count?'),
+  thresholdHint: bilingual(
     '少一些，有人来不了也能开票；多一些，更难串通。',
     'A lower number lets the count go ahead if someone is absent. A higher number makes collusion harder.',
   ),
-  advised: said('推荐', 'recommended'),
-  allHint: said('有一位来不了，就永远开不了票', 'if any trustee cannot come, the result can never be decrypted'),
-  twoNote: said(
+  advised: bilingual('推荐', 'recommended'),
+  allHint: bilingual('有一位来不了，就永远开不了票', 'if any trustee cannot come, the result can never be decrypted'),
+  twoNote: bilingual(
     '只有两位时，一位来不了或者丢了钥匙，手机票就无法计票。建议指定三位。',
     'With two trustees, online ballots cannot be counted if either is absent or loses their key. We recommend three.',
   ),
-  oneNote: said(
+  oneNote: bilingual(
     '只有一位很不安全：他一个人就能打开每一张手机票；他丢了钥匙，手机票就无法计票。建议指定三位。',
     'A single trustee is unsafe. They could decrypt every online ballot alone, and if they lose the key, those ballots cannot be counted. We recommend three.',
   ),
-  anew: said('重新指定', 'Change the trustees'),
-  anewNote: said(
+  anew: bilingual('重新指定', 'Change the trustees'),
+  anewNote: bilingual(
     '已经交来的钥匙材料全部作废，所有人从头再做。',
     'Everything the trustees have submitted will be discarded, and they will have to start again.',
   ),
-  name: said('指定这些人', 'Confirm trustees'),
+  name: bilingual('指定这些人', 'Confirm trustees'),
 
-  sendLinks: said('请点名字后面的“通知、提醒他”，把链接发给：', 'Choose “Invite or remind” to send the link to: '),
-  call: said('过一会儿还没好，请打电话给：', 'If there is no progress soon, call: '),
-  allDid: said('钥匙做好了。', 'The key is ready.'),
-  lastRound: said(
+  sendLinks: bilingual('请点名字后面的“通知、提醒他”，把链接发给：', 'Choose “Invite or remind” to send the link to: '),
+  call: bilingual('过一会儿还没好，请打电话给：', 'If there is no progress soon, call: '),
+  allDid: bilingual('钥匙做好了。', 'The key is ready.'),
+  lastRound: bilingual(
     '钥匙做好以后，请把最新的文件再发给他一次，直到他那边也说做好了。',
     'Once the key is ready, send the trustee the latest file again so that their page also shows it as finished.',
   ),
-  words: said('通知、提醒他', 'Invite or remind'),
-  linkMissing: said(
+  words: bilingual('通知、提醒他', 'Invite or remind'),
+  linkMissing: bilingual(
     '链接只留在生成它的那个窗口里，所以这段话里没有。还没有发给他的，请先生成一个新的。',
     'This message has no link, because links are only available in the tab that created them. If the trustee never received theirs, create a new one first.',
   ),
-  noLink: said('他没有链接：生成一个新的', 'Create a new link for them'),
-  byFiles: said('有人不联网，用文件来回传', 'Exchange files with an offline trustee'),
-  byFilesHow: said(
+  noLink: bilingual('他没有链接：生成一个新的', 'Create a new link for them'),
+  byFiles: bilingual('有人不联网，用文件来回传', 'Exchange files with an offline trustee'),
+  byFilesHow: bilingual(
     '把下面的网页和“给他的文件”发给他，再放进他发回的文件。每一轮都重新存一份发给他。',
     'Send the trustee the page below and their file, then upload the file they send back. Save and send a new file in each round.',
   ),
-  saveBoard: said('存下给他的文件', 'Save the file for them'),
-  sendRecord: said(
+  saveBoard: bilingual('存下给他的文件', 'Save the file for them'),
+  sendRecord: bilingual(
     '下载选举档案（文件名是 record.zip，不用解压），一并发给保管人',
     'Download record.zip and send it too, without unzipping it',
   ),
-  hide: said('收起', 'Hide'),
-  copy: said('复制，发给他', 'Copy the message'),
-  takeFile: said('放进他发来的文件', 'Upload their file'),
-  link: said('专用链接', 'Personal links'),
-  linkNote: said(
+  hide: bilingual('收起', 'Hide'),
+  copy: bilingual('复制，发给他', 'Copy the message'),
+  takeFile: bilingual('放进他发来的文件', 'Upload their file'),
+  link: bilingual('专用链接', 'Personal links'),
+  linkNote: bilingual(
     '链接只发给本人，不要发到群里。生成新链接，旧的就不能用了；钥匙不受影响。',
     'Send each link only to its trustee, never to a group chat. A new link replaces the old one and does not affect the key.',
   ),
-  makeLink: said('生成新链接', 'Create a new link'),
-  copyLink: said('复制链接', 'Copy the link'),
+  makeLink: bilingual('生成新链接', 'Create a new link'),
+  copyLink: bilingual('复制链接', 'Copy the link'),
 
-  publishes: said('会公开什么', 'What becomes public'),
-  fixes: said('做了以后', 'What cannot be undone'),
-  votersPublish: said(
+  publishes: bilingual('会公开什么', 'What becomes public'),
+  fixes: bilingual('做了以后', 'What cannot be undone'),
+  votersPublish: bilingual(
     '公开页会写明二维码由谁制作、为什么。',
     'The public page will show who generates the QR codes and why.',
   ),
-  votersFix: saidIf(
+  votersFix: bilingualIf(
     hasSms,
-    said(
+    bilingual(
       '这次投票用的名册就此锁定：谁能投票、投票用哪个手机号，都以现在为准。由谁做二维码也不能再改。',
       'You will no longer be able to change the voters, their phone numbers or who generates the QR codes.',
     ),
-    said(
+    bilingual(
       '这次投票用的名册就此锁定：谁能投票，以现在为准。由谁做二维码也不能再改。',
       'You will no longer be able to change the voters or who generates the QR codes.',
     ),
   ),
-  maker: said('通知单上的二维码由谁制作？', 'Who generates the QR codes on the slips?'),
-  makerHint: said(
+  maker: bilingual('通知单上的二维码由谁制作？', 'Who generates the QR codes on the slips?'),
+  makerHint: bilingual(
     '制作的一方在技术上能替没投票的业主投票，所以要告诉业主是谁做的。',
     'Whoever generates the QR codes could vote in place of owners who do not take part, so your choice is made public.',
   ),
-  service: said('本系统', 'This service'),
-  serviceAdvised: said('没有约好制作方，就选这个', 'recommended unless you have arranged a credential authority'),
-  serviceWhy: said(
+  service: bilingual('本系统', 'This service'),
+  serviceAdvised: bilingual('没有约好制作方，就选这个', 'recommended unless you have arranged a credential authority'),
+  serviceWhy: bilingual(
     '最省事：通知单从这里打印。要选一个理由，理由会向业主公开。',
     'This is the simplest option. You print the slips here and give a reason, which owners can read.',
   ),
-  authority: said('独立的制作方', 'An independent authority'),
-  authorityWhy: said(
+  authority: bilingual('独立的制作方', 'An independent authority'),
+  authorityWhy: bilingual(
     '更让人放心：例如居委会或公证处，用自己的电脑制作并打印通知单，系统里没有这些二维码。要来回交两个文件。',
     'This is more trustworthy. A third party, such as the residents’ committee or a notary, generates and prints the slips on its own computer. You exchange two files with it.',
   ),
-  because: said('为什么由本系统制作？会公开。', 'Why is this service generating the QR codes? (published)'),
-  otherReason: said('别的理由，自己写', 'Another reason, in my own words'),
-  ownReason: said('理由', 'Reason'),
-  becauseHint: said(
+  because: bilingual('为什么由本系统制作？会公开。', 'Why is this service generating the QR codes? (published)'),
+  otherReason: bilingual('别的理由，自己写', 'Another reason, in my own words'),
+  ownReason: bilingual('理由', 'Reason'),
+  becauseHint: bilingual(
     '请照实写是谁定的、为什么。没有开过会、没有问过业主的，不要写成开过、问过。',
     'Say who decided this and why. Do not mention a meeting or the owners’ consent unless that is true.',
   ),
-  byService: said('二维码由本系统制作', 'The service generates the QR codes'),
-  byAuthority: said('资格码由独立机构制作', 'An independent authority generates the credentials'),
+  byService: bilingual('二维码由本系统制作', 'The service generates the QR codes'),
+  byAuthority: bilingual('资格码由独立机构制作', 'An independent authority generates the credentials'),
 
-  export1: said(
+  export1: bilingual(
     '存下业主名单 voters.json，交给资格码制作方。里面有房号和隐去名字的姓名；每次导出都有记录。',
     'Save the list of voters, voters.json, and give it to the credential authority. The list contains addresses and masked names. Each export is logged.',
   ),
-  export: said('导出 voters.json', 'Save voters.json'),
-  export2: said(
+  export: bilingual('导出 voters.json', 'Save voters.json'),
+  export2: bilingual(
     '把下面这个网页也交给他们。他们在自己的电脑上双击打开，照着做，不用联网。',
     'Give the authority the page below as well. They open it on their own computer and follow the instructions. It works offline.',
   ),
-  export3: said(
+  export3: bilingual(
     '资格码制作方只把 points.json 发回来。credentials.age 他们自己留着，用来打印通知单，不能给任何人。',
     'The authority returns only points.json. It keeps credentials.age for printing the slips and must never share it.',
   ),
-  import: said('放进 points.json', 'Upload points.json'),
-  imported: said('资格码收齐了', 'All credentials received'),
-  again: said(
+  import: bilingual('放进 points.json', 'Upload points.json'),
+  imported: bilingual('资格码收齐了', 'All credentials received'),
+  again: bilingual(
     '通知单补发过以后，重新导出名单交给机构，请他们用“补印一张”。',
     'After replacing a slip, export the list again so that the authority can print the new one.',
   ),
 
-  openingPublish: said(
+  openingPublish: bilingual(
     '公开页会写明钥匙保管人和规则。以后名册或规则有没有被改过，谁都能核对。',
     'The public page will list the trustees and the rules. Anyone can then check that the roll and the rules have not changed.',
   ),
-  openingFix: said(
+  openingFix: bilingual(
     '保管人、名册、规则，一样都不能再换。错了只能取消这次表决，重新开始。',
     'The trustees, voters and rules cannot be changed. To fix a mistake, you must cancel the poll and start again.',
   ),
-  extend: said('参加的人不够时，可以延长投票吗？', 'Allow voting to be extended if turnout is too low?'),
-  extendHint: said(
+  extend: bilingual('参加的人不够时，可以延长投票吗？', 'Allow voting to be extended if turnout is too low?'),
+  extendHint: bilingual(
     '现在只是留着这个可能，到截止以前再决定。现在不留，以后就不能延长。',
     'This keeps the option open until voting closes. If you do not allow it now, you cannot extend later.',
   ),
-  noExtension: said('不延长', 'No'),
-  noRule: said('按本次的规则，投票不能延长。', 'This poll’s rules do not allow an extension.'),
+  noExtension: bilingual('不延长', 'No'),
+  noRule: bilingual('按本次的规则，投票不能延长。', 'This poll’s rules do not allow an extension.'),
 
-  authorityPrints: said(
+  authorityPrints: bilingual(
     '通知单由资格码制作方打印，寄给或交给三长。',
     'The credential authority prints the slips and gives them to the canvassers.',
   ),
-} satisfies Record<string, Said>;
+} satisfies Record<string, Bilingual>;
 
 /** Text that includes a count. */
-export const N = {
-  voters: (count: number) => said(`${count} 位业主可以投票`, `${count} voters`),
-  lacking: (count: number) => said(`${count} 位业主还没有资格码`, `Voters without a credential: ${count}`),
+export const COUNT_TEXTS = {
+  voters: (count: number) => bilingual(`${count} 位业主可以投票`, `${count} voters`),
+  lacking: (count: number) => bilingual(`${count} 位业主还没有资格码`, `Voters without a credential: ${count}`),
   slips: (count: number, delivered: number) =>
-    said(`${count} 张纸质通知单，已送到 ${delivered} 张`, `${count} paper slips, ${delivered} delivered`),
-} satisfies Record<string, (count: number, other: number) => Said>;
+    bilingual(`${count} 张纸质通知单，已送到 ${delivered} 张`, `${count} paper slips, ${delivered} delivered`),
+} satisfies Record<string, (count: number, other: number) => Bilingual>;
 
 /** Text for the slip printing screen. */
-export const S = {
-  heading: said('打印通知单', 'Print the slips'),
-  secret: said(
+export const SLIP_TEXTS = {
+  heading: bilingual('打印通知单', 'Print the slips'),
+  secret: bilingual(
     '通知单上的二维码是用来投票的，落到别人手里可能被冒用。打印时请守在打印机旁，不要拍照、不要存成文件。每次打开都有记录。',
     'The QR code on a slip is used to vote, so someone else could misuse it. Stay by the printer, and do not photograph or save the slips. Each access is logged.',
   ),
-  trial: said('先试印一张', 'Print a test slip'),
-  trialHint: said(
+  trial: bilingual('先试印一张', 'Print a test slip'),
+  trialHint: bilingual(
     '看看边距和二维码清不清楚，用手机扫一下。',
     'Check the margins and try scanning the QR code with a phone.',
   ),
-  all: said('全部打印', 'Print all'),
-  place: said('楼栋单元', 'Stairwell'),
-  count: said('通知单', 'Slips'),
-  state: said('送达', 'Delivered'),
-  print: said('打印', 'Print'),
-  opened: said('打印过', 'printed'),
-  back: said('返回准备清单', 'Back to the steps'),
-  contact: said(
+  all: bilingual('全部打印', 'Print all'),
+  place: bilingual('楼栋单元', 'Stairwell'),
+  count: bilingual('通知单', 'Slips'),
+  state: bilingual('送达', 'Delivered'),
+  print: bilingual('打印', 'Print'),
+  opened: bilingual('打印过', 'printed'),
+  back: bilingual('返回准备清单', 'Back to the steps'),
+  contact: bilingual(
     '通知单上还没有联系人。请先填好：业主不会用手机时，要有人可找。',
     'Add a contact person to the slips first, so that owners who cannot vote by phone know who to ask.',
   ),
-  fill: said('去填写', 'Add a contact'),
-  noAddress: said(
+  fill: bilingual('去填写', 'Add a contact'),
+  noAddress: bilingual(
     '本系统没有公开网址，业主的手机扫不开通知单。请改发纸质选票，或者先请系统管理员设置网址。',
     'This service has no public address, so phones could not open the slips. Issue paper ballots, or ask the operator to set an address first.',
   ),
-  none: said('名册锁定以后才有通知单。', 'Slips are available once the voter list is locked.'),
-  wholePages: said(
+  none: bilingual('名册锁定以后才有通知单。', 'Slips are available once the voter list is locked.'),
+  wholePages: bilingual(
     '每户一张 A4 纸，大字，有图示。下面的存根，送到时签字撕下。',
     'Each home gets one illustrated A4 page in large print, in Chinese. The stub at the bottom is signed and torn off on delivery.',
   ),
-  savesPaper: said('省纸：每张纸印四户', 'Save paper (four slips per page)'),
-  pages: said(
+  savesPaper: bilingual('省纸：每张纸印四户', 'Save paper (four slips per page)'),
+  pages: bilingual(
     '每张 A4 纸四张通知单，沿横的虚线剪开。右边的存根，送到时签字撕下。',
     'Each A4 page has four slips, in Chinese. Cut them apart. The stub on the right is signed and torn off on delivery.',
   ),
-  reprint: said('补印几张', 'Reprint'),
-  reprintHow: said(
+  reprint: bilingual('补印几张', 'Reprint'),
+  reprintHow: bilingual(
     '勾出印坏的那几户。印坏的请销毁：上面的码还能用。通知单丢了的，请到那一户的页面补发。',
     'Select the misprinted slips. Destroy the originals, because their codes still work. To replace a lost slip, go to the flat’s page.',
   ),
-} satisfies Record<string, Said>;
+} satisfies Record<string, Bilingual>;

@@ -2,11 +2,11 @@
 /** Tells a teller what to do if the person in front of them is an heir, buyer or co-owner who is not on the roll. */
 import { computed } from 'vue';
 import { RouterLink } from 'vue-router';
-import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
+import { t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
 import { rolesIn, usePlace } from '../work.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community, poll } = usePlace();
 const isRollFrozen = computed<boolean>(() => ['announced', 'open'].includes(poll.value?.state ?? ''));
@@ -19,15 +19,15 @@ const target = computed<string>(() => {
 </script>
 
 <template>
-  <FoldPart :title="say(T.helpTitle)">
-    <p v-if="hasVotingEnded">{{ say(T.tooLate) }}</p>
+  <FoldPart :title="t(TEXTS.helpTitle)">
+    <p v-if="hasVotingEnded">{{ t(TEXTS.tooLate) }}</p>
     <template v-else>
       <ol>
-        <li>{{ say(T.seeDocuments) }}</li>
-        <li>{{ say(mayEnter ? T.correctRoll : T.askToCorrect) }}</li>
-        <li v-if="isRollFrozen">{{ say(T.getApproval) }}</li>
+        <li>{{ t(TEXTS.seeDocuments) }}</li>
+        <li>{{ t(mayEnter ? TEXTS.correctRoll : TEXTS.askToCorrect) }}</li>
+        <li v-if="isRollFrozen">{{ t(TEXTS.getApproval) }}</li>
       </ol>
-      <RouterLink v-if="mayEnter" class="button" :to="target">{{ say(T.enter) }}</RouterLink>
+      <RouterLink v-if="mayEnter" class="button" :to="target">{{ t(TEXTS.enter) }}</RouterLink>
     </template>
   </FoldPart>
 </template>

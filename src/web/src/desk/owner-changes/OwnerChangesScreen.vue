@@ -2,20 +2,20 @@
 /** Changes of owner (业主变更): one person enters an heir or buyer after the announcement, and another approves. */
 import { computed, ref, shallowRef } from 'vue';
 import { RouterLink } from 'vue-router';
-import { ask, orNone, type Schema } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
+import { orNone, useQuery, type Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import CorrectPart from '../roll/CorrectPart.vue';
 import { linkToFlat } from '../roll/flats.ts';
 import { loadWork, rolesIn, usePlace } from '../work.ts';
 import SecondReview from './SecondReview.vue';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 type Change = Schema<'OwnerChange'>;
 
@@ -25,7 +25,7 @@ const context = usePlace();
 const mayDecide = computed<boolean>(() =>
   rolesIn(context.community.value).some((role) => ['chair', 'member'].includes(role)),
 );
-const waitingQuery = ask(() => {
+const waitingQuery = useQuery(() => {
   const params = { path: { community, poll } };
   return read(api.POST('/api/v1/communities/{community}/polls/{poll}/owner-changes/look', { params }));
 });
@@ -64,7 +64,7 @@ async function showEntry(): Promise<void> {
 </script>
 
 <template>
-  <h1>{{ say(T.title) }}</h1>
+  <h1>{{ t(TEXTS.title) }}</h1>
   <AskedPart v-slot="{ value: { changes } }" :asked="waitingQuery">
     <section v-for="change in listChanges(changes)" :key="change.id" class="card">
       <SecondReview
@@ -73,32 +73,32 @@ async function showEntry(): Promise<void> {
         :review="change.review"
         :may-decide="mayDecide"
         @reviewed="showDecision(change, $event)"
-        >{{ say(room(change.unit)) }} · {{ say(T.enteredBy(change.entered_by)) }}</SecondReview
+        >{{ t(room(change.unit)) }} · {{ t(TEXTS.enteredBy(change.entered_by)) }}</SecondReview
       >
       <RouterLink v-if="change.review.state === 'approved'" class="button" :to="linkToFlat(community, change.unit)">{{
-        say(T.toFlat)
+        t(TEXTS.toFlat)
       }}</RouterLink>
       <RouterLink v-else-if="change.claim_number" :to="linkTo(`claims?claim=${change.claim_number}`, community)">{{
-        say(T.documents)
+        t(TEXTS.documents)
       }}</RouterLink>
     </section>
   </AskedPart>
   <section v-if="mayDecide" class="card">
-    <h2>{{ say(T.enter) }}</h2>
-    <p>{{ say(T.seeDocuments) }}</p>
+    <h2>{{ t(TEXTS.enter) }}</h2>
+    <p>{{ t(TEXTS.seeDocuments) }}</p>
     <form @submit.prevent="findFlat">
       <TextField
         v-model="enteredFlat"
-        :label="say(T.flat)"
-        :hint="say(T.flatHint)"
+        :label="t(TEXTS.flat)"
+        :hint="t(TEXTS.flatHint)"
         :most="60"
-        :wrong="isFlatMissing ? say(T.noSuchFlat) : undefined"
+        :wrong="isFlatMissing ? t(TEXTS.noSuchFlat) : undefined"
       />
       <FormProblem :problem="problem" />
-      <button type="submit" class="button" :disabled="sending">{{ say(T.find) }}</button>
+      <button type="submit" class="button" :disabled="sending">{{ t(TEXTS.find) }}</button>
     </form>
     <template v-if="flat">
-      <h3>{{ say(room(flat)) }} <span lang="zh-CN">{{ flat.names }}</span></h3>
+      <h3>{{ t(room(flat)) }} <span lang="zh-CN">{{ flat.names }}</span></h3>
       <CorrectPart :key="flat.id" :community="community" :unit="flat.id" owners-only @done="showEntry" />
     </template>
   </section>

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /** A second person decides whether a change of owners applies to a poll that has been announced. */
-import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { labelled } from '../words.ts';
 import { loadWork } from '../work.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 type Verdict = Schema<'SecondVerdict'>;
 
@@ -43,22 +43,22 @@ const decide = (verdict: Verdict): Promise<void> =>
 </script>
 
 <template>
-  <h2><slot>{{ say(T.heading) }}</slot></h2>
-  <p v-if="review.added?.length"><b>{{ say(labelled(T.added, review.added.join('、'))) }}</b></p>
-  <p v-if="review.removed?.length">{{ say(labelled(T.removed, review.removed.join('、'))) }}</p>
+  <h2><slot>{{ t(TEXTS.heading) }}</slot></h2>
+  <p v-if="review.added?.length"><b>{{ t(labelled(TEXTS.added, review.added.join('、'))) }}</b></p>
+  <p v-if="review.removed?.length">{{ t(labelled(TEXTS.removed, review.removed.join('、'))) }}</p>
   <template v-if="review.state === 'waiting' && mayDecide && !review.is_confirmed_by_caller">
-    <p>{{ say(T.how) }}</p>
+    <p>{{ t(TEXTS.how) }}</p>
     <FormProblem :problem="problem" />
     <div class="actions">
       <button type="button" class="button main" :disabled="sending" @click="decide('approve')">{{
-        say(T.approve)
+        t(TEXTS.approve)
       }}</button>
       <button type="button" class="button danger" :disabled="sending" @click="decide('decline')">{{
-        say(T.decline)
+        t(TEXTS.decline)
       }}</button>
     </div>
   </template>
   <p v-else class="panel" :class="review.state === 'approved' ? 'good' : 'warn'" role="status">{{
-    say(T[review.state])
+    t(TEXTS[review.state])
   }}</p>
 </template>

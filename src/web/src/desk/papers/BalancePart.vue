@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** Reconciles the numbers of printed, issued and returned paper ballots. */
-import type { Schema } from '../../base/asked.ts';
 import { count } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
-import { BALANCE, T } from './words.ts';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
+import { BALANCE, TEXTS } from './words.ts';
 
 const { balance } = defineProps<{ balance: Schema<'PaperBalance'> }>();
 const SUMS = [
@@ -11,17 +11,17 @@ const SUMS = [
   ['issued', 'returned', 'outstanding'],
   ['returned', 'valid', 'void', 'duplicate'],
 ] as const;
-const describeCount = (kind: keyof typeof BALANCE): string => `${say(BALANCE[kind])} ${count(balance[kind])}`;
+const describeCount = (kind: keyof typeof BALANCE): string => `${t(BALANCE[kind])} ${count(balance[kind])}`;
 </script>
 
 <template>
   <section v-if="balance.printed > 0" class="card balance-card">
-    <h2>{{ say(T.balance) }}</h2>
+    <h2>{{ t(TEXTS.balance) }}</h2>
     <ul class="balance">
       <li v-for="[ total, ...parts ] in SUMS" :key="total">
         <strong>{{ describeCount(total) }}</strong> = {{ parts.map(describeCount).join(' + ') }}
       </li>
     </ul>
-    <details><summary>{{ say(T.explain) }}</summary>{{ say(T.countsSerials) }}</details>
+    <details><summary>{{ t(TEXTS.explain) }}</summary>{{ t(TEXTS.countsSerials) }}</details>
   </section>
 </template>

@@ -1,14 +1,14 @@
 <script setup lang="ts">
 /** Lets two people confirm, or correct, when a ballot box was sealed and how many envelopes it held. */
 import { computed, reactive, ref } from 'vue';
-import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import MinuteField from '../parts/MinuteField.vue';
-import { closeOf } from '../road/dates.ts';
+import { closeOf } from '../timeline/dates.ts';
 import { readCount } from './tally.ts';
 import { describeSeal, SEALS } from './words.ts';
 
@@ -54,13 +54,13 @@ function toggleCorrection({ sealed_at, envelopes }: Statement): void {
 </script>
 
 <template>
-  <div class="paper-row ballot-box" role="group" :aria-label="box?.box ?? say(SEALS.further)">
+  <div class="paper-row ballot-box" role="group" :aria-label="box?.box ?? t(SEALS.further)">
     <div v-if="box" class="side-by-side">
       <h3 lang="zh-CN">{{ box.box }}</h3>
       <template v-if="box.seal">
-        <span>{{ say(describeSeal(box.seal)) }}</span>
-        <b v-if="box.scanned >= box.seal.envelopes" class="is-good">✓ {{ say(SEALS.balanced) }}</b>
-        <b v-else>{{ say(SEALS.remaining(box.scanned, box.seal.envelopes - box.scanned)) }}</b>
+        <span>{{ t(describeSeal(box.seal)) }}</span>
+        <b v-if="box.scanned >= box.seal.envelopes" class="is-good">✓ {{ t(SEALS.balanced) }}</b>
+        <b v-else>{{ t(SEALS.remaining(box.scanned, box.seal.envelopes - box.scanned)) }}</b>
       </template>
       <button
         v-if="latest"
@@ -69,38 +69,38 @@ function toggleCorrection({ sealed_at, envelopes }: Statement): void {
         :aria-expanded="isCorrecting"
         @click="toggleCorrection(latest)"
         >{{
-          say(SEALS.correct)
+          t(SEALS.correct)
         }}</button
       >
     </div>
     <p v-if="box?.proposal && !isCorrecting" class="panel" :class="{ warn: box.proposal.late }">
-      <span lang="zh-CN">{{ box.proposal.tellers.join('、') }}</span> · <b>{{ say(describeSeal(box.proposal)) }}</b>
+      <span lang="zh-CN">{{ box.proposal.tellers.join('、') }}</span> · <b>{{ t(describeSeal(box.proposal)) }}</b>
       <span lang="zh-CN">{{ box.proposal.reason }}</span>
-      <span v-if="box.proposal.mine" class="apart">{{ say(SEALS.waiting) }}</span>
+      <span v-if="box.proposal.mine" class="apart">{{ t(SEALS.waiting) }}</span>
       <button v-else type="button" class="button main apart" :disabled="sending" @click="confirm(box.proposal)">{{
-        say(SEALS.confirm)
+        t(SEALS.confirm)
       }}</button>
     </p>
     <form v-if="isCorrecting || !latest" @submit.prevent="propose">
       <div class="grid halves">
-        <TextField v-if="!box" v-model="fields.name" :label="say(SEALS.box)" :most="40" :wrong="wrong['box']" />
+        <TextField v-if="!box" v-model="fields.name" :label="t(SEALS.box)" :most="40" :wrong="wrong['box']" />
         <TextField
           v-model="fields.envelopes"
-          :label="say(SEALS.envelopes)"
+          :label="t(SEALS.envelopes)"
           inputmode="numeric"
-          :wrong="fields.envelopes && count === undefined ? say(SEALS.badNumber) : wrong['envelopes']"
+          :wrong="fields.envelopes && count === undefined ? t(SEALS.badNumber) : wrong['envelopes']"
         />
-        <MinuteField v-model="fields.sealedAt" :label="say(SEALS.sealed)" :wrong="wrong['sealed_at']" />
+        <MinuteField v-model="fields.sealedAt" :label="t(SEALS.sealed)" :wrong="wrong['sealed_at']" />
         <TextField
           v-if="box?.seal"
           v-model="fields.reason"
-          :label="say(SEALS.reason)"
+          :label="t(SEALS.reason)"
           :most="100"
           :wrong="wrong['reason']"
         />
       </div>
-      <p v-if="isLate" class="panel warn" role="alert">{{ say(SEALS.lateWarning) }}</p>
-      <button type="submit" class="button main" :disabled="sending">{{ say(SEALS.describe) }}</button>
+      <p v-if="isLate" class="panel warn" role="alert">{{ t(SEALS.lateWarning) }}</p>
+      <button type="submit" class="button main" :disabled="sending">{{ t(SEALS.describe) }}</button>
     </form>
     <FormProblem :problem="problem" />
   </div>

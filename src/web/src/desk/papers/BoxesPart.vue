@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /** Records when and where the ballot boxes were opened, with witnesses and photos. */
 import { computed, ref } from 'vue';
-import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
+import type { Schema } from '../../base/query.ts';
 import { serviceNow } from '../../base/service.ts';
+import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { api } from '../client.ts';
 import { useDraft } from '../draft.ts';
@@ -16,7 +16,7 @@ import MinuteField from '../parts/MinuteField.vue';
 import SheetButton from '../parts/SheetButton.vue';
 import { suggestBoxNames } from './issue.ts';
 import { splitNames } from './witnesses.ts';
-import { BOXES as T, describeSeal } from './words.ts';
+import { BOXES, describeSeal } from './words.ts';
 
 const { poll, boxes } = defineProps<{ poll: Schema<'Poll'>; boxes: Schema<'Boxes'>; canRecord: boolean }>();
 const emit = defineEmits<{ changed: [] }>();
@@ -32,8 +32,8 @@ const { fields, clear } = useDraft(`boxes/${poll.id}`, {
 const openedAt = ref(new Date(Math.floor(serviceNow() / 60_000) * 60_000).toISOString());
 const isAddingAnother = ref(false);
 const seals = computed(() => [
-  { value: 'intact', name: say(T.intact) },
-  { value: 'broken', name: say(T.broken) },
+  { value: 'intact', name: t(BOXES.intact) },
+  { value: 'broken', name: t(BOXES.broken) },
 ]);
 
 const { sending, problem, wrong, key, send } = useForm();
@@ -62,56 +62,56 @@ const record = (): Promise<void> =>
 
 <template>
   <section class="card">
-    <h2>{{ say(T.heading) }}</h2>
+    <h2>{{ t(BOXES.heading) }}</h2>
     <p v-for="(opening, index) in boxes.openings" :key="index">
-      {{ say(moment(opening.opened_at)) }} · {{ say(opening.seals_intact ? T.intact : T.broken) }} ·
+      {{ t(moment(opening.opened_at)) }} · {{ t(opening.seals_intact ? BOXES.intact : BOXES.broken) }} ·
       <span lang="zh-CN">{{ opening.place }} · {{ opening.witnesses.join('、') }} {{ opening.remark }}</span>
     </p>
-    <p v-if="boxes.takes_entries && canRecord" class="panel good">{{ say(T.ready) }}</p>
+    <p v-if="boxes.takes_entries && canRecord" class="panel good">{{ t(BOXES.ready) }}</p>
     <template v-for="{ box, seal } in boxes.boxes" v-else :key="box">
-      <p v-if="seal"><strong lang="zh-CN">{{ box }}</strong> {{ say(describeSeal(seal)) }}</p>
+      <p v-if="seal"><strong lang="zh-CN">{{ box }}</strong> {{ t(describeSeal(seal)) }}</p>
     </template>
     <div
       v-if="canRecord || boxes.openings.length > 0"
       class="box-photos"
       :class="{ 'panel warn': boxes.photos === 0 && boxes.openings.length > 0 }"
     >
-      <h3>{{ say(T.photos) }}</h3>
-      <FolderPart v-bind="path" folder="boxes" :name="say(T.photos)" @changed="$emit('changed')" />
+      <h3>{{ t(BOXES.photos) }}</h3>
+      <FolderPart v-bind="path" folder="boxes" :name="t(BOXES.photos)" @changed="$emit('changed')" />
       <span v-if="boxes.photos === 0 && poll.state !== 'filed'" class="small">{{
-        say(boxes.openings.length > 0 ? T.photosNeeded : T.takePhotos)
+        t(boxes.openings.length > 0 ? BOXES.photosNeeded : BOXES.takePhotos)
       }}</span>
     </div>
     <form v-if="canRecord && (isAddingAnother || boxes.openings.length === 0)" @submit.prevent="record">
-      <p class="hint">{{ say(T.asFound) }}</p>
+      <p class="hint">{{ t(BOXES.asFound) }}</p>
       <div class="grid halves">
-        <MinuteField v-model="openedAt" :label="say(T.time)" :wrong="wrong['opened_at']" />
-        <TextField v-model="fields.place" :label="say(T.place)" :most="100" :wrong="wrong['place']" />
-        <TextField v-model="fields.boxes" :label="say(T.which)" :wrong="wrong['boxes']" />
+        <MinuteField v-model="openedAt" :label="t(BOXES.time)" :wrong="wrong['opened_at']" />
+        <TextField v-model="fields.place" :label="t(BOXES.place)" :most="100" :wrong="wrong['place']" />
+        <TextField v-model="fields.boxes" :label="t(BOXES.which)" :wrong="wrong['boxes']" />
         <TextField
           v-model="fields.witnesses"
-          :label="say(T.witnesses)"
+          :label="t(BOXES.witnesses)"
           :lines="3"
           :most="800"
           :wrong="wrong['witnesses']"
         />
-        <ChoiceField v-model="fields.seals" class="inline" :label="say(T.seals)" :choices="seals" />
+        <ChoiceField v-model="fields.seals" class="inline" :label="t(BOXES.seals)" :choices="seals" />
         <TextField
           v-model="fields.remark"
-          :label="say(T.remark)"
+          :label="t(BOXES.remark)"
           :most="1000"
           :optional="fields.seals !== 'broken'"
           :wrong="wrong['remark']"
         />
       </div>
       <FormProblem :problem="problem" />
-      <button type="submit" class="button main" :disabled="sending">{{ say(T.record) }}</button>
+      <button type="submit" class="button main" :disabled="sending">{{ t(BOXES.record) }}</button>
     </form>
-    <p v-else-if="boxes.openings.length === 0">{{ say(T.none) }}</p>
+    <p v-else-if="boxes.openings.length === 0">{{ t(BOXES.none) }}</p>
     <p v-else>
-      <SheetButton v-bind="path" sheet="boxes" :name="say(T.heading)" />
+      <SheetButton v-bind="path" sheet="boxes" :name="t(BOXES.heading)" />
       <button v-if="canRecord && poll.state !== 'filed'" type="button" class="quiet" @click="isAddingAnother = true">{{
-        say(T.further)
+        t(BOXES.further)
       }}</button>
     </p>
   </section>

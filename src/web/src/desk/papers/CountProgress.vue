@@ -1,26 +1,26 @@
 <script setup lang="ts">
 /** Shows other staff who the tellers are, how far the count has got, and what they can do while they wait. */
 import { computed } from 'vue';
-import { say } from '../../base/lang.ts';
+import { t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
 import StageList from '../parts/StageList.vue';
 import { rolesIn, usePlace } from '../work.ts';
 import type { PaperOverview } from './papers.ts';
 import TellerNames from './TellerNames.vue';
-import { PROGRESS as T } from './words.ts';
+import { PROGRESS } from './words.ts';
 
 const { overview } = defineProps<{ overview: PaperOverview }>();
 const { community, id: poll } = overview.details;
 const context = usePlace();
 const stages = computed(() => [
-  { name: T.open, isDone: overview.boxes.openings.length > 0 },
-  { name: T.count, isDone: overview.papers.agreed },
-  { name: T.seal, isDone: false },
+  { name: PROGRESS.open, isDone: overview.boxes.openings.length > 0 },
+  { name: PROGRESS.count, isDone: overview.papers.agreed },
+  { name: PROGRESS.seal, isDone: false },
 ]);
 const OTHER_TASKS = [
-  ['objections', T.answer],
-  ['notices', T.post],
-  ['staff', T.replace],
+  ['objections', PROGRESS.answer],
+  ['notices', PROGRESS.post],
+  ['staff', PROGRESS.replace],
 ] as const;
 </script>
 
@@ -28,20 +28,20 @@ const OTHER_TASKS = [
   <div class="grid halves">
     <section class="card">
       <header
-        ><h2>{{ say(T.heading) }}</h2><p>{{ say(T.how) }}</p></header
+        ><h2>{{ t(PROGRESS.heading) }}</h2><p>{{ t(PROGRESS.how) }}</p></header
       >
       <TellerNames :community="community" :poll="poll" />
       <StageList :stages="stages" />
     </section>
     <section v-if="rolesIn(context.community.value).includes('chair')" class="card">
-      <header><h2>{{ say(T.meanwhile) }}</h2></header>
+      <header><h2>{{ t(PROGRESS.meanwhile) }}</h2></header>
       <ul class="lines">
-        <li v-if="!overview.details.paper_only">{{ say(T.trustees) }}</li>
+        <li v-if="!overview.details.paper_only">{{ t(PROGRESS.trustees) }}</li>
         <li v-if="overview.boxes.takes_entries">
-          <RouterLink :to="linkTo('envelopes', community, poll)">{{ say(T.standIn) }}</RouterLink>
+          <RouterLink :to="linkTo('envelopes', community, poll)">{{ t(PROGRESS.standIn) }}</RouterLink>
         </li>
         <li v-for="[ path, name ] in OTHER_TASKS" :key="path"
-          ><RouterLink :to="linkTo(path, community, poll)">{{ say(name) }}</RouterLink></li
+          ><RouterLink :to="linkTo(path, community, poll)">{{ t(name) }}</RouterLink></li
         >
       </ul>
     </section>

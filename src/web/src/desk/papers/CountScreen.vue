@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** Shows the stage that the paper count has reached: emptying the boxes, entering the ballots or sealing the sheet. */
 import { computed, watch } from 'vue';
-import { ask } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import { useQuery } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
 import { useRepeat } from '../repeat.ts';
 import { readRulings } from '../rulings/rulings.ts';
@@ -18,7 +18,7 @@ import CountProgress from './CountProgress.vue';
 import EnvelopeDesk from './EnvelopeDesk.vue';
 import { usePapers } from './papers.ts';
 import SealPart from './SealPart.vue';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 type Stage = 'voting' | 'boxes' | 'no_papers' | 'opening' | 'counting' | 'sealing' | 'sealed';
 
@@ -39,7 +39,7 @@ const stage = computed<Stage | undefined>(() => {
 });
 
 // A recount needs someone who did not count before, so the service also admits staff who are not tellers.
-const rulings = ask(async () => (isRecount.value ? readRulings(community, poll) : undefined));
+const rulings = useQuery(async () => (isRecount.value ? readRulings(community, poll) : undefined));
 // Who may count second depends on who counted first.
 watch([isRecount, () => asked.value?.papers.entered.length], () => rulings.again());
 const canCount = computed(() => (isRecount.value ? rulings.value?.can_count === true : isTeller.value));
@@ -63,14 +63,14 @@ async function refresh(): Promise<void> {
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.count) }}</h1>
+  <h1 class="unseen">{{ t(TEXTS.count) }}</h1>
   <AskedPart v-slot="{ value: { details, papers, boxes } }" :asked="asked">
-    <p v-if="isRecount" class="panel warn">{{ say(T.recountHow) }}</p>
+    <p v-if="isRecount" class="panel warn">{{ t(TEXTS.recountHow) }}</p>
     <FormProblem :problem="rulings.problem" />
     <p v-if="papers.set_aside && !papers.agreed" class="panel warn"
-      >{{ say(T.setAside) }}<b>{{ papers.set_aside.join('、') }}</b></p
+      >{{ t(TEXTS.setAside) }}<b>{{ papers.set_aside.join('、') }}</b></p
     >
-    <p v-if="stage === 'voting'" class="empty">{{ say(T.countWhen) }}</p>
+    <p v-if="stage === 'voting'" class="empty">{{ t(TEXTS.countWhen) }}</p>
     <EnvelopeDesk
       v-else-if="stage === 'boxes' && isTeller"
       :overview="{ details, papers, boxes }"
@@ -86,10 +86,10 @@ async function refresh(): Promise<void> {
     />
     <template v-else>
       <p v-if="stage === 'no_papers'" class="panel">
-        {{ say(T.noPapers) }} <RouterLink :to="linkTo('result', community, poll)">{{ say(T.toResult) }}</RouterLink>
+        {{ t(TEXTS.noPapers) }} <RouterLink :to="linkTo('result', community, poll)">{{ t(TEXTS.toResult) }}</RouterLink>
       </p>
       <CountProgress v-else-if="!isTeller && !isRecount && stage !== 'sealed'" :overview="{ details, papers, boxes }" />
-      <p v-if="stage === 'counting' && rulings.value?.can_count === false" class="card">{{ say(T.cannotRecount) }}</p>
+      <p v-if="stage === 'counting' && rulings.value?.can_count === false" class="card">{{ t(TEXTS.cannotRecount) }}</p>
       <SealPart
         v-if="papers.agreed"
         :community="community"
@@ -108,7 +108,7 @@ async function refresh(): Promise<void> {
       />
       <BalancePart :balance="papers.balance" />
       <p v-if="isTeller && papers.balance.issued > 0 && details.state !== 'filed'">
-        <RouterLink :to="linkTo('papers', community, poll)">{{ say(T.addLists) }}</RouterLink>
+        <RouterLink :to="linkTo('papers', community, poll)">{{ t(TEXTS.addLists) }}</RouterLink>
       </p>
     </template>
   </AskedPart>

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** Everything that happens to envelopes: confirming the boxes, scanning, reviewing, and recording the opening. */
 import { computed } from 'vue';
-import { say } from '../../base/lang.ts';
+import { t } from '../../i18n/index.ts';
 import { deadline } from '../calendar.ts';
 import { linkTo } from '../link.ts';
-import { closeOf } from '../road/dates.ts';
+import { closeOf } from '../timeline/dates.ts';
 import BalancePart from './BalancePart.vue';
 import BoxesPart from './BoxesPart.vue';
 import type { PaperOverview } from './papers.ts';
@@ -12,7 +12,7 @@ import ReviewPart from './ReviewPart.vue';
 import ScanPart from './ScanPart.vue';
 import SealsPart from './SealsPart.vue';
 import UnfinishedEntries from './UnfinishedEntries.vue';
-import { SEALS, T } from './words.ts';
+import { SEALS, TEXTS } from './words.ts';
 
 const { overview, isTeller } = defineProps<{ overview: PaperOverview; isTeller: boolean }>();
 defineEmits<{ changed: [] }>();
@@ -36,18 +36,18 @@ const canScan = computed(() => (isEmptyingBoxes.value ? confirmedBoxes.value.len
     :boxes="overview.boxes.boxes ?? []"
     @changed="$emit('changed')"
   />
-  <p v-else-if="overview.details.state === 'closed'" class="panel warn">{{ say(T.late) }}</p>
+  <p v-else-if="overview.details.state === 'closed'" class="panel warn">{{ t(TEXTS.late) }}</p>
   <p v-else-if="overview.papers.balance.issued === 0" class="panel">
-    {{ say(T.nonePrinted) }}
-    <RouterLink :to="linkTo('papers', path.community, path.poll)">{{ say(T.print) }}</RouterLink>
+    {{ t(TEXTS.nonePrinted) }}
+    <RouterLink :to="linkTo('papers', path.community, path.poll)">{{ t(TEXTS.print) }}</RouterLink>
   </p>
   <p v-else class="panel">
-    {{ say(overview.boxes.emptied_afterwards ? SEALS.sealBefore : T.recordBefore)
-    }}<strong>{{ say(deadline(closeOf(overview.details) ?? '')) }}</strong>
+    {{ t(overview.boxes.emptied_afterwards ? SEALS.sealBefore : TEXTS.recordBefore)
+    }}<strong>{{ t(deadline(closeOf(overview.details) ?? '')) }}</strong>
   </p>
   <UnfinishedEntries v-if="isEmptyingBoxes && isTeller" :path="path" @changed="$emit('changed')" />
   <p v-if="canScan && !isBalanced && overview.papers.own_outstanding" class="panel warn">
-    {{ say(T.ownPapers(overview.papers.own_outstanding)) }}
+    {{ t(TEXTS.ownPapers(overview.papers.own_outstanding)) }}
   </p>
   <ScanPart v-if="canScan" :path="path" :boxes="confirmedBoxes" @recorded="$emit('changed')" />
   <ReviewPart :path="path" :papers="overview.papers" @changed="$emit('changed')" />

@@ -2,14 +2,14 @@
 /** The envelope desk's own tab. It moves on to the count as soon as the box opening is recorded. */
 import { watch } from 'vue';
 import { useRouter } from 'vue-router';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
 import { useRepeat } from '../repeat.ts';
 import { loadWork } from '../work.ts';
 import EnvelopeDesk from './EnvelopeDesk.vue';
 import { usePapers } from './papers.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const { asked, isTeller, isChair } = usePapers(community, poll);
@@ -30,11 +30,11 @@ watch(
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.desk) }}</h1>
-  <p v-if="!isTeller && !isChair" class="empty">{{ say(T.forTellers) }}</p>
+  <h1 class="unseen">{{ t(TEXTS.desk) }}</h1>
+  <p v-if="!isTeller && !isChair" class="empty">{{ t(TEXTS.forTellers) }}</p>
   <AskedPart v-else v-slot="{ value }" :asked="asked">
-    <p v-if="value.details.state === 'announced'" class="panel warn">{{ say(T.tooEarly) }}</p>
-    <p v-else-if="!['open', 'closed'].includes(value.details.state)" class="empty">{{ say(T.deskWhen) }}</p>
+    <p v-if="value.details.state === 'announced'" class="panel warn">{{ t(TEXTS.tooEarly) }}</p>
+    <p v-else-if="!['open', 'closed'].includes(value.details.state)" class="empty">{{ t(TEXTS.deskWhen) }}</p>
     <EnvelopeDesk v-else :overview="value" :is-teller="isTeller" @changed="asked.again()" />
   </AskedPart>
 </template>

@@ -1,22 +1,22 @@
 <script setup lang="ts">
 /** Records the hand-out of one building's ballots, a stairwell at a time. */
 import { ref, useId, watch } from 'vue';
-import { ask } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { useQuery } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { nameBuilding } from '../words.ts';
 import { loadWork } from '../work.ts';
 import type { PollPath } from './papers.ts';
 import StairHandOut from './StairHandOut.vue';
-import { HAND_OUT as T } from './words.ts';
+import { HAND_OUT } from './words.ts';
 
 const { path, issuedCount } = defineProps<{ path: PollPath; issuedCount: number; isInTime: boolean }>();
 const emit = defineEmits<{ loaded: [printedBuildings: string[]]; changed: [] }>();
 
 const id = useId();
 const building = ref<string>();
-const handOuts = ask(async () => {
+const handOuts = useQuery(async () => {
   const query = building.value === undefined ? {} : { building: building.value };
   const loaded = await read(
     api.GET('/api/v1/communities/{community}/polls/{poll}/papers/hand-outs', { params: { path, query } }),
@@ -34,17 +34,17 @@ async function refresh(): Promise<void> {
 
 <template>
   <section class="card">
-    <h2>{{ say(T.heading) }}</h2>
-    <p>{{ say(isInTime ? T.how : T.ended) }}</p>
+    <h2>{{ t(HAND_OUT.heading) }}</h2>
+    <p>{{ t(isInTime ? HAND_OUT.how : HAND_OUT.ended) }}</p>
     <AskedPart v-slot="{ value: { buildings, stairwells } }" :asked="handOuts">
       <div v-if="buildings.length > 1" class="field">
-        <label :for="id">{{ say(T.building) }}</label>
+        <label :for="id">{{ t(HAND_OUT.building) }}</label>
         <select
           :id="id"
           :value="building ?? buildings[0]"
           @change="building = ($event.target as HTMLSelectElement).value"
         >
-          <option v-for="name in buildings" :key="name" :value="name">{{ say(nameBuilding(name)) }}</option>
+          <option v-for="name in buildings" :key="name" :value="name">{{ t(nameBuilding(name)) }}</option>
         </select>
       </div>
       <StairHandOut

@@ -1,14 +1,14 @@
 <script setup lang="ts">
 /** Issues and prints paper ballots by building, records their hand-out, and reprints damaged ones. */
 import { computed, ref, shallowRef } from 'vue';
-import { ask, type Schema } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { countPaperSlips } from '../opening/steps.ts';
 import OwnerChangeHelp from '../owner-changes/OwnerChangeHelp.vue';
@@ -24,11 +24,11 @@ import HandOutPart from './HandOutPart.vue';
 import { issuePapers, readBallots, suggestBoxNames } from './issue.ts';
 import { usePapers } from './papers.ts';
 import { splitNames } from './witnesses.ts';
-import { STATES, T } from './words.ts';
+import { STATES, TEXTS } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const { params, asked, isTeller } = usePapers(community, poll);
-const stairs = ask(async () => {
+const stairs = useQuery(async () => {
   const slips = await readSlips(community, poll);
   if (slips.length === 0) return [];
 
@@ -87,50 +87,50 @@ const loadPage = ({ q, cursor }: ListQuery) =>
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.print) }}</h1>
-  <p v-if="!isTeller" class="empty">{{ say(T.forTellers) }}</p>
+  <h1 class="unseen">{{ t(TEXTS.print) }}</h1>
+  <p v-if="!isTeller" class="empty">{{ t(TEXTS.forTellers) }}</p>
   <AskedPart v-else v-slot="{ value: { details, papers } }" :asked="asked">
     <FormProblem :problem="problem" />
     <AskedPart v-slot="{ value }" :asked="stairs">
-      <p v-if="value.length === 0 || !canIssue" class="empty">{{ say(T.printWhen) }}</p>
+      <p v-if="value.length === 0 || !canIssue" class="empty">{{ t(TEXTS.printWhen) }}</p>
       <section v-else class="card">
-        <h2>{{ say(T.printHeading) }}</h2>
-        <p>{{ say(T.printHow) }}</p>
-        <p v-if="details.state === 'announced'">{{ say(T.tooEarly) }}</p>
-        <p v-if="namedBoxes.length > 0">{{ say(T.namedBoxes) }}<b lang="zh-CN">{{ namedBoxes.join('、') }}</b></p>
+        <h2>{{ t(TEXTS.printHeading) }}</h2>
+        <p>{{ t(TEXTS.printHow) }}</p>
+        <p v-if="details.state === 'announced'">{{ t(TEXTS.tooEarly) }}</p>
+        <p v-if="namedBoxes.length > 0">{{ t(TEXTS.namedBoxes) }}<b lang="zh-CN">{{ namedBoxes.join('、') }}</b></p>
         <TextField
           :model-value="typedBoxes ?? (namedBoxes.length > 0 ? '' : suggestedBoxes.join('、'))"
-          :label="say(namedBoxes.length > 0 ? T.moreBoxes : T.boxNames)"
+          :label="t(namedBoxes.length > 0 ? TEXTS.moreBoxes : TEXTS.boxNames)"
           :optional="namedBoxes.length > 0"
-          :hint="say(T.boxNamesHint)"
+          :hint="t(TEXTS.boxNamesHint)"
           :most="800"
-          :wrong="boxNames.length === 0 ? say(T.boxNeeded) : problem?.fields[0]?.detail"
+          :wrong="boxNames.length === 0 ? t(TEXTS.boxNeeded) : problem?.fields[0]?.detail"
           @update:model-value="typedBoxes = $event"
         />
         <TestPage :poll="poll" />
         <table class="list">
           <thead>
             <tr
-              ><th scope="col">{{ say(T.building) }}</th><th scope="col" class="number">{{ say(T.voters) }}</th
+              ><th scope="col">{{ t(TEXTS.building) }}</th><th scope="col" class="number">{{ t(TEXTS.voters) }}</th
               ><td></td></tr
             >
           </thead>
           <tbody>
             <tr v-for="[ building, voters ] in buildings" :key="building">
-              <th scope="row">{{ say(nameBuilding(building)) }}</th>
+              <th scope="row">{{ t(nameBuilding(building)) }}</th>
               <td class="number">{{ voters }}</td>
               <td>
                 <button
                   type="button"
                   class="small-button"
                   :disabled="sending || boxNames.length === 0"
-                  :aria-label="`${say(T.printBuilding)} ${say(nameBuilding(building))}`"
+                  :aria-label="`${t(TEXTS.printBuilding)} ${t(nameBuilding(building))}`"
                   @click="printBuilding(building)"
                   >{{
-                    say(T.printBuilding)
+                    t(TEXTS.printBuilding)
                   }}</button
                 >
-                <span v-if="printedBuildings.includes(building)" class="soft apart">{{ say(T.hasPapers) }}</span>
+                <span v-if="printedBuildings.includes(building)" class="soft apart">{{ t(TEXTS.hasPapers) }}</span>
               </td>
             </tr>
           </tbody>
@@ -149,7 +149,7 @@ const loadPage = ({ q, cursor }: ListQuery) =>
     <BalancePart :balance="papers.balance" />
     <FoldPart
       v-if="papers.balance.printed > 0"
-      :title="say(T.all)"
+      :title="t(TEXTS.all)"
       @toggle="isListOpen = ($event.target as HTMLDetailsElement).open"
     >
       <ListFrame
@@ -157,22 +157,22 @@ const loadPage = ({ q, cursor }: ListQuery) =>
         :key="JSON.stringify([papers.balance, handOutCount])"
         v-slot="{ rows }"
         :page="loadPage"
-        :search="say(T.search)"
-        :sheet="{ path: `/api/v1/communities/${community}/polls/${poll}/papers/list`, name: say(T.ballots) }"
+        :search="t(TEXTS.search)"
+        :sheet="{ path: `/api/v1/communities/${community}/polls/${poll}/papers/list`, name: t(TEXTS.ballots) }"
       >
-        <div class="scroll" tabindex="0" role="region" :aria-label="say(T.all)">
+        <div class="scroll" tabindex="0" role="region" :aria-label="t(TEXTS.all)">
           <table class="list">
             <thead>
               <tr
-                ><th scope="col">{{ say(T.serial) }}</th><th scope="col">{{ say(T.room) }}</th
-                ><th scope="col">{{ say(T.state) }}</th><td></td></tr
+                ><th scope="col">{{ t(TEXTS.serial) }}</th><th scope="col">{{ t(TEXTS.room) }}</th
+                ><th scope="col">{{ t(TEXTS.state) }}</th><td></td></tr
               >
             </thead>
             <tbody>
               <tr v-for="{ serial, address, state, number } in rows" :key="serial">
                 <th scope="row">{{ serial }}</th>
-                <td>{{ address && say(room(address)) }}</td>
-                <td>{{ say(STATES[state]) }}</td>
+                <td>{{ address && t(room(address)) }}</td>
+                <td>{{ t(STATES[state]) }}</td>
                 <td>
                   <button
                     v-if="canIssue && number && ['issued', 'handed_over'].includes(state)"
@@ -181,7 +181,7 @@ const loadPage = ({ q, cursor }: ListQuery) =>
                     :disabled="sending"
                     @click="send(() => showBallots({ number }))"
                     >{{
-                      say(T.again)
+                      t(TEXTS.again)
                     }}</button
                   >
                 </td>
@@ -192,5 +192,5 @@ const loadPage = ({ q, cursor }: ListQuery) =>
       </ListFrame>
     </FoldPart>
   </AskedPart>
-  <SheetView v-if="sheet" :html="sheet" :name="say(T.ballots)" prints-at-once @close="sheet = undefined" />
+  <SheetView v-if="sheet" :html="sheet" :name="t(TEXTS.ballots)" prints-at-once @close="sheet = undefined" />
 </template>

@@ -1,17 +1,17 @@
 <script setup lang="ts">
 /** Lists the envelopes that need a second look: two from one voter, and those that a teller rejected. */
 import { reactive, shallowRef, watch } from 'vue';
-import { ask, type Schema } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import type { PollPath } from './papers.ts';
 import { toVerdict, type Verdict } from './scans.ts';
 import VerdictLine from './VerdictLine.vue';
-import { ENVELOPES, REJECTIONS, REVIEW as T, STATES } from './words.ts';
+import { ENVELOPES, REJECTIONS, REVIEW, STATES } from './words.ts';
 
 const { path, papers } = defineProps<{ path: PollPath; papers: Schema<'Papers'> }>();
 const emit = defineEmits<{ changed: [] }>();
@@ -20,7 +20,7 @@ const SOUND_CONDITIONS = ['sound', 'by_agent', 'by_voter'] as const;
 type Condition = (typeof SOUND_CONDITIONS)[number];
 
 const params = { path };
-const review = ask(async () => {
+const review = useQuery(async () => {
   if (papers.balance.returned === papers.balance.valid) return undefined;
   return read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/review', { params }));
 });
@@ -53,23 +53,23 @@ const settle = (serial: string): Promise<void> =>
 <template>
   <FormProblem :problem="problem ?? review.problem" />
   <section v-if="review.value?.doubles.length" class="card">
-    <h2>{{ say(T.doubles) }}</h2>
-    <p>{{ say(T.doublesHow) }}</p>
+    <h2>{{ t(REVIEW.doubles) }}</h2>
+    <p>{{ t(REVIEW.doublesHow) }}</p>
     <div
       v-for="{ number, address, envelopes, settled_by, proposal } in review.value.doubles"
       :key="number"
       class="paper-row"
     >
       <h3
-        >{{ say(room(address)) }}
-        <span class="tag">{{ say(settled_by.length > 0 ? T.settled : T.unsettled) }}</span></h3
+        >{{ t(room(address)) }}
+        <span class="tag">{{ t(settled_by.length > 0 ? REVIEW.settled : REVIEW.unsettled) }}</span></h3
       >
       <ul class="lines">
         <li v-for="{ serial, issued_by, issued_at, replacement, counts } in envelopes" :key="serial">
-          <b>{{ serial }}</b> {{ say(replacement ? T.replacement : T.original) }} ·
-          <span lang="zh-CN">{{ issued_by }}</span> {{ say(moment(issued_at)) }}
-          <b v-if="settled_by.length > 0" class="apart">{{ say(counts ? T.counts : T.staysSealed) }}</b>
-          <b v-if="proposal?.serial === serial" class="apart">{{ say(T.proposed(proposal.by)) }}</b>
+          <b>{{ serial }}</b> {{ t(replacement ? REVIEW.replacement : REVIEW.original) }} ·
+          <span lang="zh-CN">{{ issued_by }}</span> {{ t(moment(issued_at)) }}
+          <b v-if="settled_by.length > 0" class="apart">{{ t(counts ? REVIEW.counts : REVIEW.staysSealed) }}</b>
+          <b v-if="proposal?.serial === serial" class="apart">{{ t(REVIEW.proposed(proposal.by)) }}</b>
           <button
             v-if="!(proposal?.serial === serial && proposal.mine) && !(settled_by.length > 0 && counts)"
             type="button"
@@ -77,7 +77,7 @@ const settle = (serial: string): Promise<void> =>
             :disabled="sending"
             @click="settle(serial)"
             >{{
-              say(T.choose)
+              t(REVIEW.choose)
             }}</button
           >
         </li>
@@ -85,16 +85,16 @@ const settle = (serial: string): Promise<void> =>
     </div>
   </section>
   <section v-if="review.value?.rejected.length" class="card">
-    <h2>{{ say(T.rejected) }}</h2>
-    <p>{{ say(T.rejectedHow) }}</p>
+    <h2>{{ t(REVIEW.rejected) }}</h2>
+    <p>{{ t(REVIEW.rejectedHow) }}</p>
     <ul class="lines">
       <li v-for="{ serial, address, because, by, mine, reversible } in review.value.rejected" :key="serial">
-        <b>{{ serial }}</b> {{ say(room(address)) }} · {{ say(REJECTIONS[because] ?? STATES.void) }} ·
+        <b>{{ serial }}</b> {{ t(room(address)) }} · {{ t(REJECTIONS[because] ?? STATES.void) }} ·
         <span lang="zh-CN">{{ by }}</span>
         <template v-if="reversible">
-          <span v-if="mine" class="soft apart">{{ say(T.own) }}</span>
+          <span v-if="mine" class="soft apart">{{ t(REVIEW.own) }}</span>
           <p v-else-if="reversing.has(serial)" class="actions">
-            {{ say(T.actually) }}
+            {{ t(REVIEW.actually) }}
             <button
               v-for="condition in SOUND_CONDITIONS"
               :key="condition"
@@ -103,12 +103,12 @@ const settle = (serial: string): Promise<void> =>
               :disabled="sending"
               @click="reverse(serial, condition)"
               >{{
-                say(ENVELOPES[condition])
+                t(ENVELOPES[condition])
               }}</button
             >
           </p>
           <button v-else type="button" class="small-button apart" @click="reversing.add(serial)">{{
-            say(T.reverse)
+            t(REVIEW.reverse)
           }}</button>
         </template>
       </li>

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** Scans envelopes with a camera, a barcode reader or the keyboard. Each result is shown and played as a tone. */
 import { ref, useId, useTemplateRef, watch } from 'vue';
-import type { Schema } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import CameraView from '../../base/parts/CameraView.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { isClockDoubted } from '../client.ts';
 import OwnerChangeHelp from '../owner-changes/OwnerChangeHelp.vue';
 import { createFrameFilter } from './frame-filter.ts';
@@ -12,7 +12,7 @@ import type { PollPath } from './papers.ts';
 import { useScans } from './scans.ts';
 import { selectBox } from './select-box.ts';
 import VerdictLine from './VerdictLine.vue';
-import { ENVELOPES, SEALS, T } from './words.ts';
+import { ENVELOPES, SEALS, TEXTS } from './words.ts';
 
 const { path, boxes } = defineProps<{
   path: PollPath;
@@ -62,27 +62,27 @@ function recordTyped(): void {
 
 <template>
   <section class="card">
-    <p><b>{{ say(T.sortFirst) }}</b></p>
+    <p><b>{{ t(TEXTS.sortFirst) }}</b></p>
     <div class="grid halves">
       <form @submit.prevent="recordTyped">
         <div class="side-by-side">
           <div v-if="boxes.length > 0" class="field">
-            <label :for="`${id}-box`">{{ say(SEALS.from) }}</label>
+            <label :for="`${id}-box`">{{ t(SEALS.from) }}</label>
             <select :id="`${id}-box`" v-model="box" lang="zh-CN">
               <option v-for="option in boxes" :key="option.box" :value="option.box"
-                >{{ option.box }}{{ option.seal?.late ? say(SEALS.lateMark) : '' }}</option
+                >{{ option.box }}{{ option.seal?.late ? t(SEALS.lateMark) : '' }}</option
               >
             </select>
           </div>
           <div class="field">
-            <label :for="`${id}-envelope`">{{ say(T.envelope) }}</label>
+            <label :for="`${id}-envelope`">{{ t(TEXTS.envelope) }}</label>
             <select :id="`${id}-envelope`" v-model="envelope">
-              <option v-for="(name, value) in ENVELOPES" :key="value" :value="value">{{ say(name) }}</option>
+              <option v-for="(name, value) in ENVELOPES" :key="value" :value="value">{{ t(name) }}</option>
             </select>
           </div>
         </div>
         <div class="field">
-          <label :for="id">{{ say(T.scan) }}</label>
+          <label :for="id">{{ t(TEXTS.scan) }}</label>
           <input
             :id="id"
             ref="input"
@@ -95,9 +95,9 @@ function recordTyped(): void {
           />
         </div>
         <p class="actions">
-          <button type="submit" class="button">{{ say(T.record) }}</button>
+          <button type="submit" class="button">{{ t(TEXTS.record) }}</button>
           <button type="button" class="button" @click="camera = camera === 'on' ? 'off' : 'on'">{{
-            say(camera === 'on' ? T.stopCamera : T.startCamera)
+            t(camera === 'on' ? TEXTS.stopCamera : TEXTS.startCamera)
           }}</button>
         </p>
       </form>
@@ -109,18 +109,18 @@ function recordTyped(): void {
           @frame="record(findNewSerial($event))"
           @failed="camera = 'failed'"
         />
-        <p v-if="camera === 'failed'" class="panel warn" role="status">{{ say(T.noCamera) }}</p>
+        <p v-if="camera === 'failed'" class="panel warn" role="status">{{ t(TEXTS.noCamera) }}</p>
         <p v-if="unsent.length > 0" class="panel bad" role="alert">
-          {{ say(isClockDoubted ? T.awaitsClock : T.unsent) }}{{ unsent.join(', ') }}
-          <button type="button" class="small-button" @click="sendQueuedScans().then(focus)">{{ say(T.retry) }}</button>
+          {{ t(isClockDoubted ? TEXTS.awaitsClock : TEXTS.unsent) }}{{ unsent.join(', ') }}
+          <button type="button" class="small-button" @click="sendQueuedScans().then(focus)">{{ t(TEXTS.retry) }}</button>
         </p>
         <VerdictLine :verdict="unsent.length === 0 ? verdicts[0] : undefined" />
       </div>
     </div>
-    <FoldPart v-if="verdicts.length > 1" :title="say(T.before)" :open="verdicts.slice(1).some(({ good }) => !good)">
+    <FoldPart v-if="verdicts.length > 1" :title="t(TEXTS.before)" :open="verdicts.slice(1).some(({ good }) => !good)">
       <ul class="lines scan-history" tabindex="0">
         <li v-for="scan in verdicts.slice(1)" :key="scan.key" :class="{ complaint: !scan.good }">
-          {{ scan.serial }} {{ scan.flat && say(scan.flat) }} {{ say((!scan.good && scan.advice) || scan.word) }}
+          {{ scan.serial }} {{ scan.flat && t(scan.flat) }} {{ t((!scan.good && scan.advice) || scan.word) }}
         </li>
       </ul>
     </FoldPart>

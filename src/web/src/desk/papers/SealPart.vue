@@ -1,19 +1,19 @@
 <script setup lang="ts">
 /** Once both counts agree, the tellers print, sign and upload the tally sheet, then review and seal it. */
 import { ref, shallowRef } from 'vue';
-import { ask, type Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import TickField from '../../base/parts/TickField.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { api, download, read } from '../client.ts';
 import { saveBytes } from '../file.ts';
 import { linkTo } from '../link.ts';
 import SheetView from '../parts/SheetView.vue';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community, poll, papers, isTeller } = defineProps<{
   community: string;
@@ -33,7 +33,7 @@ const reviewedDigest = ref<string>();
 const reason = ref('');
 const sealsWithoutPhotos = ref(false);
 
-const revealsChoices = ask(async () => {
+const revealsChoices = useQuery(async () => {
   if (!papers.recount || papers.sealed_at) return false;
 
   const totals = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/totals', { params }));
@@ -69,7 +69,7 @@ const downloadScan = (): Promise<void> =>
   send(async () => {
     const { scan } = papers;
     const file = await download(`/api/v1/communities/${community}/polls/${poll}/papers/scan`);
-    saveBytes(file, `${say(T.sheet)}.${file.type.split('/')[1]}`);
+    saveBytes(file, `${t(TEXTS.sheet)}.${file.type.split('/')[1]}`);
     reviewedDigest.value = scan;
   });
 
@@ -87,29 +87,29 @@ const restartCount = (): Promise<void> =>
 
 <template>
   <p class="panel good" role="status"
-    >✓ {{ papers.sealed_at ? say(T.sealed) + say(moment(papers.sealed_at)) : say(T.agreed) }}</p
+    >✓ {{ papers.sealed_at ? t(TEXTS.sealed) + t(moment(papers.sealed_at)) : t(TEXTS.agreed) }}</p
   >
   <FormProblem :problem="problem" />
   <p v-if="papers.sealed_at || !isTeller" class="actions">
     <RouterLink v-if="papers.sealed_at" class="button main" :to="linkTo('result', community, poll)">{{
-      say(T.toResult)
+      t(TEXTS.toResult)
     }}</RouterLink>
-    <button type="button" class="button" :disabled="sending" @click="print">{{ say(T.printSheet) }}</button>
+    <button type="button" class="button" :disabled="sending" @click="print">{{ t(TEXTS.printSheet) }}</button>
     <button v-if="papers.scan" type="button" class="button" :disabled="sending" @click="downloadScan">{{
-      say(T.lookAtScan)
+      t(TEXTS.lookAtScan)
     }}</button>
   </p>
   <template v-else>
     <ol class="card sealing">
       <li
         ><button type="button" class="button" :class="{ main: !papers.scan }" :disabled="sending" @click="print">{{
-          say(T.printSheet)
+          t(TEXTS.printSheet)
         }}</button>
-        {{ say(T.sign) }}</li
+        {{ t(TEXTS.sign) }}</li
       >
       <li>
         <label class="button file"
-          >{{ say(T.upload)
+          >{{ t(TEXTS.upload)
           }}<input
             type="file"
             accept="image/jpeg,image/png,image/webp,application/pdf"
@@ -117,16 +117,16 @@ const restartCount = (): Promise<void> =>
             @change="upload"
           /></label
         >
-        <span v-if="papers.scan" class="is-good"> ✓ {{ say(T.uploaded) }}</span>
+        <span v-if="papers.scan" class="is-good"> ✓ {{ t(TEXTS.uploaded) }}</span>
       </li>
       <li>
-        <p>{{ say(papers.recount ? T.sealRecountHow : T.sealHow) }}</p>
-        <p v-if="revealsChoices.value || revealsChoices.problem" class="panel warn">{{ say(T.recountReveals) }}</p>
+        <p>{{ t(papers.recount ? TEXTS.sealRecountHow : TEXTS.sealHow) }}</p>
+        <p v-if="revealsChoices.value || revealsChoices.problem" class="panel warn">{{ t(TEXTS.recountReveals) }}</p>
         <div v-if="needsPhotos && papers.scan" class="panel warn">
-          <p>{{ say(T.photosFirst) }}</p>
-          <TickField v-model="sealsWithoutPhotos">{{ say(T.withoutPhotos) }}</TickField>
+          <p>{{ t(TEXTS.photosFirst) }}</p>
+          <TickField v-model="sealsWithoutPhotos">{{ t(TEXTS.withoutPhotos) }}</TickField>
         </div>
-        <p v-if="papers.scan && reviewedDigest === papers.scan">{{ say(T.scanSaved) }}</p>
+        <p v-if="papers.scan && reviewedDigest === papers.scan">{{ t(TEXTS.scanSaved) }}</p>
         <p v-if="papers.scan" class="actions">
           <button
             type="button"
@@ -135,7 +135,7 @@ const restartCount = (): Promise<void> =>
             :disabled="sending"
             @click="downloadScan"
             >{{
-              say(T.lookAtScan)
+              t(TEXTS.lookAtScan)
             }}</button
           >
           <button
@@ -145,18 +145,18 @@ const restartCount = (): Promise<void> =>
             :disabled="sending || (needsPhotos && !sealsWithoutPhotos)"
             @click="seal(papers.scan)"
             >{{
-              say(T.seal)
+              t(TEXTS.seal)
             }}</button
           >
         </p>
       </li>
     </ol>
-    <FoldPart :title="say(T.anew)">
+    <FoldPart :title="t(TEXTS.anew)">
       <form @submit.prevent="restartCount">
-        <TextField v-model="reason" :label="say(T.why)" :wrong="wrong['reason']" />
-        <button type="submit" class="button danger" :disabled="sending">{{ say(T.beginAnew) }}</button>
+        <TextField v-model="reason" :label="t(TEXTS.why)" :wrong="wrong['reason']" />
+        <button type="submit" class="button danger" :disabled="sending">{{ t(TEXTS.beginAnew) }}</button>
       </form>
     </FoldPart>
   </template>
-  <SheetView v-if="sheet" :html="sheet" :name="say(T.sheet)" prints-at-once @close="sheet = undefined" />
+  <SheetView v-if="sheet" :html="sheet" :name="t(TEXTS.sheet)" prints-at-once @close="sheet = undefined" />
 </template>

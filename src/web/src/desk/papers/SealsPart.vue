@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** Lists the ballot boxes, all of which must balance before the count begins. */
 import { ref } from 'vue';
-import type { Schema } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import BoxRow from './BoxRow.vue';
 import { SEALS } from './words.ts';
 
@@ -18,13 +18,13 @@ function finishAdding(): void {
 
 <template>
   <section class="card">
-    <h2>{{ say(SEALS.heading) }}</h2>
-    <p v-if="boxes.every(({ seal }) => !seal)">{{ say(SEALS.how) }}</p>
+    <h2>{{ t(SEALS.heading) }}</h2>
+    <p v-if="boxes.every(({ seal }) => !seal)">{{ t(SEALS.how) }}</p>
     <p v-else-if="boxes.every(({ state }) => state === 'balanced')" class="panel good" role="status">{{
-      say(SEALS.next)
+      t(SEALS.next)
     }}</p>
     <BoxRow v-for="box in boxes" :key="box.box" :poll="poll" :box="box" @changed="$emit('changed')" />
     <BoxRow v-if="isAdding || boxes.length === 0" :poll="poll" @changed="finishAdding" />
-    <button v-else type="button" class="quiet" @click="isAdding = true">{{ say(SEALS.further) }}</button>
+    <button v-else type="button" class="quiet" @click="isAdding = true">{{ t(SEALS.further) }}</button>
   </section>
 </template>

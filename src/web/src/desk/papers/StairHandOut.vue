@@ -1,16 +1,16 @@
 <script setup lang="ts">
 /** Records one stairwell's signature list. Choosing its photo confirms the hand-out to every ticked flat. */
 import { computed, reactive } from 'vue';
-import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { SCANS, uploadDocuments } from '../documents.ts';
 import FolderPart from '../parts/FolderPart.vue';
 import { nameStair } from '../words.ts';
 import type { PollPath } from './papers.ts';
-import { HAND_OUT as T } from './words.ts';
+import { HAND_OUT } from './words.ts';
 
 const { path, stairwell } = defineProps<{
   path: PollPath;
@@ -53,14 +53,14 @@ async function recordWithPhotos(event: Event): Promise<void> {
 </script>
 
 <template>
-  <div class="paper-row" role="group" :aria-label="say(nameStair(stairwell))">
+  <div class="paper-row" role="group" :aria-label="t(nameStair(stairwell))">
     <h3>
-      {{ say(nameStair(stairwell)) }}
-      <span class="tag">{{ say(T.progress(stairwell.flats.length - pending.length, stairwell.flats.length)) }}</span>
+      {{ t(nameStair(stairwell)) }}
+      <span class="tag">{{ t(HAND_OUT.progress(stairwell.flats.length - pending.length, stairwell.flats.length)) }}</span>
     </h3>
     <div v-for="{ number, folder } in stairwell.lists" :key="number" class="side-by-side">
-      <span>{{ say(T.list(number)) }}</span>
-      <FolderPart v-bind="path" :folder="folder" :name="say(T.list(number))" />
+      <span>{{ t(HAND_OUT.list(number)) }}</span>
+      <FolderPart v-bind="path" :folder="folder" :name="t(HAND_OUT.list(number))" />
     </div>
     <template v-if="pending.length > 0">
       <div class="side-by-side flat-ticks">
@@ -70,10 +70,10 @@ async function recordWithPhotos(event: Event): Promise<void> {
       </div>
       <p v-if="tickedCount > 0" class="actions">
         <label class="button file"
-          >{{ say(T.record(tickedCount))
+          >{{ t(HAND_OUT.record(tickedCount))
           }}<input type="file" multiple :accept="SCANS" :disabled="sending" @change="recordWithPhotos" /></label
         >
-        <button type="button" class="quiet" :disabled="sending" @click="record([])">{{ say(T.withoutPhoto) }}</button>
+        <button type="button" class="quiet" :disabled="sending" @click="record([])">{{ t(HAND_OUT.withoutPhoto) }}</button>
       </p>
     </template>
     <FormProblem :problem="problem" />

@@ -1,26 +1,25 @@
 <script setup lang="ts">
 /** Clears half-finished offline entries, which an earlier console or an API client may leave, and which block the count. */
-import { said } from '../../audit/said.ts';
-import { ask } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import { useQuery } from '../../base/query.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import type { PollPath } from './papers.ts';
 
 const { path } = defineProps<{ path: PollPath }>();
 const emit = defineEmits<{ changed: [] }>();
 
-const T = {
-  how: said(
+const TEXTS = {
+  how: bilingual(
     '这些信封的断网补录没有做完。请删掉补录，把断网时收的信封算作一个票箱，由两人确认后再扫。',
     'The offline entries for these envelopes were never finished. Discard the entries, add the envelopes from the outage as another box, and scan them.',
   ),
-  discard: said('删掉补录', 'Discard the entry'),
+  discard: bilingual('删掉补录', 'Discard the entry'),
 };
 
 const params = { path };
-const entries = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/offline', { params })));
+const entries = useQuery(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/offline', { params })));
 const { sending, problem, send } = useForm();
 
 const discard = (serial: string): Promise<void> =>
@@ -33,11 +32,11 @@ const discard = (serial: string): Promise<void> =>
 
 <template>
   <div v-if="entries.value?.waiting.length" class="panel warn">
-    <p>{{ say(T.how) }}</p>
+    <p>{{ t(TEXTS.how) }}</p>
     <p v-for="{ serial } in entries.value.waiting" :key="serial">
       {{ serial }}
       <button type="button" class="small-button" :disabled="sending" @click="discard(serial)">{{
-        say(T.discard)
+        t(TEXTS.discard)
       }}</button>
     </p>
     <FormProblem :problem="problem" />

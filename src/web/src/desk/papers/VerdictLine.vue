@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Shows the result of the last scan in text large enough to read from a distance. */
 import { useTemplateRef, watch } from 'vue';
-import { say } from '../../base/lang.ts';
+import { t } from '../../i18n/index.ts';
 import type { Verdict } from './scans.ts';
 
 const { verdict } = defineProps<{ verdict: (Verdict & { readonly serial: string }) | undefined }>();
@@ -19,9 +19,9 @@ watch(
 <template>
   <div ref="line" role="status">
     <p v-if="verdict" class="panel verdict" :class="verdict.good ? 'good' : 'bad'">
-      <strong>{{ verdict.good ? '✓' : '✗' }} {{ say(verdict.word) }}</strong>
-      {{ verdict.flat && say(verdict.flat) }} {{ verdict.serial }} {{ verdict.advice && say(verdict.advice) }}
+      <strong>{{ verdict.good ? '✓' : '✗' }} {{ t(verdict.word) }}</strong>
+      {{ verdict.flat && t(verdict.flat) }} {{ verdict.serial }} {{ verdict.advice && t(verdict.advice) }}
     </p>
-    <p v-if="verdict?.ownerNote" class="panel warn">{{ say(verdict.ownerNote) }}</p>
+    <p v-if="verdict?.ownerNote" class="panel warn">{{ t(verdict.ownerNote) }}</p>
   </div>
 </template>

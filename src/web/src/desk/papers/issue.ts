@@ -1,5 +1,5 @@
 /** Issues paper ballots, creating their serials as they are needed. */
-import { asRefused, type Schema } from '../../base/asked.ts';
+import { asRefused, type Schema } from '../../base/query.ts';
 import { api, read } from '../client.ts';
 import type { PaperOverview, PollPath } from './papers.ts';
 

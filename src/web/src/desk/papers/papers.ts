@@ -1,6 +1,6 @@
 /** Loads a poll with the state of its paper ballots and boxes. */
 import { computed } from 'vue';
-import { ask, type Schema } from '../../base/asked.ts';
+import { useQuery, type Schema } from '../../base/query.ts';
 import { api, read } from '../client.ts';
 import { rolesIn, usePlace } from '../work.ts';
 import './papers.css';
@@ -31,7 +31,7 @@ export function usePapers(community: string, poll: string) {
   const context = usePlace();
   return {
     params,
-    asked: ask(() => readOverview(params.path)),
+    asked: useQuery(() => readOverview(params.path)),
     isTeller: computed(() => rolesIn(context.community.value).includes('teller')),
     isChair: computed(() => rolesIn(context.community.value).includes('chair')),
   };

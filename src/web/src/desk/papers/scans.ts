@@ -1,15 +1,15 @@
 /** Queues scanned serials and sends each exactly once, because a scanner is faster than the network. */
 import { computed, ref, shallowRef, watch } from 'vue';
-import { said, type Said } from '../../audit/said.ts';
-import { asRefused, type Schema } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
 import { randomKey } from '../../base/form.ts';
+import { asRefused, type Schema } from '../../base/query.ts';
+import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { api, isClockDoubted, read } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { session } from '../session.ts';
 import type { PollPath } from './papers.ts';
 import { playVerdict } from './sound.ts';
-import { STATES, T } from './words.ts';
+import { STATES, TEXTS } from './words.ts';
 
 interface Scan {
   readonly serial: string;
@@ -22,12 +22,12 @@ interface Scan {
 
 export interface Verdict {
   readonly good: boolean;
-  readonly word: Said;
+  readonly word: Bilingual;
   /** Missing if the paper was not found. */
-  readonly flat?: Said;
-  readonly advice?: Said;
+  readonly flat?: Bilingual;
+  readonly advice?: Bilingual;
   /** Warns that the flat's owner has changed, which affects who must have signed. */
-  readonly ownerNote?: Said | undefined;
+  readonly ownerNote?: Bilingual | undefined;
 }
 
 /** How many earlier scan results stay on the screen. */
@@ -57,10 +57,10 @@ export function useScans(path: PollPath, onRecorded: () => void) {
       const { code, status, message } = asRefused(reason);
       if (code === 'offline' || status === 429 || status >= 500) return undefined;
 
-      if (code === 'paper_same_hand') return { good: false, word: T.refused, advice: T.sameHand };
-      if (code === 'enter_by_two') return { good: false, word: T.refused, advice: T.confirmBoxFirst };
-      if (code === 'paper_returned') return { good: false, word: T.recordedBefore, advice: T.scannedTwice };
-      return { good: false, word: T.refused, advice: said(message, message) };
+      if (code === 'paper_same_hand') return { good: false, word: TEXTS.refused, advice: TEXTS.sameHand };
+      if (code === 'enter_by_two') return { good: false, word: TEXTS.refused, advice: TEXTS.confirmBoxFirst };
+      if (code === 'paper_returned') return { good: false, word: TEXTS.recordedBefore, advice: TEXTS.scannedTwice };
+      return { good: false, word: TEXTS.refused, advice: bilingual(message, message) };
     }
   }
 

@@ -1,25 +1,25 @@
-import { said } from '../../audit/said.ts';
+import { bilingual } from '../../i18n/text.ts';
 import type { Screen } from '../screen.ts';
 
 export const SCREENS: readonly Screen[] = [
   {
     path: 'papers',
     of: 'poll',
-    name: said('印发纸质选票', 'Print paper ballots'),
+    name: bilingual('印发纸质选票', 'Print paper ballots'),
     roles: ['teller'],
     load: () => import('./PrintScreen.vue'),
   },
   {
     path: 'envelopes',
     of: 'poll',
-    name: said('收票台', 'Envelope desk'),
+    name: bilingual('收票台', 'Envelope desk'),
     roles: ['teller', 'chair'],
     load: () => import('./EnvelopesScreen.vue'),
   },
   {
     path: 'count',
     of: 'poll',
-    name: said('计票', 'Count paper ballots'),
+    name: bilingual('计票', 'Count paper ballots'),
     roles: ['teller', 'chair', 'supervisor'],
     load: () => import('./CountScreen.vue'),
   },

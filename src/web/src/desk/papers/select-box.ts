@@ -1,4 +1,4 @@
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
 
 /**
  * Keeps the current box selected until it balances, and then moves to the next. A box that was sealed late is selected

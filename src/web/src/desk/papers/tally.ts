@@ -1,6 +1,6 @@
 /** Adds up paper ballots as a teller types them, by people and by area. Areas are whole numbers of 0.01 m². */
 import { NONE_ABSTAIN } from '../../audit/record/agenda.ts';
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
 
 export type Item = Schema<'PollItem'>;
 export type Weight = Schema<'PaperWeight'>;

@@ -1,346 +1,346 @@
 import type { PaperState } from '../../api/enums.ts';
-import { said, type Said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
 import { withTitles } from '../../base/titles.ts';
+import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { moment } from '../calendar.ts';
 
-export const BALANCE: Readonly<Record<keyof Schema<'PaperBalance'>, Said>> = {
-  printed: said('印制', 'printed'),
-  issued: said('发出', 'issued'),
-  unused: said('未用', 'unused'),
-  returned: said('收回', 'returned'),
-  outstanding: said('未收回', 'not returned'),
-  valid: said('有效', 'valid'),
-  void: said('作废', 'void'),
-  duplicate: said('重复', 'duplicate'),
+export const BALANCE: Readonly<Record<keyof Schema<'PaperBalance'>, Bilingual>> = {
+  printed: bilingual('印制', 'printed'),
+  issued: bilingual('发出', 'issued'),
+  unused: bilingual('未用', 'unused'),
+  returned: bilingual('收回', 'returned'),
+  outstanding: bilingual('未收回', 'not returned'),
+  valid: bilingual('有效', 'valid'),
+  void: bilingual('作废', 'void'),
+  duplicate: bilingual('重复', 'duplicate'),
 };
 
 /** Labels for the states of a paper ballot. */
-export const STATES: Readonly<Record<PaperState, Said>> = {
+export const STATES: Readonly<Record<PaperState, Bilingual>> = {
   unused: BALANCE.unused,
-  issued: said('还没登记送达', 'no hand-out recorded'),
-  handed_over: said('已交给业主', 'handed over'),
-  valid: said('已收回', 'received'),
+  issued: bilingual('还没登记送达', 'no hand-out recorded'),
+  handed_over: bilingual('已交给业主', 'handed over'),
+  valid: bilingual('已收回', 'received'),
   void: BALANCE.void,
   duplicate: BALANCE.duplicate,
 };
 
-export const ENVELOPES: Readonly<Record<Schema<'EnvelopeSeen'>, Said>> = {
-  sound: said('完好，有签名', 'sealed and signed'),
-  by_agent: said('完好，代理人或监护人签的', 'signed by the proxy or guardian'),
-  by_voter: said('完好，有代理人但是本人签的', 'signed by the owner, who has a proxy'),
-  unsigned: said('没有签名', 'not signed'),
-  torn: said('拆开或破损', 'open or torn'),
-  not_the_voter: said('不是本人或代理人交的', 'returned by someone else'),
-  spoiled: said('业主写错了，要换一张', 'spoiled by the owner'),
-  other: said('别的问题', 'faulty in another way'),
+export const ENVELOPES: Readonly<Record<Schema<'EnvelopeSeen'>, Bilingual>> = {
+  sound: bilingual('完好，有签名', 'sealed and signed'),
+  by_agent: bilingual('完好，代理人或监护人签的', 'signed by the proxy or guardian'),
+  by_voter: bilingual('完好，有代理人但是本人签的', 'signed by the owner, who has a proxy'),
+  unsigned: bilingual('没有签名', 'not signed'),
+  torn: bilingual('拆开或破损', 'open or torn'),
+  not_the_voter: bilingual('不是本人或代理人交的', 'returned by someone else'),
+  spoiled: bilingual('业主写错了，要换一张', 'spoiled by the owner'),
+  other: bilingual('别的问题', 'faulty in another way'),
 };
 
-export const REJECTIONS: Readonly<Partial<Record<Schema<'RejectedEnvelope'>['because'], Said>>> = {
+export const REJECTIONS: Readonly<Partial<Record<Schema<'RejectedEnvelope'>['because'], Bilingual>>> = {
   ...ENVELOPES,
-  late: said('过了截止时间', 'too late'),
+  late: bilingual('过了截止时间', 'too late'),
 };
 
-export const ANSWERS = [said('同意', 'for'), said('反对', 'against'), said('弃权', 'abstain')] as const;
+export const ANSWERS = [bilingual('同意', 'for'), bilingual('反对', 'against'), bilingual('弃权', 'abstain')] as const;
 
-export const T = {
-  balance: said('纸质选票的张数', 'Paper ballot totals'),
-  explain: said('“发出”含还没交到手的。这些数怎么算', 'How these are counted (“issued” includes undelivered ballots)'),
-  countsSerials: said(
+export const TEXTS = {
+  balance: bilingual('纸质选票的张数', 'Paper ballot totals'),
+  explain: bilingual('“发出”含还没交到手的。这些数怎么算', 'How these are counted (“issued” includes undelivered ballots)'),
+  countsSerials: bilingual(
     '“印制”数的是编号，重印不另算。印发给某一户就算“发出”，没交到手里也算；“未用”是还没分给哪一户的备用票。',
     '“Printed” counts serial numbers, so reprints are not added. A ballot is “issued” once it is assigned to a voter, even before delivery. “Unused” ballots are spares.',
   ),
-  forTellers: said('这一步由计票人来做。', 'Only tellers can do this.'),
+  forTellers: bilingual('这一步由计票人来做。', 'Only tellers can do this.'),
 
-  print: said('印发纸质选票', 'Print paper ballots'),
-  printWhen: said(
+  print: bilingual('印发纸质选票', 'Print paper ballots'),
+  printWhen: bilingual(
     '从名册锁定到投票截止，可以印发纸质选票。',
     'You can print paper ballots once the voter list is locked and until voting ends.',
   ),
-  printHeading: said('一、按楼印票', '1. Print the ballots by building'),
-  printHow: said(
+  printHeading: bilingual('一、按楼印票', '1. Print the ballots by building'),
+  printHow: bilingual(
     '每户一张，每个单元附一张签收表。把票上方带二维码的一条剪下，贴在信封上，和票一起送去。请由同一位计票人印票、登记送达，另一位收信封。再印一次，编号不变；只给一户的，到“名册”里点那一户。',
     'Each voter gets a ballot (in Chinese), and each stairwell gets a signature list. Cut off the stub with the QR code and glue it to the voter’s envelope. One teller should print and record the hand-out, so that the other can receive the envelopes. Reprints keep their serials. For a single voter, open their flat in the roll.',
   ),
-  boxNames: said('票箱放在哪里', 'Ballot box locations'),
-  boxNamesHint: said(
+  boxNames: bilingual('票箱放在哪里', 'Ballot box locations'),
+  boxNamesHint: bilingual(
     '会印在票上，印了就不能改。有几个票箱写几个，用顿号或逗号隔开。',
     'These are printed on the ballots and cannot be changed afterwards. Separate the boxes with commas.',
   ),
-  moreBoxes: said('印下一栋时再加的票箱（可以不填）', 'Boxes to add with the next building (optional)'),
-  boxNeeded: said('请至少写一个票箱', 'Name at least one box'),
-  namedBoxes: said('票箱：', 'Ballot boxes: '),
-  building: said('楼栋', 'Building'),
-  hasPapers: said('这栋发过票', 'has issued ballots'),
-  voters: said('户数', 'Voters'),
-  printBuilding: said('印发', 'Issue and print'),
-  all: said('每一张票', 'All paper ballots'),
-  search: said('房号或编号', 'Flat or serial'),
-  serial: said('编号', 'Serial'),
-  room: said('房号', 'Flat'),
-  state: said('情况', 'Status'),
-  again: said('重印这一张', 'Print again'),
-  ballots: said('纸质选票', 'Paper ballots'),
+  moreBoxes: bilingual('印下一栋时再加的票箱（可以不填）', 'Boxes to add with the next building (optional)'),
+  boxNeeded: bilingual('请至少写一个票箱', 'Name at least one box'),
+  namedBoxes: bilingual('票箱：', 'Ballot boxes: '),
+  building: bilingual('楼栋', 'Building'),
+  hasPapers: bilingual('这栋发过票', 'has issued ballots'),
+  voters: bilingual('户数', 'Voters'),
+  printBuilding: bilingual('印发', 'Issue and print'),
+  all: bilingual('每一张票', 'All paper ballots'),
+  search: bilingual('房号或编号', 'Flat or serial'),
+  serial: bilingual('编号', 'Serial'),
+  room: bilingual('房号', 'Flat'),
+  state: bilingual('情况', 'Status'),
+  again: bilingual('重印这一张', 'Print again'),
+  ballots: bilingual('纸质选票', 'Paper ballots'),
 
-  desk: said('收票台', 'Envelope desk'),
-  deskWhen: said(
+  desk: bilingual('收票台', 'Envelope desk'),
+  deskWhen: bilingual(
     '从投票开始到开始计票，在这里登记收回的信封。',
     'Envelopes are recorded here from the start of voting until the count begins.',
   ),
-  recordBefore: said(
+  recordBefore: bilingual(
     '票箱里的信封，也要在截止以前登记：',
     'Envelopes in the ballot boxes must also be recorded before voting closes: ',
   ),
-  nonePrinted: said(
+  nonePrinted: bilingual(
     '还没有给哪一户印过纸质选票。要发纸质选票，请先去：',
     'No paper ballots have been printed yet. To hand one out, first go to:',
   ),
-  tooEarly: said(
+  tooEarly: bilingual(
     '投票还没有开始。提前交回的信封不要拆，请收好，等投票开始再登记。',
     'Voting has not opened yet. If an envelope is returned early, keep it sealed and record it once voting opens.',
   ),
-  late: said(
+  late: bilingual(
     '收票已经结束。现在登记的信封，一律作废。',
     'The collection has ended. Any envelope recorded now will be void.',
   ),
-  ownPapers: (count: number): Said =>
-    said(
+  ownPapers: (count: number): Bilingual =>
+    bilingual(
       `还没收回的票里，有 ${count} 张是您发出的。这些信封您不能扫，请另一位计票人用自己的账号来扫。`,
       `You gave out ${count} of the unreturned ballots, so the other teller must scan those from their own account.`,
     ),
-  sameHand: said(
+  sameHand: bilingual(
     '这张票是您印发或登记送达的，请另一位计票人用自己的账号来扫。信封没有作废。',
     'You issued this ballot or recorded its hand-out, so the other teller must scan it. The envelope is not void.',
   ),
-  confirmBoxFirst: said(
+  confirmBoxFirst: bilingual(
     '投票已经截止。请先由两人确认票箱，选好是哪一箱，再扫一次。',
     'Voting has ended. Have two people confirm the box, select it, and scan this again.',
   ),
-  scannedTwice: said('多扫一次没有关系，以第一次的结果为准。', 'Scanning twice does no harm. The first result stands.'),
-  sortFirst: said(
+  scannedTwice: bilingual('多扫一次没有关系，以第一次的结果为准。', 'Scanning twice does no harm. The first result stands.'),
+  sortFirst: bilingual(
     '先挑出没有签名、有破损的信封，最后选好情况再扫。信封都不要拆。',
     'Set unsigned and damaged envelopes aside, and scan them last with their condition selected. Do not open any envelope.',
   ),
-  startCamera: said('用摄像头连续扫', 'Scan with the camera'),
-  stopCamera: said('关掉摄像头', 'Turn off the camera'),
-  noCamera: said(
+  startCamera: bilingual('用摄像头连续扫', 'Scan with the camera'),
+  stopCamera: bilingual('关掉摄像头', 'Turn off the camera'),
+  noCamera: bilingual(
     '打不开摄像头。请允许浏览器使用它，或者用扫码枪、输入编号。',
     'The camera could not be opened. Allow the browser to use it, use a barcode reader, or type the serials.',
   ),
-  envelope: said('下一个信封', 'The next envelope is'),
-  scan: said('扫信封上的码，或输入编号后按回车', 'Scan the envelope, or type its serial and press Enter'),
-  record: said('登记', 'Record it'),
-  refused: said('没有登记', 'not recorded'),
-  awaitsClock: said(
+  envelope: bilingual('下一个信封', 'The next envelope is'),
+  scan: bilingual('扫信封上的码，或输入编号后按回车', 'Scan the envelope, or type its serial and press Enter'),
+  record: bilingual('登记', 'Record it'),
+  refused: bilingual('没有登记', 'not recorded'),
+  awaitsClock: bilingual(
     '请先在上面确认时间，这些信封随后会自动登记：',
     'Confirm the time above, and these envelopes will be recorded: ',
   ),
-  recordedBefore: said('登记过了', 'already recorded'),
-  unsent: said(
+  recordedBefore: bilingual('登记过了', 'already recorded'),
+  unsent: bilingual(
     '这些信封还没有登记上，请再试一次。投票期间一直连不上的，把它们投进票箱就行：',
     'These envelopes are not recorded yet, so try again. If the connection stays down during voting, put them in a ballot box: ',
   ),
-  retry: said('再试一次', 'Try again'),
-  before: said('刚才登记的', 'Recorded just now'),
+  retry: bilingual('再试一次', 'Try again'),
+  before: bilingual('刚才登记的', 'Recorded just now'),
 
-  count: said('计票', 'Count paper ballots'),
-  countWhen: said(
+  count: bilingual('计票', 'Count paper ballots'),
+  countWhen: bilingual(
     '投票截止以后，两位计票人在这里各自计票。',
     'After voting ends, two tellers enter their counts here independently.',
   ),
-  noPapers: said(
+  noPapers: bilingual(
     '没有收回纸质选票，这一页不用清点。',
     'No paper ballots were returned, so there is nothing to count here.',
   ),
-  validPapers: said('有效票', 'valid ballots'),
-  blank: said('空白', 'blank'),
-  invalid: said('无效', 'invalid'),
+  validPapers: bilingual('有效票', 'valid ballots'),
+  blank: bilingual('空白', 'blank'),
+  invalid: bilingual('无效', 'invalid'),
 
-  agreed: said('两个人录的一致。', 'Both entries agree.'),
-  sheet: said('计票单', 'Tally sheet'),
-  printSheet: said('打印计票单', 'Print the tally sheet (in Chinese)'),
-  sign: said('两位计票人都在上面签字。', 'Both tellers sign it.'),
-  upload: said('一位计票人上传签好字的计票单（照片或 PDF）', 'One teller uploads the signed sheet (photo or PDF)'),
-  uploaded: said('已经上传。', 'Uploaded.'),
-  scanSaved: said(
+  agreed: bilingual('两个人录的一致。', 'Both entries agree.'),
+  sheet: bilingual('计票单', 'Tally sheet'),
+  printSheet: bilingual('打印计票单', 'Print the tally sheet (in Chinese)'),
+  sign: bilingual('两位计票人都在上面签字。', 'Both tellers sign it.'),
+  upload: bilingual('一位计票人上传签好字的计票单（照片或 PDF）', 'One teller uploads the signed sheet (photo or PDF)'),
+  uploaded: bilingual('已经上传。', 'Uploaded.'),
+  scanSaved: bilingual(
     '文件已经下载，请在浏览器的“下载”里打开核对。',
     'Open the file from your browser’s downloads and check it.',
   ),
-  lookAtScan: said('看上传的计票单', 'View the uploaded sheet'),
-  sealHow: said(
+  lookAtScan: bilingual('看上传的计票单', 'View the uploaded sheet'),
+  sealHow: bilingual(
     '另一位计票人看过以后封存。封存以后发现数错了，要两个人决定重新计票。请把选票装好、贴上封条保存。',
     'The other teller reviews and seals the tally sheet. After that, only a recount can correct it, so store the ballots under seal.',
   ),
-  recountHow: said(
+  recountHow: bilingual(
     '正在重新计票。请两个人当着见证人，照纸质选票各录一遍。每捆 25 张，换上新封面，不用原来的核对码。至少一人要是上次没有数过的，负责人也可以。',
     'This is a recount. Two people each count the ballots before the witnesses, in bundles of 25 with new covers and new check codes. At least one must be new to the count, and can be the chair.',
   ),
-  cannotRecount: said(
+  cannotRecount: bilingual(
     '这一遍不能由您来数，请找一位上次没有数过的同事。',
     'You cannot enter this count. Ask a colleague who did not count before.',
   ),
-  sealRecountHow: said(
+  sealRecountHow: bilingual(
     '没有上传的那一位，先点“看上传的计票单”，再封存。封存以后，新结果马上取代原来的，不能再重数。',
     'The other counter views the uploaded sheet, and can then seal it. The new result then replaces the old one, and cannot be recounted again.',
   ),
-  recountReveals: said(
+  recountReveals: bilingual(
     '前后两次的票数都会公开，两相比较，可能推算出个别住户的选择。请不要去推算、议论。',
     'Both counts will be public, and comparing them may reveal how some households voted. Do not try to work this out.',
   ),
-  setAside: said(
+  setAside: bilingual(
     '拆信封以前，请先挑出这些编号的，不要拆，算作“作废”。业主说不是本人投的，已经另投了一张：',
     'Before opening any envelopes, take these out, keep them sealed and count them as void. Their owners disowned them and have voted again: ',
   ),
-  photosFirst: said(
+  photosFirst: bilingual(
     '还没有开箱照片，备案要用。请先在下面的“开箱记录”里上传。',
     'You need photos of the box opening for the filing. Upload them below first.',
   ),
-  addLists: said('补传签收表的照片', 'Add photos of the signature lists'),
-  withoutPhotos: said('照片不在手边，先封存，以后补传', 'Seal now and add the photos later'),
-  seal: said('看过了，封存', 'Confirm and seal'),
-  sealed: said('计票单已封存：', 'Tally sheet sealed on '),
-  toResult: said('看结果', 'See the result'),
-  anew: said('有一位计票人来不了，重新计票', 'Restart the count if a teller is unavailable'),
-  why: said('原因（会记下来）', 'Reason (logged)'),
-  beginAnew: said('重新计票', 'Count again'),
+  addLists: bilingual('补传签收表的照片', 'Add photos of the signature lists'),
+  withoutPhotos: bilingual('照片不在手边，先封存，以后补传', 'Seal now and add the photos later'),
+  seal: bilingual('看过了，封存', 'Confirm and seal'),
+  sealed: bilingual('计票单已封存：', 'Tally sheet sealed on '),
+  toResult: bilingual('看结果', 'See the result'),
+  anew: bilingual('有一位计票人来不了，重新计票', 'Restart the count if a teller is unavailable'),
+  why: bilingual('原因（会记下来）', 'Reason (logged)'),
+  beginAnew: bilingual('重新计票', 'Count again'),
 };
 
 export const HAND_OUT = {
-  heading: said('二、送完以后，按单元登记', '2. Record the hand-out by stairwell'),
-  how: said(
+  heading: bilingual('二、送完以后，按单元登记', '2. Record the hand-out by stairwell'),
+  how: bilingual(
     '照签收表，只给送到了的户留着勾，再上传签收表的照片。请在截止以前办：漏登的票照样算数，但结果公告会写明漏登了多少、会不会影响结果。',
     'Leave only the flats that received a ballot ticked, then upload a photo of the signature list. Do this before voting ends. Unrecorded ballots still count, but the result notice mentions them and says whether the outcome depends on them.',
   ),
-  ended: said(
+  ended: bilingual(
     '投票已经截止。漏登的签收表还可以补传，留作备案的证据。这些票照样算数，也不耽误结果生效，但结果公告仍会写明漏登了多少。',
     'Voting has ended. You can still add a forgotten list as evidence for the filing. Its ballots count and do not delay the result, but the result notice still mentions them.',
   ),
-  building: said('登记哪一栋', 'Building to record'),
-  progress: (handed: number, total: number): Said =>
-    said(`${total} 户，已送 ${handed} 户`, `${handed} of ${total} handed out`),
-  list: (number: number): Said => said(`第 ${number} 号签收表`, `Signature list ${number}`),
-  record: (count: number): Said =>
-    said(`这 ${count} 户送到了，上传签收表`, `Confirm these ${count} and upload the list`),
-  withoutPhoto: said('先登记，照片以后补', 'Confirm now and add the photo later'),
+  building: bilingual('登记哪一栋', 'Building to record'),
+  progress: (handed: number, total: number): Bilingual =>
+    bilingual(`${total} 户，已送 ${handed} 户`, `${handed} of ${total} handed out`),
+  list: (number: number): Bilingual => bilingual(`第 ${number} 号签收表`, `Signature list ${number}`),
+  record: (count: number): Bilingual =>
+    bilingual(`这 ${count} 户送到了，上传签收表`, `Confirm these ${count} and upload the list`),
+  withoutPhoto: bilingual('先登记，照片以后补', 'Confirm now and add the photo later'),
 };
 
 export const SEALS = {
-  sealBefore: said(
+  sealBefore: bilingual(
     '票箱里的信封等截止以后再扫。当面交来的可以现在扫，扫过的另装一袋封好。到截止时，两人给票箱贴封条、写时间。截止：',
     'Scan the envelopes in the boxes after voting ends. You can scan those handed to you now, and keep them in a separate sealed bag. Two tellers seal each box and note the time by the end of voting: ',
   ),
-  heading: said('每个票箱的信封都扫完，才能计票', 'Scan every box before you count'),
-  how: said(
+  heading: bilingual('每个票箱的信封都扫完，才能计票', 'Scan every box before you count'),
+  how: bilingual(
     '到了公告的开箱时间，请见证人看封条，拍照。当着他们取出信封，数一数，不要拆。印票的那位填个数，另一位用自己的账号确认，接着扫信封。',
     'At the announced time, show the seals to the witnesses and take photos. Count the unopened envelopes in front of them. The teller who printed the ballots enters the numbers. The other confirms them from their own account and scans the envelopes.',
   ),
-  box: said('哪个票箱（会公开）', 'Box name (published)'),
-  envelopes: said('里面有几个信封（空的填 0）', 'Number of envelopes (0 if empty)'),
-  badNumber: said('请只写数字', 'Use digits only'),
-  sealed: said('封条上写的封箱时间', 'Time written on the seal'),
-  lateWarning: said(
+  box: bilingual('哪个票箱（会公开）', 'Box name (published)'),
+  envelopes: bilingual('里面有几个信封（空的填 0）', 'Number of envelopes (0 if empty)'),
+  badNumber: bilingual('请只写数字', 'Use digits only'),
+  sealed: bilingual('封条上写的封箱时间', 'Time written on the seal'),
+  lateWarning: bilingual(
     '这个时间在截止以后，这一箱的信封都不能计入。这里填的是贴封条的时间，不是开箱的时间，请再看一遍。',
     'This is after voting ended, so none of this box’s envelopes will count. Check that you entered when it was sealed, not when it was opened.',
   ),
-  reason: said('为什么要改（会公开）', 'Reason for the correction (published)'),
-  describe: said('填好了，请另一位确认', 'Save it for the other teller'),
-  waiting: said('等另一位计票人确认', 'Waiting for the other teller'),
-  confirm: said('我是另一位，确认无误', 'Confirm as the second person'),
-  correct: said('填错了，或有扫不上的', 'Correct this box'),
-  further: said('还有别的票箱', 'Add another box'),
-  from: said('从哪个票箱取出的', 'Ballot box'),
-  next: said(
+  reason: bilingual('为什么要改（会公开）', 'Reason for the correction (published)'),
+  describe: bilingual('填好了，请另一位确认', 'Save it for the other teller'),
+  waiting: bilingual('等另一位计票人确认', 'Waiting for the other teller'),
+  confirm: bilingual('我是另一位，确认无误', 'Confirm as the second person'),
+  correct: bilingual('填错了，或有扫不上的', 'Correct this box'),
+  further: bilingual('还有别的票箱', 'Add another box'),
+  from: bilingual('从哪个票箱取出的', 'Ballot box'),
+  next: bilingual(
     '请往下翻：有要复核的信封先复核，再填“开箱记录”，就可以计票了。',
     'Scroll down, review any envelopes listed there, and record the box opening to start the count.',
   ),
-  lateMark: said('（封晚了，不计入）', ' (sealed late, so not counted)'),
-  balanced: said('都扫完了', 'All scanned'),
-  remaining: (scanned: number, remaining: number): Said =>
-    said(`已扫 ${scanned} 个，还差 ${remaining} 个`, `${scanned} scanned, ${remaining} to go`),
+  lateMark: bilingual('（封晚了，不计入）', ' (sealed late, so not counted)'),
+  balanced: bilingual('都扫完了', 'All scanned'),
+  remaining: (scanned: number, remaining: number): Bilingual =>
+    bilingual(`已扫 ${scanned} 个，还差 ${remaining} 个`, `${scanned} scanned, ${remaining} to go`),
 };
 
-export function describeSeal({ sealed_at, envelopes, late }: Schema<'BoxStatement'>): Said {
+export function describeSeal({ sealed_at, envelopes, late }: Schema<'BoxStatement'>): Bilingual {
   const time = moment(sealed_at);
-  const seal = said(`${time.zh} 封箱，${envelopes} 个信封。`, `Sealed ${time.en}. Envelopes: ${envelopes}. `);
-  return late ? said(`${seal.zh}封箱晚了，不能计入。`, `${seal.en}It was sealed too late for them to count. `) : seal;
+  const seal = bilingual(`${time.zh} 封箱，${envelopes} 个信封。`, `Sealed ${time.en}. Envelopes: ${envelopes}. `);
+  return late ? bilingual(`${seal.zh}封箱晚了，不能计入。`, `${seal.en}It was sealed too late for them to count. `) : seal;
 }
 
 export const REVIEW = {
-  doubles: said('一户交回了两个信封', 'Two envelopes from one voter'),
+  doubles: bilingual('一户交回了两个信封', 'Two envelopes from one voter'),
   doublesHow: withTitles(({ chair }) =>
-    said(
+    bilingual(
       `两个都找出来，不要拆。对签名或者问业主，由两个人选出同一个，才能计票。补发这张票的人不能选，可以请${chair.zh}来。`,
       `Find both and keep them sealed. Compare the signatures or ask the owner. Before the count, two people must choose the same envelope. Whoever issued the replacement cannot take part, but the ${chair.en} can.`,
     ),
   ),
-  settled: said('已认定', 'Settled'),
-  unsettled: said('还没有认定', 'Not settled'),
-  original: said('原来的', 'Original'),
-  replacement: said('补发的', 'Replacement'),
-  counts: said('计入，和有效的放在一起', 'Put it with the valid envelopes'),
-  staysSealed: said('不计入，不要拆', 'Keep it sealed and do not count it'),
-  proposed: (name: string): Said => said(`${name}选了这个，等第二个人`, `Chosen by ${name}, awaiting a second person`),
-  choose: said('这个是业主交的', 'This one is the owner’s'),
-  rejected: said('作废的信封', 'Rejected envelopes'),
-  rejectedHow: said(
+  settled: bilingual('已认定', 'Settled'),
+  unsettled: bilingual('还没有认定', 'Not settled'),
+  original: bilingual('原来的', 'Original'),
+  replacement: bilingual('补发的', 'Replacement'),
+  counts: bilingual('计入，和有效的放在一起', 'Put it with the valid envelopes'),
+  staysSealed: bilingual('不计入，不要拆', 'Keep it sealed and do not count it'),
+  proposed: (name: string): Bilingual => bilingual(`${name}选了这个，等第二个人`, `Chosen by ${name}, awaiting a second person`),
+  choose: bilingual('这个是业主交的', 'This one is the owner’s'),
+  rejected: bilingual('作废的信封', 'Rejected envelopes'),
+  rejectedHow: bilingual(
     '请另一位把这些信封再看一遍。判错了的，登记开箱以前都能改回来。',
     'The other teller should look at these again. A mistake can be reversed until the box opening is recorded.',
   ),
-  own: said('判错了，请另一位登录来改', 'Only a colleague can reverse your rejection'),
-  reverse: said('判错了，改为有效', 'Reverse the rejection'),
-  actually: said('这个信封其实是：', 'The envelope is actually:'),
+  own: bilingual('判错了，请另一位登录来改', 'Only a colleague can reverse your rejection'),
+  reverse: bilingual('判错了，改为有效', 'Reverse the rejection'),
+  actually: bilingual('这个信封其实是：', 'The envelope is actually:'),
 };
 
 export const BOXES = {
-  heading: said('开箱记录', 'Ballot box opening'),
-  none: said('计票人还没有登记开箱。', 'The tellers have not recorded the box opening yet.'),
-  time: said('开箱时间', 'Opened'),
-  ready: said(
+  heading: bilingual('开箱记录', 'Ballot box opening'),
+  none: bilingual('计票人还没有登记开箱。', 'The tellers have not recorded the box opening yet.'),
+  time: bilingual('开箱时间', 'Opened'),
+  ready: bilingual(
     '上面的每个票箱都对上了。填好这份记录就开始计票，以后不能再收信封。',
     'Every box listed above balances. Recording the opening starts the count, and no envelope can be added afterwards.',
   ),
-  asFound: said(
+  asFound: bilingual(
     '时间先填的是现在，请改成打开票箱的时间。封条照打开以前看到的填。',
     'Enter the time when you opened the boxes, and the condition of the seals beforehand.',
   ),
-  place: said('开箱地点', 'Place'),
-  which: said('哪几个票箱', 'Boxes opened'),
-  witnesses: said('见证人（至少两位，一行一位）', 'Witnesses (at least two, one per line)'),
-  seals: said('封条怎么样', 'Seal condition'),
-  intact: said('封条完好', 'seals intact'),
-  broken: said('封条有破损', 'a seal is broken'),
-  remark: said('说明（有破损的必须写）', 'Notes (required if a seal is broken)'),
-  record: said('登记开箱', 'Record the opening'),
-  photos: said('开箱照片', 'Photos of the box opening'),
-  takePhotos: said(
+  place: bilingual('开箱地点', 'Place'),
+  which: bilingual('哪几个票箱', 'Boxes opened'),
+  witnesses: bilingual('见证人（至少两位，一行一位）', 'Witnesses (at least two, one per line)'),
+  seals: bilingual('封条怎么样', 'Seal condition'),
+  intact: bilingual('封条完好', 'seals intact'),
+  broken: bilingual('封条有破损', 'a seal is broken'),
+  remark: bilingual('说明（有破损的必须写）', 'Notes (required if a seal is broken)'),
+  record: bilingual('登记开箱', 'Record the opening'),
+  photos: bilingual('开箱照片', 'Photos of the box opening'),
+  takePhotos: bilingual(
     '开箱以前先给封条拍照，开箱时再拍一张。备案要用。',
     'Photograph the seals first, then the boxes being opened. You will need the photos for the filing.',
   ),
   photosNeeded: withTitles(({ chair, member }) =>
-    said(
+    bilingual(
       `备案要用。计票人、${chair.zh}和${member.zh}都可以上传。`,
       `These photos are required for the filing. Tellers, the ${chair.en} and members can upload them.`,
     ),
   ),
-  further: said('再记一条：别的票箱，或者更正', 'Add more boxes or a correction'),
+  further: bilingual('再记一条：别的票箱，或者更正', 'Add more boxes or a correction'),
 };
 
 export const PROGRESS = {
-  heading: said('计票人要做的三件事', 'What the tellers do'),
-  how: said('各用自己的账号登录，打开这一页', 'Each teller signs in and opens this page'),
-  open: said(
+  heading: bilingual('计票人要做的三件事', 'What the tellers do'),
+  how: bilingual('各用自己的账号登录，打开这一页', 'Each teller signs in and opens this page'),
+  open: bilingual(
     '当着见证人开箱，登记箱里的信封，再登记开箱',
     'Open the boxes in front of witnesses, then record the envelopes and the box opening',
   ),
-  count: said('把票分捆，两人各录一遍', 'Bundle the ballots, and each enter them all'),
-  seal: said('在计票单上签字，上传并封存', 'Sign, upload and seal the tally sheet'),
-  meanwhile: said('这段时间您可以做', 'What you can do meanwhile'),
-  trustees: said(
+  count: bilingual('把票分捆，两人各录一遍', 'Bundle the ballots, and each enter them all'),
+  seal: bilingual('在计票单上签字，上传并封存', 'Sign, upload and seal the tally sheet'),
+  meanwhile: bilingual('这段时间您可以做', 'What you can do meanwhile'),
+  trustees: bilingual(
     '请钥匙保管人准备好钥匙文件和口令：封存以后就轮到他们。',
     'Ask the trustees to have their key files and passphrases ready. They are needed once the sheet is sealed.',
   ),
-  standIn: said('作为第二个人，确认票箱或复核信封', 'Confirm a box or review envelopes as the second person'),
-  answer: said('看看有没有异议要答复', 'Check for unanswered objections'),
-  post: said('看看有没有公告要张贴', 'See whether a notice is due'),
-  replace: said('计票人来不了：另外指定一位', 'Replace a teller who cannot attend'),
+  standIn: bilingual('作为第二个人，确认票箱或复核信封', 'Confirm a box or review envelopes as the second person'),
+  answer: bilingual('看看有没有异议要答复', 'Check for unanswered objections'),
+  post: bilingual('看看有没有公告要张贴', 'See whether a notice is due'),
+  replace: bilingual('计票人来不了：另外指定一位', 'Replace a teller who cannot attend'),
 };

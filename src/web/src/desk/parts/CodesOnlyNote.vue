@@ -1,13 +1,12 @@
 <script setup lang="ts">
 /** Warns that the SMS provider sends only verification codes. `instead` tells staff what they can do about it. */
-import { said, type Said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
 import { service } from '../../base/service.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 
-defineProps<{ instead: Said }>();
-const CODES_ONLY = said('本网站的短信只能发验证码。', 'This site can only send verification codes by SMS. ');
+defineProps<{ instead: Bilingual }>();
+const CODES_ONLY = bilingual('本网站的短信只能发验证码。', 'This site can only send verification codes by SMS. ');
 </script>
 
 <template>
-  <p v-if="service.sms?.codes_only" class="panel warn">{{ say(CODES_ONLY) }}{{ say(instead) }}</p>
+  <p v-if="service.sms?.codes_only" class="panel warn">{{ t(CODES_ONLY) }}{{ t(instead) }}</p>
 </template>

@@ -1,8 +1,7 @@
 <script setup lang="ts">
 /** A button that copies text to the clipboard. */
 import { ref, watch } from 'vue';
-import { said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 
 defineOptions({ inheritAttrs: false });
 const { text } = defineProps<{ text: string }>();
@@ -34,8 +33,8 @@ async function copy(): Promise<void> {
   }
 }
 
-const COPIED = said('已复制', 'Copied');
-const FAILED = said(
+const COPIED = bilingual('已复制', 'Copied');
+const FAILED = bilingual(
   '这个浏览器不让复制，请用鼠标选中文字再复制。',
   'This browser blocks copying. Select the text and copy it manually.',
 );
@@ -43,7 +42,7 @@ const FAILED = said(
 
 <template>
   <button v-bind="$attrs" type="button" @click="copy"
-    ><span v-if="state === 'copied'">✓ {{ say(COPIED) }}</span><slot v-else /></button
+    ><span v-if="state === 'copied'">✓ {{ t(COPIED) }}</span><slot v-else /></button
   >
-  <span v-if="state === 'failed'" class="complaint" role="alert">{{ say(FAILED) }}</span>
+  <span v-if="state === 'failed'" class="complaint" role="alert">{{ t(FAILED) }}</span>
 </template>

@@ -2,9 +2,9 @@
 /** A modal dialog. Its header and the `.actions` element at the end of its content stay visible while it scrolls. */
 import { X, type IconNode } from 'lucide';
 import { inject, onBeforeUnmount, onMounted, useId, useTemplateRef } from 'vue';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
-import { W } from '../words.ts';
+import { t } from '../../i18n/index.ts';
+import { DESK_TEXTS } from '../words.ts';
 import { DIALOG_SUBJECT } from './dialog-subject.ts';
 import { openModal } from './modal.ts';
 import WaitLine from './WaitLine.vue';
@@ -49,8 +49,8 @@ function cancel(event: Event): void {
         v-if="!stays"
         type="button"
         class="tool"
-        :aria-label="say(W.close)"
-        :title="say(W.close)"
+        :aria-label="t(DESK_TEXTS.close)"
+        :title="t(DESK_TEXTS.close)"
         @click="$emit('close')"
         ><AppIcon :icon="X" /></button
       >

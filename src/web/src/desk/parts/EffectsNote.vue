@@ -1,19 +1,18 @@
 <script setup lang="ts">
 /** Warns how many responses a roll change would invalidate, and how many phone numbers it would change. */
-import { said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
 import { count } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
+import type { Schema } from '../../base/query.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import PhoneChangeNote from './PhoneChangeNote.vue';
 
 defineProps<{ effects: Schema<'RollEffects'> }>();
 const describeLapsedResponses = (lines: number) =>
-  said(
+  bilingual(
     `正在进行的记名表决和意见调查里，有 ${count(lines)} 户已经交的回答会不再计入，因为签名的人不再是那套房的业主。`,
     `When a flat changes hands, its responses to ongoing surveys and recorded votes no longer count. Responses affected: ${count(lines)}.`,
   );
 const describeChangedPhones = (owners: number) =>
-  said(
+  bilingual(
     `有 ${count(owners)} 位业主的手机号会新登记、更改或删除。`,
     `Owners whose phone number will be added, changed or removed: ${count(owners)}.`,
   );
@@ -22,10 +21,10 @@ const describeChangedPhones = (owners: number) =>
 <template>
   <div v-if="effects.lapsing_lines > 0 || effects.changed_phones > 0">
     <p v-if="effects.lapsing_lines > 0" class="panel warn"
-      ><strong>{{ say(describeLapsedResponses(effects.lapsing_lines)) }}</strong></p
+      ><strong>{{ t(describeLapsedResponses(effects.lapsing_lines)) }}</strong></p
     >
     <template v-if="effects.changed_phones > 0">
-      <p><strong>{{ say(describeChangedPhones(effects.changed_phones)) }}</strong></p>
+      <p><strong>{{ t(describeChangedPhones(effects.changed_phones)) }}</strong></p>
       <PhoneChangeNote :owners="effects.changed_phones" />
     </template>
   </div>

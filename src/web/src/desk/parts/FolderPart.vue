@@ -1,10 +1,9 @@
 <script setup lang="ts">
 /** Lists the scans in one of a poll's folders. Users can download them, and add or delete them if permitted. */
-import { said } from '../../audit/said.ts';
-import { ask, type Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { api, download, read } from '../client.ts';
 import { SCANS, uploadDocuments } from '../documents.ts';
 import { saveBytes } from '../file.ts';
@@ -20,17 +19,17 @@ const { community, poll, folder, name } = defineProps<{
 const emit = defineEmits<{ changed: [] }>();
 
 const path = { community, poll, folder };
-const folderQuery = ask(() =>
+const folderQuery = useQuery(() =>
   read(api.GET('/api/v1/communities/{community}/polls/{poll}/documents/{folder}', { params: { path } })),
 );
 const { sending, problem, send } = useForm();
 
-const T = {
-  upload: said('上传', 'Upload'),
-  file: said('文件', 'File'),
-  remove: said('删除', 'Delete'),
-  removed: said('文件已删除。', 'File deleted.'),
-  none: said('还没有上传', 'nothing uploaded'),
+const TEXTS = {
+  upload: bilingual('上传', 'Upload'),
+  file: bilingual('文件', 'File'),
+  remove: bilingual('删除', 'Delete'),
+  removed: bilingual('文件已删除。', 'File deleted.'),
+  none: bilingual('还没有上传', 'nothing uploaded'),
 };
 
 const refresh = (): Promise<void> => folderQuery.again().then(() => emit('changed'));
@@ -52,7 +51,7 @@ const remove = (file: string): Promise<void> =>
     await api.DELETE('/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}', {
       params: { path: { ...path, file } },
     });
-    tell(T.removed, () => uploadDocuments(path, [backup]).then(refresh));
+    tell(TEXTS.removed, () => uploadDocuments(path, [backup]).then(refresh));
     await refresh();
   });
 </script>
@@ -61,30 +60,30 @@ const remove = (file: string): Promise<void> =>
   <AskedPart v-slot="{ value }" :asked="folderQuery">
     <div class="folder" role="group" :aria-label="name">
       <label v-if="value.may_add" class="small-button file"
-        >{{ say(T.upload)
+        >{{ t(TEXTS.upload)
         }}<input
           type="file"
           multiple
           :accept="SCANS"
-          :aria-label="`${say(T.upload)} ${name}`"
+          :aria-label="`${t(TEXTS.upload)} ${name}`"
           :disabled="sending"
           @change="upload"
         /></label
       >
-      <span v-if="value.documents.length === 0" class="soft">{{ say(T.none) }}</span>
+      <span v-if="value.documents.length === 0" class="soft">{{ t(TEXTS.none) }}</span>
       <span v-for="(scan, index) in value.documents" :key="scan.id">
         <button type="button" class="small-button" :disabled="sending" @click="saveDocument(scan)"
-          >✓ {{ say(T.file) }} {{ index + 1 }}</button
+          >✓ {{ t(TEXTS.file) }} {{ index + 1 }}</button
         >
         <button
           v-if="value.may_remove"
           type="button"
           class="small-button apart"
-          :aria-label="`${say(T.remove)} ${index + 1}`"
+          :aria-label="`${t(TEXTS.remove)} ${index + 1}`"
           :disabled="sending"
           @click="remove(scan.id)"
           >{{
-            say(T.remove)
+            t(TEXTS.remove)
           }}</button
         >
       </span>

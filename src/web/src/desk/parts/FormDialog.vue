@@ -2,9 +2,9 @@
 /** A dialog with one form. It emits `done` when `submit` succeeds, and shows the error when it fails. */
 import type { IconNode } from 'lucide';
 import { useForm, type Form } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
-import { W } from '../words.ts';
+import { t } from '../../i18n/index.ts';
+import { DESK_TEXTS } from '../words.ts';
 import DialogFrame from './DialogFrame.vue';
 
 const { submit } = defineProps<{
@@ -53,7 +53,7 @@ const submitForm = (): Promise<void> =>
         <button type="submit" class="button" :class="danger ? 'danger' : 'main'" :disabled="sending || disabled">{{
           button
         }}</button>
-        <button type="button" class="button" @click="$emit('close')">{{ closeLabel ?? say(W.cancel) }}</button>
+        <button type="button" class="button" @click="$emit('close')">{{ closeLabel ?? t(DESK_TEXTS.cancel) }}</button>
         <slot name="actions" />
       </div>
     </form>

@@ -1,10 +1,9 @@
 <script setup lang="ts">
 /** A message and a QR code image to share in the community's WeChat group. The slot adds extra buttons. */
 import { computed, ref } from 'vue';
-import { chineseOnly, said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
 import { pictureOf } from '../../base/picture.ts';
 import { hasPublicAddress } from '../../base/service.ts';
+import { bilingual, chineseOnly, t } from '../../i18n/index.ts';
 import { usePlace } from '../work.ts';
 import CopyButton from './CopyButton.vue';
 import type { Post } from './group-post.ts';
@@ -13,15 +12,15 @@ const { post } = defineProps<{ post: Post; isNextStep?: boolean | undefined }>()
 
 const SCAN_HINT = chineseOnly('长按识别二维码，或者用微信扫一扫');
 const SEE_BOARD = chineseOnly('详情请看公告栏。');
-const T = {
-  message: said('发到业主群的话', 'Message for the owners’ group (in Chinese)'),
-  copyMessage: said('复制，发到微信群', 'Copy for WeChat'),
-  picture: said('发到业主群的图片，带二维码', 'The picture for the owners’ group chat, with a QR code'),
-  savePicture: said('保存图片', 'Save the picture'),
-  copyPicture: said('复制图片', 'Copy the picture'),
-  copied: said('图片已复制，到微信群里粘贴。', 'Picture copied. Paste it into the group.'),
-  notCopied: said('这个浏览器不让复制图片，请点“保存图片”。', 'This browser cannot copy pictures. Save it instead.'),
-  openPage: said('打开业主的页面', 'Open the owners’ page'),
+const TEXTS = {
+  message: bilingual('发到业主群的话', 'Message for the owners’ group (in Chinese)'),
+  copyMessage: bilingual('复制，发到微信群', 'Copy for WeChat'),
+  picture: bilingual('发到业主群的图片，带二维码', 'The picture for the owners’ group chat, with a QR code'),
+  savePicture: bilingual('保存图片', 'Save the picture'),
+  copyPicture: bilingual('复制图片', 'Copy the picture'),
+  copied: bilingual('图片已复制，到微信群里粘贴。', 'Picture copied. Paste it into the group.'),
+  notCopied: bilingual('这个浏览器不让复制图片，请点“保存图片”。', 'This browser cannot copy pictures. Save it instead.'),
+  openPage: bilingual('打开业主的页面', 'Open the owners’ page'),
 };
 
 const { community } = usePlace();
@@ -50,18 +49,18 @@ async function copyPicture(): Promise<void> {
 <template>
   <div class="once group-post">
     <div class="field">
-      <textarea :value="message" rows="6" readonly lang="zh-CN" :aria-label="say(T.message)" />
+      <textarea :value="message" rows="6" readonly lang="zh-CN" :aria-label="t(TEXTS.message)" />
       <p>
-        <CopyButton class="button" :class="{ main: isNextStep }" :text="message">{{ say(T.copyMessage) }}</CopyButton>
+        <CopyButton class="button" :class="{ main: isNextStep }" :text="message">{{ t(TEXTS.copyMessage) }}</CopyButton>
         <template v-if="picture">
-          <button type="button" class="button" @click="copyPicture">{{ say(T.copyPicture) }}</button>
-          <a class="button" :href="picture" :download="`${post.title}.png`">{{ say(T.savePicture) }}</a>
+          <button type="button" class="button" @click="copyPicture">{{ t(TEXTS.copyPicture) }}</button>
+          <a class="button" :href="picture" :download="`${post.title}.png`">{{ t(TEXTS.savePicture) }}</a>
         </template>
         <slot />
-        <a class="button" :href="link" target="_blank" rel="noopener">{{ say(T.openPage) }}</a>
+        <a class="button" :href="link" target="_blank" rel="noopener">{{ t(TEXTS.openPage) }}</a>
       </p>
-      <p v-if="isCopied !== undefined" class="hint" role="status">{{ say(isCopied ? T.copied : T.notCopied) }}</p>
+      <p v-if="isCopied !== undefined" class="hint" role="status">{{ t(isCopied ? TEXTS.copied : TEXTS.notCopied) }}</p>
     </div>
-    <figure v-if="picture"><img :src="picture" :alt="say(T.picture)" /></figure>
+    <figure v-if="picture"><img :src="picture" :alt="t(TEXTS.picture)" /></figure>
   </div>
 </template>

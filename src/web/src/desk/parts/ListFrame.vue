@@ -6,16 +6,15 @@
 import { Download } from 'lucide';
 import { computed, ref } from 'vue';
 import { useRoute, useRouter } from 'vue-router';
-import { said } from '../../audit/said.ts';
-import { query, type Page } from '../../base/asked.ts';
 import { count as formatCount } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import MoreRows from '../../base/parts/MoreRows.vue';
+import { toQueryString, type Page } from '../../base/query.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { saveSheet } from '../file.ts';
 import type { ListQuery } from '../pages.ts';
-import { W } from '../words.ts';
+import { DESK_TEXTS } from '../words.ts';
 
 export type { ListQuery };
 
@@ -31,7 +30,7 @@ const {
   orders = [],
   sheet,
 } = defineProps<{
-  page: (query: ListQuery) => Promise<Page<Row> & { readonly count?: number }>;
+  page: (toQueryString: ListQuery) => Promise<Page<Row> & { readonly count?: number }>;
   /** The placeholder of the search field. Leave it empty to hide the field. */
   search?: string;
   /** The status filters. The first one is the default. */
@@ -75,17 +74,17 @@ async function load(cursor: string | undefined): Promise<Page<Row>> {
 const { sending: saving, problem, send } = useForm();
 const save = (): Promise<void> =>
   send(async () => {
-    if (sheet) await saveSheet(sheet.path + query({ ...sheet.query, ...filters.value }), sheet.name);
+    if (sheet) await saveSheet(sheet.path + toQueryString({ ...sheet.query, ...filters.value }), sheet.name);
   });
 
-const T = {
-  find: said('查找', 'Find'),
-  show: said('显示', 'Show'),
-  order: said('排序', 'Sort by'),
-  none: said('没有符合的内容。', 'No results.'),
+const TEXTS = {
+  find: bilingual('查找', 'Find'),
+  show: bilingual('显示', 'Show'),
+  order: bilingual('排序', 'Sort by'),
+  none: bilingual('没有符合的内容。', 'No results.'),
 };
 const totalLabel = computed(() =>
-  said(`共 ${formatCount(total.value ?? 0)} 条`, `${formatCount(total.value ?? 0)} in total`),
+  bilingual(`共 ${formatCount(total.value ?? 0)} 条`, `${formatCount(total.value ?? 0)} in total`),
 );
 </script>
 
@@ -101,12 +100,12 @@ const totalLabel = computed(() =>
           maxlength="60"
           @search="setFilter('q', searchText.trim())"
         />
-        <button type="submit" class="small-button">{{ say(T.find) }}</button>
+        <button type="submit" class="small-button">{{ t(TEXTS.find) }}</button>
       </template>
       <select
         v-if="states.length > 1"
         :value="filters.state"
-        :aria-label="say(T.show)"
+        :aria-label="t(TEXTS.show)"
         @change="setFilter('state', ($event.target as HTMLSelectElement).value)"
       >
         <option v-for="choice in states" :key="choice.value" :value="choice.value">{{ choice.name }}</option>
@@ -114,22 +113,22 @@ const totalLabel = computed(() =>
       <select
         v-if="orders.length > 1"
         :value="filters.order"
-        :aria-label="say(T.order)"
+        :aria-label="t(TEXTS.order)"
         @change="setFilter('order', ($event.target as HTMLSelectElement).value)"
       >
         <option v-for="choice in orders" :key="choice.value" :value="choice.value">{{ choice.name }}</option>
       </select>
       <slot name="more" />
-      <span v-if="total !== undefined" class="soft small" role="status">{{ say(totalLabel) }}</span>
+      <span v-if="total !== undefined" class="soft small" role="status">{{ t(totalLabel) }}</span>
       <button v-if="sheet" type="button" class="small-button save" :disabled="saving" @click="save"
-        ><AppIcon :icon="Download" />{{ say(W.saveSheet) }}</button
+        ><AppIcon :icon="Download" />{{ t(DESK_TEXTS.saveSheet) }}</button
       >
     </form>
     <p v-if="problem" class="panel bad" role="alert">{{ problem.message }}</p>
     <MoreRows :key="JSON.stringify(filters)" :page="load">
       <template #default="{ rows }"><slot :rows="rows" /></template>
       <template #none
-        ><slot name="none"><p class="empty">{{ say(T.none) }}</p></slot></template
+        ><slot name="none"><p class="empty">{{ t(TEXTS.none) }}</p></slot></template
       >
     </MoreRows>
   </div>

@@ -1,8 +1,7 @@
 <script setup lang="ts">
 /** A date and time field with minute precision, in Beijing time. */
 import { reactive, watch } from 'vue';
-import { said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { clock, fromLocal, toLocal } from '../local-time.ts';
 
 const { label, wrong = '' } = defineProps<{ label: string; wrong?: string | undefined }>();
@@ -21,8 +20,8 @@ watch(
       })),
 );
 
-const DAY = said('日期', 'date');
-const TIME = said('时刻（北京时间）', 'time (Beijing)');
+const DAY = bilingual('日期', 'date');
+const TIME = bilingual('时刻（北京时间）', 'time (Beijing)');
 </script>
 
 <template>
@@ -32,10 +31,10 @@ const TIME = said('时刻（北京时间）', 'time (Beijing)');
       v-model="entered.day"
       type="date"
       required
-      :aria-label="`${label} ${say(DAY)}`"
+      :aria-label="`${label} ${t(DAY)}`"
       :aria-invalid="wrong ? true : undefined"
     />
-    <input v-model="entered.clock" type="time" required :aria-label="`${label} ${say(TIME)}`" />
+    <input v-model="entered.clock" type="time" required :aria-label="`${label} ${t(TIME)}`" />
     <p v-if="wrong" class="complaint"><span aria-hidden="true">✗ </span>{{ wrong }}</p>
   </fieldset>
 </template>

@@ -2,9 +2,8 @@
 /** Fetches one of a poll's printouts and opens the print preview. */
 import { nextTick, shallowRef, useTemplateRef } from 'vue';
 import type { operations } from '../../api/types.ts';
-import { said } from '../../audit/said.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import SheetView from './SheetView.vue';
 
@@ -40,12 +39,12 @@ async function close(): Promise<void> {
   emit('closed');
 }
 
-const PRINT = said('打印', 'Print (in Chinese): ');
+const PRINT = bilingual('打印', 'Print (in Chinese): ');
 </script>
 
 <template>
   <button ref="button" type="button" class="button" :disabled="sending" @click="show"
-    >{{ say(PRINT) }}{{ name }}</button
+    >{{ t(PRINT) }}{{ name }}</button
   >
   <span v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</span>
   <SheetView v-if="html" :html="html" :name="name" prints-at-once @close="close" />

@@ -4,9 +4,8 @@
  * the printout's CSS is applied as an adopted style sheet. A shadow root isolates it from the console's CSS.
  */
 import { onBeforeUnmount, onMounted, ref, useTemplateRef } from 'vue';
-import { said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
 import FitToScreen from '../../base/parts/FitToScreen.vue';
+import { bilingual, t } from '../../i18n/index.ts';
 import './sheet.css';
 
 const { html, name, printsAtOnce } = defineProps<{
@@ -89,11 +88,11 @@ async function printAndClose(root: ShadowRoot): Promise<void> {
   window.removeEventListener('afterprint', close);
 }
 
-const T = {
-  look: said('请先看一遍，再打印。打印时选 A4，缩放选 100%。', 'Check the preview, then print on A4 at 100% scale.'),
-  print: said('打印', 'Print'),
-  close: said('关闭', 'Close'),
-  old: said(
+const TEXTS = {
+  look: bilingual('请先看一遍，再打印。打印时选 A4，缩放选 100%。', 'Check the preview, then print on A4 at 100% scale.'),
+  print: bilingual('打印', 'Print'),
+  close: bilingual('关闭', 'Close'),
+  old: bilingual(
     '这个浏览器太旧，排不出打印的样子。请换新版的 Chrome、Edge 或者 360 极速模式；Safari 要 16.4 以上。',
     'This browser is too old to lay out the sheet. Please use a current Chrome, Edge or Firefox, or Safari 16.4 or later.',
   ),
@@ -106,12 +105,12 @@ const T = {
       <div ref="bar" class="sheet-bar" tabindex="-1">
         <div class="grow">
           <h1>{{ name }}</h1>
-          <p v-if="isSupported">{{ say(T.look) }}</p>
-          <p v-else class="panel bad" role="alert">{{ say(T.old) }}</p>
+          <p v-if="isSupported">{{ t(TEXTS.look) }}</p>
+          <p v-else class="panel bad" role="alert">{{ t(TEXTS.old) }}</p>
           <slot />
         </div>
-        <button v-if="isSupported" type="button" class="button main" @click="print">{{ say(T.print) }}</button>
-        <button type="button" class="button" @click="$emit('close')">{{ say(T.close) }}</button>
+        <button v-if="isSupported" type="button" class="button main" @click="print">{{ t(TEXTS.print) }}</button>
+        <button type="button" class="button" @click="$emit('close')">{{ t(TEXTS.close) }}</button>
       </div>
       <FitToScreen><div ref="host" class="sheet-paper" lang="zh-CN"></div></FitToScreen>
     </main>

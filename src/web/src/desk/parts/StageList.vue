@@ -1,17 +1,16 @@
 <script setup lang="ts">
 /** Lists a sequence of stages with the status of each. */
 import { Check, Ellipsis } from 'lucide';
-import type { Said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
-import { W } from '../words.ts';
+import { t, type Bilingual } from '../../i18n/index.ts';
+import { DESK_TEXTS } from '../words.ts';
 
 defineProps<{
   stages: readonly {
-    readonly name: Said;
+    readonly name: Bilingual;
     readonly isDone: boolean;
     /** Replaces the default status label. */
-    readonly word?: Said;
+    readonly word?: Bilingual;
   }[];
 }>();
 </script>
@@ -20,8 +19,8 @@ defineProps<{
   <ol class="list">
     <li v-for="{ name, isDone, word } in stages" :key="name.en">
       <span class="tile" :class="{ good: isDone }"><AppIcon :icon="isDone ? Check : Ellipsis" /></span>
-      <span class="grow">{{ say(name) }}</span>
-      <span class="tag" :class="{ good: isDone }">{{ say(word ?? (isDone ? W.done : W.notDone)) }}</span>
+      <span class="grow">{{ t(name) }}</span>
+      <span class="tag" :class="{ good: isDone }">{{ t(word ?? (isDone ? DESK_TEXTS.done : DESK_TEXTS.notDone)) }}</span>
     </li>
   </ol>
 </template>

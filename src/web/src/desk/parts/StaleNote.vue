@@ -1,8 +1,7 @@
 <script setup lang="ts">
 /** Reports an edit conflict with a colleague or another tab, and shows the differences. See `edition.ts`. */
 import { computed } from 'vue';
-import { said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 
 const { theirs = [], mine = [] } = defineProps<{
   /** The lines of each version. Only differing lines are shown. Short forms use the slot instead. */
@@ -18,29 +17,29 @@ const subtract = (lines: readonly string[], others: readonly string[]): string =
 const onlyTheirs = computed(() => subtract(theirs, mine));
 const onlyMine = computed(() => subtract(mine, theirs));
 
-const T = {
-  changed: said(
+const TEXTS = {
+  changed: bilingual(
     '这里刚刚在别处改过：可能是同事，也可能是您开的另一个窗口。您写的还没有保存，都还在下面。',
     'This was just changed elsewhere, by a colleague or in another window of yours. What you wrote is not saved yet, and is still below.',
   ),
-  theirs: said('那边保存的是：', 'The saved version:'),
-  mine: said('只有您这边写着：', 'Your version:'),
-  choose: said('再按一次保存，就换成您写的。', 'Save again to replace that version with yours.'),
-  take: said('用那边的，不要我写的', 'Discard mine and use that version'),
+  theirs: bilingual('那边保存的是：', 'The saved version:'),
+  mine: bilingual('只有您这边写着：', 'Your version:'),
+  choose: bilingual('再按一次保存，就换成您写的。', 'Save again to replace that version with yours.'),
+  take: bilingual('用那边的，不要我写的', 'Discard mine and use that version'),
 };
 </script>
 
 <template>
   <div class="panel warn" role="alert" tabindex="-1">
-    <p>{{ say(T.changed) }}</p>
-    <p v-if="onlyTheirs || $slots['default']"><strong>{{ say(T.theirs) }}</strong></p>
+    <p>{{ t(TEXTS.changed) }}</p>
+    <p v-if="onlyTheirs || $slots['default']"><strong>{{ t(TEXTS.theirs) }}</strong></p>
     <p v-if="onlyTheirs" class="text" lang="zh-CN">{{ onlyTheirs }}</p>
     <slot />
     <template v-if="onlyMine">
-      <p><strong>{{ say(T.mine) }}</strong></p>
+      <p><strong>{{ t(TEXTS.mine) }}</strong></p>
       <p class="text" lang="zh-CN">{{ onlyMine }}</p>
     </template>
-    <p>{{ say(T.choose) }}</p>
-    <button type="button" class="small-button" @click="$emit('take')">{{ say(T.take) }}</button>
+    <p>{{ t(TEXTS.choose) }}</p>
+    <button type="button" class="small-button" @click="$emit('take')">{{ t(TEXTS.take) }}</button>
   </div>
 </template>

@@ -1,12 +1,11 @@
 <script setup lang="ts">
 /** A printer test page that checks scale, margins and QR code quality. It contains no secrets. */
 import { shallowRef, useTemplateRef } from 'vue';
-import { said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
 import SheetHead from '../../base/parts/SheetHead.vue';
 import QrCode from '../../base/QrCode.vue';
 import { hasPublicAddress } from '../../base/service.ts';
 import letterheadStyle from '../../base/styles/sheet-head.css?raw';
+import { bilingual, t } from '../../i18n/index.ts';
 import { usePlace } from '../work.ts';
 import SheetView from './SheetView.vue';
 
@@ -25,36 +24,36 @@ function show(): void {
   html.value = `<style>${STYLE}${letterheadStyle}</style>${source.value?.innerHTML ?? ''}`;
 }
 
-const T = {
-  name: said('打印机测试页', 'Printer test page'),
-  frame: said(
+const TEXTS = {
+  name: bilingual('打印机测试页', 'Printer test page'),
+  frame: bilingual(
     '1. 四条边框都印出来了吗？缺了：纸张选 A4，边距选“无”。',
     '1. Are all four sides of the frame there? If not, choose A4 and no margins.',
   ),
-  ruler: said('2. 下面这条线是 10 厘米吗？不是：缩放选 100%。', '2. Is this line 10 cm long? If not, print at 100 %.'),
-  code: said(
+  ruler: bilingual('2. 下面这条线是 10 厘米吗？不是：缩放选 100%。', '2. Is this line 10 cm long? If not, print at 100 %.'),
+  code: bilingual(
     '3. 手机扫得出这个码吗？扫不出：关掉省墨模式，或者换墨。',
     '3. Can a phone scan this code? If not, turn off toner saving or replace the toner.',
   ),
-  side: said('4. 通知单和选票请单面打印。', '4. Print slips and ballots on one side only.'),
+  side: bilingual('4. 通知单和选票请单面打印。', '4. Print slips and ballots on one side only.'),
 };
 </script>
 
 <template>
-  <p><button type="button" class="button" @click="show">{{ say(T.name) }}</button></p>
+  <p><button type="button" class="button" @click="show">{{ t(TEXTS.name) }}</button></p>
   <div ref="source" hidden>
     <section class="page">
       <div class="frame">
         <SheetHead :issuer="community?.name ?? ''" />
-        <h2>{{ say(T.name) }}</h2>
-        <p>{{ say(T.frame) }}</p>
-        <p>{{ say(T.ruler) }}</p>
+        <h2>{{ t(TEXTS.name) }}</h2>
+        <p>{{ t(TEXTS.frame) }}</p>
+        <p>{{ t(TEXTS.ruler) }}</p>
         <div class="ruler"></div>
-        <p>{{ say(T.code) }}</p>
-        <QrCode :text="link" :label="say(T.name)" />
-        <p>{{ say(T.side) }}</p>
+        <p>{{ t(TEXTS.code) }}</p>
+        <QrCode :text="link" :label="t(TEXTS.name)" />
+        <p>{{ t(TEXTS.side) }}</p>
       </div>
     </section>
   </div>
-  <SheetView v-if="html" :html="html" :name="say(T.name)" @close="html = undefined" />
+  <SheetView v-if="html" :html="html" :name="t(TEXTS.name)" @close="html = undefined" />
 </template>

@@ -1,8 +1,7 @@
 <script setup lang="ts">
 /** A date and time field with half-hour steps, in Beijing time. */
 import { computed, useId } from 'vue';
-import { said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { clock, fromLocal, toLocal } from '../local-time.ts';
 
 const {
@@ -34,14 +33,14 @@ const choices = computed(() => {
   const all = Array.from({ length: 49 }, (_, index) => index * 30).filter((value) => (ends ? value > 0 : value < 1440));
   return all.includes(minutes.value) ? all : [...all, minutes.value].sort((one, other) => one - other);
 });
-const TIME = said('时刻（北京时间）', 'time (Beijing)');
+const TIME = bilingual('时刻（北京时间）', 'time (Beijing)');
 </script>
 
 <template>
   <fieldset class="field moment" :class="{ wrong }" :aria-describedby="wrong ? `${id}-wrong` : undefined">
     <legend>{{ label }}</legend>
     <input v-model="day" type="date" required :aria-label="label" :aria-invalid="wrong ? true : undefined" />
-    <select v-model="minutes" :aria-label="`${label} ${say(TIME)}`">
+    <select v-model="minutes" :aria-label="`${label} ${t(TIME)}`">
       <option v-for="value in choices" :key="value" :value="value">{{ clock(value) }}</option>
     </select>
     <p v-if="wrong" :id="`${id}-wrong`" class="complaint"><span aria-hidden="true">✗ </span>{{ wrong }}</p>

@@ -1,9 +1,8 @@
 <script setup lang="ts">
 /** Shows the status message for the last action, with its Undo button. */
 import { watch } from 'vue';
-import { said } from '../../audit/said.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { quiet, tell, told } from '../told.ts';
 
 const { sending, problem, send } = useForm();
@@ -15,20 +14,20 @@ const undo = (): Promise<void> =>
     tell(UNDONE);
   });
 
-const UNDO = said('撤销', 'Undo');
-const UNDONE = said('已撤销', 'Undone');
-const CLOSE = said('知道了', 'Dismiss');
+const UNDO = bilingual('撤销', 'Undo');
+const UNDONE = bilingual('已撤销', 'Undone');
+const CLOSE = bilingual('知道了', 'Dismiss');
 </script>
 
 <template>
   <div class="told" role="status">
     <p v-if="told" class="panel good">
-      <span>✓ {{ say(told.words) }}</span>
+      <span>✓ {{ t(told.words) }}</span>
       <span v-if="problem" class="complaint">{{ problem.message }}</span>
       <button v-if="told.undo" type="button" class="small-button" :disabled="sending" @click="undo">{{
-        say(UNDO)
+        t(UNDO)
       }}</button>
-      <button type="button" class="small-button" @click="quiet">{{ say(CLOSE) }}</button>
+      <button type="button" class="small-button" @click="quiet">{{ t(CLOSE) }}</button>
     </p>
   </div>
 </template>

@@ -1,9 +1,8 @@
 <script setup lang="ts">
 /** Collects voters by flat. Each flat is looked up and shown with its owner's masked name. */
 import { ref, shallowRef, useId } from 'vue';
-import { said, type Said } from '../../audit/said.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import type { ListedVoter } from './listed-voter.ts';
 
 const { search, firstFlat = '' } = defineProps<{
@@ -15,12 +14,12 @@ const { search, firstFlat = '' } = defineProps<{
 }>();
 const voters = defineModel<readonly ListedVoter[]>({ required: true });
 
-const T = {
-  hint: said('逐户输入房号，例如 3-2-501，再按“加上”。', 'Type each flat, such as 3-2-501, and press “Add”.'),
-  add: said('加上', 'Add'),
-  remove: said('去掉', 'Remove'),
-  noFlat: said('公示的名册上没有这一户。', 'The published roll has no such flat.'),
-  severalFlats: said(
+const TEXTS = {
+  hint: bilingual('逐户输入房号，例如 3-2-501，再按“加上”。', 'Type each flat, such as 3-2-501, and press “Add”.'),
+  add: bilingual('加上', 'Add'),
+  remove: bilingual('去掉', 'Remove'),
+  noFlat: bilingual('公示的名册上没有这一户。', 'The published roll has no such flat.'),
+  severalFlats: bilingual(
     '有几户都符合。请写全楼栋、单元和房号，例如 3-2-501。',
     'Several flats match. Enter the building, stairwell and flat, such as 3-2-501.',
   ),
@@ -29,7 +28,7 @@ const T = {
 const id = useId();
 const flatInput = ref(firstFlat);
 /** The error to show if the input matches no flat, or more than one. */
-const lookupError = shallowRef<Said>();
+const lookupError = shallowRef<Bilingual>();
 const { sending, problem, send } = useForm();
 
 const add = (): Promise<void> =>
@@ -39,7 +38,7 @@ const add = (): Promise<void> =>
 
     const [voter, other] = await search(flat);
     if (!voter || other) {
-      lookupError.value = voter ? T.severalFlats : T.noFlat;
+      lookupError.value = voter ? TEXTS.severalFlats : TEXTS.noFlat;
       return;
     }
 
@@ -54,17 +53,17 @@ if (firstFlat) void add();
 <template>
   <div class="field" :class="{ wrong: wrong || lookupError }">
     <label :for="id">{{ label }}</label>
-    <p :id="`${id}-hint`" class="hint">{{ say(T.hint) }}</p>
+    <p :id="`${id}-hint`" class="hint">{{ t(TEXTS.hint) }}</p>
     <ul v-if="voters.length > 0">
       <li v-for="voter in voters" :key="voter.number">
         <span lang="zh-CN">{{ voter.words }}</span>
         <button
           type="button"
           class="small-button"
-          :aria-label="`${say(T.remove)} ${voter.words}`"
+          :aria-label="`${t(TEXTS.remove)} ${voter.words}`"
           @click="voters = voters.filter(({ number }) => number !== voter.number)"
           >{{
-            say(T.remove)
+            t(TEXTS.remove)
           }}</button
         >
       </li>
@@ -80,10 +79,10 @@ if (firstFlat) void add();
         :aria-describedby="`${id}-hint`"
         @keydown.enter.prevent="add"
       />
-      <button type="button" class="small-button" :disabled="sending" @click="add">{{ say(T.add) }}</button>
+      <button type="button" class="small-button" :disabled="sending" @click="add">{{ t(TEXTS.add) }}</button>
     </p>
     <p v-if="lookupError || wrong || problem" class="complaint" role="alert"
-      ><span aria-hidden="true">✗ </span>{{ problem?.message ?? (lookupError ? say(lookupError) : wrong) }}</p
+      ><span aria-hidden="true">✗ </span>{{ problem?.message ?? (lookupError ? t(lookupError) : wrong) }}</p
     >
   </div>
 </template>

@@ -2,14 +2,14 @@
 /** Assigns buildings to a canvasser. */
 import { ref } from 'vue';
 import { Refused } from '../../base/api.ts';
-import type { Schema } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { tell } from '../told.ts';
-import { labelled, W } from '../words.ts';
+import { DESK_TEXTS, labelled } from '../words.ts';
 import BuildingTicks from './BuildingTicks.vue';
 import { assign, formatBuildingList, isSame, readStaff, type Colleague } from './staff.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community, colleague, buildings, others } = defineProps<{
   community: string;
@@ -35,7 +35,7 @@ const conflictingBuildings = ref<readonly string[]>();
 async function save(): Promise<void> {
   try {
     const savedVersion = await assign(community, colleague.account, selectedBuildings.value, version);
-    tell(T.saved, async () => {
+    tell(TEXTS.saved, async () => {
       await assign(community, colleague.account, originalBuildings, savedVersion);
       emit('changed');
     });
@@ -58,17 +58,17 @@ async function save(): Promise<void> {
 
 <template>
   <FormDialog
-    :heading="say(labelled(T.assign, colleague.name))"
-    :button="say(W.save)"
+    :heading="t(labelled(TEXTS.assign, colleague.name))"
+    :button="t(DESK_TEXTS.save)"
     :disabled="buildings.length === 0"
     :submit="save"
     @close="$emit('close')"
   >
     <p v-if="conflictingBuildings" class="panel warn" role="alert"
-      >{{ say(T.stale) }} {{ say(T.now) }}{{
-        conflictingBuildings.length > 0 ? say(formatBuildingList(conflictingBuildings)) : say(T.alone)
+      >{{ t(TEXTS.stale) }} {{ t(TEXTS.now) }}{{
+        conflictingBuildings.length > 0 ? t(formatBuildingList(conflictingBuildings)) : t(TEXTS.alone)
       }}</p
     >
-    <BuildingTicks v-model="selectedBuildings" :label="say(T.where)" :buildings="buildings" :others="others" />
+    <BuildingTicks v-model="selectedBuildings" :label="t(TEXTS.where)" :buildings="buildings" :others="others" />
   </FormDialog>
 </template>

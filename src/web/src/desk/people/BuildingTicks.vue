@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** Checkboxes for a canvasser's buildings, with a live list of the buildings that are still unassigned. */
 import { computed, useId } from 'vue';
-import type { Schema } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { nameBuilding } from '../words.ts';
 import { formatBuildingList, canvassersOf, isSame, unassigned, type Colleague } from './staff.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const {
   label,
@@ -42,12 +42,12 @@ const listCanvassers = (name: string): string =>
   <fieldset class="field">
     <legend>{{ label }}</legend>
     <p v-if="hint" class="hint">{{ hint }}</p>
-    <p v-if="buildings.length === 0" class="panel">{{ say(T.noRoll) }}</p>
+    <p v-if="buildings.length === 0" class="panel">{{ t(TEXTS.noRoll) }}</p>
     <div v-else class="buildings">
       <label v-for="building in buildings" :key="building.name" class="tick">
         <input type="checkbox" :checked="isSelected(building.name)" @change="toggle(building.name)" />
         <span
-          >{{ say(nameBuilding(building.name)) }} <small lang="zh-CN">{{ listCanvassers(building.name) }}</small></span
+          >{{ t(nameBuilding(building.name)) }} <small lang="zh-CN">{{ listCanvassers(building.name) }}</small></span
         >
       </label>
     </div>
@@ -58,10 +58,10 @@ const listCanvassers = (name: string): string =>
       :class="{ 'is-good': unassignedBuildings.length === 0 }"
     >
       <template v-if="unassignedBuildings.length > 0"
-        >{{ say(T.unassigned)
-        }}<strong>{{ say(formatBuildingList(unassignedBuildings.map((building) => building.name))) }}</strong></template
+        >{{ t(TEXTS.unassigned)
+        }}<strong>{{ t(formatBuildingList(unassignedBuildings.map((building) => building.name))) }}</strong></template
       >
-      <template v-else>✓ {{ say(T.allAssigned) }}</template>
+      <template v-else>✓ {{ t(TEXTS.allAssigned) }}</template>
     </p>
   </fieldset>
 </template>

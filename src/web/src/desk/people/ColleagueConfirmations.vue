@@ -2,20 +2,20 @@
 /** Asks staff to vouch for a colleague. It opens by itself if somebody's work depends on the answer. */
 import { computed, ref, shallowRef, watch } from 'vue';
 import { useRouter } from 'vue-router';
-import { ask } from '../../base/asked.ts';
 import { moment } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import { useQuery } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { adviceFor } from '../desktop-advice.ts';
 import { linkTo } from '../link.ts';
 import { draftNotice } from '../notices/begin.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { tell } from '../told.ts';
-import { W } from '../words.ts';
+import { DESK_TEXTS } from '../words.ts';
 import { work } from '../work.ts';
-import { describeAnnouncement, describeConfirmers, describeQuestion, T, type Question } from './confirmation-words.ts';
+import { describeAnnouncement, describeConfirmers, describeQuestion, TEXTS, type Question } from './confirmation-words.ts';
 
 const { community, poll, showsAll } = defineProps<{
   community: string;
@@ -30,7 +30,7 @@ const router = useRouter();
 const { sending, problem, send } = useForm();
 
 // A failure is not shown here, because the screen below reports its own errors.
-const query = ask(() =>
+const query = useQuery(() =>
   read(api.GET('/api/v1/communities/{community}/polls/{poll}/staff-questions', { params: { path } })),
 );
 watch(work, () => query.again());
@@ -49,7 +49,7 @@ const hidesOptional = computed(() => urgent.value.length > 0 && !wantsMore.value
 const rows = computed(() =>
   [...urgent.value, ...(hidesOptional.value ? [] : optional.value)].map((question) => ({
     question,
-    ...describeQuestion(question, question.since ? say(moment(question.since)) : ''),
+    ...describeQuestion(question, question.since ? t(moment(question.since)) : ''),
   })),
 );
 const mayNeedNotice = computed(() =>
@@ -77,7 +77,7 @@ async function confirm(): Promise<void> {
   await query.again();
 
   chosen.value = undefined;
-  tell(isConsent(question) ? T.allowed : T.confirmed);
+  tell(isConsent(question) ? TEXTS.allowed : TEXTS.confirmed);
 }
 
 const announce = (): Promise<void> =>
@@ -96,49 +96,49 @@ const announce = (): Promise<void> =>
     :open="isOpen"
     @toggle="followToggle"
   >
-    <summary>{{ say(T.heading) }}</summary>
+    <summary>{{ t(TEXTS.heading) }}</summary>
     <template v-if="isOpen">
       <div v-for="row in rows" :key="row.question.id">
-        <p>{{ say(row.situation) }}</p>
+        <p>{{ t(row.situation) }}</p>
         <p v-if="row.question.announced_from">{{
-          say(describeAnnouncement(say(moment(row.question.announced_from))))
+          t(describeAnnouncement(t(moment(row.question.announced_from))))
         }}</p>
         <p v-if="row.question.can_confirm">
           <button type="button" class="button" :class="{ main: row.question.is_blocking }" @click="chosen = row">{{
-            say(row.button)
+            t(row.button)
           }}</button>
         </p>
         <p v-else>
           <b>{{
-            say(
+            t(
               row.question.confirmers.length > 0
                 ? describeConfirmers(row.question.confirmers)
-                : adviceFor('noConfirmer', T.nobody),
+                : adviceFor('noConfirmer', TEXTS.nobody),
             )
           }}</b>
         </p>
       </div>
       <p v-if="hidesOptional && optional.length > 0">
-        <button type="button" class="button" @click="wantsMore = true">{{ say(T.more) }}</button>
+        <button type="button" class="button" @click="wantsMore = true">{{ t(TEXTS.more) }}</button>
       </p>
       <template v-if="mayNeedNotice">
-        <p>{{ say(T.announceHint) }}</p>
+        <p>{{ t(TEXTS.announceHint) }}</p>
         <FormProblem :problem="problem" />
         <button v-if="isChair" type="button" class="button" :disabled="sending" @click="announce">{{
-          say(T.announce)
+          t(TEXTS.announce)
         }}</button>
       </template>
     </template>
   </details>
   <FormDialog
     v-if="chosen"
-    :heading="say(chosen.button)"
-    :hint="say(T.logged)"
-    :button="say(T.confirm)"
-    :close-label="say(W.back)"
+    :heading="t(chosen.button)"
+    :hint="t(TEXTS.logged)"
+    :button="t(TEXTS.confirm)"
+    :close-label="t(DESK_TEXTS.back)"
     :submit="confirm"
     @close="chosen = undefined"
   >
-    <p>{{ say(chosen.statement) }}</p>
+    <p>{{ t(chosen.statement) }}</p>
   </FormDialog>
 </template>

@@ -2,23 +2,22 @@
 /** Invites one or more people to a role, then shows each person's link with a message to send. */
 import { UserPlus } from 'lucide';
 import { computed, ref, shallowRef } from 'vue';
-import { said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
-import { W as SHARED } from '../../base/words.ts';
+import type { Schema } from '../../base/query.ts';
+import { COMMON_TEXTS } from '../../base/words.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import LinkCard from '../parts/LinkCard.vue';
 import type { Grant } from '../screen.ts';
 import { usePlace } from '../work.ts';
-import { ROLES, W } from '../words.ts';
+import { DESK_TEXTS, ROLES } from '../words.ts';
 import BuildingTicks from './BuildingTicks.vue';
 import { invitationWords } from './invitation-words.ts';
 import type { Colleague } from './staff.ts';
-import { JOBS, T } from './words.ts';
+import { JOBS, TEXTS } from './words.ts';
 
 const { community, communityName, roles, buildings, staff } = defineProps<{
   community: string;
@@ -80,18 +79,18 @@ function invite(): Promise<void> {
 }
 
 const pendingMessage = computed(() =>
-  said(`还没有链接：${pendingNames.value.join('、')}`, `No link yet for: ${pendingNames.value.join(', ')}`),
+  bilingual(`还没有链接：${pendingNames.value.join('、')}`, `No link yet for: ${pendingNames.value.join(', ')}`),
 );
-const describeRole = (grant: Grant): string => (grant === 'operator' ? '' : say(JOBS[grant]));
+const describeRole = (grant: Grant): string => (grant === 'operator' ? '' : t(JOBS[grant]));
 </script>
 
 <template>
-  <DialogFrame :heading="say(currentLink ? T.linkReady : T.invite)" :icon="UserPlus" @close="$emit('close')">
+  <DialogFrame :heading="t(currentLink ? TEXTS.linkReady : TEXTS.invite)" :icon="UserPlus" @close="$emit('close')">
     <template v-if="currentLink && role">
       <p v-if="problem" class="panel bad" role="alert">
-        {{ say(pendingMessage) }}<br />{{ wrong['name'] ?? problem.message }}
+        {{ t(pendingMessage) }}<br />{{ wrong['name'] ?? problem.message }}
         <button type="button" class="small-button" :disabled="sending" @click="createPendingLinks">{{
-          say(SHARED.again)
+          t(COMMON_TEXTS.again)
         }}</button>
       </p>
       <p v-if="links.length > 1">
@@ -116,18 +115,18 @@ const describeRole = (grant: Grant): string => (grant === 'operator' ? '' : say(
         @done="$emit('close')"
       >
         <button v-if="linkIndex + 1 < links.length" type="button" class="button" @click="linkIndex += 1">{{
-          say(T.next)
+          t(TEXTS.next)
         }}</button>
       </LinkCard>
     </template>
     <form v-else @submit.prevent="invite">
       <FormProblem :problem="problem" />
       <fieldset class="field">
-        <legend>{{ say(T.role) }}</legend>
+        <legend>{{ t(TEXTS.role) }}</legend>
         <div>
           <label v-for="grant in shownRoles" :key="grant" class="choice">
             <input v-model="role" type="radio" name="role" :value="grant" required /><span
-              ><strong>{{ say(ROLES[grant]) }}</strong> <small>{{ describeRole(grant) }}</small></span
+              ><strong>{{ t(ROLES[grant]) }}</strong> <small>{{ describeRole(grant) }}</small></span
             >
           </label>
         </div>
@@ -137,35 +136,35 @@ const describeRole = (grant: Grant): string => (grant === 'operator' ? '' : say(
           class="small-button"
           @click="showsAllRoles = true"
           >{{
-            say(T.otherRoles)
+            t(TEXTS.otherRoles)
           }}</button
         >
       </fieldset>
-      <p v-if="role === 'chair'" class="hint">{{ say(T.secretary) }}</p>
+      <p v-if="role === 'chair'" class="hint">{{ t(TEXTS.secretary) }}</p>
       <TextField
         v-model="namesText"
-        :label="say(T.names)"
-        :hint="say(T.namesHint)"
+        :label="t(TEXTS.names)"
+        :hint="t(TEXTS.namesHint)"
         :lines="3"
         :most="2000"
         optional
         :wrong="wrong['name']"
       />
-      <p v-if="role === 'canvasser' && names.length > 1" class="hint">{{ say(T.whereLater) }}</p>
+      <p v-if="role === 'canvasser' && names.length > 1" class="hint">{{ t(TEXTS.whereLater) }}</p>
       <BuildingTicks
         v-else-if="role === 'canvasser' && buildings.length > 0"
         v-model="selectedBuildings"
-        :label="say(T.where)"
-        :hint="say(T.whereHint)"
+        :label="t(TEXTS.where)"
+        :hint="t(TEXTS.whereHint)"
         :buildings="buildings"
         :others="staff"
       />
       <label v-if="role !== 'property_company'" class="tick"
-        ><input v-model="isPropertyStaff" type="checkbox" />{{ say(T.isProperty) }}</label
+        ><input v-model="isPropertyStaff" type="checkbox" />{{ t(TEXTS.isProperty) }}</label
       >
       <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">{{ say(T.make) }}</button>
-        <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
+        <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.make) }}</button>
+        <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
       </div>
     </form>
   </DialogFrame>

@@ -2,14 +2,13 @@
 /** Lists staff by role, buildings without a canvasser, and pending invitations. */
 import { UserPlus, Users } from 'lucide';
 import { computed, shallowRef } from 'vue';
-import { said, type Said } from '../../audit/said.ts';
-import { ask, type Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import VerdictCard from '../term/VerdictCard.vue';
@@ -34,7 +33,7 @@ import {
   type Colleague,
   type Invitation,
 } from './staff.ts';
-import { JOBS, T } from './words.ts';
+import { JOBS, TEXTS } from './words.ts';
 import './people.css';
 
 const { community } = defineProps<{ community: string }>();
@@ -49,7 +48,7 @@ const invitableRoles = computed(() =>
     : grantableRoles.value,
 );
 
-const staffQuery = ask(async () => {
+const staffQuery = useQuery(async () => {
   const [staff, company, invitations, buildings, { offices }] = await Promise.all([
     readStaff(community),
     readCompany(community),
@@ -92,15 +91,15 @@ const summary = computed(() => {
   return {
     heading:
       count > 0
-        ? said(`${count} 人已经加入`, `${count} ${count === 1 ? 'person has' : 'people have'} joined`)
-        : T.nobodyJoined,
-    note: missing.length > 0 ? labelled(T.missingRoles, listed(missing.map((role) => ROLES[role]))) : T.allRoles,
+        ? bilingual(`${count} 人已经加入`, `${count} ${count === 1 ? 'person has' : 'people have'} joined`)
+        : TEXTS.nobodyJoined,
+    note: missing.length > 0 ? labelled(TEXTS.missingRoles, listed(missing.map((role) => ROLES[role]))) : TEXTS.allRoles,
   };
 });
 
-function officeStaff(offices: readonly Schema<'SupervisingOffice'>[]): Said {
+function officeStaff(offices: readonly Schema<'SupervisingOffice'>[]): Bilingual {
   const names = offices.map(({ name }) => name);
-  return said(`${names.join('、')}的全体工作人员`, `All staff of ${names.join(' and ')}`);
+  return bilingual(`${names.join('、')}的全体工作人员`, `All staff of ${names.join(' and ')}`);
 }
 
 const isInviting = shallowRef(false);
@@ -140,7 +139,7 @@ const takeChair = (): Promise<void> =>
     await becomeChair(community, key('chair'));
     await loadWork();
     await staffQuery.again();
-    tell(T.nowChair);
+    tell(TEXTS.nowChair);
   });
 
 const withdraw = ({ id }: Invitation): Promise<void> =>
@@ -150,41 +149,41 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
         params: { path: { community, invitation: id } },
       }),
     );
-    tell(T.withdrawn);
+    tell(TEXTS.withdrawn);
     await staffQuery.again();
   });
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.heading) }}</h1>
+  <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
   <AskedPart v-slot="{ value: { staff, open, buildings, offices } }" :asked="staffQuery">
-    <VerdictCard :icon="Users" :heading="say(summary.heading)" :note="say(summary.note)">
+    <VerdictCard :icon="Users" :heading="t(summary.heading)" :note="t(summary.note)">
       <button v-if="invitableRoles.length > 0" type="button" class="button main" @click="isInviting = true"
-        ><AppIcon :icon="UserPlus" />{{ say(T.invite) }}</button
+        ><AppIcon :icon="UserPlus" />{{ t(TEXTS.invite) }}</button
       >
     </VerdictCard>
     <FormProblem :problem="problem" />
     <AccountWarnings v-if="hasRole('supervisor')" :community="community" />
     <div v-if="hasRole('operator') && !staff.some(({ role }) => role === 'chair')" class="panel warn">
-      <p>{{ say(T.noChair) }}</p>
-      <button type="button" class="button" :disabled="sending" @click="takeChair">{{ say(T.iAmChair) }}</button>
+      <p>{{ t(TEXTS.noChair) }}</p>
+      <button type="button" class="button" :disabled="sending" @click="takeChair">{{ t(TEXTS.iAmChair) }}</button>
     </div>
     <p v-if="unassignedBuildings.length > 0" class="panel warn"
-      >{{ say(T.unassigned)
-      }}<strong>{{ say(formatBuildingList(unassignedBuildings.map((building) => building.name))) }}</strong></p
+      >{{ t(TEXTS.unassigned)
+      }}<strong>{{ t(formatBuildingList(unassignedBuildings.map((building) => building.name))) }}</strong></p
     >
 
     <section v-if="open.length > 0" class="card job">
-      <h2>{{ say(T.invitations) }}</h2>
+      <h2>{{ t(TEXTS.invitations) }}</h2>
       <ul class="list">
         <li v-for="invitation in open" :key="invitation.id">
           <div class="grow">
             <strong v-if="invitation.name" lang="zh-CN">{{ invitation.name }}</strong>
-            <span v-else class="soft">{{ say(T.unnamed) }}</span>
+            <span v-else class="soft">{{ t(TEXTS.unnamed) }}</span>
             <p
-              >{{ say(ROLES[invitation.role as Role]) }} {{ say(formatBuildingList(invitation.buildings)) }} ·
-              {{ say(T.until) }}
-              {{ say(moment(invitation.expires_at)) }}</p
+              >{{ t(ROLES[invitation.role as Role]) }} {{ t(formatBuildingList(invitation.buildings)) }} ·
+              {{ t(TEXTS.until) }}
+              {{ t(moment(invitation.expires_at)) }}</p
             >
           </div>
           <button
@@ -194,7 +193,7 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
             :disabled="sending"
             @click="withdraw(invitation)"
             >{{
-              say(T.withdraw)
+              t(TEXTS.withdraw)
             }}</button
           >
         </li>
@@ -204,18 +203,18 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
     <div class="grid halves">
       <section v-for="{ role, people } in groups" :key="role" class="card job">
         <header
-          ><h2>{{ say(ROLES[role]) }}</h2><p>{{ say(JOBS[role]) }}</p></header
+          ><h2>{{ t(ROLES[role]) }}</h2><p>{{ t(JOBS[role]) }}</p></header
         >
-        <p v-if="role === 'supervisor' && offices.length > 0">{{ say(officeStaff(offices)) }}</p>
+        <p v-if="role === 'supervisor' && offices.length > 0">{{ t(officeStaff(offices)) }}</p>
         <ul v-if="people.length > 0" class="list">
           <li v-for="person in people" :key="person.account">
             <span class="tile good minor" lang="zh-CN" aria-hidden="true">{{ [...person.name][0] }}</span>
             <div class="grow">
               <strong lang="zh-CN">{{ person.name }}</strong> <small>{{ person.login }}</small>
-              <p v-if="person.property_staff">{{ say(T.property) }}</p>
+              <p v-if="person.property_staff">{{ t(TEXTS.property) }}</p>
               <template v-if="role === 'canvasser'">
-                <p v-if="person.buildings.length > 0">{{ say(formatBuildingList(person.buildings)) }}</p>
-                <div v-else class="complaint">{{ say(T.noBuildings) }}</div>
+                <p v-if="person.buildings.length > 0">{{ t(formatBuildingList(person.buildings)) }}</p>
+                <div v-else class="complaint">{{ t(TEXTS.noBuildings) }}</div>
               </template>
             </div>
             <button
@@ -224,7 +223,7 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
               class="small-button"
               @click="canvasserToAssign = person"
               >{{
-                say(T.assign)
+                t(TEXTS.assign)
               }}</button
             >
             <button
@@ -233,7 +232,7 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
               class="small-button"
               @click="manage(person, staff)"
               >{{
-                say(T.manage)
+                t(TEXTS.manage)
               }}</button
             >
             <button
@@ -242,7 +241,7 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
               class="small-button"
               @click="manage(person, staff)"
               >{{
-                say(T.stepDown)
+                t(TEXTS.stepDown)
               }}</button
             >
           </li>
@@ -250,8 +249,8 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
       </section>
     </div>
 
-    <FoldPart :title="say(T.barred)">
-      <p>{{ say(T.barredWhy) }}</p>
+    <FoldPart :title="t(TEXTS.barred)">
+      <p>{{ t(TEXTS.barredWhy) }}</p>
     </FoldPart>
 
     <InviteDialog

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** Manages one staff member: shows their phone number, resets their password or removes a role. */
 import { computed, ref, shallowRef } from 'vue';
-import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import type { Schema } from '../../base/query.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import LinkCard from '../parts/LinkCard.vue';
@@ -14,8 +14,7 @@ import { labelled, ROLES } from '../words.ts';
 import type { Grant } from '../screen.ts';
 import { resetWords } from './invitation-words.ts';
 import type { Colleague } from './staff.ts';
-import { T } from './words.ts';
-import { said } from '../../audit/said.ts';
+import { TEXTS } from './words.ts';
 
 const { community, assignments, mayViewPhone, revocableRoles, mayStepDown } = defineProps<{
   community: string;
@@ -77,7 +76,7 @@ const remove = ({ account, name, role, version }: Colleague): Promise<void> =>
     if (isSelf && !revocableRoles.includes(role)) return location.assign('/desk');
 
     const roleName = ROLES[role];
-    tell(said(`${name}不再是${roleName.zh}`, `${name} is no longer ${roleName.en}`));
+    tell(bilingual(`${name}不再是${roleName.zh}`, `${name} is no longer ${roleName.en}`));
     emit('done');
   });
 </script>
@@ -93,21 +92,21 @@ const remove = ({ account, name, role, version }: Colleague): Promise<void> =>
       @done="$emit('close')"
     />
     <template v-else>
-      <p>{{ say(labelled(T.login, person.login)) }}</p>
+      <p>{{ t(labelled(TEXTS.login, person.login)) }}</p>
       <template v-if="mayViewPhone && !isSelf && person.role !== 'property_company'">
-        <h3>{{ say(T.phone) }}</h3>
-        <p v-if="phone === null">{{ say(T.noPhone) }}</p>
+        <h3>{{ t(TEXTS.phone) }}</h3>
+        <p v-if="phone === null">{{ t(TEXTS.noPhone) }}</p>
         <p v-else-if="phone"><a :href="`tel:${phone}`">{{ phone }}</a></p>
-        <button v-else type="button" class="button" :disabled="sending" @click="revealPhone">{{ say(T.look) }}</button>
+        <button v-else type="button" class="button" :disabled="sending" @click="revealPhone">{{ t(TEXTS.look) }}</button>
       </template>
       <template v-if="!isSelf && assignments.every((assignment) => revocableRoles.includes(assignment.role))">
-        <h3>{{ say(T.forgot) }}</h3>
-        <p class="hint">{{ say(T.resetHint) }}</p>
-        <button type="button" class="button" :disabled="sending" @click="createResetLink">{{ say(T.reset) }}</button>
+        <h3>{{ t(TEXTS.forgot) }}</h3>
+        <p class="hint">{{ t(TEXTS.resetHint) }}</p>
+        <button type="button" class="button" :disabled="sending" @click="createResetLink">{{ t(TEXTS.reset) }}</button>
       </template>
       <template v-if="removable.length > 0">
-        <h3>{{ say(T.remove) }}</h3>
-        <p class="hint">{{ say(isSelf ? T.stepDownHint : T.removeHint) }}</p>
+        <h3>{{ t(TEXTS.remove) }}</h3>
+        <p class="hint">{{ t(isSelf ? TEXTS.stepDownHint : TEXTS.removeHint) }}</p>
         <button
           v-for="assignment in removable"
           :key="assignment.role"
@@ -116,7 +115,7 @@ const remove = ({ account, name, role, version }: Colleague): Promise<void> =>
           :disabled="sending"
           @click="remove(assignment)"
           >{{
-            say(labelled(T.remove, ROLES[assignment.role]))
+            t(labelled(TEXTS.remove, ROLES[assignment.role]))
           }}</button
         >
       </template>

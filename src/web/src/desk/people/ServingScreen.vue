@@ -5,11 +5,10 @@
  */
 import { UserCheck } from 'lucide';
 import { computed, reactive, ref } from 'vue';
-import { said } from '../../audit/said.ts';
-import { ask, asRefused } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
+import { asRefused, useQuery } from '../../base/query.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import VerdictCard from '../term/VerdictCard.vue';
@@ -17,12 +16,12 @@ import { tell } from '../told.ts';
 import { loadWork, rolesIn, usePlace } from '../work.ts';
 import { ROLES } from '../words.ts';
 import { formatBuildingList, readAppointedStaff, readStaff, type Colleague } from './staff.ts';
-import { JOBS, T } from './words.ts';
+import { JOBS, TEXTS } from './words.ts';
 import './people.css';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const context = usePlace();
-const staffQuery = ask(async () => {
+const staffQuery = useQuery(async () => {
   const [staff, serving] = await Promise.all([readStaff(community), readAppointedStaff(community, poll)]);
   const barred = new Set(staff.filter((person) => person.property_staff).map((person) => person.account));
   const appointed = new Set(serving.map((person) => `${person.account} ${person.role}`));
@@ -84,7 +83,7 @@ async function changeAll(people: readonly Colleague[], serve: boolean): Promise<
   if (changed.length === 0) return;
 
   const who = changed.map((person) => person.name).join(' ');
-  tell(serve ? said(`已指定：${who}`, `Appointed: ${who}`) : said(`不再指定：${who}`, `Removed: ${who}`), async () => {
+  tell(serve ? bilingual(`已指定：${who}`, `Appointed: ${who}`) : bilingual(`不再指定：${who}`, `Removed: ${who}`), async () => {
     for (const person of changed) await setAppointed(person, !serve);
     await staffQuery.again();
   });
@@ -95,24 +94,24 @@ const summary = computed(() => {
   const [tellers = 0, canvassers = 0] = roleGroups.value.map(
     ({ people }) => people.filter((person) => staffQuery.value?.appointed.has(keyOf(person))).length,
   );
-  const heading = said(
+  const heading = bilingual(
     `本次有 ${tellers} 位计票人、${canvassers} 位三长`,
     `Tellers: ${tellers} · Canvassers: ${canvassers}`,
   );
 
-  if (hasEnded.value) return { heading, note: T.counted, isWarning: false };
-  if (!mayAppoint.value) return { heading, note: T.chairNames, isWarning: false };
-  return { heading, note: tellers < 2 ? T.few : T.servingHint, isWarning: tellers < 2 };
+  if (hasEnded.value) return { heading, note: TEXTS.counted, isWarning: false };
+  if (!mayAppoint.value) return { heading, note: TEXTS.chairNames, isWarning: false };
+  return { heading, note: tellers < 2 ? TEXTS.few : TEXTS.servingHint, isWarning: tellers < 2 };
 });
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.serving) }}</h1>
+  <h1 class="unseen">{{ t(TEXTS.serving) }}</h1>
   <AskedPart v-slot="{ value: { barred, appointed } }" :asked="staffQuery">
     <VerdictCard
       :icon="UserCheck"
-      :heading="say(summary.heading)"
-      :note="say(summary.note)"
+      :heading="t(summary.heading)"
+      :note="t(summary.note)"
       :is-warning="summary.isWarning"
     >
       <button
@@ -122,16 +121,16 @@ const summary = computed(() => {
         :disabled="busy"
         @click="changeAll(unappointed, true)"
         >{{
-          say(T.all)
+          t(TEXTS.all)
         }}</button
       >
     </VerdictCard>
     <section v-for="{ role, people } in roleGroups" :key="role" class="card job">
       <header
-        ><h2>{{ say(ROLES[role]) }}</h2><p>{{ say(JOBS[role]) }}</p></header
+        ><h2>{{ t(ROLES[role]) }}</h2><p>{{ t(JOBS[role]) }}</p></header
       >
       <p v-if="people.length === 0" class="panel"
-        >{{ say(T.none) }} <RouterLink :to="linkTo('people', community)">{{ say(T.toPeople) }}</RouterLink></p
+        >{{ t(TEXTS.none) }} <RouterLink :to="linkTo('people', community)">{{ t(TEXTS.toPeople) }}</RouterLink></p
       >
       <ul class="list">
         <li v-for="person in people" :key="person.account">
@@ -144,19 +143,19 @@ const summary = computed(() => {
             />
             <span><strong lang="zh-CN">{{ person.name }}</strong> <small>{{ person.login }}</small></span>
           </label>
-          <span v-if="role === 'canvasser'" class="soft apart">{{ say(formatBuildingList(person.buildings)) }}</span>
-          <span v-if="barred.has(person.account)" class="complaint apart">{{ say(T.property) }}</span>
+          <span v-if="role === 'canvasser'" class="soft apart">{{ t(formatBuildingList(person.buildings)) }}</span>
+          <span v-if="barred.has(person.account)" class="complaint apart">{{ t(TEXTS.property) }}</span>
           <span v-if="errors.has(keyOf(person))" class="complaint apart" role="alert"
             >✗ {{ errors.get(keyOf(person)) }}</span
           >
         </li>
       </ul>
     </section>
-    <FoldPart :title="say(T.servingRule)">
-      <p>{{ say(T.servingWhy) }}</p>
+    <FoldPart :title="t(TEXTS.servingRule)">
+      <p>{{ t(TEXTS.servingWhy) }}</p>
     </FoldPart>
-    <FoldPart :title="say(T.barred)">
-      <p>{{ say(T.barredWhy) }}</p>
+    <FoldPart :title="t(TEXTS.barred)">
+      <p>{{ t(TEXTS.barredWhy) }}</p>
     </FoldPart>
   </AskedPart>
 </template>

@@ -1,18 +1,18 @@
-import { said } from '../../audit/said.ts';
+import { bilingual } from '../../i18n/text.ts';
 import type { Screen } from '../screen.ts';
 
 export const SCREENS: readonly Screen[] = [
   {
     path: 'people',
     of: 'community',
-    name: said('人员与分工', 'People'),
+    name: bilingual('人员与分工', 'People'),
     roles: ['chair', 'member', 'supervisor', 'teller', 'auditor', 'operator'],
     load: () => import('./PeopleScreen.vue'),
   },
   {
     path: 'staff',
     of: 'poll',
-    name: said('计票和上门人员', 'Tellers and canvassers'),
+    name: bilingual('计票和上门人员', 'Tellers and canvassers'),
     roles: ['chair', 'member', 'supervisor', 'teller', 'auditor'],
     load: () => import('./ServingScreen.vue'),
   },

@@ -1,7 +1,7 @@
 /** Loads a community's staff and manages their roles and building assignments. */
-import type { Said } from '../../audit/said.ts';
-import type { RowOf, Schema } from '../../base/asked.ts';
+import type { RowOf, Schema } from '../../base/query.ts';
 import { toBuildingKey } from '../../base/spelling.ts';
+import type { Bilingual } from '../../i18n/text.ts';
 import { api, read, readVersion } from '../client.ts';
 import type { Grant, Role } from '../screen.ts';
 import { learnWhoIAm } from '../session.ts';
@@ -89,7 +89,7 @@ export const unassigned = (
 /** Shortens a numbered building's name to its number, and leaves other names unchanged. */
 const toShortName = (name: string): string =>
   /^[0-9a-z]+$/.test(toBuildingKey(name)) ? toBuildingKey(name).toUpperCase() : name.trim();
-export const formatBuildingList = (names: readonly string[]): Said =>
+export const formatBuildingList = (names: readonly string[]): Bilingual =>
   listed(names.map((name) => nameBuilding(toShortName(name))));
 
 /** Assigns buildings to a canvasser and returns the assignment's new version. */

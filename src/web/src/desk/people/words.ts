@@ -1,143 +1,143 @@
-import { said, type Said } from '../../audit/said.ts';
 import { withTitles } from '../../base/titles.ts';
+import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import type { Grant } from '../screen.ts';
 
 /** A short description of each role. */
-export const JOBS: Readonly<Record<Exclude<Grant, 'operator'>, Said>> = {
-  chair: said('主持表决，公布每一步，安排人员。', 'Runs the poll, publishes each stage and appoints the other staff.'),
-  member: said(
+export const JOBS: Readonly<Record<Exclude<Grant, 'operator'>, Bilingual>> = {
+  chair: bilingual('主持表决，公布每一步，安排人员。', 'Runs the poll, publishes each stage and appoints the other staff.'),
+  member: bilingual(
     '一起准备：核对名册、审查报名、答复异议。',
     'Checks the roll, reviews nominations and answers objections.',
   ),
-  supervisor: said(
+  supervisor: bilingual(
     '街道或社区的人，看着每一步是否合规。',
     'Someone from the subdistrict office or residents’ committee who checks that each step follows the rules.',
   ),
-  teller: said(
+  teller: bilingual(
     '管纸质选票：发出、收回、清点，兼监票；至少两人。',
     'Issues, receives and counts paper ballots. At least two are needed.',
   ),
-  canvasser: said(
+  canvasser: bilingual(
     '网格长、楼栋长或单元长。上门送投票通知单，只看得到自己的楼栋。',
     'Delivers slips door to door and sees only their own buildings.',
   ),
-  auditor: said('事后检查，看不到个人信息。', 'Audits the poll afterwards, without access to personal data.'),
-  property_company: said(
+  auditor: bilingual('事后检查，看不到个人信息。', 'Audits the poll afterwards, without access to personal data.'),
+  property_company: bilingual(
     '只看得到议事厅里交给物业的问题，并且答复；看不到名册。',
     'Sees and answers only the issues assigned to the property company. Cannot see the roll.',
   ),
 };
 
-export const T = {
-  heading: said('人员与分工', 'People'),
-  invite: said('邀请人员', 'Invite somebody'),
-  unassigned: said('还没有三长负责的楼栋：', 'Buildings without a canvasser: '),
-  allAssigned: said('每栋楼都有三长负责。', 'Each building has a canvasser.'),
-  property: said(
+export const TEXTS = {
+  heading: bilingual('人员与分工', 'People'),
+  invite: bilingual('邀请人员', 'Invite somebody'),
+  unassigned: bilingual('还没有三长负责的楼栋：', 'Buildings without a canvasser: '),
+  allAssigned: bilingual('每栋楼都有三长负责。', 'Each building has a canvasser.'),
+  property: bilingual(
     '物业公司或投标单位的人，不能做计票人和三长',
     'Works for the property company or a bidder, so cannot be a teller or canvasser',
   ),
-  manage: said('电话、密码…', 'Phone, password…'),
-  assign: said('分配楼栋', 'Assign buildings'),
-  noBuildings: said('还没有分配楼栋，什么也看不到', 'No access until buildings are assigned'),
-  barred: said('谁不能做计票人和三长？', 'Who cannot be a teller or canvasser?'),
+  manage: bilingual('电话、密码…', 'Phone, password…'),
+  assign: bilingual('分配楼栋', 'Assign buildings'),
+  noBuildings: bilingual('还没有分配楼栋，什么也看不到', 'No access until buildings are assigned'),
+  barred: bilingual('谁不能做计票人和三长？', 'Who cannot be a teller or canvasser?'),
   barredWhy: withTitles(({ chair, member }) =>
-    said(
+    bilingual(
       `候选人、物业公司和投标单位的人：结果和他们有关，经手选票会让大家不信。系统会拦住。${chair.zh}和${member.zh}要参选，先请${chair.zh}撤销身份。`,
       `Candidates and anyone who works for the property company or a bidder cannot be appointed, because they have a stake in the result. A ${chair.en} or member who wants to stand must give up that role first.`,
     ),
   ),
 
-  invitations: said('发出去、还没有人用的邀请', 'Pending invitations'),
-  until: said('有效到', 'expires'),
-  withdraw: said('撤回', 'Withdraw'),
-  withdrawn: said('邀请已经撤回，那个链接不能用了', 'Invitation withdrawn. The link no longer works'),
+  invitations: bilingual('发出去、还没有人用的邀请', 'Pending invitations'),
+  until: bilingual('有效到', 'expires'),
+  withdraw: bilingual('撤回', 'Withdraw'),
+  withdrawn: bilingual('邀请已经撤回，那个链接不能用了', 'Invitation withdrawn. The link no longer works'),
 
-  unnamed: said('没有写姓名', 'no name given'),
+  unnamed: bilingual('没有写姓名', 'no name given'),
   noChair: withTitles(({ chair }) =>
-    said(
+    bilingual(
       `这个小区还没有${chair.zh}。请邀请一位；如果就是您自己，不用发邀请。`,
       `This community has no ${chair.en} yet. Invite one, or take the role yourself.`,
     ),
   ),
   secretary: withTitles(({ chair }) =>
-    said(
+    bilingual(
       `替${chair.zh}办每一步的秘书、经办人，也选这个身份。`,
       `Also choose this role for a secretary who acts for the ${chair.en}.`,
     ),
   ),
-  iAmChair: withTitles(({ chair }) => said(`我就是${chair.zh}`, `I am the ${chair.en}`)),
+  iAmChair: withTitles(({ chair }) => bilingual(`我就是${chair.zh}`, `I am the ${chair.en}`)),
   nowChair: withTitles(({ chair }) =>
-    said(`您现在是这个小区的${chair.zh}`, `You are now the ${chair.en} of this community`),
+    bilingual(`您现在是这个小区的${chair.zh}`, `You are now the ${chair.en} of this community`),
   ),
 
-  names: said('邀请谁？', 'Who are you inviting?'),
-  namesHint: said(
+  names: bilingual('邀请谁？', 'Who are you inviting?'),
+  namesHint: bilingual(
     '写姓名，一行一位，每人得到一个链接。可以不写。',
     'Optional. Enter one name per line. Each person gets their own link.',
   ),
-  whereLater: said('楼栋等他们加入以后，再逐个分配。', 'You can assign buildings once they have joined.'),
-  next: said('下一位', 'Next person'),
-  role: said('邀请来做什么？', 'What will they do?'),
-  where: said('负责哪几栋？', 'Which buildings?'),
-  whereHint: said('以后可以改。', 'You can change this later.'),
-  isProperty: said('是物业公司或投标单位的人', 'They work for the property company or a bidder'),
-  make: said('生成邀请链接', 'Create link'),
-  linkReady: said('邀请链接', 'Invitation link'),
+  whereLater: bilingual('楼栋等他们加入以后，再逐个分配。', 'You can assign buildings once they have joined.'),
+  next: bilingual('下一位', 'Next person'),
+  role: bilingual('邀请来做什么？', 'What will they do?'),
+  where: bilingual('负责哪几栋？', 'Which buildings?'),
+  whereHint: bilingual('以后可以改。', 'You can change this later.'),
+  isProperty: bilingual('是物业公司或投标单位的人', 'They work for the property company or a bidder'),
+  make: bilingual('生成邀请链接', 'Create link'),
+  linkReady: bilingual('邀请链接', 'Invitation link'),
 
-  alone: said('没有人', 'none'),
-  noRoll: said('名册导入以后才能分配楼栋。', 'Buildings can be assigned once the roll is imported.'),
-  saved: said('楼栋分配好了', 'Buildings assigned'),
-  stale: said(
+  alone: bilingual('没有人', 'none'),
+  noRoll: bilingual('名册导入以后才能分配楼栋。', 'Buildings can be assigned once the roll is imported.'),
+  saved: bilingual('楼栋分配好了', 'Buildings assigned'),
+  stale: bilingual(
     '这个人的楼栋刚刚在别处改过。下面标出了现在的分配，您勾选的还在；再保存一次，就以您的为准。',
     'Someone else just changed this assignment. Save again to replace it with your selection.',
   ),
-  now: said('现在是：', 'Currently assigned: '),
+  now: bilingual('现在是：', 'Currently assigned: '),
 
-  login: said('登录名', 'Login'),
-  phone: said('手机号', 'Mobile phone'),
-  look: said('看手机号（会留下记录）', 'Show the phone number (this is logged)'),
-  noPhone: said('没有登记手机号。', 'No phone number on record.'),
-  forgot: said('忘记密码了？', 'Forgotten password?'),
-  reset: said('生成设新密码的链接', 'Create a password reset link'),
-  resetHint: said(
+  login: bilingual('登录名', 'Login'),
+  phone: bilingual('手机号', 'Mobile phone'),
+  look: bilingual('看手机号（会留下记录）', 'Show the phone number (this is logged)'),
+  noPhone: bilingual('没有登记手机号。', 'No phone number on record.'),
+  forgot: bilingual('忘记密码了？', 'Forgotten password?'),
+  reset: bilingual('生成设新密码的链接', 'Create a password reset link'),
+  resetHint: bilingual(
     '旧密码在新密码设好以前还能用。正在办表决的，请另一位同事看着他设密码，再登录确认；否则他和您只算一个人。',
     'The old password works until the new one is set. During a poll, ask another colleague to watch them choose it, and then to sign in and confirm. Otherwise you and they count as one person.',
   ),
-  remove: said('撤销身份', 'Remove a role'),
-  removeHint: said(
+  remove: bilingual('撤销身份', 'Remove a role'),
+  removeHint: bilingual(
     '马上生效：这个人看不到这个小区的内容了。做过的事都留在记录里。要恢复，请重新邀请。',
     'They will lose access to this community immediately. Their past actions stay in the log. To restore access, invite them again.',
   ),
-  stepDown: withTitles(({ chair }) => said(`不再当${chair.zh}`, 'Step down')),
-  stepDownHint: said(
+  stepDown: withTitles(({ chair }) => bilingual(`不再当${chair.zh}`, 'Step down')),
+  stepDownHint: bilingual(
     '这是您本人。马上生效，自己不能恢复；没有别的身份的，就不能再进入这个小区的工作台。',
     'This is you. It takes effect immediately and you cannot undo it. Without another role you can no longer open this community’s staff console.',
   ),
 
-  serving: said('计票和上门人员', 'Tellers and canvassers'),
-  servingWhy: said(
+  serving: bilingual('计票和上门人员', 'Tellers and canvassers'),
+  servingWhy: bilingual(
     '每次表决单独指定。没有指定的人，这次不能发放、收回、清点选票，也不能送纸质选票；指定过任何人以后，也不能确认业主身份。指定过三长以后，没有指定的三长也不能再送通知单；计票人也一样。',
     'Tellers and canvassers are appointed for each poll. Only those appointed can issue, receive or count paper ballots. Once anyone is appointed, only appointed staff can confirm owners’ identities. Once a canvasser is appointed, other canvassers cannot deliver slips. The same applies to tellers.',
   ),
-  all: said('全部指定', 'Appoint all'),
-  few: said(
+  all: bilingual('全部指定', 'Appoint all'),
+  few: bilingual(
     '计票要两个人分别录入，请至少指定两名计票人。',
     'Appoint at least two tellers, because two people must count independently.',
   ),
-  none: said('这个小区还没有这样的人。请先邀请。', 'Nobody has this role yet.'),
-  toPeople: said('去邀请人员', 'Invite somebody first'),
-  counted: said('已经计票，人员不能再改。', 'Staff cannot be changed after the count.'),
+  none: bilingual('这个小区还没有这样的人。请先邀请。', 'Nobody has this role yet.'),
+  toPeople: bilingual('去邀请人员', 'Invite somebody first'),
+  counted: bilingual('已经计票，人员不能再改。', 'Staff cannot be changed after the count.'),
   chairNames: withTitles(({ chair }) =>
-    said(`由${chair.zh}指定。`, `The ${chair.en} appoints tellers and canvassers.`),
+    bilingual(`由${chair.zh}指定。`, `The ${chair.en} appoints tellers and canvassers.`),
   ),
-  otherRoles: said('其他身份…', 'Other roles…'),
-  servingRule: said('没有指定的人，这次不能做什么？', 'Which tasks need an appointment?'),
-  servingHint: said(
+  otherRoles: bilingual('其他身份…', 'Other roles…'),
+  servingRule: bilingual('没有指定的人，这次不能做什么？', 'Which tasks need an appointment?'),
+  servingHint: bilingual(
     '光有账号不够，要在这里选进这次表决。上一次表决的人可能已经带过来，请核对。',
     'Select the people for this poll, even if they already have accounts. Some may have been carried over from the last poll, so check the list.',
   ),
-  nobodyJoined: said('还没有人加入', 'Nobody has joined yet'),
-  missingRoles: said('还没有工作台账号的', 'Roles still to fill'),
-  allRoles: said('办表决要用的身份都有人了。', 'All roles needed for a poll are filled.'),
-} satisfies Record<string, Said>;
+  nobodyJoined: bilingual('还没有人加入', 'Nobody has joined yet'),
+  missingRoles: bilingual('还没有工作台账号的', 'Roles still to fill'),
+  allRoles: bilingual('办表决要用的身份都有人了。', 'All roles needed for a poll are filled.'),
+} satisfies Record<string, Bilingual>;

@@ -3,13 +3,13 @@
 import { PenLine } from 'lucide';
 import { computed } from 'vue';
 import { useRouter } from 'vue-router';
-import { ask } from '../../base/asked.ts';
 import { day } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import PetitionProgress from '../../base/parts/PetitionProgress.vue';
 import TakenDownNote from '../../base/parts/TakenDownNote.vue';
 import { STATES, TITLES, type Petition } from '../../base/petition.ts';
+import { useQuery } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { startPollWithText } from '../issues/follow-up.ts';
 import { linkTo } from '../link.ts';
@@ -18,11 +18,11 @@ import VerdictCard from '../term/VerdictCard.vue';
 import { isInGroup, tasksOf, usePlace, type Task } from '../work.ts';
 import './petitions.css';
 import SignatureTable from './SignatureTable.vue';
-import { citePetition, POLL_TITLE, T } from './words.ts';
+import { citePetition, POLL_TITLE, TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const context = usePlace();
-const petitionsQuery = ask(() =>
+const petitionsQuery = useQuery(() =>
   read(api.GET('/api/v1/communities/{community}/petitions', { params: { path: { community } } })),
 );
 const router = useRouter();
@@ -47,23 +47,23 @@ function callAssembly(petition: Petition): void {
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.heading) }}</h1>
+  <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
   <AskedPart v-slot="{ value: { items, may_read_names } }" :asked="petitionsQuery">
     <VerdictCard
       :icon="PenLine"
-      :heading="say(may_read_names ? T.countAll(items.length, handedInCount) : T.countHandedIn(handedInCount))"
-      :note="say(may_read_names ? T.forSupervisor : T.forCommittee)"
+      :heading="t(may_read_names ? TEXTS.countAll(items.length, handedInCount) : TEXTS.countHandedIn(handedInCount))"
+      :note="t(may_read_names ? TEXTS.forSupervisor : TEXTS.forCommittee)"
     />
     <section v-for="(petition, index) in items" :key="petition.id" class="card petition">
       <header>
         <h2
-          >{{ say(TITLES[petition.kind]) }}
-          <span class="tag" :class="{ warn: petition.handed_in_at }">{{ say(STATES[petition.state]) }}</span></h2
+          >{{ t(TITLES[petition.kind]) }}
+          <span class="tag" :class="{ warn: petition.handed_in_at }">{{ t(STATES[petition.state]) }}</span></h2
         >
         <p class="grow">
-          {{ say(day(petition.opened_at)) }} {{ say(T.openedOn)
+          {{ t(day(petition.opened_at)) }} {{ t(TEXTS.openedOn)
           }}<template v-if="petition.handed_in_at">
-            · {{ say(day(petition.handed_in_at)) }} {{ say(T.handedIn) }}</template
+            · {{ t(day(petition.handed_in_at)) }} {{ t(TEXTS.handedIn) }}</template
           >
         </p>
         <RouterLink
@@ -71,7 +71,7 @@ function callAssembly(petition: Petition): void {
           class="button"
           :to="linkTo(may_read_names ? 'items' : '', community, findPoll(petition))"
           >{{
-            say(may_read_names ? T.toQuestions : T.toPoll)
+            t(may_read_names ? TEXTS.toQuestions : TEXTS.toPoll)
           }}</RouterLink
         >
         <template v-else-if="!may_read_names && isInGroup(context.community.value)">
@@ -81,7 +81,7 @@ function callAssembly(petition: Petition): void {
             :class="{ main: index === 0 }"
             :to="linkTo('', community, petition.cancelled_poll)"
             >{{
-              say(T.toCancelled)
+              t(TEXTS.toCancelled)
             }}</RouterLink
           >
           <button
@@ -91,7 +91,7 @@ function callAssembly(petition: Petition): void {
             :class="{ main: index === 0 }"
             @click="callAssembly(petition)"
             >{{
-              say(T.callAssembly)
+              t(TEXTS.callAssembly)
             }}</button
           >
           <RouterLink
@@ -100,15 +100,15 @@ function callAssembly(petition: Petition): void {
             :class="{ main: index === 0 }"
             :to="linkTo('term', community)"
             >{{
-              say(T.toRecall)
+              t(TEXTS.toRecall)
             }}</RouterLink
           >
-          <RouterLink v-else class="button" :to="linkTo('polls/new', community)">{{ say(T.newPoll) }}</RouterLink>
+          <RouterLink v-else class="button" :to="linkTo('polls/new', community)">{{ t(TEXTS.newPoll) }}</RouterLink>
         </template>
       </header>
       <p v-for="task in findTasks(petition)" :key="task.key" class="panel warn"
-        ><b>{{ say(task.hint) }}</b
-        ><template v-for="detail in task.details" :key="detail.en"><br />{{ say(detail) }}</template></p
+        ><b>{{ t(task.hint) }}</b
+        ><template v-for="detail in task.details" :key="detail.en"><br />{{ t(detail) }}</template></p
       >
       <p v-if="petition.text" class="panel demand" lang="zh-CN">{{ petition.text }}</p>
       <TakenDownNote :mark="petition.taken_down" />
@@ -125,12 +125,12 @@ function callAssembly(petition: Petition): void {
           v-if="petition.area_is_rounded && !petition.area_is_withheld"
           class="soft small"
           >{{
-            say(T.areaRounded)
+            t(TEXTS.areaRounded)
           }}</p
         ></div
       >
       <p v-if="may_read_names && petition.handed_in_at"
-        ><b>{{ say(petition.kind === 'first_meeting' ? T.superviseGroup : T.superviseMeeting) }}</b></p
+        ><b>{{ t(petition.kind === 'first_meeting' ? TEXTS.superviseGroup : TEXTS.superviseMeeting) }}</b></p
       >
       <SignatureTable v-if="may_read_names" :community="community" :petition="petition.id" />
     </section>

@@ -3,7 +3,6 @@
 import { shallowRef } from 'vue';
 import { area, moment, room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import {
   describeRollCheck,
   DIGEST_LABEL,
@@ -15,9 +14,10 @@ import {
   type PetitionDetails,
 } from '../../base/petition.ts';
 import { saveBytes } from '../../base/save.ts';
+import { t } from '../../i18n/index.ts';
 import PrintButton from '../board/PrintButton.vue';
 import { api, download, read } from '../client.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community, petition } = defineProps<{ community: string; petition: string }>();
 const details = shallowRef<PetitionDetails>();
@@ -41,18 +41,18 @@ const saveCsv = (csv: string): void => saveBytes(new Blob([csv], { type: 'text/c
 
 <template>
   <div v-if="!details" class="actions">
-    <button type="button" class="button" :disabled="sending" @click="send(load)">{{ say(T.readNames) }}</button>
-    <span class="soft">{{ say(T.readNamesNote) }}</span>
+    <button type="button" class="button" :disabled="sending" @click="send(load)">{{ t(TEXTS.readNames) }}</button>
+    <span class="soft">{{ t(TEXTS.readNamesNote) }}</span>
     <span v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</span>
   </div>
   <template v-else>
     <p v-if="details.check" class="panel" :class="details.check.reached ? 'good' : 'warn'">{{
-      say(describeRollCheck(details.check, details.petition))
+      t(describeRollCheck(details.check, details.petition))
     }}</p>
     <div class="actions">
-      <PrintButton :path="`/api/v1/communities/${community}/petitions/${petition}/table`" :name="say(T.printTable)" />
+      <PrintButton :path="`/api/v1/communities/${community}/petitions/${petition}/table`" :name="t(TEXTS.printTable)" />
       <button v-if="details.csv" type="button" class="button" @click="saveCsv(details.csv)">{{
-        say(T.saveCsv)
+        t(TEXTS.saveCsv)
       }}</button>
       <button
         v-if="details.has_evidence"
@@ -61,25 +61,25 @@ const saveCsv = (csv: string): void => saveBytes(new Blob([csv], { type: 'text/c
         :disabled="sending"
         @click="send(saveEvidence)"
         >{{
-          say(EVIDENCE.save)
+          t(EVIDENCE.save)
         }}</button
       >
       <span v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</span>
     </div>
     <p v-if="details.has_evidence" class="soft"
-      >{{ say(EVIDENCE.note) }} <a href="/verify" target="_blank" rel="noopener">{{ say(EVIDENCE.open) }}</a></p
+      >{{ t(EVIDENCE.note) }} <a href="/verify" target="_blank" rel="noopener">{{ t(EVIDENCE.open) }}</a></p
     >
-    <p v-if="details.signatures.some(({ way }) => way !== 'phone')">{{ say(T.enteredByInitiator) }}</p>
+    <p v-if="details.signatures.some(({ way }) => way !== 'phone')">{{ t(TEXTS.enteredByInitiator) }}</p>
     <p
       v-if="details.signatures.some((signature) => signature.from_changed_number || signature.entered_again)"
       class="panel warn"
       >{{
-        say(T.marksNote)
+        t(TEXTS.marksNote)
       }}</p
     >
     <p v-if="details.doubtful_withdrawals.length > 0" class="panel warn"
-      >{{ say(T.doubtfulWithdrawals) }}{{
-        details.doubtful_withdrawals.map(({ unit, name }) => `${say(room(unit))} ${name}`).join(' · ')
+      >{{ t(TEXTS.doubtfulWithdrawals) }}{{
+        details.doubtful_withdrawals.map(({ unit, name }) => `${t(room(unit))} ${name}`).join(' · ')
       }}</p
     >
     <div class="scroll">
@@ -87,33 +87,33 @@ const saveCsv = (csv: string): void => saveBytes(new Blob([csv], { type: 'text/c
         <thead>
           <tr
             ><th
-              v-for="heading in [T.unit, T.name, T.area, T.signingMethod, T.signedAt, T.checkColumn]"
+              v-for="heading in [TEXTS.unit, TEXTS.name, TEXTS.area, TEXTS.signingMethod, TEXTS.signedAt, TEXTS.checkColumn]"
               :key="heading.en"
               >{{
-                say(heading)
+                t(heading)
               }}</th
             ></tr
           >
         </thead>
         <tbody>
           <tr v-for="signature in details.signatures" :key="signature.id">
-            <td>{{ signature.units.map((unit) => say(room(unit))).join(' · ') }}</td>
+            <td>{{ signature.units.map((unit) => t(room(unit))).join(' · ') }}</td>
             <td lang="zh-CN">{{ signature.name }}</td>
-            <td>{{ say(area(signature.area)) }}</td>
+            <td>{{ t(area(signature.area)) }}</td>
             <td>
-              {{ say(describeChannel(signature)) }}
-              <span v-if="signature.from_changed_number" class="tag warn">{{ say(T.changedNumber) }}</span>
-              <span v-else-if="signature.entered_again" class="tag warn">{{ say(ENTERED_AGAIN) }}</span>
+              {{ t(describeChannel(signature)) }}
+              <span v-if="signature.from_changed_number" class="tag warn">{{ t(TEXTS.changedNumber) }}</span>
+              <span v-else-if="signature.entered_again" class="tag warn">{{ t(ENTERED_AGAIN) }}</span>
             </td>
-            <td>{{ say(moment(signature.at)) }}</td>
-            <td v-if="details.petition.has_roll || signature.on_roll">{{ say(T.onRoll) }}</td>
-            <td v-else><span class="tag warn">{{ say(details.check ? T.notOnRoll : UNCHECKED) }}</span></td>
+            <td>{{ t(moment(signature.at)) }}</td>
+            <td v-if="details.petition.has_roll || signature.on_roll">{{ t(TEXTS.onRoll) }}</td>
+            <td v-else><span class="tag warn">{{ t(details.check ? TEXTS.notOnRoll : UNCHECKED) }}</span></td>
           </tr>
         </tbody>
       </table>
     </div>
     <p v-if="details.petition.digest" class="soft"
-      >{{ say(DIGEST_LABEL) }} <code>{{ details.petition.digest }}</code></p
+      >{{ t(DIGEST_LABEL) }} <code>{{ details.petition.digest }}</code></p
     >
   </template>
 </template>

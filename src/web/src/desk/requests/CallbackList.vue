@@ -1,39 +1,38 @@
 <script setup lang="ts">
 /** Shows the callback numbers left by an owner who is away, with instructions for staff. Viewing them is logged. */
 import { shallowRef } from 'vue';
-import { said, type Said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import type { Schema } from '../../base/query.ts';
 import { withTitles } from '../../base/titles.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 
 type Callback = Schema<'RequestCallback'>;
 
 const { community, poll, request } = defineProps<{ community: string; poll: string; request: string }>();
 
-const T = {
-  show: said('看电话', 'Show the number'),
+const TEXTS = {
+  show: bilingual('看电话', 'Show the number'),
   check: withTitles(({ chair }) =>
-    said(
+    bilingual(
       `电话谁都能填，要由${chair.zh}先核对：打名册上的号码；打不通，再打留下的电话，用视频看身份证和房产证。其他人请等${chair.zh}核对好再办。`,
       `Anyone can leave a phone number, so wait for the ${chair.en} to verify the request. They should call the number on the roll. If that fails, they should call this number and check the ID card and title deed by video.`,
     ),
   ),
 };
-const STEPS: Readonly<Partial<Record<Callback['way'], Said>>> = {
+const STEPS: Readonly<Partial<Record<Callback['way'], Bilingual>>> = {
   sms: withTitles(({ chair }) =>
-    said(
+    bilingual(
       `问清名册上原来的号码还在用，再由${chair.zh}用短信发通知单；新换的号码收不到。`,
       `If the phone number on the roll still works, the ${chair.en} can send the slip by SMS. It cannot be sent to a new number.`,
     ),
   ),
-  post: said(
+  post: bilingual(
     '问清地址。计票人发一张纸质选票，连信封寄出；寄回来照常收票。',
     'Ask for the address. A teller then mails a paper ballot with its envelope, and records it as usual when it comes back.',
   ),
-  proxy: said(
+  proxy: bilingual(
     '把空白委托书发给业主。代理人带来原件，登记委托以后发纸质选票。',
     'Send the blank proxy form. When the proxy brings the original, record it and issue a paper ballot.',
   ),
@@ -51,14 +50,14 @@ const show = (): Promise<void> =>
 </script>
 
 <template>
-  <p>{{ say(T.check) }}</p>
+  <p>{{ t(TEXTS.check) }}</p>
   <div v-if="callbacks" class="panel" role="status">
     <p v-for="{ phone, way } in callbacks" :key="phone">
-      <a :href="`tel:${phone}`">{{ phone }}</a> {{ say(STEPS[way] ?? T.check) }}
+      <a :href="`tel:${phone}`">{{ phone }}</a> {{ t(STEPS[way] ?? TEXTS.check) }}
     </p>
   </div>
   <p v-else>
-    <button type="button" class="small-button" :disabled="sending" @click="show">{{ say(T.show) }}</button>
+    <button type="button" class="small-button" :disabled="sending" @click="show">{{ t(TEXTS.show) }}</button>
   </p>
   <FormProblem :problem="problem" />
 </template>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** Shows which trustees still have to sign or decrypt, with reminders that the chair can send. */
 import { computed } from 'vue';
-import { ask, type Schema } from '../../base/asked.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
 import { api, read } from '../client.ts';
 import TrusteesPart from '../opening/TrusteesPart.vue';
 import { rolesIn, usePlace } from '../work.ts';
@@ -11,7 +11,7 @@ const { community, count } = defineProps<{ community: string; count: Schema<'Cou
 defineEmits<{ changed: [] }>();
 const context = usePlace();
 const isChair = computed(() => rolesIn(context.community.value).includes('chair'));
-const trustees = ask(() =>
+const trustees = useQuery(() =>
   read(
     api.GET('/api/v1/communities/{community}/polls/{poll}/trustees', {
       params: { path: { community, poll: count.poll } },

@@ -2,13 +2,13 @@
 /** Shows the progress of the count, and then the result with its printouts, record and next step. */
 import { Download, RefreshCw } from 'lucide';
 import { computed } from 'vue';
-import { ask } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import { useQuery } from '../../base/query.ts';
 import { saveBytes } from '../../base/save.ts';
+import { t } from '../../i18n/index.ts';
 import { listCurrentItems } from '../../public/result/current.ts';
 import { tiedElection } from '../../public/result/lot.ts';
 import ResultView from '../../public/result/ResultView.vue';
@@ -20,25 +20,25 @@ import GroupPostButton from '../parts/GroupPostButton.vue';
 import PageActions from '../parts/PageActions.vue';
 import SecrecyNote from '../parts/SecrecyNote.vue';
 import SheetButton from '../parts/SheetButton.vue';
-import { mayOpen } from '../road/access.ts';
-import { writePollPost } from '../road/post.ts';
-import { isCounted, readProgress } from '../road/progress.ts';
-import StepButton from '../road/StepButton.vue';
+import { mayOpen } from '../timeline/access.ts';
+import { writePollPost } from '../timeline/post.ts';
+import { isCounted, readProgress } from '../timeline/progress.ts';
+import StepButton from '../timeline/StepButton.vue';
 import RulingsFrame from '../rulings/RulingsFrame.vue';
 import { tell } from '../told.ts';
-import { W } from '../words.ts';
+import { DESK_TEXTS } from '../words.ts';
 import { loadWork, rolesIn, usePlace } from '../work.ts';
 import CountTrustees from './CountTrustees.vue';
 import { readResult } from './result.ts';
 import RoundLink from './RoundLink.vue';
 import RunOffPart from './RunOffPart.vue';
 import TiePart from './TiePart.vue';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
-const resultQuery = ask(async () => {
+const resultQuery = useQuery(async () => {
   const progress = await readProgress(community, poll);
-  const { state } = progress.road;
+  const { state } = progress.timeline;
   const count =
     state === 'closed'
       ? await read(api.GET('/api/v1/public/polls/{poll}/count', { params: { path: { poll } } }))
@@ -62,7 +62,7 @@ const resultLines = computed(() => {
 });
 
 const mayPublish = computed(() => {
-  const next = resultQuery.value?.progress.road.next;
+  const next = resultQuery.value?.progress.timeline.next;
   return (
     roles.value.includes('chair') &&
     next?.action === 'publish_result' &&
@@ -78,43 +78,43 @@ const { sending, problem, send } = useForm();
 const saveRecord = (): Promise<void> =>
   send(async () => {
     saveBytes(await download(recordPath), 'record.zip');
-    tell(T.recordIs);
+    tell(TEXTS.recordIs);
   });
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.result) }}</h1>
-  <RulingsFrame :community="community" :poll="poll" :state="resultQuery.value?.progress.road.state" @changed="refresh">
+  <h1 class="unseen">{{ t(TEXTS.result) }}</h1>
+  <RulingsFrame :community="community" :poll="poll" :state="resultQuery.value?.progress.timeline.state" @changed="refresh">
     <!-- The operator comes here to confirm an order, but may read only the public result. -->
     <p v-if="resultQuery.problem?.status === 403"
-      ><a class="button" :href="`/p/${poll}#/result`">{{ say(T.publicResult) }}</a></p
+      ><a class="button" :href="`/p/${poll}#/result`">{{ t(TEXTS.publicResult) }}</a></p
     >
     <AskedPart v-else v-slot="{ value: { progress, count, counted } }" :asked="resultQuery">
       <template v-if="counted">
         <PageActions>
-          <SheetButton :community="community" :poll="poll" sheet="summary" :name="say(T.sheet)" />
+          <SheetButton :community="community" :poll="poll" sheet="summary" :name="t(TEXTS.sheet)" />
           <SheetButton
-            v-if="progress.road.state !== 'counted'"
+            v-if="progress.timeline.state !== 'counted'"
             :community="community"
             :poll="poll"
             sheet="poster"
-            :name="say(T.poster)"
+            :name="t(TEXTS.poster)"
           />
           <GroupPostButton :post="writePollPost(progress, { results: resultLines })" />
           <a
-            v-if="!hasEnded(progress.road.state)"
+            v-if="!hasEnded(progress.timeline.state)"
             class="button"
             :href="recordPath"
             download="record.zip"
-            @click="tell(T.recordIs)"
-            ><AppIcon :icon="Download" />{{ say(T.record) }}</a
+            @click="tell(TEXTS.recordIs)"
+            ><AppIcon :icon="Download" />{{ t(TEXTS.record) }}</a
           >
           <button v-else type="button" class="button" :disabled="sending" @click="saveRecord"
-            ><AppIcon :icon="Download" />{{ say(T.record) }}</button
+            ><AppIcon :icon="Download" />{{ t(TEXTS.record) }}</button
           >
           <StepButton v-if="mayPublish" :progress="progress" main @done="refresh" />
-          <RouterLink v-else-if="progress.road.next" class="button" :to="linkTo('', community, poll)">{{
-            say(T.next)
+          <RouterLink v-else-if="progress.timeline.next" class="button" :to="linkTo('', community, poll)">{{
+            t(TEXTS.next)
           }}</RouterLink>
         </PageActions>
         <FormProblem :problem="problem" />
@@ -126,8 +126,8 @@ const saveRecord = (): Promise<void> =>
         >
           <template #urgent>
             <RoundLink :poll="progress.poll" />
-            <p v-if="counted.result.annulled.length > 0 && progress.road.can_repeat && roles.includes('chair')"
-              ><RouterLink class="button main" :to="linkTo('', community, poll)">{{ say(T.toRepeat) }}</RouterLink></p
+            <p v-if="counted.result.annulled.length > 0 && progress.timeline.can_repeat && roles.includes('chair')"
+              ><RouterLink class="button main" :to="linkTo('', community, poll)">{{ t(TEXTS.toRepeat) }}</RouterLink></p
             >
             <RunOffPart v-if="!counted.result.awaiting" :poll="progress.poll" :result="counted.result" />
             <TiePart
@@ -136,13 +136,13 @@ const saveRecord = (): Promise<void> =>
               :poll="poll"
               :item="tiedItem"
               :lot="counted.lot"
-              :published="progress.road.state !== 'counted'"
+              :published="progress.timeline.state !== 'counted'"
               @changed="refresh"
             />
           </template>
         </ResultView>
         <SecrecyNote
-          v-if="!hasEnded(progress.road.state)"
+          v-if="!hasEnded(progress.timeline.state)"
           :community="community"
           :poll="poll"
           :is-paper-only="progress.poll.paper_only === true"
@@ -150,21 +150,21 @@ const saveRecord = (): Promise<void> =>
         />
       </template>
       <p v-else-if="count?.stage === 'paper'" class="empty">
-        {{ say(T.papers) }}
+        {{ t(TEXTS.papers) }}
         <RouterLink v-if="mayOpen('count', roles)" :to="linkTo('count', community, poll)">{{
-          say(T.toCount)
+          t(TEXTS.toCount)
         }}</RouterLink>
       </p>
       <section v-else-if="count" class="card">
         <PageActions
           ><button type="button" class="button" @click="refresh"
-            ><AppIcon :icon="RefreshCw" />{{ say(W.refresh) }}</button
+            ><AppIcon :icon="RefreshCw" />{{ t(DESK_TEXTS.refresh) }}</button
           ></PageActions
         >
-        <h2>{{ say(T.trustees) }}</h2>
+        <h2>{{ t(TEXTS.trustees) }}</h2>
         <CountTrustees :community="community" :count="count" @changed="refresh" />
       </section>
-      <p v-else class="empty">{{ say(T.when) }}</p>
+      <p v-else class="empty">{{ t(TEXTS.when) }}</p>
     </AskedPart>
   </RulingsFrame>
 </template>

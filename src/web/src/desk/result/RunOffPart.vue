@@ -2,15 +2,15 @@
 /** Offers a run-off when no option has won. Only the chair can start it. */
 import { computed, ref } from 'vue';
 import { useRouter } from 'vue-router';
-import type { Schema } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import type { Result } from '../../public/result/shape.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import ReasonDialog from '../roll/ReasonDialog.vue';
 import { tell } from '../told.ts';
 import { loadWork, rolesIn, usePlace } from '../work.ts';
-import { RUN_OFF as T } from './words.ts';
+import { RUN_OFF } from './words.ts';
 
 const { poll, result } = defineProps<{ poll: Schema<'Poll'>; result: Result }>();
 const undecided = computed(() =>
@@ -33,25 +33,25 @@ async function startRunOff(_: string, header: Readonly<Record<string, string>>):
 
   await loadWork();
   await router.push(linkTo('', community, id));
-  tell(T.begun);
+  tell(RUN_OFF.begun);
 }
 </script>
 
 <template>
   <section v-if="undecided.length > 0 && !poll.run_off" class="card">
-    <h2>{{ say(T.heading) }}</h2>
+    <h2>{{ t(RUN_OFF.heading) }}</h2>
     <p v-for="item in undecided" :key="item.title">
-      <span v-if="undecided.length > 1" lang="zh-CN">{{ item.title }} · </span>{{ say(T.among)
+      <span v-if="undecided.length > 1" lang="zh-CN">{{ item.title }} · </span>{{ t(RUN_OFF.among)
       }}<strong lang="zh-CN">{{ item.run_off.map(({ name }) => name).join('、') }}</strong>
     </p>
-    <button v-if="mayStart" type="button" class="button main" @click="isOpen = true">{{ say(T.begin) }}</button>
-    <p v-else class="soft">{{ say(poll.state === 'counted' ? T.afterPublishing : T.chairOnly) }}</p>
+    <button v-if="mayStart" type="button" class="button main" @click="isOpen = true">{{ t(RUN_OFF.begin) }}</button>
+    <p v-else class="soft">{{ t(poll.state === 'counted' ? RUN_OFF.afterPublishing : RUN_OFF.chairOnly) }}</p>
     <ReasonDialog
       v-if="isOpen"
-      :heading="T.begin"
-      :note="T.note"
-      :reasons="[{ value: 'no_decision', name: T.heading }]"
-      :name="T.begin"
+      :heading="RUN_OFF.begin"
+      :note="RUN_OFF.note"
+      :reasons="[{ value: 'no_decision', name: RUN_OFF.heading }]"
+      :name="RUN_OFF.begin"
       :act="startRunOff"
       @close="isOpen = false"
     />

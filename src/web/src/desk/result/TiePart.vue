@@ -2,20 +2,20 @@
 /** Resolves a tie by drawing lots or holding a revote, as the poll's rules require. */
 import { computed, ref } from 'vue';
 import { useRouter } from 'vue-router';
-import { ask, type Schema } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
 import { serviceNow } from '../../base/service.ts';
+import { t } from '../../i18n/index.ts';
 import type { Committee } from '../../public/result/shape.ts';
 import TieLotView from '../../public/result/TieLotView.vue';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
-import { T as LOT } from '../nominations/list-words.ts';
+import { TEXTS as LOT } from '../nominations/list-words.ts';
 import LotDialog from '../nominations/LotDialog.vue';
 import ReasonDialog from '../roll/ReasonDialog.vue';
 import { listPolls } from '../polls.ts';
 import { loadWork, rolesIn, usePlace } from '../work.ts';
-import { TIE as T } from './words.ts';
+import { TIE } from './words.ts';
 
 const { community, poll, item, published } = defineProps<{
   community: string;
@@ -27,7 +27,7 @@ const { community, poll, item, published } = defineProps<{
 const emit = defineEmits<{ changed: [] }>();
 
 const params = { path: { community, poll } };
-const tieBreak = ask(async () => {
+const tieBreak = useQuery(async () => {
   const [{ rules }, polls] = await Promise.all([
     read(api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params })),
     listPolls(community),
@@ -73,10 +73,10 @@ async function beginRevote(_: string, header: Readonly<Record<string, string>>):
 
 <template>
   <section class="card">
-    <h2>{{ say(T.heading) }}</h2>
+    <h2>{{ t(TIE.heading) }}</h2>
     <p v-for="(tie, index) in ties" :key="index"
       ><strong lang="zh-CN">{{ tie.candidates.map((position) => item.options[position]?.name).join('、') }}</strong>
-      {{ say(T.contest(tie)) }}</p
+      {{ t(TIE.contest(tie)) }}</p
     >
     <AskedPart v-slot="{ value: { byLot, revote } }" :asked="tieBreak">
       <template v-if="lot">
@@ -88,32 +88,32 @@ async function beginRevote(_: string, header: Readonly<Record<string, string>>):
             class="button main"
             @click="openDialog = 'seed'"
             >{{
-              say(LOT.enter)
+              t(LOT.enter)
             }}</button
           >
-          <p v-else>{{ say(LOT.waits) }}</p>
+          <p v-else>{{ t(LOT.waits) }}</p>
         </template>
       </template>
       <template v-else-if="byLot || hasAlternateTie">
-        <p>{{ say(byLot && hasSeatTie ? T.byLot : T.alternatesByLot) }}</p>
+        <p>{{ t(byLot && hasSeatTie ? TIE.byLot : TIE.alternatesByLot) }}</p>
         <button v-if="isChair && published" type="button" class="button main" @click="openDialog = 'announce'">{{
-          say(LOT.announce)
+          t(LOT.announce)
         }}</button>
       </template>
-      <RouterLink v-if="revote" class="button" :to="linkTo('', community, revote.id)">{{ say(T.toRevote) }}</RouterLink>
+      <RouterLink v-if="revote" class="button" :to="linkTo('', community, revote.id)">{{ t(TIE.toRevote) }}</RouterLink>
       <template v-else-if="!byLot && hasSeatTie">
-        <p>{{ say(T.byRevote) }}</p>
+        <p>{{ t(TIE.byRevote) }}</p>
         <button v-if="isChair && published" type="button" class="button main" @click="openDialog = 'revote'">{{
-          say(T.revote)
+          t(TIE.revote)
         }}</button>
       </template>
     </AskedPart>
     <ReasonDialog
       v-if="openDialog === 'revote'"
-      :heading="T.revote"
-      :note="T.revoteNote"
-      :reasons="[{ value: 'tie', name: T.heading }]"
-      :name="T.revote"
+      :heading="TIE.revote"
+      :note="TIE.revoteNote"
+      :reasons="[{ value: 'tie', name: TIE.heading }]"
+      :name="TIE.revote"
       :act="beginRevote"
       @close="openDialog = undefined"
     />

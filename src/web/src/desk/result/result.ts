@@ -1,4 +1,4 @@
-import { orNone, type Schema } from '../../base/asked.ts';
+import { orNone, type Schema } from '../../base/query.ts';
 import type { Result } from '../../public/result/shape.ts';
 import { api, read } from '../client.ts';
 

@@ -1,76 +1,76 @@
-import { said } from '../../audit/said.ts';
 import { withTitles } from '../../base/titles.ts';
+import { bilingual } from '../../i18n/text.ts';
 
-export const T = {
-  result: said('结果', 'Result'),
-  when: said('投票截止、计票完成以后，结果在这里。', 'The result will appear here once the votes have been counted.'),
-  papers: said('纸质选票还没有计完、封存。', 'The paper ballots have not been counted and sealed yet.'),
-  toCount: said('看计票进展', 'Follow the count'),
-  trustees: said('等保管人签名、开票', 'The trustees sign and decrypt the totals'),
-  poster: said('结果海报', 'result poster'),
-  sheet: said('汇总表', 'summary'),
-  record: said('下载选举档案', 'Download the record'),
-  recordIs: said(
+export const TEXTS = {
+  result: bilingual('结果', 'Result'),
+  when: bilingual('投票截止、计票完成以后，结果在这里。', 'The result will appear here once the votes have been counted.'),
+  papers: bilingual('纸质选票还没有计完、封存。', 'The paper ballots have not been counted and sealed yet.'),
+  toCount: bilingual('看计票进展', 'Follow the count'),
+  trustees: bilingual('等保管人签名、开票', 'The trustees sign and decrypt the totals'),
+  poster: bilingual('结果海报', 'result poster'),
+  sheet: bilingual('汇总表', 'summary'),
+  record: bilingual('下载选举档案', 'Download the record'),
+  recordIs: bilingual(
     '选举档案正在下载，文件名是 record.zip。里面是全部加密的选票和计票的证明，凭它可以重新核对结果。请原样保存，不用解压。',
     'Downloading record.zip. It contains all the encrypted ballots and the proofs needed to verify the result. Keep it without unzipping it.',
   ),
-  publicResult: said('到公开页看结果', 'See the result on the public page'),
-  toRepeat: said('去重新表决', 'Hold a new poll'),
-  next: said('看下一步', 'See the next step'),
+  publicResult: bilingual('到公开页看结果', 'See the result on the public page'),
+  toRepeat: bilingual('去重新表决', 'Hold a new poll'),
+  next: bilingual('看下一步', 'See the next step'),
 };
 
 export const TIE = {
-  heading: said('得票相同', 'Tied vote'),
+  heading: bilingual('得票相同', 'Tied vote'),
   contest: ({ seats, alternates }: { seats: number; alternates: number }) =>
-    said(
+    bilingual(
       `待定：委员 ${seats} 名，候补 ${alternates} 名。`,
       `Undecided seats: ${seats}. Undecided alternates: ${alternates}.`,
     ),
   byLot: withTitles(({ chair }) =>
-    said(
+    bilingual(
       `按本次规则抽签决定。公布结果以后，由${chair.zh}公告抽签。`,
       `The tie is decided by lot. The ${chair.en} announces the draw once the result is published.`,
     ),
   ),
   byRevote: withTitles(({ chair }) =>
-    said(
+    bilingual(
       `按本次规则，在这几位之间再次表决。公布结果以后，由${chair.zh}发起。`,
       `The rules require a revote between these candidates. The ${chair.en} starts the revote once the result is published.`,
     ),
   ),
-  alternatesByLot: said(
+  alternatesByLot: bilingual(
     '只关系到候补的，公布结果以后抽签决定，不耽误结果生效。',
     'A tie between alternates is decided by lot once the result is published. It does not delay the result.',
   ),
-  revote: said('发起再次表决', 'Start the revote'),
-  revoteNote: said(
+  revote: bilingual('发起再次表决', 'Start the revote'),
+  revoteNote: bilingual(
     '会新建一次表决，候选人只有这几位。名册、候选人和会议公告都要重新公示。',
     'This creates a new poll with only these candidates. You will need to publish the roll, candidates and meeting notice again.',
   ),
-  toRevote: said('去再次表决', 'Go to the revote'),
+  toRevote: bilingual('去再次表决', 'Go to the revote'),
 };
 
 export const RUN_OFF = {
-  heading: said('没有选出，可以进行第二轮表决', 'No option won. You can hold a run-off'),
-  among: said('进入第二轮的：', 'In the run-off: '),
+  heading: bilingual('没有选出，可以进行第二轮表决', 'No option won. You can hold a run-off'),
+  among: bilingual('进入第二轮的：', 'In the run-off: '),
   afterPublishing: withTitles(({ chair }) =>
-    said(
+    bilingual(
       `先公布这一轮的结果，再由${chair.zh}发起。`,
       `The ${chair.en} can start the run-off once this result is published.`,
     ),
   ),
-  chairOnly: withTitles(({ chair }) => said(`由${chair.zh}发起。`, `The ${chair.en} can start the run-off.`)),
-  begin: said('发起第二轮表决', 'Start the run-off'),
-  note: said(
+  chairOnly: withTitles(({ chair }) => bilingual(`由${chair.zh}发起。`, `The ${chair.en} can start the run-off.`)),
+  begin: bilingual('发起第二轮表决', 'Start the run-off'),
+  note: bilingual(
     '会新建一次表决，只有领先的方案，内容不能修改。名册和会议公告要重新公示，通知单要重新发，仍要三分之二以上参加。第二轮是最后一轮。',
     'This creates a second and final round between the leading options. You cannot edit those options. You will need to publish the roll and meeting notice again and issue new slips. Two-thirds turnout is still required.',
   ),
-  begun: said('第二轮表决已经建好。', 'The run-off has been created.'),
-  exists: said('第二轮表决已经发起。', 'The run-off has been started.'),
-  toRunOff: said('去第二轮表决', 'See the run-off'),
-  isRunOff: said(
+  begun: bilingual('第二轮表决已经建好。', 'The run-off has been created.'),
+  exists: bilingual('第二轮表决已经发起。', 'The run-off has been started.'),
+  toRunOff: bilingual('去第二轮表决', 'See the run-off'),
+  isRunOff: bilingual(
     '这是第二轮表决，只在第一轮领先的方案中选。',
     'This is a run-off between the leading options from the first round.',
   ),
-  toFirst: said('看第一轮的结果', 'See the result of the first round'),
+  toFirst: bilingual('看第一轮的结果', 'See the result of the first round'),
 };

@@ -2,10 +2,10 @@
 /** Lists the flats that changed between two versions of the roll. */
 import { computed } from 'vue';
 import { useRoute, useRouter } from 'vue-router';
-import { ask, type Schema } from '../../base/asked.ts';
 import { area, room } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import type { ListQuery } from '../pages.ts';
@@ -13,13 +13,13 @@ import ListFrame from '../parts/ListFrame.vue';
 import { readWhole } from '../whole.ts';
 import { linkToFlat } from './flats.ts';
 import RollTabs from './RollTabs.vue';
-import { CHANGED_FIELD_LABELS, T, USES, versionName } from './words.ts';
+import { CHANGED_FIELD_LABELS, TEXTS, USES, versionName } from './words.ts';
 
 const { community, version } = defineProps<{ community: string; version: string }>();
 const route = useRoute();
 const router = useRouter();
 
-const versionsQuery = ask(async () => {
+const versionsQuery = useQuery(async () => {
   const loadVersions = (cursor: string | undefined) =>
     read(
       api.GET('/api/v1/communities/{community}/roll/versions', {
@@ -51,24 +51,24 @@ const loadPage = ({ cursor }: ListQuery) =>
   );
 
 const describeUnit = (unit: Schema<'UnitShown'>): string =>
-  [unit.name, say(area(unit.area_centi_m2)), say(USES[unit.use])].join(' · ');
+  [unit.name, t(area(unit.area_centi_m2)), t(USES[unit.use])].join(' · ');
 </script>
 
 <template>
   <RollTabs :community="community" />
   <AskedPart v-slot="{ value: { current, older } }" :asked="versionsQuery">
-    <h1>{{ say(T.heading) }} · {{ say(versionName(current.number)) }}</h1>
+    <h1>{{ t(TEXTS.heading) }} · {{ t(versionName(current.number)) }}</h1>
     <p
-      >{{ say(moment(current.made_at))
-      }}<template v-if="current.reason"> · {{ say(T.why) }} {{ current.reason }}</template></p
+      >{{ t(moment(current.made_at))
+      }}<template v-if="current.reason"> · {{ t(TEXTS.why) }} {{ current.reason }}</template></p
     >
-    <p v-if="older.length === 0" class="empty">{{ say(T.first) }}</p>
+    <p v-if="older.length === 0" class="empty">{{ t(TEXTS.first) }}</p>
     <template v-else>
       <p v-if="older.length > 1" class="filters">
-        <label for="since">{{ say(T.compare) }}</label>
+        <label for="since">{{ t(TEXTS.compare) }}</label>
         <select id="since" :value="since || older[0]?.id" @change="chooseBaseVersion">
           <option v-for="earlier in older" :key="earlier.id" :value="earlier.id"
-            >{{ say(versionName(earlier.number)) }} · {{ say(moment(earlier.made_at)) }}</option
+            >{{ t(versionName(earlier.number)) }} · {{ t(moment(earlier.made_at)) }}</option
           >
         </select>
       </p>
@@ -78,26 +78,26 @@ const describeUnit = (unit: Schema<'UnitShown'>): string =>
             <table class="list">
               <thead>
                 <tr>
-                  <th>{{ say(T.room) }}</th>
-                  <th>{{ say(T.what) }}</th>
-                  <th>{{ say(T.before) }}</th>
-                  <th>{{ say(T.after) }}</th>
+                  <th>{{ t(TEXTS.room) }}</th>
+                  <th>{{ t(TEXTS.what) }}</th>
+                  <th>{{ t(TEXTS.before) }}</th>
+                  <th>{{ t(TEXTS.after) }}</th>
                 </tr>
               </thead>
               <tbody>
                 <tr v-for="change in rows" :key="change.building + change.stair + change.room">
                   <td>
                     <RouterLink v-if="change.after" :to="linkToFlat(community, change)">{{
-                      say(room(change))
+                      t(room(change))
                     }}</RouterLink>
-                    <template v-else>{{ say(room(change)) }}</template>
+                    <template v-else>{{ t(room(change)) }}</template>
                   </td>
                   <td>{{
                     !change.before
-                      ? say(T.added)
+                      ? t(TEXTS.added)
                       : !change.after
-                        ? say(T.removed)
-                        : change.facets.map((facet) => say(CHANGED_FIELD_LABELS[facet])).join(' · ')
+                        ? t(TEXTS.removed)
+                        : change.facets.map((facet) => t(CHANGED_FIELD_LABELS[facet])).join(' · ')
                   }}</td>
                   <td>{{ change.before ? describeUnit(change.before) : '–' }}</td>
                   <td>{{ change.after ? describeUnit(change.after) : '–' }}</td>
@@ -106,7 +106,7 @@ const describeUnit = (unit: Schema<'UnitShown'>): string =>
             </table>
           </div>
         </template>
-        <template #none><p class="empty">{{ say(T.same) }}</p></template>
+        <template #none><p class="empty">{{ t(TEXTS.same) }}</p></template>
       </ListFrame>
     </template>
   </AskedPart>

@@ -1,23 +1,23 @@
 <script setup lang="ts">
 /** Lists the owner registrations submitted for a flat. */
 import { groupedSerial } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
+import { t } from '../../i18n/index.ts';
 import { day } from '../calendar.ts';
 import { linkToClaim, type Claim } from '../claims/claims.ts';
 import { STATES } from '../claims/words.ts';
-import { F } from './words.ts';
+import { FLAT_TEXTS } from './words.ts';
 
 defineProps<{ community: string; claims: readonly Claim[] }>();
 </script>
 
 <template>
   <section class="card">
-    <h2>{{ say(F.claims) }}</h2>
-    <p v-if="claims.length === 0">{{ say(F.noClaim) }}</p>
+    <h2>{{ t(FLAT_TEXTS.claims) }}</h2>
+    <p v-if="claims.length === 0">{{ t(FLAT_TEXTS.noClaim) }}</p>
     <ul class="lines">
       <li v-for="claim in claims" :key="claim.id">
-        <RouterLink :to="linkToClaim(community, claim)">{{ say(day(claim.created_at)) }}</RouterLink>
-        {{ say(STATES[claim.state]) }}
+        <RouterLink :to="linkToClaim(community, claim)">{{ t(day(claim.created_at)) }}</RouterLink>
+        {{ t(STATES[claim.state]) }}
         <small>{{ groupedSerial(claim.number) }}</small>
       </li>
     </ul>

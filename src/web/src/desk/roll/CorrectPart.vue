@@ -1,19 +1,18 @@
 <script setup lang="ts">
 /** A form for correcting one flat on the roll without importing a file. */
 import { computed, ref, shallowRef } from 'vue';
-import { said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
+import type { Schema } from '../../base/query.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import EffectsNote from '../parts/EffectsNote.vue';
 import PhoneChangeNote from '../parts/PhoneChangeNote.vue';
 import { tell } from '../told.ts';
-import { W } from '../words.ts';
+import { DESK_TEXTS } from '../words.ts';
 import { usePlace } from '../work.ts';
 import { parseOwners } from './typed-owners.ts';
 
@@ -26,32 +25,32 @@ const { community, unit } = defineProps<{
 }>();
 const emit = defineEmits<{ done: [] }>();
 
-const T = {
-  heading: said('更正名册上的这一户', 'Correct this flat on the roll'),
-  hint: said(
+const TEXTS = {
+  heading: bilingual('更正名册上的这一户', 'Correct this flat on the roll'),
+  hint: bilingual(
     '面积或业主不改的，那一栏空着。名册已经公示的，公开页上马上标明更正，不用重新公示。已经发出会议公告的表决，面积不变，换业主要另一位同事复核；不记名表决锁定名册以后，还用原来的手机号。',
     'Leave the area or owners blank to keep the current values. A published roll shows the correction immediately and does not need to be published again. Polls that have been announced keep their areas, and need a colleague to approve new owners. Polls whose voter list is locked keep their phone numbers.',
   ),
-  area: said('专有面积（平方米）', 'Area (m²)'),
-  owners: said('业主，一行一位', 'Owners, one per line'),
-  ownersHint: said(
+  area: bilingual('专有面积（平方米）', 'Area (m²)'),
+  owners: bilingual('业主，一行一位', 'Owners, one per line'),
+  ownersHint: bilingual(
     '要写全这一户的每一位业主，没写的会从这一户去掉。姓名，证件号码，手机号，用逗号隔开；也可以只写姓名。去世了、继承人还没定的，姓名后加（已故）；记错了加（健在）。系统会和现在的业主核对，记作您看过一次。',
     'List every owner. Anyone left out is removed from the flat. Enter the name, ID number and phone, separated by commas. The name alone is enough. Add (deceased) to a name if the heir is not known yet, or (living) to undo that. Your list is compared with the current owners, which is logged as access to personal data.',
   ),
-  leaveOut: said('这一户不该在名册上，去掉', 'Remove this flat from the roll'),
-  reason: said('依据', 'Supporting document'),
-  save: said('更正', 'Correct'),
-  saved: said('已保存更正。', 'Correction saved.'),
-  savedForReview: said(
+  leaveOut: bilingual('这一户不该在名册上，去掉', 'Remove this flat from the roll'),
+  reason: bilingual('依据', 'Supporting document'),
+  save: bilingual('更正', 'Correct'),
+  saved: bilingual('已保存更正。', 'Correction saved.'),
+  savedForReview: bilingual(
     '已保存更正。换了业主的，还要另一位同事在“今天”点“去复核”，才能投票。',
     'Correction saved. A new owner can vote once a colleague has chosen Review under Today and approved it.',
   ),
-  reasonHint: said(
+  reasonHint: bilingual(
     '写看过的证明，例如：房产证、死亡证明、结婚证',
     'Name the documents that you saw, such as the title deed',
   ),
-  saveAnyway: said('仍然更正', 'Correct it anyway'),
-  badArea: said('请写数字，最多两位小数，例如 89.56', 'Enter a number with up to two decimal places, such as 89.56'),
+  saveAnyway: bilingual('仍然更正', 'Correct it anyway'),
+  badArea: bilingual('请写数字，最多两位小数，例如 89.56', 'Enter a number with up to two decimal places, such as 89.56'),
 };
 
 const context = usePlace();
@@ -72,8 +71,8 @@ const includesPhone = computed(() => parseOwners(owners.value).some(({ phone }) 
 /** Set while the user confirms a correction that would remove owners or invalidate their responses. */
 const warning = shallowRef<{ effects: Schema<'RollEffects'>; removed: string[] }>();
 const describeRemoved = (names: readonly string[]) =>
-  said(
-    `${names.join('、')}会从这一户去掉，不再是这一户的业主。还是业主的，请点“${W.cancel.zh}”，把姓名也写上。`,
+  bilingual(
+    `${names.join('、')}会从这一户去掉，不再是这一户的业主。还是业主的，请点“${DESK_TEXTS.cancel.zh}”，把姓名也写上。`,
     `These owners will be removed: ${names.join(', ')}. If they still own the flat, cancel and add them.`,
   );
 
@@ -133,30 +132,30 @@ function correct(): Promise<void> | undefined {
     reason.value = '';
 
     const isRollFrozen = context.community.value?.polls.some(({ state }) => ['announced', 'open'].includes(state));
-    tell(isRollFrozen && people.length > 0 ? T.savedForReview : T.saved);
+    tell(isRollFrozen && people.length > 0 ? TEXTS.savedForReview : TEXTS.saved);
     emit('done');
   });
 }
 </script>
 
 <template>
-  <FoldPart :title="say(T.heading)" :open="ownersOnly || undefined">
+  <FoldPart :title="t(TEXTS.heading)" :open="ownersOnly || undefined">
     <form @submit.prevent="correct">
-      <p v-if="!ownersOnly">{{ say(T.hint) }}</p>
+      <p v-if="!ownersOnly">{{ t(TEXTS.hint) }}</p>
       <FormProblem :problem="problem" />
       <template v-if="!leaveOut">
         <TextField
           v-if="!ownersOnly"
           v-model="area"
-          :label="say(T.area)"
+          :label="t(TEXTS.area)"
           inputmode="numeric"
-          :wrong="badArea ? say(T.badArea) : wrong['area_centi_m2']"
+          :wrong="badArea ? t(TEXTS.badArea) : wrong['area_centi_m2']"
           optional
         />
         <TextField
           v-model="owners"
-          :label="say(T.owners)"
-          :hint="say(T.ownersHint)"
+          :label="t(TEXTS.owners)"
+          :hint="t(TEXTS.ownersHint)"
           :lines="3"
           :most="5000"
           :wrong="wrong['owners'] ?? wrong['owners/name'] ?? wrong['owners/id_number'] ?? wrong['phone']"
@@ -165,29 +164,29 @@ function correct(): Promise<void> | undefined {
         <PhoneChangeNote v-if="includesPhone" />
       </template>
       <label v-if="!ownersOnly" class="choice"
-        ><input v-model="leaveOut" type="checkbox" /><span>{{ say(T.leaveOut) }}</span></label
+        ><input v-model="leaveOut" type="checkbox" /><span>{{ t(TEXTS.leaveOut) }}</span></label
       >
       <TextField
         v-model="reason"
-        :label="say(T.reason)"
-        :hint="say(T.reasonHint)"
+        :label="t(TEXTS.reason)"
+        :hint="t(TEXTS.reasonHint)"
         :most="1000"
         :wrong="wrong['reason']"
       />
       <button type="submit" class="button" :class="leaveOut ? 'danger' : 'main'" :disabled="sending">{{
-        say(T.save)
+        t(TEXTS.save)
       }}</button>
     </form>
-    <DialogFrame v-if="warning" :heading="say(T.heading)" @close="warning = undefined">
+    <DialogFrame v-if="warning" :heading="t(TEXTS.heading)" @close="warning = undefined">
       <p v-if="warning.removed.length > 0" class="panel warn"
-        ><strong>{{ say(describeRemoved(warning.removed)) }}</strong></p
+        ><strong>{{ t(describeRemoved(warning.removed)) }}</strong></p
       >
       <EffectsNote :effects="warning.effects" />
       <div class="actions">
         <button type="button" class="button danger" :disabled="sending" @click="correct">{{
-          say(T.saveAnyway)
+          t(TEXTS.saveAnyway)
         }}</button>
-        <button type="button" class="button" @click="warning = undefined">{{ say(W.cancel) }}</button>
+        <button type="button" class="button" @click="warning = undefined">{{ t(DESK_TEXTS.cancel) }}</button>
       </div>
     </DialogFrame>
   </FoldPart>

@@ -2,10 +2,10 @@
 /** Shows the details of one flat and its owners, with the actions that staff can take for them. */
 import { computed, ref } from 'vue';
 import { Refused } from '../../base/api.ts';
-import { ask } from '../../base/asked.ts';
 import { area, building, room } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { useQuery } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import type { Role } from '../screen.ts';
@@ -15,7 +15,7 @@ import CorrectPart from './CorrectPart.vue';
 import OwnersPart from './OwnersPart.vue';
 import SlipPart from './SlipPart.vue';
 import VotePart from './VotePart.vue';
-import { F, USES } from './words.ts';
+import { FLAT_TEXTS, USES } from './words.ts';
 import './roll.css';
 
 const { community, unit } = defineProps<{
@@ -24,7 +24,7 @@ const { community, unit } = defineProps<{
   unit: string;
 }>();
 
-const flatQuery = ask(async () => {
+const flatQuery = useQuery(async () => {
   const card = read(
     api.GET('/api/v1/communities/{community}/roll/card', { params: { path: { community }, query: { unit } } }),
   );
@@ -52,18 +52,18 @@ const hasRole = (...wanted: readonly Role[]): boolean => wanted.some((role) => r
   <AskedPart v-slot="{ value: { card } }" :asked="flatQuery">
     <p class="back"
       ><RouterLink :to="{ path: linkTo('roll', community), query: card ? { building: card.unit.building } : {} }"
-        >← {{ say(F.back)
-        }}<template v-if="card?.unit.building"> · {{ say(building(card.unit.building)) }}</template></RouterLink
+        >← {{ t(FLAT_TEXTS.back)
+        }}<template v-if="card?.unit.building"> · {{ t(building(card.unit.building)) }}</template></RouterLink
       ></p
     >
     <h1 v-if="!card">{{ unit }}</h1>
-    <p v-if="!card" class="empty">{{ say(F.gone) }}</p>
+    <p v-if="!card" class="empty">{{ t(FLAT_TEXTS.gone) }}</p>
     <template v-else>
-      <h1>{{ say(room(card.unit)) }} <span lang="zh-CN">{{ card.unit.names }}</span></h1>
+      <h1>{{ t(room(card.unit)) }} <span lang="zh-CN">{{ card.unit.names }}</span></h1>
       <p class="soft">
-        {{ say(USES[card.unit.use])
+        {{ t(USES[card.unit.use])
         }}<template v-if="typeof card.unit.area_centi_m2 === 'number'">
-          · {{ say(area(card.unit.area_centi_m2)) }}</template
+          · {{ t(area(card.unit.area_centi_m2)) }}</template
         >
       </p>
       <SlipPart

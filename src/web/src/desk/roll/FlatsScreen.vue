@@ -2,23 +2,23 @@
 /** Lists the flats on the current roll by building, with links to their details. */
 import { computed } from 'vue';
 import { useRoute, useRouter } from 'vue-router';
-import { ask, type Schema } from '../../base/asked.ts';
 import { area, building as nameBuilding, count, room } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
+import { useQuery, type Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import type { ListQuery } from '../pages.ts';
 import ListFrame from '../parts/ListFrame.vue';
 import { linkToFlat } from './flats.ts';
 import NoRoll from './NoRoll.vue';
 import RollTabs from './RollTabs.vue';
-import { T, USES } from './words.ts';
+import { TEXTS, USES } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const route = useRoute();
 const router = useRouter();
 
 const path = { community };
-const buildings = ask(() => read(api.GET('/api/v1/communities/{community}/roll/buildings', { params: { path } })));
+const buildings = useQuery(() => read(api.GET('/api/v1/communities/{community}/roll/buildings', { params: { path } })));
 const building = computed(() => String(route.query['building'] ?? ''));
 const chooseBuilding = (event: Event): Promise<unknown> =>
   router.replace({ query: { ...route.query, building: (event.target as HTMLSelectElement).value || undefined } });
@@ -32,12 +32,12 @@ const loadPage = (listQuery: ListQuery) =>
   );
 
 const uses = computed(() => [
-  { value: 'all', name: say(T.anyUse) },
-  ...Object.entries(USES).map(([value, name]) => ({ value, name: say(name) })),
+  { value: 'all', name: t(TEXTS.anyUse) },
+  ...Object.entries(USES).map(([value, name]) => ({ value, name: t(name) })),
 ]);
 const orders = computed(() => [
-  { value: 'address', name: say(T.byRoom) },
-  { value: 'largest', name: say(T.byArea) },
+  { value: 'address', name: t(TEXTS.byRoom) },
+  { value: 'largest', name: t(TEXTS.byArea) },
 ]);
 /** The API omits areas for canvassers. */
 const hasAreas = (rows: readonly Schema<'RollUnit'>[]): boolean =>
@@ -45,26 +45,26 @@ const hasAreas = (rows: readonly Schema<'RollUnit'>[]): boolean =>
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.heading) }}</h1>
+  <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
   <RollTabs :community="community" />
   <ListFrame
     :key="building"
     :page="loadPage"
-    :search="say(T.find)"
+    :search="t(TEXTS.find)"
     :states="uses"
     :orders="orders"
-    :sheet="{ path: `/api/v1/communities/${community}/roll/units`, query: buildingFilter, name: say(T.heading) }"
+    :sheet="{ path: `/api/v1/communities/${community}/roll/units`, query: buildingFilter, name: t(TEXTS.heading) }"
   >
     <template #more>
       <select
         v-if="(buildings.value?.items.length ?? 0) > 1"
         :value="building"
-        :aria-label="say(T.building)"
+        :aria-label="t(TEXTS.building)"
         @change="chooseBuilding"
       >
-        <option value="">{{ say(T.everywhere) }}</option>
+        <option value="">{{ t(TEXTS.everywhere) }}</option>
         <option v-for="option in buildings.value?.items" :key="option.name" :value="option.name"
-          >{{ say(nameBuilding(option.name)) }} · {{ count(option.units) }}</option
+          >{{ t(nameBuilding(option.name)) }} · {{ count(option.units) }}</option
         >
       </select>
     </template>
@@ -73,18 +73,18 @@ const hasAreas = (rows: readonly Schema<'RollUnit'>[]): boolean =>
         <table class="list">
           <thead>
             <tr>
-              <th>{{ say(T.room) }}</th>
-              <th>{{ say(T.owners) }}</th>
-              <th v-if="hasAreas(rows)" class="number">{{ say(T.area) }}</th>
-              <th>{{ say(T.use) }}</th>
+              <th>{{ t(TEXTS.room) }}</th>
+              <th>{{ t(TEXTS.owners) }}</th>
+              <th v-if="hasAreas(rows)" class="number">{{ t(TEXTS.area) }}</th>
+              <th>{{ t(TEXTS.use) }}</th>
             </tr>
           </thead>
           <tbody>
             <tr v-for="flat in rows" :key="flat.id">
-              <td><RouterLink :to="linkToFlat(community, flat)">{{ say(room(flat)) }}</RouterLink></td>
+              <td><RouterLink :to="linkToFlat(community, flat)">{{ t(room(flat)) }}</RouterLink></td>
               <td lang="zh-CN">{{ flat.names }}</td>
-              <td v-if="hasAreas(rows)" class="number">{{ say(area(flat.area_centi_m2 ?? 0)) }}</td>
-              <td>{{ say(USES[flat.use]) }}</td>
+              <td v-if="hasAreas(rows)" class="number">{{ t(area(flat.area_centi_m2 ?? 0)) }}</td>
+              <td>{{ t(USES[flat.use]) }}</td>
             </tr>
           </tbody>
         </table>

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** Explains why the roll is empty and what to do about it. */
 import { computed } from 'vue';
-import { say } from '../../base/lang.ts';
+import { t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
 import { isInGroup, rolesIn, usePlace } from '../work.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const context = usePlace();
@@ -14,9 +14,9 @@ const mayImport = computed(() => isInGroup(context.community.value));
 
 <template>
   <div class="empty">
-    <p>{{ say(roles.includes('canvasser') ? T.noBuilding : T.noRoll) }}</p>
+    <p>{{ t(roles.includes('canvasser') ? TEXTS.noBuilding : TEXTS.noRoll) }}</p>
     <RouterLink v-if="mayImport" class="button main" :to="linkTo('roll/import', community)">{{
-      say(T.import)
+      t(TEXTS.import)
     }}</RouterLink>
   </div>
 </template>

@@ -1,19 +1,19 @@
 <script setup lang="ts">
 /** Shows two voters who share some owners, and records why they count separately. */
 import { computed, ref, shallowRef } from 'vue';
-import type { Schema } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { api, read } from '../client.ts';
-import { W } from '../words.ts';
+import { DESK_TEXTS } from '../words.ts';
 import { addressOf, linkToFlat } from './flats.ts';
 import type { Names } from './staff.ts';
 import { flatsOf } from './voters.ts';
-import { T, USUAL_REASONS, weight } from './words.ts';
+import { TEXTS, USUAL_REASONS, weight } from './words.ts';
 
 const { community, version, overlap, names, mayDecide } = defineProps<{
   community: string;
@@ -47,39 +47,39 @@ const record = (): Promise<void> =>
   <article class="card overlap">
     <ul class="lines">
       <li v-for="voter in overlap.voters" :key="voter.number">
-        <strong lang="zh-CN">{{ voter.name }}</strong> · {{ say(weight(flatsOf(voter))) }}
+        <strong lang="zh-CN">{{ voter.name }}</strong> · {{ t(weight(flatsOf(voter))) }}
         <ul class="flats">
           <li v-for="unit in voter.units" :key="addressOf(unit)"
-            ><RouterLink :to="linkToFlat(community, unit)">{{ say(room(unit)) }}</RouterLink></li
+            ><RouterLink :to="linkToFlat(community, unit)">{{ t(room(unit)) }}</RouterLink></li
           >
         </ul>
       </li>
     </ul>
-    <p>{{ say(T.inBoth) }} <strong lang="zh-CN">{{ overlap.shared.join('、') }}</strong></p>
+    <p>{{ t(TEXTS.inBoth) }} <strong lang="zh-CN">{{ overlap.shared.join('、') }}</strong></p>
     <p v-if="decision">
       ✓ <span lang="zh-CN">{{ decision.reason }}</span>{{ ' '
-      }}<small lang="zh-CN">{{ decidedBy }} {{ say(moment(decision.at)) }}</small>{{ ' '
+      }}<small lang="zh-CN">{{ decidedBy }} {{ t(moment(decision.at)) }}</small>{{ ' '
       }}<button v-if="mayDecide && !isEditing" type="button" class="small-button" @click="isEditing = true">{{
-        say(T.again)
+        t(TEXTS.again)
       }}</button>
     </p>
     <form v-if="isEditing" @submit.prevent="record">
       <FormProblem :problem="problem" />
-      <TextField v-model="reason" :label="say(T.whyTwo)" :most="500" :wrong="wrong['reason']" />
+      <TextField v-model="reason" :label="t(TEXTS.whyTwo)" :most="500" :wrong="wrong['reason']" />
       <p class="usual">
         <button
           v-for="suggestion in USUAL_REASONS"
           :key="suggestion.zh"
           type="button"
           class="small-button"
-          @click="reason = say(suggestion)"
+          @click="reason = t(suggestion)"
           >{{
-            say(suggestion)
+            t(suggestion)
           }}</button
         >
       </p>
-      <button type="submit" class="button main" :disabled="sending">{{ say(T.keepTwo) }}</button>
-      <button v-if="decision" type="button" class="button" @click="isEditing = false">{{ say(W.cancel) }}</button>
+      <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.keepTwo) }}</button>
+      <button v-if="decision" type="button" class="button" @click="isEditing = false">{{ t(DESK_TEXTS.cancel) }}</button>
     </form>
   </article>
 </template>

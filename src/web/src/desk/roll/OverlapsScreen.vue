@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** Lists pairs of voters who share some owners, with the reason why each pair counts as two votes. */
-import { ask } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import MoreRows from '../../base/parts/MoreRows.vue';
+import { useQuery } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { isInGroup, usePlace } from '../work.ts';
 import NoRoll from './NoRoll.vue';
@@ -11,11 +11,11 @@ import OverlapCard from './OverlapCard.vue';
 import RollTabs from './RollTabs.vue';
 import { staffNames } from './staff.ts';
 import { newestVersion } from './voters.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
-const newest = ask(async () => ({ version: await newestVersion(community) }));
-const names = ask(() => staffNames(community));
+const newest = useQuery(async () => ({ version: await newestVersion(community) }));
+const names = useQuery(() => staffNames(community));
 const mayDecide = isInGroup(usePlace().community.value);
 
 const loadPage = (version: string, cursor: string | undefined) =>
@@ -27,13 +27,13 @@ const loadPage = (version: string, cursor: string | undefined) =>
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.heading) }}</h1>
+  <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
   <RollTabs :community="community" />
   <AskedPart v-slot="{ value: { version } }" :asked="newest">
     <NoRoll v-if="!version" :community="community" />
     <MoreRows v-else :page="(cursor) => loadPage(version!.id, cursor)">
       <template #default="{ rows }">
-        <p class="soft">{{ say(T.overlapsNote) }}</p>
+        <p class="soft">{{ t(TEXTS.overlapsNote) }}</p>
         <OverlapCard
           v-for="overlap in rows"
           :key="overlap.pair"
@@ -44,7 +44,7 @@ const loadPage = (version: string, cursor: string | undefined) =>
           :may-decide="mayDecide"
         />
       </template>
-      <template #none><p class="empty">{{ say(T.noOverlap) }}</p></template>
+      <template #none><p class="empty">{{ t(TEXTS.noOverlap) }}</p></template>
     </MoreRows>
   </AskedPart>
 </template>

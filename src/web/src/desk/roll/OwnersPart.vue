@@ -1,17 +1,16 @@
 <script setup lang="ts">
 /** Reveals the names and phone numbers of a flat's owners once the user has chosen a reason. */
 import { computed, shallowRef, watch } from 'vue';
-import { said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import type { Schema } from '../../base/query.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { readMobile } from '../../public/objections/phone.ts';
 import { day } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import { bracketed } from '../words.ts';
 import PhoneDialog from './PhoneDialog.vue';
-import { F, PURPOSES } from './words.ts';
+import { FLAT_TEXTS, PURPOSES } from './words.ts';
 
 const { community, unit, showsPhones, mayCorrect, revision } = defineProps<{
   community: string;
@@ -25,8 +24,8 @@ const { community, unit, showsPhones, mayCorrect, revision } = defineProps<{
 }>();
 const emit = defineEmits<{ corrected: [] }>();
 
-const CHANGE_PHONE = said('改手机号', 'Change the number');
-const CHANGE_PHONE_HINT = said(
+const CHANGE_PHONE = bilingual('改手机号', 'Change the number');
+const CHANGE_PHONE_HINT = bilingual(
   '要改手机号，请点“核对身份”。',
   'To change a phone number, choose “To verify their identity”.',
 );
@@ -66,32 +65,32 @@ function finishEditing(): void {
 
 <template>
   <section class="card">
-    <h2>{{ say(showsPhones ? F.people : F.names) }}</h2>
+    <h2>{{ t(showsPhones ? FLAT_TEXTS.people : FLAT_TEXTS.names) }}</h2>
     <FormProblem :problem="problem" />
     <template v-if="details">
       <p v-for="owner in details.owners" :key="owner.name">
         <strong lang="zh-CN">{{ owner.name }}</strong>
-        <template v-if="owner.kind === 'organisation'">{{ say(bracketed(F.organisation)) }}</template>
+        <template v-if="owner.kind === 'organisation'">{{ t(bracketed(FLAT_TEXTS.organisation)) }}</template>
         <template v-for="phone in owner.phones" :key="phone"> · <a :href="`tel:${phone}`">{{ phone }}</a></template>
-        <small v-if="showsPhones && owner.phones.length === 0"> · {{ say(F.noPhone) }}</small>
-        <small v-if="owner.phone_changed_at"> · {{ say(F.phoneChanged) }} {{ say(day(owner.phone_changed_at)) }}</small>
-        <small v-if="owner.last_four"> · {{ say(F.lastFour) }} {{ owner.last_four }}</small>
-        <small v-if="owner.is_deceased"> · {{ say(F.deceased) }}</small>
-        <small v-if="owner.guardian" lang="zh-CN"> · {{ say(F.guardian) }} {{ owner.guardian }}</small>
+        <small v-if="showsPhones && owner.phones.length === 0"> · {{ t(FLAT_TEXTS.noPhone) }}</small>
+        <small v-if="owner.phone_changed_at"> · {{ t(FLAT_TEXTS.phoneChanged) }} {{ t(day(owner.phone_changed_at)) }}</small>
+        <small v-if="owner.last_four"> · {{ t(FLAT_TEXTS.lastFour) }} {{ owner.last_four }}</small>
+        <small v-if="owner.is_deceased"> · {{ t(FLAT_TEXTS.deceased) }}</small>
+        <small v-if="owner.guardian" lang="zh-CN"> · {{ t(FLAT_TEXTS.guardian) }} {{ owner.guardian }}</small>
         <template v-if="mayChangePhones"
           >{{ ' '
           }}<button type="button" class="small-button" @click="editedOwner = owner">{{
-            say(CHANGE_PHONE)
+            t(CHANGE_PHONE)
           }}</button></template
         >
       </p>
       <p v-if="details.representative"
-        >{{ say(F.representative) }} <span lang="zh-CN">{{ details.representative }}</span></p
+        >{{ t(FLAT_TEXTS.representative) }} <span lang="zh-CN">{{ details.representative }}</span></p
       >
     </template>
     <template v-else>
-      <p>{{ say(F.purpose) }}</p>
-      <p v-if="mayCorrect" class="soft">{{ say(CHANGE_PHONE_HINT) }}</p>
+      <p>{{ t(FLAT_TEXTS.purpose) }}</p>
+      <p v-if="mayCorrect" class="soft">{{ t(CHANGE_PHONE_HINT) }}</p>
       <p>
         <button
           v-for="purpose in PURPOSES"
@@ -101,7 +100,7 @@ function finishEditing(): void {
           :disabled="sending"
           @click="revealOwners(purpose.value)"
           >{{
-            say(purpose.name)
+            t(purpose.name)
           }}</button
         >
       </p>

@@ -1,18 +1,17 @@
 <script setup lang="ts">
 /** Lets a teller view, issue and replace a voter's paper ballots. */
 import { computed, ref } from 'vue';
-import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
-import { said } from '../../audit/said.ts';
+import type { Schema } from '../../base/query.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import OwnerChangeHelp from '../owner-changes/OwnerChangeHelp.vue';
 import { issuePapers, readBallots, suggestBoxNames } from '../papers/issue.ts';
 import { readOverview } from '../papers/papers.ts';
 import SheetView from '../parts/SheetView.vue';
 import { tell } from '../told.ts';
-import { F, PAPERS } from './words.ts';
+import { FLAT_TEXTS, PAPERS } from './words.ts';
 
 const { community, poll, number, papers } = defineProps<{
   community: string;
@@ -23,19 +22,19 @@ const { community, poll, number, papers } = defineProps<{
 const emit = defineEmits<{ changed: [] }>();
 const path = { community, poll };
 
-const T = {
-  replace: said('选票丢了或没寄到，补发一张', 'Replace a lost ballot'),
-  replaceWarning: said(
+const TEXTS = {
+  replace: bilingual('选票丢了或没寄到，补发一张', 'Replace a lost ballot'),
+  replaceWarning: bilingual(
     '请先向业主核实。一户只算一张；两张都交回来的，要另外两个人认定。',
     'Check with the owner first. Only one ballot counts. If both are returned, two other people must settle which.',
   ),
-  disowned: said('业主说不是本人投的，补发一张', 'Replace a ballot that the owner did not cast'),
-  disownedWarning: said(
+  disowned: bilingual('业主说不是本人投的，补发一张', 'Replace a ballot that the owner did not cast'),
+  disownedWarning: bilingual(
     '请先看业主的证件。这一户“不是本人投的票”的异议已经答复为成立，新的一张才算数。只能换一次，要在截止以前由另一位计票人收回。',
     'Check the owner’s ID first. The new ballot counts only if their “I did not vote” objection has been upheld. This works once, and another teller must receive it before voting ends.',
   ),
-  print: said('打印这张票', 'Print this ballot'),
-  confirmReplace: said('确定补发', 'Replace the ballot'),
+  print: bilingual('打印这张票', 'Print this ballot'),
+  confirmReplace: bilingual('确定补发', 'Replace the ballot'),
 };
 
 const isOutstanding = ({ state }: Schema<'PaperListed'>): boolean => state === 'issued' || state === 'handed_over';
@@ -53,7 +52,7 @@ const issue = (): Promise<void> =>
     const serial = issued?.serial ?? '';
     isReplacing.value = false;
     tell(
-      said(
+      bilingual(
         `请把编号 ${serial} 的选票打印出来，连信封交给或寄给业主`,
         `Print ballot ${serial}, and give or mail it to the owner with an envelope`,
       ),
@@ -79,16 +78,16 @@ const handOver = ({ serial }: Schema<'PaperListed'>): Promise<void> =>
 </script>
 
 <template>
-  <h3>{{ say(F.paper) }}</h3>
+  <h3>{{ t(FLAT_TEXTS.paper) }}</h3>
   <FormProblem :problem="problem" />
   <template v-if="papers.length === 0">
-    <p>{{ say(F.noPaper) }}</p>
-    <button type="button" class="button main" :disabled="sending" @click="issue">{{ say(F.issue) }}</button>
+    <p>{{ t(FLAT_TEXTS.noPaper) }}</p>
+    <button type="button" class="button main" :disabled="sending" @click="issue">{{ t(FLAT_TEXTS.issue) }}</button>
   </template>
   <ul v-else class="lines">
     <li v-for="paper in papers" :key="paper.serial">
-      {{ say(PAPERS[paper.state] ?? F.paper) }}
-      <small>{{ say(F.serial) }} {{ paper.serial }}</small>
+      {{ t(PAPERS[paper.state] ?? FLAT_TEXTS.paper) }}
+      <small>{{ t(FLAT_TEXTS.serial) }} {{ paper.serial }}</small>
       <button
         v-if="paper.state === 'issued'"
         type="button"
@@ -96,23 +95,23 @@ const handOver = ({ serial }: Schema<'PaperListed'>): Promise<void> =>
         :disabled="sending"
         @click="handOver(paper)"
         >{{
-          say(F.handOver)
+          t(FLAT_TEXTS.handOver)
         }}</button
       >
     </li>
   </ul>
   <template v-if="papers.length > 0">
     <p v-if="papers.slice(-1).some(isOutstanding)">
-      <button type="button" class="button" :disabled="sending" @click="print">{{ say(T.print) }}</button>
+      <button type="button" class="button" :disabled="sending" @click="print">{{ t(TEXTS.print) }}</button>
     </p>
-    <p v-if="isReplacing" class="panel warn" role="alert">{{ say(hasVoted ? T.disownedWarning : T.replaceWarning) }}</p>
+    <p v-if="isReplacing" class="panel warn" role="alert">{{ t(hasVoted ? TEXTS.disownedWarning : TEXTS.replaceWarning) }}</p>
     <button v-if="isReplacing" type="button" class="button main" :disabled="sending" @click="issue">{{
-      say(T.confirmReplace)
+      t(TEXTS.confirmReplace)
     }}</button>
     <button v-else type="button" class="button" @click="isReplacing = true">{{
-      say(hasVoted ? T.disowned : T.replace)
+      t(hasVoted ? TEXTS.disowned : TEXTS.replace)
     }}</button>
   </template>
   <OwnerChangeHelp />
-  <SheetView v-if="sheet" :html="sheet" :name="say(F.paper)" prints-at-once @close="sheet = undefined" />
+  <SheetView v-if="sheet" :html="sheet" :name="t(FLAT_TEXTS.paper)" prints-at-once @close="sheet = undefined" />
 </template>

@@ -1,10 +1,9 @@
 <script setup lang="ts">
 /** Replaces or removes one owner's mobile numbers, leaving landlines unchanged. */
 import { ref } from 'vue';
-import { said } from '../../audit/said.ts';
 import type { Form } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
+import { bilingual, t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import PhoneChangeNote from '../parts/PhoneChangeNote.vue';
@@ -22,21 +21,21 @@ const { community, unit, names, name, mobiles } = defineProps<{
 }>();
 const emit = defineEmits<{ close: []; done: [] }>();
 
-const T = {
-  heading: said('改手机号', 'Change the phone number'),
-  phone: said('新的手机号', 'New number'),
-  hint: said(
+const TEXTS = {
+  heading: bilingual('改手机号', 'Change the phone number'),
+  phone: bilingual('新的手机号', 'New number'),
+  hint: bilingual(
     '新号码换掉原来的手机号，座机不变。只有已经锁定名册的不记名表决换不了，那一次还用原来的手机号。',
     'This replaces the old mobile numbers but not landlines. Polls whose voter list is already locked still use the old numbers.',
   ),
-  reason: said('依据', 'Supporting document'),
-  reasonHint: said('例：业主本人带身份证来更改', 'For example: the owner came with their ID card'),
-  save: said('保存', 'Save'),
-  saved: said('已保存新的手机号。', 'New number saved.'),
-  removed: said('已删除手机号。', 'Number removed.'),
+  reason: bilingual('依据', 'Supporting document'),
+  reasonHint: bilingual('例：业主本人带身份证来更改', 'For example: the owner came with their ID card'),
+  save: bilingual('保存', 'Save'),
+  saved: bilingual('已保存新的手机号。', 'New number saved.'),
+  removed: bilingual('已删除手机号。', 'Number removed.'),
 };
 const describeRemoval = () =>
-  said(
+  bilingual(
     `${mobiles.join('、')} 已经不是这位业主的，又没有新号码：删除（座机不变）`,
     `Remove ${mobiles.join(', ')} without adding a new number (landlines are kept)`,
   );
@@ -62,7 +61,7 @@ async function save(key: Form['key']): Promise<void> {
       headers: key({ unit, body }),
     }),
   );
-  tell(isRemoving.value ? T.removed : T.saved);
+  tell(isRemoving.value ? TEXTS.removed : TEXTS.saved);
   emit('done');
 }
 </script>
@@ -70,9 +69,9 @@ async function save(key: Form['key']): Promise<void> {
 <template>
   <FormDialog
     v-slot="{ wrong }"
-    :heading="say(T.heading)"
+    :heading="t(TEXTS.heading)"
     :hint="name"
-    :button="say(T.save)"
+    :button="t(TEXTS.save)"
     :danger="isRemoving"
     :submit="save"
     @close="$emit('close')"
@@ -82,18 +81,18 @@ async function save(key: Form['key']): Promise<void> {
       v-model="phone"
       type="tel"
       inputmode="tel"
-      :label="say(T.phone)"
-      :hint="say(T.hint)"
+      :label="t(TEXTS.phone)"
+      :hint="t(TEXTS.hint)"
       :most="30"
       :wrong="wrong['phone']"
     />
     <label v-if="mobiles.length > 0" class="choice explained"
-      ><input v-model="isRemoving" type="checkbox" /><span>{{ say(describeRemoval()) }}</span></label
+      ><input v-model="isRemoving" type="checkbox" /><span>{{ t(describeRemoval()) }}</span></label
     >
     <TextField
       v-model="reason"
-      :label="say(T.reason)"
-      :hint="say(T.reasonHint)"
+      :label="t(TEXTS.reason)"
+      :hint="t(TEXTS.reasonHint)"
       :most="1000"
       :wrong="wrong['reason']"
     />

@@ -1,21 +1,20 @@
 <script setup lang="ts" generic="T extends string">
 /** Asks for confirmation, and optionally a reason, before an action that cannot be undone. */
 import { ref } from 'vue';
-import type { Said } from '../../audit/said.ts';
 import type { Form } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
+import { t, type Bilingual } from '../../i18n/index.ts';
 import FormDialog from '../parts/FormDialog.vue';
 
 const { heading, note, why, reasons, name, act } = defineProps<{
-  heading: Said;
+  heading: Bilingual;
   /** Explains the consequences of the action. */
-  note: Said;
+  note: Bilingual;
   /** The label of the reason field. If it is omitted, the field is hidden and the first reason is used. */
-  why?: Said;
-  reasons: readonly { readonly value: T; readonly name: Said }[];
+  why?: Bilingual;
+  reasons: readonly { readonly value: T; readonly name: Bilingual }[];
   /** The label of the submit button. */
-  name: Said;
+  name: Bilingual;
   /** Performs the action. `headers` holds the idempotency key, which makes retries safe. */
   act: (reason: T, headers: Readonly<Record<string, string>>) => Promise<void>;
 }>();
@@ -31,13 +30,13 @@ async function submit(key: Form['key']): Promise<void> {
 </script>
 
 <template>
-  <FormDialog v-slot="{ wrong }" :heading="say(heading)" :button="say(name)" :submit="submit" @close="$emit('close')">
-    <p class="panel warn">{{ say(note) }}</p>
+  <FormDialog v-slot="{ wrong }" :heading="t(heading)" :button="t(name)" :submit="submit" @close="$emit('close')">
+    <p class="panel warn">{{ t(note) }}</p>
     <ChoiceField
       v-if="why"
       v-model="chosenReason"
-      :label="say(why)"
-      :choices="reasons.map((reason) => ({ value: reason.value, name: say(reason.name) }))"
+      :label="t(why)"
+      :choices="reasons.map((reason) => ({ value: reason.value, name: t(reason.name) }))"
       :wrong="wrong['because']"
     />
   </FormDialog>

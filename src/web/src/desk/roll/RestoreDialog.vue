@@ -1,12 +1,11 @@
 <script setup lang="ts">
 /** Previews the effects of restoring an older version of the roll, and asks for a reason. */
 import { ref } from 'vue';
-import { said } from '../../audit/said.ts';
-import { ask } from '../../base/asked.ts';
 import type { Form } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import TextField from '../../base/parts/TextField.vue';
+import { useQuery } from '../../base/query.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import EffectsNote from '../parts/EffectsNote.vue';
@@ -22,16 +21,16 @@ const { community, version, number, base } = defineProps<{
 }>();
 const emit = defineEmits<{ close: []; done: [] }>();
 
-const T = {
-  restore: said('恢复', 'Restore'),
-  means: said(
+const TEXTS = {
+  restore: bilingual('恢复', 'Restore'),
+  means: bilingual(
     '名册回到这一版的内容，成为新的一版。后来的版本都还在，也可以再恢复。手机号不分版本，每位业主仍用最后登记的号码；名册上的业主换了，手机号就跟着人换。已经发出会议公告的表决不受影响。',
     'This creates a new version with the same contents. Later versions are kept and can also be restored. Owners keep their most recent phone number, so if a flat’s owner changes, its contact number changes too. Polls that have already been announced are not affected.',
   ),
-  reason: said('为什么', 'Reason'),
+  reason: bilingual('为什么', 'Reason'),
 };
 
-const effects = ask(() =>
+const effects = useQuery(() =>
   read(
     api.GET('/api/v1/communities/{community}/roll/versions/{version}/preview', {
       params: { path: { community, version } },
@@ -56,13 +55,13 @@ async function restore(key: Form['key']): Promise<void> {
 <template>
   <FormDialog
     v-slot="{ wrong }"
-    :heading="say(labelled(T.restore, versionName(number)))"
-    :button="say(T.restore)"
+    :heading="t(labelled(TEXTS.restore, versionName(number)))"
+    :button="t(TEXTS.restore)"
     :submit="restore"
     @close="$emit('close')"
   >
-    <p>{{ say(T.means) }}</p>
+    <p>{{ t(TEXTS.means) }}</p>
     <AskedPart v-slot="{ value }" :asked="effects"><EffectsNote :effects="value" /></AskedPart>
-    <TextField v-model="reason" :label="say(T.reason)" :most="1000" :wrong="wrong['reason']" />
+    <TextField v-model="reason" :label="t(TEXTS.reason)" :most="1000" :wrong="wrong['reason']" />
   </FormDialog>
 </template>

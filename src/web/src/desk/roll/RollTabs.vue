@@ -1,25 +1,25 @@
 <script setup lang="ts">
 /** Tabs for the roll screens that the user's roles give access to. */
 import { computed } from 'vue';
-import { say } from '../../base/lang.ts';
 import { hasPublicAddress } from '../../base/service.ts';
+import { t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
 import type { Role } from '../screen.ts';
 import { rolesIn, usePlace } from '../work.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 import './roll.css';
 
 const { community } = defineProps<{ community: string }>();
 const context = usePlace();
 
 const TABS = [
-  { path: '', name: T.flats, hiddenFrom: ['auditor'] },
-  { path: '/voters', name: T.voters, hiddenFrom: ['canvasser'] },
-  { path: '/versions', name: T.versions, hiddenFrom: ['canvasser'] },
-  { path: '/namesakes', name: T.namesakes, hiddenFrom: ['canvasser', 'auditor', 'teller'] },
-  { path: '/overlaps', name: T.overlaps, hiddenFrom: ['canvasser', 'auditor', 'teller'] },
-  { path: '/checks', name: T.checks, hiddenFrom: ['canvasser', 'auditor', 'teller'] },
-  { path: '/check-owner', name: T.checkOwner, hiddenFrom: ['chair', 'member', 'auditor'] },
+  { path: '', name: TEXTS.flats, hiddenFrom: ['auditor'] },
+  { path: '/voters', name: TEXTS.voters, hiddenFrom: ['canvasser'] },
+  { path: '/versions', name: TEXTS.versions, hiddenFrom: ['canvasser'] },
+  { path: '/namesakes', name: TEXTS.namesakes, hiddenFrom: ['canvasser', 'auditor', 'teller'] },
+  { path: '/overlaps', name: TEXTS.overlaps, hiddenFrom: ['canvasser', 'auditor', 'teller'] },
+  { path: '/checks', name: TEXTS.checks, hiddenFrom: ['canvasser', 'auditor', 'teller'] },
+  { path: '/check-owner', name: TEXTS.checkOwner, hiddenFrom: ['chair', 'member', 'auditor'] },
 ] as const;
 
 const tabs = computed(() => {
@@ -32,9 +32,9 @@ const tabs = computed(() => {
 </script>
 
 <template>
-  <nav v-if="tabs.length > 1" class="subtabs" :aria-label="say(T.parts)">
+  <nav v-if="tabs.length > 1" class="subtabs" :aria-label="t(TEXTS.parts)">
     <RouterLink v-for="tab in tabs" :key="tab.path" :to="linkTo(`roll${tab.path}`, community)">{{
-      say(tab.name)
+      t(tab.name)
     }}</RouterLink>
   </nav>
 </template>

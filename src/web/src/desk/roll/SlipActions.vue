@@ -2,20 +2,20 @@
 /** Lets the chair replace, send or void a slip. A replacement can be printed and handed over on the spot. */
 import { computed, ref, shallowRef } from 'vue';
 import type { Refused } from '../../base/api.ts';
-import { asRefused, type Schema } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
+import { asRefused, type Schema } from '../../base/query.ts';
 import { sendsNotices, service } from '../../base/service.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import ProblemNote from '../../base/parts/ProblemNote.vue';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import CodesOnlyNote from '../parts/CodesOnlyNote.vue';
 import SheetView from '../parts/SheetView.vue';
 import { tell } from '../told.ts';
 import ReasonDialog from './ReasonDialog.vue';
 import { printSlip, retractDelivery, type PrintedSlip, type Slip } from './slips.ts';
-import { F, LOSSES } from './words.ts';
+import { FLAT_TEXTS, LOSSES } from './words.ts';
 
 const { community, poll, slip } = defineProps<{
   community: string;
@@ -34,11 +34,11 @@ const voter = { ...path, number: slip.number };
 
 const ACTIONS = {
   replace: {
-    heading: F.replace,
-    note: byAuthority ? F.replaceByAuthority : F.replaceNote,
-    why: F.whyReplace,
+    heading: FLAT_TEXTS.replace,
+    note: byAuthority ? FLAT_TEXTS.replaceByAuthority : FLAT_TEXTS.replaceNote,
+    why: FLAT_TEXTS.whyReplace,
     reasons: LOSSES,
-    name: F.replaceDo,
+    name: FLAT_TEXTS.replaceDo,
     act: async (because: ReplacementReason, header: Headers): Promise<void> => {
       await read(
         api.POST('/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip', {
@@ -51,12 +51,12 @@ const ACTIONS = {
     },
   },
   send: {
-    heading: F.send,
+    heading: FLAT_TEXTS.send,
     get note() {
-      return service.sms?.slip_has_link === false ? F.sendNoteWithoutLink : F.sendNote;
+      return service.sms?.slip_has_link === false ? FLAT_TEXTS.sendNoteWithoutLink : FLAT_TEXTS.sendNote;
     },
     reasons: LOSSES,
-    name: F.send,
+    name: FLAT_TEXTS.send,
     act: async (_: ReplacementReason, header: Headers): Promise<void> => {
       await read(
         api.POST('/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/send', {
@@ -64,15 +64,15 @@ const ACTIONS = {
         }),
       );
       sheet.value = undefined;
-      tell(F.sendTold);
+      tell(FLAT_TEXTS.sendTold);
     },
   },
   void: {
-    heading: F.void,
-    note: F.voidNote,
-    why: F.whyVoid,
+    heading: FLAT_TEXTS.void,
+    note: FLAT_TEXTS.voidNote,
+    why: FLAT_TEXTS.whyVoid,
     reasons: LOSSES,
-    name: F.void,
+    name: FLAT_TEXTS.void,
     act: async (because: ReplacementReason, header: Headers): Promise<void> => {
       await read(
         api.POST('/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/void', {
@@ -81,7 +81,7 @@ const ACTIONS = {
         }),
       );
       sheet.value = undefined;
-      tell(F.voidTold);
+      tell(FLAT_TEXTS.voidTold);
     },
   },
 };
@@ -124,7 +124,7 @@ const recordHandOver = (serial: string): Promise<void> =>
 
     isSheetOpen.value = false;
     sheet.value = undefined;
-    tell(F.handedTold, async () => {
+    tell(FLAT_TEXTS.handedTold, async () => {
       await retractDelivery(path, id, 'other');
       emit('changed');
     });
@@ -135,12 +135,12 @@ const recordHandOver = (serial: string): Promise<void> =>
 <template>
   <ProblemNote v-if="problem" :problem="problem" @again="print" />
   <div class="actions">
-    <button v-if="sheet" type="button" class="button main" @click="print">{{ say(F.print) }}</button>
+    <button v-if="sheet" type="button" class="button main" @click="print">{{ t(FLAT_TEXTS.print) }}</button>
     <button type="button" class="button" :class="{ main: !sheet && !wantsPaper }" @click="openAction = 'replace'">{{
-      say(F.replace)
+      t(FLAT_TEXTS.replace)
     }}</button>
     <button v-if="!byAuthority && sendsNotices()" type="button" class="button" @click="openAction = 'send'">{{
-      say(F.send)
+      t(FLAT_TEXTS.send)
     }}</button>
     <button
       v-if="poll.state === 'open' && slip.state !== 'void'"
@@ -148,16 +148,16 @@ const recordHandOver = (serial: string): Promise<void> =>
       class="button danger"
       @click="openAction = 'void'"
       >{{
-        say(F.void)
+        t(FLAT_TEXTS.void)
       }}</button
     >
   </div>
-  <CodesOnlyNote v-if="!byAuthority" :instead="F.postInstead" />
+  <CodesOnlyNote v-if="!byAuthority" :instead="FLAT_TEXTS.postInstead" />
   <ReasonDialog v-if="act" v-bind="act" @close="openAction = undefined" @done="finishAction" />
   <SheetView
     v-if="isSheetOpen && sheet"
     :html="sheet.html"
-    :name="`${say(F.slip)} ${say(room(slip.address))}`"
+    :name="`${t(FLAT_TEXTS.slip)} ${t(room(slip.address))}`"
     @close="isSheetOpen = false"
     @printed="isPrinted = true"
   >
@@ -169,7 +169,7 @@ const recordHandOver = (serial: string): Promise<void> =>
       :disabled="sending"
       @click="recordHandOver(sheet.serial)"
       >{{
-        say(F.handed)
+        t(FLAT_TEXTS.handed)
       }}</button
     >
   </SheetView>

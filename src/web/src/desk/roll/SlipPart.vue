@@ -2,10 +2,9 @@
 /** Shows the status and delivery history of an owner's slip in one poll. */
 import { computed, shallowRef, watch } from 'vue';
 import { useRoute } from 'vue-router';
-import { said } from '../../audit/said.ts';
-import { ask, type Schema } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
+import { useQuery, type Schema } from '../../base/query.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import FlatRequest from '../requests/FlatRequest.vue';
@@ -16,7 +15,7 @@ import { addressOf } from './flats.ts';
 import PaperPart from './PaperPart.vue';
 import SlipActions from './SlipActions.vue';
 import SlipRecords from './SlipRecords.vue';
-import { F, SLIPS } from './words.ts';
+import { FLAT_TEXTS, SLIPS } from './words.ts';
 
 const { community, poll, flat, roles } = defineProps<{
   community: string;
@@ -30,7 +29,7 @@ const seesAllBuildings = roles.some((role) => role !== 'canvasser' && role !== '
 
 // Not every role may read owners' requests, so load them only when the user came from the requests screen.
 const cameFromRequests = useRoute().query['asked'] === poll.poll;
-const requestsQuery = ask(async () => {
+const requestsQuery = useQuery(async () => {
   const { slip } = poll;
 
   if (!cameFromRequests || !slip) return [];
@@ -53,16 +52,16 @@ watch(
   },
 );
 
-const T = {
-  paper: said('纸质选票', 'Paper ballot'),
-  paperOnly: said('这次只用纸质选票，由计票人印发。', 'This poll uses only paper ballots, which the tellers issue.'),
-  oldSlip: said('原来的通知单', 'The earlier slip'),
-  slip: said('现在的通知单', 'The current slip'),
+const TEXTS = {
+  paper: bilingual('纸质选票', 'Paper ballot'),
+  paperOnly: bilingual('这次只用纸质选票，由计票人印发。', 'This poll uses only paper ballots, which the tellers issue.'),
+  oldSlip: bilingual('原来的通知单', 'The earlier slip'),
+  slip: bilingual('现在的通知单', 'The current slip'),
 };
 
 /** Says which slip the status refers to, so that it is not mistaken for the status of the request above it. */
 const slipName = computed(() =>
-  requests.value.some((request) => request.wants === 'slip' && isOpen(request)) ? T.oldSlip : T.slip,
+  requests.value.some((request) => request.wants === 'slip' && isOpen(request)) ? TEXTS.oldSlip : TEXTS.slip,
 );
 const wantsOnlyPaper = computed(
   () => requests.value.length > 0 && requests.value.every(({ wants }) => wants === 'paper'),
@@ -71,8 +70,8 @@ const wantsOnlyPaper = computed(
 
 <template>
   <section class="card">
-    <h2>{{ say(poll.paper_only ? T.paper : F.slipInFull) }} <small lang="zh-CN">{{ poll.title }}</small></h2>
-    <p v-if="!poll.slip">{{ say(seesAllBuildings ? F.noVote : F.elsewhere) }}</p>
+    <h2>{{ t(poll.paper_only ? TEXTS.paper : FLAT_TEXTS.slipInFull) }} <small lang="zh-CN">{{ poll.title }}</small></h2>
+    <p v-if="!poll.slip">{{ t(seesAllBuildings ? FLAT_TEXTS.noVote : FLAT_TEXTS.elsewhere) }}</p>
     <template v-else>
       <FlatRequest
         v-for="request in requests"
@@ -85,14 +84,14 @@ const wantsOnlyPaper = computed(
         :is-teller="poll.papers !== undefined"
         :sees-staff="seesAllBuildings"
       />
-      <p v-if="poll.paper_only">{{ say(T.paperOnly) }}</p>
+      <p v-if="poll.paper_only">{{ t(TEXTS.paperOnly) }}</p>
       <p v-else>
-        <template v-if="requests.length > 0">{{ say(slipName) }}{{ say(COLON) }}</template>
-        <strong>{{ say(SLIPS[poll.slip.state]) }}</strong>
+        <template v-if="requests.length > 0">{{ t(slipName) }}{{ t(COLON) }}</template>
+        <strong>{{ t(SLIPS[poll.slip.state]) }}</strong>
         <template v-if="poll.slip.room !== addressOf(flat)">
-          · {{ say(F.home) }}
+          · {{ t(FLAT_TEXTS.home) }}
           <RouterLink :to="linkTo(`roll/${encodeURIComponent(poll.slip.room)}`, community)">{{
-            say(room(poll.slip.address))
+            t(room(poll.slip.address))
           }}</RouterLink></template
         >
       </p>
@@ -104,7 +103,7 @@ const wantsOnlyPaper = computed(
         :wants-paper="wantsOnlyPaper"
         @changed="$emit('changed')"
       />
-      <p v-else-if="!poll.paper_only && poll.state !== 'closed'" class="soft">{{ say(F.chairOnly) }}</p>
+      <p v-else-if="!poll.paper_only && poll.state !== 'closed'" class="soft">{{ t(FLAT_TEXTS.chairOnly) }}</p>
       <SlipRecords
         v-if="poll.slip.deliveries.length > 0"
         :community="community"

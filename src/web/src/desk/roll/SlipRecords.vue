@@ -1,15 +1,15 @@
 <script setup lang="ts">
 /** Lists the deliveries of a slip and lets staff mark a record as wrong. */
 import { ref } from 'vue';
-import { ask, type Schema } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
+import { useQuery, type Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { session } from '../session.ts';
 import { tell } from '../told.ts';
 import ReasonDialog from './ReasonDialog.vue';
 import { retractDelivery } from './slips.ts';
 import { staffNames } from './staff.ts';
-import { F, DELIVERY_METHOD_LABELS, MISTAKES } from './words.ts';
+import { DELIVERY_METHOD_LABELS, FLAT_TEXTS, MISTAKES } from './words.ts';
 
 const { community, poll, deliveries, isChair } = defineProps<{
   community: string;
@@ -19,44 +19,44 @@ const { community, poll, deliveries, isChair } = defineProps<{
   isChair: boolean;
 }>();
 const emit = defineEmits<{ changed: [] }>();
-const names = ask(() => staffNames(community));
+const names = useQuery(() => staffNames(community));
 const mayCorrect = ({ handed_by, recorded_by }: Schema<'DeliveryListed'>): boolean =>
   isChair || [handed_by, recorded_by].includes(session.me?.id ?? '');
 
 const deliveryToCorrect = ref('');
 function finishCorrection(): void {
   deliveryToCorrect.value = '';
-  tell(F.wrongTold);
+  tell(FLAT_TEXTS.wrongTold);
   emit('changed');
 }
 </script>
 
 <template>
-  <h3>{{ say(F.deliveries) }}</h3>
+  <h3>{{ t(FLAT_TEXTS.deliveries) }}</h3>
   <ul class="lines">
     <li v-for="delivery in deliveries" :key="delivery.id">
-      {{ say(moment(delivery.handed_at)) }} <span lang="zh-CN">{{ names.value?.get(delivery.handed_by) }}</span>
-      {{ say(DELIVERY_METHOD_LABELS[delivery.how]) }}
-      <small v-if="delivery.taken_back">{{ say(F.wasWrong) }}</small>
-      <small v-else-if="!delivery.current">{{ say(F.oldSlip) }}</small>
+      {{ t(moment(delivery.handed_at)) }} <span lang="zh-CN">{{ names.value?.get(delivery.handed_by) }}</span>
+      {{ t(DELIVERY_METHOD_LABELS[delivery.how]) }}
+      <small v-if="delivery.taken_back">{{ t(FLAT_TEXTS.wasWrong) }}</small>
+      <small v-else-if="!delivery.current">{{ t(FLAT_TEXTS.oldSlip) }}</small>
       <button
         v-else-if="mayCorrect(delivery)"
         type="button"
         class="small-button"
         @click="deliveryToCorrect = delivery.id"
         >{{
-          say(F.wrongRecord)
+          t(FLAT_TEXTS.wrongRecord)
         }}</button
       >
     </li>
   </ul>
   <ReasonDialog
     v-if="deliveryToCorrect"
-    :heading="F.wrongRecord"
-    :note="F.wrongNote"
-    :why="F.wrongWhy"
+    :heading="FLAT_TEXTS.wrongRecord"
+    :note="FLAT_TEXTS.wrongNote"
+    :why="FLAT_TEXTS.wrongWhy"
     :reasons="MISTAKES"
-    :name="F.wrongRecord"
+    :name="FLAT_TEXTS.wrongRecord"
     :act="(why, headers) => retractDelivery({ community, poll }, deliveryToCorrect, why, headers)"
     @close="deliveryToCorrect = ''"
     @done="finishCorrection"

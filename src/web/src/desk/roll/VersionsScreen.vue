@@ -1,10 +1,9 @@
 <script setup lang="ts">
 /** Lists the versions of the roll with their date, author, number of voters and total area. */
 import { computed, ref, shallowRef } from 'vue';
-import { said } from '../../audit/said.ts';
 import { area, people } from '../../base/figures.ts';
-import { ask, type Schema } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
+import { useQuery, type Schema } from '../../base/query.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
@@ -15,10 +14,10 @@ import NoRoll from './NoRoll.vue';
 import RestoreDialog from './RestoreDialog.vue';
 import RollTabs from './RollTabs.vue';
 import { staffNames } from './staff.ts';
-import { ORIGINS, T, versionName } from './words.ts';
+import { ORIGINS, TEXTS, versionName } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
-const names = ask(() => staffNames(community));
+const names = useQuery(() => staffNames(community));
 const newestId = ref('');
 
 async function loadPage({ cursor }: ListQuery) {
@@ -42,11 +41,11 @@ function finishRestore(): void {
   reloadCount.value += 1;
 }
 
-const RESTORE = said('恢复这一版', 'Restore');
+const RESTORE = bilingual('恢复这一版', 'Restore');
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.heading) }}</h1>
+  <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
   <RollTabs :community="community" />
   <ListFrame :key="reloadCount" :page="loadPage">
     <template #default="{ rows }">
@@ -54,27 +53,27 @@ const RESTORE = said('恢复这一版', 'Restore');
         <table class="list">
           <thead>
             <tr>
-              <th>{{ say(T.version) }}</th>
-              <th>{{ say(T.made) }}</th>
-              <th>{{ say(T.origin) }}</th>
-              <th>{{ say(T.staff) }}</th>
-              <th>{{ say(T.total) }}</th>
-              <th><span class="unseen">{{ say(T.changes) }}</span></th>
+              <th>{{ t(TEXTS.version) }}</th>
+              <th>{{ t(TEXTS.made) }}</th>
+              <th>{{ t(TEXTS.origin) }}</th>
+              <th>{{ t(TEXTS.staff) }}</th>
+              <th>{{ t(TEXTS.total) }}</th>
+              <th><span class="unseen">{{ t(TEXTS.changes) }}</span></th>
             </tr>
           </thead>
           <tbody>
             <tr v-for="version in rows" :key="version.id">
-              <td>{{ say(versionName(version.number)) }}</td>
-              <td>{{ say(moment(version.made_at)) }}</td>
-              <td>{{ say(ORIGINS[version.origin]) }}</td>
+              <td>{{ t(versionName(version.number)) }}</td>
+              <td>{{ t(moment(version.made_at)) }}</td>
+              <td>{{ t(ORIGINS[version.origin]) }}</td>
               <td lang="zh-CN">{{ names.value?.get(version.made_by) }}</td>
               <td>
-                {{ say(people((version.parking_counts ? version.with_parking : version.without_parking).people)) }} ·
-                {{ say(area((version.parking_counts ? version.with_parking : version.without_parking).area_centi_m2)) }}
+                {{ t(people((version.parking_counts ? version.with_parking : version.without_parking).people)) }} ·
+                {{ t(area((version.parking_counts ? version.with_parking : version.without_parking).area_centi_m2)) }}
               </td>
               <td>
                 <RouterLink v-if="version.number > 1" :to="linkTo(`roll/versions/${version.id}`, community)">{{
-                  say(T.changes)
+                  t(TEXTS.changes)
                 }}</RouterLink>
                 <button
                   v-if="mayRestore && version.id !== newestId"
@@ -82,7 +81,7 @@ const RESTORE = said('恢复这一版', 'Restore');
                   class="small-button"
                   @click="versionToRestore = version"
                   >{{
-                    say(RESTORE)
+                    t(RESTORE)
                   }}</button
                 >
               </td>

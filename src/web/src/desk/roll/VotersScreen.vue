@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** Lists each voter with all their flats, to show which flats are combined into one vote. */
-import { ask } from '../../base/asked.ts';
 import { area, people, room } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { useQuery } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import type { ListQuery } from '../pages.ts';
 import ListFrame from '../parts/ListFrame.vue';
@@ -13,10 +13,10 @@ import { linkToFlat } from './flats.ts';
 import NoRoll from './NoRoll.vue';
 import RollTabs from './RollTabs.vue';
 import { flatsOf, newestVersion, type Version } from './voters.ts';
-import { RULE, T, versionName, weight } from './words.ts';
+import { RULE, TEXTS, versionName, weight } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
-const newest = ask(async () => ({ version: await newestVersion(community) }));
+const newest = useQuery(async () => ({ version: await newestVersion(community) }));
 const context = usePlace();
 const mayViewFlats = rolesIn(context.community.value).some((role) => role !== 'auditor' && role !== 'operator');
 
@@ -32,44 +32,44 @@ const totals = ({ parking_counts, with_parking, without_parking }: Version) =>
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.heading) }}</h1>
+  <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
   <RollTabs :community="community" />
-  <p class="soft">{{ say(RULE) }}</p>
+  <p class="soft">{{ t(RULE) }}</p>
   <AskedPart v-slot="{ value: { version } }" :asked="newest">
     <NoRoll v-if="!version" :community="community" />
     <template v-else>
       <p
-        >{{ say(versionName(version.number)) }} · {{ say(T.total) }} {{ say(people(totals(version).people)) }} ·
-        {{ say(area(totals(version).area_centi_m2)) }}</p
+        >{{ t(versionName(version.number)) }} · {{ t(TEXTS.total) }} {{ t(people(totals(version).people)) }} ·
+        {{ t(area(totals(version).area_centi_m2)) }}</p
       >
       <ListFrame
         v-slot="{ rows }"
         :page="(query) => loadPage(version!.id, query)"
-        :search="say(T.findVoter)"
+        :search="t(TEXTS.findVoter)"
         :states="[
-          { value: 'several', name: say(T.several) },
-          { value: 'all', name: say(T.everybody) },
+          { value: 'several', name: t(TEXTS.several) },
+          { value: 'all', name: t(TEXTS.everybody) },
         ]"
         :orders="[
-          { value: 'number', name: say(T.byRoom) },
-          { value: 'most_units', name: say(T.byUnits) },
-          { value: 'largest', name: say(T.byArea) },
+          { value: 'number', name: t(TEXTS.byRoom) },
+          { value: 'most_units', name: t(TEXTS.byUnits) },
+          { value: 'largest', name: t(TEXTS.byArea) },
         ]"
-        :sheet="{ path: path(version.id), name: `${say(T.voters)} ${say(versionName(version.number))}` }"
+        :sheet="{ path: path(version.id), name: `${t(TEXTS.voters)} ${t(versionName(version.number))}` }"
       >
         <div class="scroll">
           <table class="list">
             <thead>
               <tr>
-                <th>{{ say(T.owner) }}</th>
-                <th>{{ say(T.units) }}</th>
+                <th>{{ t(TEXTS.owner) }}</th>
+                <th>{{ t(TEXTS.units) }}</th>
               </tr>
             </thead>
             <tbody>
               <tr v-for="voter in rows" :key="voter.number">
                 <td class="voter-sum">
                   <strong lang="zh-CN">{{ voter.name }}</strong><br />
-                  {{ say(weight(flatsOf(voter))) }} · {{ say(area(voter.area_centi_m2)) }}
+                  {{ t(weight(flatsOf(voter))) }} · {{ t(area(voter.area_centi_m2)) }}
                 </td>
                 <td>
                   <ul class="flats">
@@ -78,10 +78,10 @@ const totals = ({ parking_counts, with_parking, without_parking }: Version) =>
                         :is="mayViewFlats ? 'RouterLink' : 'span'"
                         :to="mayViewFlats ? linkToFlat(community, unit) : undefined"
                         >{{
-                          say(room(unit))
+                          t(room(unit))
                         }}</component
                       >
-                      <small v-if="!unit.counts">{{ say(bracketed(T.noArea)) }}</small>
+                      <small v-if="!unit.counts">{{ t(bracketed(TEXTS.noArea)) }}</small>
                     </li>
                   </ul>
                 </td>

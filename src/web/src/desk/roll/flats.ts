@@ -1,5 +1,5 @@
 /** Links identify a flat by its address, because its id can change when the flat is corrected. */
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
 import { linkTo } from '../link.ts';
 
 type Address = Pick<Schema<'Address'>, 'building' | 'stair' | 'room'>;

@@ -1,11 +1,11 @@
-import { said } from '../../audit/said.ts';
+import { bilingual } from '../../i18n/text.ts';
 import type { Screen } from '../screen.ts';
 
 export const SCREENS: readonly Screen[] = [
   {
     path: 'roll',
     of: 'community',
-    name: said('名册', 'Owner roll'),
+    name: bilingual('名册', 'Owner roll'),
     roles: ['chair', 'member', 'supervisor', 'teller', 'canvasser'],
     load: () => import('./FlatsScreen.vue'),
   },
@@ -13,56 +13,56 @@ export const SCREENS: readonly Screen[] = [
     // Auditors cannot view flats, so their menu links to the voter list. Other roles reach it from the flat list.
     path: 'roll/voters',
     of: 'community',
-    name: said('名册：谁算一票', 'Roll: who has a vote'),
+    name: bilingual('名册：谁算一票', 'Roll: who has a vote'),
     roles: ['auditor'],
     load: () => import('./VotersScreen.vue'),
   },
   {
     path: 'roll/checks',
     of: 'community',
-    name: said('名册：核验记录', 'Roll: ID checks'),
+    name: bilingual('名册：核验记录', 'Roll: ID checks'),
     roles: ['chair', 'member', 'supervisor'],
     load: () => import('../checks/ChecksScreen.vue'),
   },
   {
     path: 'roll/check-owner',
     of: 'community',
-    name: said('名册：核验业主', 'Roll: check an owner'),
+    name: bilingual('名册：核验业主', 'Roll: check an owner'),
     roles: ['supervisor', 'teller', 'canvasser'],
     load: () => import('../checks/ScanScreen.vue'),
   },
   {
     path: 'roll/versions',
     of: 'community',
-    name: said('名册的版本', 'Roll versions'),
+    name: bilingual('名册的版本', 'Roll versions'),
     roles: ['chair', 'member', 'supervisor', 'teller', 'auditor'],
     load: () => import('./VersionsScreen.vue'),
   },
   {
     path: 'roll/versions/:version',
     of: 'community',
-    name: said('名册改了什么', 'Roll changes'),
+    name: bilingual('名册改了什么', 'Roll changes'),
     roles: ['chair', 'member', 'supervisor', 'teller', 'auditor'],
     load: () => import('./ChangesScreen.vue'),
   },
   {
     path: 'roll/namesakes',
     of: 'community',
-    name: said('同名业主', 'Namesakes'),
+    name: bilingual('同名业主', 'Namesakes'),
     roles: ['chair', 'member', 'supervisor'],
     load: () => import('./namesakes/NamesakesScreen.vue'),
   },
   {
     path: 'roll/overlaps',
     of: 'community',
-    name: said('产权人部分相同', 'Overlapping ownership'),
+    name: bilingual('产权人部分相同', 'Overlapping ownership'),
     roles: ['chair', 'member', 'supervisor'],
     load: () => import('./OverlapsScreen.vue'),
   },
   {
     path: 'roll/:unit',
     of: 'community',
-    name: said('一户', 'Flat details'),
+    name: bilingual('一户', 'Flat details'),
     roles: ['chair', 'member', 'supervisor', 'teller', 'canvasser'],
     load: () => import('./FlatScreen.vue'),
   },

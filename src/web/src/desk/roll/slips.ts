@@ -1,5 +1,5 @@
 /** Prints an owner's slip and corrects its delivery records. */
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
 import { api, read } from '../client.ts';
 
 export type Slip = Schema<'SlipListed'>;

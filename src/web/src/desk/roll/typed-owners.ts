@@ -1,5 +1,5 @@
 /** Reads the owners that staff type when they correct a flat. */
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
 import { readMobile } from '../../public/objections/phone.ts';
 
 function parseName(text: string): Schema<'OwnerCorrection'> {

@@ -1,5 +1,5 @@
 /** Helpers for roll versions and their voters. */
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
 import { api, read } from '../client.ts';
 
 export type Voter = Schema<'RollVoter'>;

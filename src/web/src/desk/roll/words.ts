@@ -1,256 +1,256 @@
 import type { DeliveryMethod, Facet, PaperState, RollOrigin, SlipState, UnitUse } from '../../api/enums.ts';
-import { said, type Said } from '../../audit/said.ts';
 import { withTitles } from '../../base/titles.ts';
+import { bilingual, type Bilingual } from '../../i18n/text.ts';
 
-export const USES: Readonly<Record<UnitUse, Said>> = {
-  residential: said('住宅', 'flat'),
-  shop: said('商铺', 'shop'),
-  parking: said('车位', 'parking space'),
-  storage: said('储藏间', 'storage room'),
+export const USES: Readonly<Record<UnitUse, Bilingual>> = {
+  residential: bilingual('住宅', 'flat'),
+  shop: bilingual('商铺', 'shop'),
+  parking: bilingual('车位', 'parking space'),
+  storage: bilingual('储藏间', 'storage room'),
 };
 
 /** Labels for the properties of a flat that can change between versions. */
-export const CHANGED_FIELD_LABELS: Readonly<Record<Facet, Said>> = {
-  use: said('用途', 'use'),
-  area: said('面积', 'area'),
-  area_basis: said('面积的依据', 'source of the area'),
-  certificate: said('权证号', 'certificate'),
-  holders: said('产权人', 'owners'),
-  share: said('份额', 'shares'),
-  developer: said('是否还在开发商名下', 'whether the developer still owns it'),
-  representative: said('表决代表', 'voting representative'),
-  guardian: said('监护人', 'guardian'),
+export const CHANGED_FIELD_LABELS: Readonly<Record<Facet, Bilingual>> = {
+  use: bilingual('用途', 'use'),
+  area: bilingual('面积', 'area'),
+  area_basis: bilingual('面积的依据', 'source of the area'),
+  certificate: bilingual('权证号', 'certificate'),
+  holders: bilingual('产权人', 'owners'),
+  share: bilingual('份额', 'shares'),
+  developer: bilingual('是否还在开发商名下', 'whether the developer still owns it'),
+  representative: bilingual('表决代表', 'voting representative'),
+  guardian: bilingual('监护人', 'guardian'),
 };
 
 /** Reasons for viewing an owner's data. The service logs the chosen reason. */
 export const PURPOSES = [
-  { value: 'call', name: said('打电话联系', 'To call them') },
-  { value: 'slips', name: said('送通知单', 'To deliver the slip') },
-  { value: 'identity', name: said('核对身份', 'To verify their identity') },
-  { value: 'meeting', name: said('通知开会', 'To invite them to a meeting') },
-  { value: 'complaint', name: said('处理投诉', 'To answer a complaint') },
+  { value: 'call', name: bilingual('打电话联系', 'To call them') },
+  { value: 'slips', name: bilingual('送通知单', 'To deliver the slip') },
+  { value: 'identity', name: bilingual('核对身份', 'To verify their identity') },
+  { value: 'meeting', name: bilingual('通知开会', 'To invite them to a meeting') },
+  { value: 'complaint', name: bilingual('处理投诉', 'To answer a complaint') },
 ] as const;
 
 /** Labels for the delivery states of a slip. */
-export const SLIPS: Readonly<Record<SlipState, Said>> = {
-  waiting: said('没有送达记录', 'No delivery on record'),
-  handed_over: said('已经送到', 'Delivered'),
-  sent: said('已经用短信发到锁定名册时的手机号', 'Sent by SMS to the number on the locked roll'),
-  not_sent: said('短信没有发出去：请补一张', 'The SMS failed: replace the slip'),
-  void: said('已经作废，还没有补', 'Voided, not yet replaced'),
+export const SLIPS: Readonly<Record<SlipState, Bilingual>> = {
+  waiting: bilingual('没有送达记录', 'No delivery on record'),
+  handed_over: bilingual('已经送到', 'Delivered'),
+  sent: bilingual('已经用短信发到锁定名册时的手机号', 'Sent by SMS to the number on the locked roll'),
+  not_sent: bilingual('短信没有发出去：请补一张', 'The SMS failed: replace the slip'),
+  void: bilingual('已经作废，还没有补', 'Voided, not yet replaced'),
 };
 
-export const DELIVERY_METHOD_LABELS: Readonly<Record<DeliveryMethod, Said>> = {
-  in_person: said('交给本人', 'to the owner'),
-  household: said('交给同住的成年家人', 'to an adult in the household'),
-  letterbox: said('放进信箱或者门缝', 'into the letterbox or under the door'),
-  post: said('邮寄', 'by post'),
+export const DELIVERY_METHOD_LABELS: Readonly<Record<DeliveryMethod, Bilingual>> = {
+  in_person: bilingual('交给本人', 'to the owner'),
+  household: bilingual('交给同住的成年家人', 'to an adult in the household'),
+  letterbox: bilingual('放进信箱或者门缝', 'into the letterbox or under the door'),
+  post: bilingual('邮寄', 'by post'),
 };
 
 export const MISTAKES = [
-  { value: 'came_back', name: said('通知单退回来了', 'The slip came back') },
-  { value: 'other_slip', name: said('送的是另一张通知单', 'A different slip was delivered') },
-  { value: 'other_person', name: said('是别人送的', 'Another colleague delivered it') },
-  { value: 'other', name: said('别的原因', 'Another reason') },
+  { value: 'came_back', name: bilingual('通知单退回来了', 'The slip came back') },
+  { value: 'other_slip', name: bilingual('送的是另一张通知单', 'A different slip was delivered') },
+  { value: 'other_person', name: bilingual('是别人送的', 'Another colleague delivered it') },
+  { value: 'other', name: bilingual('别的原因', 'Another reason') },
 ] as const;
 
 export const LOSSES = [
-  { value: 'lost', name: said('丢了', 'It was lost') },
-  { value: 'damaged', name: said('坏了，扫不出来', 'It is damaged and cannot be scanned') },
-  { value: 'misdelivered', name: said('送错了，在别人手里', 'Somebody else has it') },
-  { value: 'other', name: said('别的原因', 'Another reason') },
+  { value: 'lost', name: bilingual('丢了', 'It was lost') },
+  { value: 'damaged', name: bilingual('坏了，扫不出来', 'It is damaged and cannot be scanned') },
+  { value: 'misdelivered', name: bilingual('送错了，在别人手里', 'Somebody else has it') },
+  { value: 'other', name: bilingual('别的原因', 'Another reason') },
 ] as const;
 
 /** Labels for the states of a paper ballot. */
-export const PAPERS: Readonly<Partial<Record<PaperState, Said>>> = {
-  issued: said('给这户准备好了，还没有交给业主', 'Set aside for this owner, not handed over yet'),
-  handed_over: said('已登记发给业主', 'Recorded as handed out'),
-  valid: said('已经收回', 'Returned'),
-  void: said('已经作废', 'Void'),
-  duplicate: said('重复', 'Duplicate'),
+export const PAPERS: Readonly<Partial<Record<PaperState, Bilingual>>> = {
+  issued: bilingual('给这户准备好了，还没有交给业主', 'Set aside for this owner, not handed over yet'),
+  handed_over: bilingual('已登记发给业主', 'Recorded as handed out'),
+  valid: bilingual('已经收回', 'Returned'),
+  void: bilingual('已经作废', 'Void'),
+  duplicate: bilingual('重复', 'Duplicate'),
 };
 
 /** Describes a voter's weight, such as "15 units together count as 1 person". */
-export const weight = (flats: number): Said =>
+export const weight = (flats: number): Bilingual =>
   flats > 1
-    ? said(`${flats} 套合起来算 1 人`, `${flats} units together count as 1 person`)
-    : said('算 1 人', 'counts as 1 person');
+    ? bilingual(`${flats} 套合起来算 1 人`, `${flats} units together count as 1 person`)
+    : bilingual('算 1 人', 'counts as 1 person');
 
-export const ORIGINS: Readonly<Record<RollOrigin, Said>> = {
-  import: said('导入文件', 'imported file'),
-  amendment: said('逐户更正', 'manual correction'),
+export const ORIGINS: Readonly<Record<RollOrigin, Bilingual>> = {
+  import: bilingual('导入文件', 'imported file'),
+  amendment: bilingual('逐户更正', 'manual correction'),
 };
 
 /** Suggested reasons for counting two voters separately although they share some owners. */
-export const USUAL_REASONS: readonly Said[] = [
-  said(
+export const USUAL_REASONS: readonly Bilingual[] = [
+  bilingual(
     '已核对权证：一套单独所有，一套和别人共有',
     'Title deeds checked: one flat has a sole owner and the other is jointly owned',
   ),
-  said('已核对权证：两套的共有人不同', 'Title deeds checked: the co-owners differ'),
+  bilingual('已核对权证：两套的共有人不同', 'Title deeds checked: the co-owners differ'),
 ];
 
 /** The name of a version. */
-export const versionName = (number: number): Said => said(`第 ${number} 版`, `Version ${number}`);
+export const versionName = (number: number): Bilingual => bilingual(`第 ${number} 版`, `Version ${number}`);
 
 /** Explains why flats with the same owners count as one vote. */
-export const RULE = said(
+export const RULE = bilingual(
   '产权人完全相同的几套房，合起来算 1 人，面积相加。依据：最高人民法院关于建筑物区分所有权的司法解释第八条、第九条。',
   'Units with exactly the same owners count as one person; their areas are added. Basis: the Supreme People’s Court’s interpretation on condominium ownership, articles 8 and 9.',
 );
 
-export const T = {
-  heading: said('业主名册', 'Owner roll'),
-  parts: said('名册的内容', 'Roll sections'),
-  flats: said('房屋', 'Flats'),
-  voters: said('谁算一票', 'Who has a vote'),
-  versions: said('版本和改动', 'Versions'),
-  namesakes: said('同名业主', 'Namesakes'),
-  checks: said('核验记录', 'ID checks'),
-  checkOwner: said('核验业主', 'Check an owner'),
-  overlaps: said('产权人部分相同', 'Overlapping ownership'),
-  building: said('楼栋', 'Building'),
-  everywhere: said('全部楼栋', 'All buildings'),
-  room: said('房号', 'Address'),
-  use: said('用途', 'Use'),
-  area: said('面积', 'Area'),
-  owners: said('产权人', 'Owners'),
-  noRoll: said('还没有名册。', 'There is no roll yet.'),
-  import: said('导入名册', 'Import the roll'),
+export const TEXTS = {
+  heading: bilingual('业主名册', 'Owner roll'),
+  parts: bilingual('名册的内容', 'Roll sections'),
+  flats: bilingual('房屋', 'Flats'),
+  voters: bilingual('谁算一票', 'Who has a vote'),
+  versions: bilingual('版本和改动', 'Versions'),
+  namesakes: bilingual('同名业主', 'Namesakes'),
+  checks: bilingual('核验记录', 'ID checks'),
+  checkOwner: bilingual('核验业主', 'Check an owner'),
+  overlaps: bilingual('产权人部分相同', 'Overlapping ownership'),
+  building: bilingual('楼栋', 'Building'),
+  everywhere: bilingual('全部楼栋', 'All buildings'),
+  room: bilingual('房号', 'Address'),
+  use: bilingual('用途', 'Use'),
+  area: bilingual('面积', 'Area'),
+  owners: bilingual('产权人', 'Owners'),
+  noRoll: bilingual('还没有名册。', 'There is no roll yet.'),
+  import: bilingual('导入名册', 'Import the roll'),
   noBuilding: withTitles(({ chair }) =>
-    said(
+    bilingual(
       `这里只有分给您的楼栋。现在一栋也没有，请找${chair.zh}分。`,
       `You have no buildings assigned yet. Ask the ${chair.en} to assign some.`,
     ),
   ),
-  findVoter: said('房号或姓名', 'Flat or name'),
-  find: said('房号或姓名', 'Flat or name'),
-  anyUse: said('全部用途', 'All uses'),
-  byRoom: said('按房号', 'By address'),
-  byUnits: said('房子多的在前', 'Most units first'),
-  byArea: said('面积大的在前', 'Largest first'),
-  several: said('有几套房的业主', 'Owners of several units'),
-  everybody: said('全部业主', 'All owners'),
-  owner: said('业主', 'Owner'),
-  units: said('名下的房子', 'Units'),
-  noArea: said('面积不计', 'area not counted'),
-  version: said('版本', 'Version'),
-  made: said('时间', 'Created'),
-  origin: said('怎么来的', 'Source'),
-  staff: said('经手人', 'By'),
-  total: said('合计', 'Total'),
-  changes: said('看改了什么', 'See what changed'),
-  first: said('第一版，没有更早的可以比。', 'This is the first version, so there is nothing to compare.'),
-  compare: said('和哪一版比', 'Compared with'),
-  before: said('原来', 'Before'),
-  after: said('现在', 'Now'),
-  what: said('改了', 'Changed'),
-  added: said('新加的', 'added'),
-  removed: said('去掉了', 'removed'),
-  same: said('两版没有不同。', 'The two versions are identical.'),
-  why: said('原因', 'Reason'),
-  overlapsNote: said(
+  findVoter: bilingual('房号或姓名', 'Flat or name'),
+  find: bilingual('房号或姓名', 'Flat or name'),
+  anyUse: bilingual('全部用途', 'All uses'),
+  byRoom: bilingual('按房号', 'By address'),
+  byUnits: bilingual('房子多的在前', 'Most units first'),
+  byArea: bilingual('面积大的在前', 'Largest first'),
+  several: bilingual('有几套房的业主', 'Owners of several units'),
+  everybody: bilingual('全部业主', 'All owners'),
+  owner: bilingual('业主', 'Owner'),
+  units: bilingual('名下的房子', 'Units'),
+  noArea: bilingual('面积不计', 'area not counted'),
+  version: bilingual('版本', 'Version'),
+  made: bilingual('时间', 'Created'),
+  origin: bilingual('怎么来的', 'Source'),
+  staff: bilingual('经手人', 'By'),
+  total: bilingual('合计', 'Total'),
+  changes: bilingual('看改了什么', 'See what changed'),
+  first: bilingual('第一版，没有更早的可以比。', 'This is the first version, so there is nothing to compare.'),
+  compare: bilingual('和哪一版比', 'Compared with'),
+  before: bilingual('原来', 'Before'),
+  after: bilingual('现在', 'Now'),
+  what: bilingual('改了', 'Changed'),
+  added: bilingual('新加的', 'added'),
+  removed: bilingual('去掉了', 'removed'),
+  same: bilingual('两版没有不同。', 'The two versions are identical.'),
+  why: bilingual('原因', 'Reason'),
+  overlapsNote: bilingual(
     '这些业主有一部分人相同，但不是完全相同，所以各算各的票。请核对权证，写下为什么是两票；如果其实是同一批人，请改名册。同一位共有人超过十户的，每户只和下一户核对。',
     'These voters share some owners but not all, so each has a separate vote. Check the title deeds and record the reason. If the owners are actually the same, correct the roll. When more than ten voters share an owner, each is compared only with the next voter in the list.',
   ),
-  inBoth: said('两边都有', 'Shared owners:'),
-  noOverlap: said('没有这样的业主，不用核对。', 'There is no overlapping ownership to check.'),
-  whyTwo: said('为什么是两票？', 'Why do they count as two votes?'),
-  keepTwo: said('记下：算两票', 'Confirm two votes'),
-  again: said('改写原因', 'Edit the reason'),
-} satisfies Record<string, Said>;
+  inBoth: bilingual('两边都有', 'Shared owners:'),
+  noOverlap: bilingual('没有这样的业主，不用核对。', 'There is no overlapping ownership to check.'),
+  whyTwo: bilingual('为什么是两票？', 'Why do they count as two votes?'),
+  keepTwo: bilingual('记下：算两票', 'Confirm two votes'),
+  again: bilingual('改写原因', 'Edit the reason'),
+} satisfies Record<string, Bilingual>;
 
 /** Text for the flat details screen. */
-export const F = {
-  gone: said(
+export const FLAT_TEXTS = {
+  gone: bilingual(
     '名册上没有这一户。地址可能刚改过，请在名册里重新找。',
     'This flat is not on the roll. Its address may have changed, so try searching the roll.',
   ),
-  back: said('名册', 'Roll'),
-  slipInFull: said('投票通知单', 'Voting slip'),
-  slip: said('通知单', 'Slip'),
-  noVote: said(
+  back: bilingual('名册', 'Roll'),
+  slipInFull: bilingual('投票通知单', 'Voting slip'),
+  slip: bilingual('通知单', 'Slip'),
+  noVote: bilingual(
     '这次投票的名册上没有这一户：名册在会议公告后锁定，后来加的要等下一次；只有车位的业主也没有票。',
     'This flat has no vote in this poll. Flats added after the meeting was announced can vote in the next poll. Owners who have only parking spaces cannot vote.',
   ),
   elsewhere: withTitles(({ chair }) =>
-    said(
+    bilingual(
       `这户的通知单跟着业主的另一套房发，不在您的楼栋。请问${chair.zh}。`,
       `The slip goes to this owner’s other flat, which is outside your buildings. Ask the ${chair.en}.`,
     ),
   ),
-  home: said('业主有几套房，只有一张通知单，发到', 'The owner has several units and one slip. The slip goes to'),
+  home: bilingual('业主有几套房，只有一张通知单，发到', 'The owner has several units and one slip. The slip goes to'),
   chairOnly: withTitles(({ chair }) =>
-    said(`通知单丢了？请${chair.zh}在这里补一张。`, `Is the slip lost? The ${chair.en} can replace it here.`),
+    bilingual(`通知单丢了？请${chair.zh}在这里补一张。`, `Is the slip lost? The ${chair.en} can replace it here.`),
   ),
-  replace: said('补一张通知单', 'Replace the slip'),
-  replaceNote: said(
+  replace: bilingual('补一张通知单', 'Replace the slip'),
+  replaceNote: bilingual(
     '旧通知单马上作废，谁拿着都不能再用。新的现在就打印，当面交给业主，或者请楼栋长送上门。',
     'The old slip stops working immediately. Print the new one now, and hand it to the owner or have the canvasser bring it.',
   ),
-  replaceByAuthority: said(
+  replaceByAuthority: bilingual(
     '旧通知单马上作废。新的由资格码制作方打印，请通知他们。',
     'The old slip stops working immediately. Ask the credential authority to print the new one.',
   ),
-  replaceDo: said('作废旧的，补新的', 'Void and replace'),
-  whyReplace: said('为什么补？', 'Why?'),
-  print: said('打印新通知单', 'Print the new slip'),
-  handed: said('已经当面交给本人', 'I gave it to the owner'),
-  handedTold: said('已记下：通知单当面交给了本人', 'Recorded: the owner has the slip'),
-  send: said('用短信发通知单', 'Send it by SMS'),
-  sendNote: said(
+  replaceDo: bilingual('作废旧的，补新的', 'Void and replace'),
+  whyReplace: bilingual('为什么补？', 'Why?'),
+  print: bilingual('打印新通知单', 'Print the new slip'),
+  handed: bilingual('已经当面交给本人', 'I gave it to the owner'),
+  handedTold: bilingual('已记下：通知单当面交给了本人', 'Recorded: the owner has the slip'),
+  send: bilingual('用短信发通知单', 'Send it by SMS'),
+  sendNote: bilingual(
     '业主不在小区时用。只发到这次投票锁定名册时的手机号：业主后来换了号码的收不到，请改用纸质选票。旧通知单马上作废。晚上 9 点到早上 8 点不发短信，会等到早上。',
     'Use this for owners who are away. The SMS goes to the number on record when the roll was locked. If their number has changed since, give them a paper ballot. The old slip stops working immediately. Messages are held between 21:00 and 08:00.',
   ),
-  sendNoteWithoutLink: said(
+  sendNoteWithoutLink: bilingual(
     '业主不在小区时用。只发到这次投票锁定名册时的手机号：业主后来换了号码的收不到，请改用纸质选票。旧通知单马上作废；夜里的短信等到早上 8 点发。短信里没有网址：请另外把公开页发给业主，让业主点“我收到的是短信”。',
     'Use this for owners who are away. The SMS goes to the number on record when the roll was locked. If their number has changed since, give them a paper ballot. The old slip stops working immediately. At night, messages are held until 08:00. The SMS has no link, so send the owner the public page and ask them to choose “I got a text message”.',
   ),
-  postInstead: said(
+  postInstead: bilingual(
     '通知单不能用短信发；业主不在小区的，请打印后寄去。',
     'Slips cannot be sent by SMS. If an owner is away, print the slip and mail it.',
   ),
-  sendTold: said('通知单已经交给短信发送', 'The slip will be sent by SMS'),
-  void: said('作废，不补', 'Void without replacing'),
-  voidNote: said(
+  sendTold: bilingual('通知单已经交给短信发送', 'The slip will be sent by SMS'),
+  void: bilingual('作废，不补', 'Void without replacing'),
+  voidNote: bilingual(
     '通知单在别人手里，或者业主要改用纸质选票时用。作废以后不能用手机投票，除非再补一张。',
     'Use this if someone else has the slip or the owner prefers paper. The owner cannot vote by phone until the slip is replaced.',
   ),
-  voidTold: said('通知单已作废', 'Slip voided'),
-  whyVoid: said('为什么作废？', 'Why?'),
-  deliveries: said('送达记录', 'Deliveries'),
-  wrongRecord: said('记错了', 'Mark as wrong'),
-  wrongNote: said(
+  voidTold: bilingual('通知单已作废', 'Slip voided'),
+  whyVoid: bilingual('为什么作废？', 'Why?'),
+  deliveries: bilingual('送达记录', 'Deliveries'),
+  wrongRecord: bilingual('记错了', 'Mark as wrong'),
+  wrongNote: bilingual(
     '记录会留着，标明记错了。通知单重新算没有送到。',
     'The record will be marked as wrong, and the slip will count as undelivered.',
   ),
-  wrongWhy: said('哪里错了？', 'What is wrong?'),
-  wrongTold: said('已标明记错了', 'Marked as wrong'),
-  wasWrong: said('（记错了）', '(wrong)'),
-  oldSlip: said('（旧通知单）', '(earlier slip)'),
-  paper: said('纸质选票', 'Paper ballot'),
-  noPaper: said('还没有给过纸质选票。', 'This owner has no paper ballot.'),
-  issue: said('给一张纸质选票', 'Issue a paper ballot'),
-  handOver: said('交给业主了', 'Handed over'),
-  serial: said('编号', 'Serial'),
-  people: said('姓名和电话', 'Names and phone numbers'),
-  names: said('姓名', 'Names'),
-  purpose: said(
+  wrongWhy: bilingual('哪里错了？', 'What is wrong?'),
+  wrongTold: bilingual('已标明记错了', 'Marked as wrong'),
+  wasWrong: bilingual('（记错了）', '(wrong)'),
+  oldSlip: bilingual('（旧通知单）', '(earlier slip)'),
+  paper: bilingual('纸质选票', 'Paper ballot'),
+  noPaper: bilingual('还没有给过纸质选票。', 'This owner has no paper ballot.'),
+  issue: bilingual('给一张纸质选票', 'Issue a paper ballot'),
+  handOver: bilingual('交给业主了', 'Handed over'),
+  serial: bilingual('编号', 'Serial'),
+  people: bilingual('姓名和电话', 'Names and phone numbers'),
+  names: bilingual('姓名', 'Names'),
+  purpose: bilingual(
     '您为什么要看？点一下就显示。谁、什么时候、为什么看，都会记下来。',
     'Choose a reason to see the names and phone numbers. Your name, the time and the reason are logged.',
   ),
-  noPhone: said('名册上没有电话', 'no phone on the roll'),
-  phoneChanged: said('工作人员登记或更改手机号：', 'phone number added or changed by staff on'),
-  deceased: said('已故', 'deceased'),
-  lastFour: said('证件尾号', 'ID ends in'),
-  guardian: said('监护人', 'guardian'),
-  representative: said('表决代表', 'Voting representative:'),
-  organisation: said('单位', 'organisation'),
-  countsAs: said('算几票', 'Voting weight'),
-  noWeight: said('这一户没有票：车位不单独计票。', 'This unit has no vote: parking spaces alone do not count.'),
-  claims: said('业主登记', 'Owner registrations'),
-  noClaim: said(
+  noPhone: bilingual('名册上没有电话', 'no phone on the roll'),
+  phoneChanged: bilingual('工作人员登记或更改手机号：', 'phone number added or changed by staff on'),
+  deceased: bilingual('已故', 'deceased'),
+  lastFour: bilingual('证件尾号', 'ID ends in'),
+  guardian: bilingual('监护人', 'guardian'),
+  representative: bilingual('表决代表', 'Voting representative:'),
+  organisation: bilingual('单位', 'organisation'),
+  countsAs: bilingual('算几票', 'Voting weight'),
+  noWeight: bilingual('这一户没有票：车位不单独计票。', 'This unit has no vote: parking spaces alone do not count.'),
+  claims: bilingual('业主登记', 'Owner registrations'),
+  noClaim: bilingual(
     '没有人为这户提交过业主登记。已经在名册上的不用登记。',
     'Nobody has registered for this flat. Owners already on the roll do not need to.',
   ),
-} satisfies Record<string, Said>;
+} satisfies Record<string, Bilingual>;

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /** Downloads the scan of a court's or authority's order. */
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { saveBytes } from '../../base/save.ts';
+import { t } from '../../i18n/index.ts';
 import type { Ruling } from '../../public/result/shape.ts';
 import { download } from '../client.ts';
 import { labelled } from '../words.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community, poll, ruling } = defineProps<{ community: string; poll: string; ruling: Ruling }>();
 const { sending, problem, send } = useForm();
@@ -21,7 +21,7 @@ const save = (): Promise<void> =>
 
 <template>
   <button type="button" class="button" :disabled="sending" @click="save">{{
-    say(labelled(T.viewOrder, ruling.order?.number ?? ''))
+    t(labelled(TEXTS.viewOrder, ruling.order?.number ?? ''))
   }}</button>
   <FormProblem :problem="problem" />
 </template>

@@ -2,8 +2,8 @@
 /** Shows a proposed ruling, and lets the user confirm or withdraw it if the service allows that. */
 import { ref } from 'vue';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import { t } from '../../i18n/index.ts';
 import { RULING_NAMES } from '../../public/result/ruling-words.ts';
 import RulingDetails from '../../public/result/RulingDetails.vue';
 import { api } from '../client.ts';
@@ -11,10 +11,10 @@ import { adviceFor } from '../desktop-advice.ts';
 import { SCANS } from '../documents.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { tell } from '../told.ts';
-import { W } from '../words.ts';
+import { DESK_TEXTS } from '../words.ts';
 import OrderScanButton from './OrderScanButton.vue';
 import type { Agenda, Proposal } from './rulings.ts';
-import { EFFECTS, T } from './words.ts';
+import { EFFECTS, TEXTS } from './words.ts';
 
 const { community, poll, proposal } = defineProps<{
   community: string;
@@ -32,7 +32,7 @@ async function confirm(): Promise<void> {
   await api.POST('/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/confirm', { params });
 
   isConfirming.value = false;
-  tell(T.confirmed);
+  tell(TEXTS.confirmed);
   emit('changed');
 }
 
@@ -63,17 +63,17 @@ async function uploadOrder(event: Event): Promise<void> {
 <template>
   <div class="panel">
     <RulingDetails :ruling="proposal" :agenda="agenda" />
-    <p v-if="proposal.order">{{ say(T.whoChecksOrders) }}</p>
-    <p v-if="proposal.obstacle && !proposal.can_withdraw">{{ say(proposal.obstacle) }}</p>
+    <p v-if="proposal.order">{{ t(TEXTS.whoChecksOrders) }}</p>
+    <p v-if="proposal.obstacle && !proposal.can_withdraw">{{ t(proposal.obstacle) }}</p>
     <template v-if="!proposal.can_confirm && !proposal.needs_scan">
       <p v-if="proposal.confirmers.length > 0"
-        >{{ say(T.confirmers) }}<b lang="zh-CN">{{ proposal.confirmers.join('、') }}</b></p
+        >{{ t(TEXTS.confirmers) }}<b lang="zh-CN">{{ proposal.confirmers.join('、') }}</b></p
       >
-      <p v-else><b>{{ say(adviceFor('noConfirmer', T.noConfirmer)) }}</b></p>
+      <p v-else><b>{{ t(adviceFor('noConfirmer', TEXTS.noConfirmer)) }}</b></p>
     </template>
     <FormProblem :problem="problem" />
     <label v-if="proposal.needs_scan && proposal.can_withdraw" class="button main file"
-      >{{ say(T.uploadOrder) }}<input type="file" :accept="SCANS" :disabled="sending" @change="uploadOrder" /></label
+      >{{ t(TEXTS.uploadOrder) }}<input type="file" :accept="SCANS" :disabled="sending" @change="uploadOrder" /></label
     >
     <OrderScanButton
       v-if="proposal.order && !proposal.needs_scan"
@@ -82,21 +82,21 @@ async function uploadOrder(event: Event): Promise<void> {
       :ruling="proposal"
     />
     <button v-if="proposal.can_confirm" type="button" class="button main" @click="isConfirming = true">{{
-      say(T.confirm)
+      t(TEXTS.confirm)
     }}</button>
     <button v-if="proposal.can_withdraw" type="button" class="button" :disabled="sending" @click="withdraw">{{
-      say(T.withdraw)
+      t(TEXTS.withdraw)
     }}</button>
   </div>
   <FormDialog
     v-if="isConfirming"
-    :heading="say(RULING_NAMES[proposal.kind])"
-    :hint="say(T.confirmHint)"
-    :button="say(T.confirm)"
-    :close-label="say(W.back)"
+    :heading="t(RULING_NAMES[proposal.kind])"
+    :hint="t(TEXTS.confirmHint)"
+    :button="t(TEXTS.confirm)"
+    :close-label="t(DESK_TEXTS.back)"
     :submit="confirm"
     @close="isConfirming = false"
   >
-    <p class="panel warn">{{ say(EFFECTS[proposal.kind]) }}</p>
+    <p class="panel warn">{{ t(EFFECTS[proposal.kind]) }}</p>
   </FormDialog>
 </template>

@@ -1,20 +1,20 @@
 <script setup lang="ts">
 /** The form for proposing one of the rulings that the service currently offers to this user. */
 import { computed, reactive, ref, watch } from 'vue';
-import type { Schema } from '../../base/asked.ts';
 import type { Form } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import TextField from '../../base/parts/TextField.vue';
 import TickField from '../../base/parts/TickField.vue';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { nameRuling, RULING_NAMES } from '../../public/result/ruling-words.ts';
 import type { Ruling } from '../../public/result/shape.ts';
 import { api } from '../client.ts';
 import { splitNames } from '../papers/witnesses.ts';
 import FormDialog from '../parts/FormDialog.vue';
-import { W } from '../words.ts';
+import { DESK_TEXTS } from '../words.ts';
 import type { Agenda, Rulings } from './rulings.ts';
-import { EFFECTS, T } from './words.ts';
+import { EFFECTS, TEXTS } from './words.ts';
 
 const { community, poll, rulings } = defineProps<{
   community: string;
@@ -33,13 +33,13 @@ const option = computed(() => rulings.options.find((offered) => offered.kind ===
 // A recount comes first, because it is the only remedy that corrects the figures.
 const kinds = computed(() =>
   rulings.options
-    .map(({ kind: value }) => ({ value, name: say(RULING_NAMES[value]) }))
+    .map(({ kind: value }) => ({ value, name: t(RULING_NAMES[value]) }))
     .sort((one, other) => Number(other.value === 'recount') - Number(one.value === 'recount')),
 );
 const revocable = computed(() =>
   rulings.rulings
     .filter(({ number }) => option.value?.rulings.includes(number))
-    .map((ruling) => ({ value: String(ruling.number), name: say(nameRuling(ruling)) })),
+    .map((ruling) => ({ value: String(ruling.number), name: t(nameRuling(ruling)) })),
 );
 
 function buildRequest(chosen: Ruling['kind']): Schema<'NewRuling'> {
@@ -73,51 +73,51 @@ async function submit(key: Form['key']): Promise<void> {
 <template>
   <FormDialog
     v-slot="{ wrong }"
-    :heading="say(T.propose)"
-    :hint="say(T.how)"
-    :button="say(T.submit)"
-    :close-label="say(W.back)"
+    :heading="t(TEXTS.propose)"
+    :hint="t(TEXTS.how)"
+    :button="t(TEXTS.submit)"
+    :close-label="t(DESK_TEXTS.back)"
     :submit="submit"
   >
-    <ChoiceField v-model="kind" :label="say(T.kind)" :choices="kinds" :wrong="wrong['kind']" />
+    <ChoiceField v-model="kind" :label="t(TEXTS.kind)" :choices="kinds" :wrong="wrong['kind']" />
     <p v-if="rulings.awaiting === 'ruling' && kinds.every(({ value }) => value !== 'annul')" class="hint">{{
-      say(T.whoAnnuls)
+      t(TEXTS.whoAnnuls)
     }}</p>
     <template v-if="option">
-      <p class="panel warn">{{ say(EFFECTS[option.kind]) }}</p>
-      <p v-if="kind === 'stands' && rulings.miscount" class="panel bad">{{ say(T.miscountRemains) }}</p>
+      <p class="panel warn">{{ t(EFFECTS[option.kind]) }}</p>
+      <p v-if="kind === 'stands' && rulings.miscount" class="panel bad">{{ t(TEXTS.miscountRemains) }}</p>
       <fieldset v-if="option.items.length > 0" class="field" :class="{ wrong: wrong['items'] }">
-        <legend>{{ say(T.items) }}</legend>
+        <legend>{{ t(TEXTS.items) }}</legend>
         <label v-for="index in option.items" :key="index" class="tick" lang="zh-CN"
           ><input v-model="items" type="checkbox" :value="index" />{{ agenda[index]?.title }}</label
         >
         <p v-if="wrong['items']" class="complaint">✗ {{ wrong['items'] }}</p>
       </fieldset>
       <TickField v-if="option.needs_broken_seals" v-model="fields.areSealsBroken" :wrong="wrong['seals_broken']">{{
-        say(T.sealsBroken)
+        t(TEXTS.sealsBroken)
       }}</TickField>
       <TextField
         v-if="kind === 'recount'"
         v-model="fields.witnesses"
-        :label="say(T.witnesses)"
+        :label="t(TEXTS.witnesses)"
         :lines="2"
         :wrong="wrong['witnesses']"
       />
       <div v-if="kind === 'order'" class="fields-row">
-        <TextField v-model="fields.issuer" :label="say(T.issuer)" :most="100" :wrong="wrong['order/issuer']" />
-        <TextField v-model="fields.number" :label="say(T.orderNumber)" :most="100" :wrong="wrong['order/number']" />
+        <TextField v-model="fields.issuer" :label="t(TEXTS.issuer)" :most="100" :wrong="wrong['order/issuer']" />
+        <TextField v-model="fields.number" :label="t(TEXTS.orderNumber)" :most="100" :wrong="wrong['order/number']" />
       </div>
       <ChoiceField
         v-if="kind === 'revoke'"
         v-model="fields.revokes"
-        :label="say(T.revokes)"
+        :label="t(TEXTS.revokes)"
         :choices="revocable"
         :wrong="wrong['revokes']"
       />
       <TextField
         v-model="fields.reason"
-        :label="say(T.reason)"
-        :hint="say(T.reasonHint)"
+        :label="t(TEXTS.reason)"
+        :hint="t(TEXTS.reasonHint)"
         :most="400"
         :wrong="wrong['reason']"
       />

@@ -3,11 +3,10 @@
 import { Gavel } from 'lucide';
 import { computed, ref, watch } from 'vue';
 import type { Phase } from '../../api/enums.ts';
-import type { Said } from '../../audit/said.ts';
-import { ask } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import ProblemNote from '../../base/parts/ProblemNote.vue';
+import { useQuery } from '../../base/query.ts';
+import { t, type Bilingual } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { useRepeat } from '../repeat.ts';
@@ -15,12 +14,12 @@ import OrderScanButton from './OrderScanButton.vue';
 import ProposalCard from './ProposalCard.vue';
 import ProposeDialog from './ProposeDialog.vue';
 import { readRulings } from './rulings.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community, poll, state } = defineProps<{ community: string; poll: string; state: Phase | undefined }>();
 const emit = defineEmits<{ changed: [] }>();
 
-const query = ask(async () => {
+const query = useQuery(async () => {
   const [rulings, { items }] = await Promise.all([
     readRulings(community, poll),
     read(api.GET('/api/v1/public/polls/{poll}', { params: { path: { poll } } })),
@@ -35,10 +34,10 @@ const problem = computed(() =>
 
 const hasProposals = computed(() => Boolean(rulings.value?.proposals.length));
 const orders = computed(() => rulings.value?.rulings.filter(({ kind }) => kind === 'order') ?? []);
-const heading = computed((): Said | undefined => {
-  if (hasProposals.value) return T.needsConfirmation;
-  if (rulings.value?.awaiting === 'recount') return T.needsRecount;
-  return rulings.value?.awaiting ? T.needsRuling : undefined;
+const heading = computed((): Bilingual | undefined => {
+  if (hasProposals.value) return TEXTS.needsConfirmation;
+  if (rulings.value?.awaiting === 'recount') return TEXTS.needsRecount;
+  return rulings.value?.awaiting ? TEXTS.needsRuling : undefined;
 });
 
 async function refresh(): Promise<void> {
@@ -63,7 +62,7 @@ watch(
 <template>
   <ProblemNote v-if="problem" :problem="problem" @again="query.again()" />
   <section v-if="rulings && heading" class="card">
-    <h2>{{ say(heading) }}</h2>
+    <h2>{{ t(heading) }}</h2>
     <ProposalCard
       v-for="proposal in rulings.proposals"
       :key="proposal.number"
@@ -73,27 +72,27 @@ watch(
       :agenda="rulings.agenda"
       @changed="refresh"
     />
-    <p v-if="heading === T.needsRuling">{{ say(T.how) }}</p>
+    <p v-if="heading === TEXTS.needsRuling">{{ t(TEXTS.how) }}</p>
     <RouterLink v-if="rulings.can_count" class="button main" :to="linkTo('count', community, poll)">{{
-      say(T.toRecount)
+      t(TEXTS.toRecount)
     }}</RouterLink>
     <button
       v-if="rulings.options.length > 0"
       type="button"
       class="button"
-      :class="{ main: heading === T.needsRuling }"
+      :class="{ main: heading === TEXTS.needsRuling }"
       @click="isProposing = true"
       >{{
-        say(heading === T.needsRuling ? T.propose : T.proposeOther)
+        t(heading === TEXTS.needsRuling ? TEXTS.propose : TEXTS.proposeOther)
       }}</button
     >
-    <p v-else-if="heading === T.needsRuling" class="soft">{{ say(T.nothingToPropose) }}</p>
+    <p v-else-if="heading === TEXTS.needsRuling" class="soft">{{ t(TEXTS.nothingToPropose) }}</p>
   </section>
   <slot />
-  <FoldPart v-if="rulings && !heading && rulings.options.length > 0" :icon="Gavel" :title="say(T.folded)">
-    <p v-if="state === 'counted' || state === 'published'">{{ say(T.objectFirst) }}</p>
-    <p>{{ say(T.how) }}</p>
-    <button type="button" class="button" @click="isProposing = true">{{ say(T.propose) }}</button>
+  <FoldPart v-if="rulings && !heading && rulings.options.length > 0" :icon="Gavel" :title="t(TEXTS.folded)">
+    <p v-if="state === 'counted' || state === 'published'">{{ t(TEXTS.objectFirst) }}</p>
+    <p>{{ t(TEXTS.how) }}</p>
+    <button type="button" class="button" @click="isProposing = true">{{ t(TEXTS.propose) }}</button>
     <OrderScanButton v-for="order in orders" :key="order.number" :community="community" :poll="poll" :ruling="order" />
   </FoldPart>
   <ProposeDialog

@@ -1,5 +1,5 @@
 /** Requests for a poll's rulings. The service decides who may propose or confirm which ruling. */
-import type { Answer } from '../../base/asked.ts';
+import type { Answer } from '../../base/query.ts';
 import { api, read } from '../client.ts';
 
 export type Rulings = Answer<'/api/v1/communities/{community}/polls/{poll}/rulings'>;

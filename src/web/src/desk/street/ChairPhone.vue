@@ -2,11 +2,11 @@
 /** Shows a chair's phone number. It is loaded only on request, because each access is logged. */
 import { ref } from 'vue';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { labelled } from '../words.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community, account } = defineProps<{
   community: string;
@@ -27,17 +27,17 @@ const revealPhone = (): Promise<void> =>
 <template>
   <small aria-live="polite">
     <a v-if="phone" :href="`tel:${phone}`">{{ phone }}</a>
-    <template v-else-if="phone === null">{{ say(T.noPhone) }}</template>
+    <template v-else-if="phone === null">{{ t(TEXTS.noPhone) }}</template>
     <button
       v-else
       type="button"
       class="chair-phone"
-      :title="say(T.lookIsLogged)"
-      :aria-label="say(labelled(T.chairPhone, name))"
+      :title="t(TEXTS.lookIsLogged)"
+      :aria-label="t(labelled(TEXTS.chairPhone, name))"
       :disabled="sending"
       @click="revealPhone"
       >{{
-        say(T.chairPhone)
+        t(TEXTS.chairPhone)
       }}</button
     >
   </small>

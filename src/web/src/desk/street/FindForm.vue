@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** A search field for communities. Its model updates on submit or when cleared, not on every keystroke. */
 import { ref } from 'vue';
-import { say } from '../../base/lang.ts';
-import { T } from './words.ts';
+import { t } from '../../i18n/index.ts';
+import { TEXTS } from './words.ts';
 
 const searchText = defineModel<string>({ required: true });
 const typedText = ref(searchText.value);
@@ -14,11 +14,11 @@ const submitSearch = (): string => (searchText.value = typedText.value.trim());
     <input
       v-model="typedText"
       type="search"
-      :placeholder="say(T.findEstate)"
-      :aria-label="say(T.findEstate)"
+      :placeholder="t(TEXTS.findCommunity)"
+      :aria-label="t(TEXTS.findCommunity)"
       maxlength="60"
       @search="submitSearch"
     />
-    <button type="submit" class="small-button">{{ say(T.searchButton) }}</button>
+    <button type="submit" class="small-button">{{ t(TEXTS.searchButton) }}</button>
   </form>
 </template>

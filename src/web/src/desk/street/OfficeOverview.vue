@@ -3,25 +3,24 @@
 import { Building2, CircleAlert, Clock, Download, Vote } from 'lucide';
 import { computed, ref, shallowRef } from 'vue';
 import { useRoute, useRouter } from 'vue-router';
-import { said, type Said } from '../../audit/said.ts';
-import { ask, query } from '../../base/asked.ts';
 import { count } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import MoreRows from '../../base/parts/MoreRows.vue';
+import { toQueryString, useQuery } from '../../base/query.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { saveSheet } from '../file.ts';
 import PageActions from '../parts/PageActions.vue';
-import NextFrame from '../road/NextFrame.vue';
-import { COLON, W } from '../words.ts';
-import EstateTable from './EstateTable.vue';
+import NextFrame from '../timeline/NextFrame.vue';
+import { COLON, DESK_TEXTS } from '../words.ts';
+import CommunityTable from './CommunityTable.vue';
 import FindForm from './FindForm.vue';
 import type { Office } from './offices.ts';
-import { describeStatus, type EstateRow } from './status.ts';
-import { T } from './words.ts';
+import { describeStatus, type CommunityRow } from './status.ts';
+import { TEXTS } from './words.ts';
 
 const { office } = defineProps<{ office: Office }>();
 const path = { office: office.id };
@@ -31,7 +30,7 @@ const readQueryParam = (name: string): string => String(route.query[name] ?? '')
 const linkWithQueryParam = (name: string, value: string) => ({ query: { ...route.query, [name]: value || undefined } });
 
 const wantsFullSummary = ref(false);
-const summary = ask(() =>
+const summary = useQuery(() =>
   read(api.GET('/api/v1/offices/{office}/summary', { params: { path, query: { complete: wantsFullSummary.value } } })),
 );
 const figures = computed(() => summary.value?.figures);
@@ -48,7 +47,7 @@ const filters = computed(() => {
   return { ...(q && { q }), ...(state && { state }), ...(figures.value && { order: 'urgency' }) };
 });
 
-const mostUrgent = shallowRef<EstateRow>();
+const mostUrgent = shallowRef<CommunityRow>();
 const nextStep = computed(() => {
   const status = mostUrgent.value && describeStatus(mostUrgent.value);
   return status?.tone === 'good' ? undefined : status?.line;
@@ -68,28 +67,28 @@ async function loadPage(cursor: string | undefined) {
 const tiles = computed(() => {
   if (!summary.value || !figures.value) return [];
   const { owners, polls, voting, waiting, overdue } = figures.value;
-  const nameCommunities = (total: number): Said =>
-    total === 1 ? said('个小区', 'community') : said('个小区', 'communities');
+  const nameCommunities = (total: number): Bilingual =>
+    total === 1 ? bilingual('个小区', 'community') : bilingual('个小区', 'communities');
   return [
     {
       state: '',
-      name: T.ownEstates,
+      name: TEXTS.ownCommunities,
       icon: Building2,
       tone: 'good',
       total: summary.value.estates,
-      caption: said(`个，${count(owners)} 位业主`, `with ${count(owners)} owners`),
+      caption: bilingual(`个，${count(owners)} 位业主`, `with ${count(owners)} owners`),
     },
     {
       state: 'voting',
-      name: T.polls,
+      name: TEXTS.polls,
       icon: Vote,
       tone: 'good',
       total: polls,
-      caption: said(`场，${voting} 个小区正在投票`, `(communities voting: ${voting})`),
+      caption: bilingual(`场，${voting} 个小区正在投票`, `(communities voting: ${voting})`),
     },
     {
       state: 'waiting',
-      name: T.waiting,
+      name: TEXTS.waiting,
       icon: Clock,
       tone: waiting > 0 ? 'warn' : '',
       total: waiting,
@@ -97,7 +96,7 @@ const tiles = computed(() => {
     },
     {
       state: 'overdue',
-      name: T.overdue,
+      name: TEXTS.overdue,
       icon: CircleAlert,
       tone: overdue > 0 ? 'bad' : '',
       total: overdue,
@@ -108,23 +107,23 @@ const tiles = computed(() => {
 
 /** The filters `waiting` and `overdue` get a tab only while they are selected. */
 const tabs = computed(() => [
-  { state: '', name: T.allEstates, communityCount: summary.value?.estates },
+  { state: '', name: TEXTS.allCommunities, communityCount: summary.value?.estates },
   ...(['attention', 'voting', 'waiting', 'overdue'] as const)
     .filter((state) => ['attention', 'voting', readQueryParam('state')].includes(state))
-    .map((state) => ({ state, name: T[state], communityCount: figures.value?.[state] })),
+    .map((state) => ({ state, name: TEXTS[state], communityCount: figures.value?.[state] })),
 ]);
 
 const { sending, problem, send } = useForm();
 const saveSpreadsheet = (): Promise<void> =>
   send(() =>
-    saveSheet(`/api/v1/offices/${office.id}/overview${query(filters.value)}`, `${office.name} ${say(T.overview)}`),
+    saveSheet(`/api/v1/offices/${office.id}/overview${toQueryString(filters.value)}`, `${office.name} ${t(TEXTS.overview)}`),
   );
 </script>
 
 <template>
   <PageActions
     ><button type="button" class="button" :disabled="sending" @click="saveSpreadsheet"
-      ><AppIcon :icon="Download" />{{ say(W.saveSheet) }}</button
+      ><AppIcon :icon="Download" />{{ t(DESK_TEXTS.saveSheet) }}</button
     ></PageActions
   >
   <FormProblem :problem="problem" />
@@ -132,17 +131,17 @@ const saveSpreadsheet = (): Promise<void> =>
     <NextFrame
       v-if="mostUrgent && nextStep"
       class="office-step"
-      :heading="`${mostUrgent.name} · ${say(nextStep.task.title)}`"
+      :heading="`${mostUrgent.name} · ${t(nextStep.task.title)}`"
     >
       <p
-        ><b v-if="nextStep.task.when">{{ say(nextStep.task.when) }} · </b
+        ><b v-if="nextStep.task.when">{{ t(nextStep.task.when) }} · </b
         ><template v-if="nextStep.task.about"
-          ><span lang="zh-CN">{{ nextStep.task.about }}</span>{{ say(COLON) }}</template
-        >{{ say(nextStep.task.hint) }}</p
+          ><span lang="zh-CN">{{ nextStep.task.about }}</span>{{ t(COLON) }}</template
+        >{{ t(nextStep.task.hint) }}</p
       >
       <template #buttons
         ><RouterLink class="button main" :to="nextStep.to">{{
-          say(nextStep.task.mine && !nextStep.task.only_tick ? nextStep.task.button : T.takeALook)
+          t(nextStep.task.mine && !nextStep.task.only_tick ? nextStep.task.button : TEXTS.takeALook)
         }}</RouterLink></template
       >
     </NextFrame>
@@ -157,28 +156,28 @@ const saveSpreadsheet = (): Promise<void> =>
       >
         <span class="tile" :class="tone"><AppIcon :icon="icon" /></span>
         <span class="grow"
-          ><small>{{ say(name) }}</small><br /><strong>{{ count(total) }}</strong>{{ ' '
-          }}<small>{{ say(caption) }}</small></span
+          ><small>{{ t(name) }}</small><br /><strong>{{ count(total) }}</strong>{{ ' '
+          }}<small>{{ t(caption) }}</small></span
         >
       </RouterLink>
     </div>
     <p v-else class="panel"
-      >{{ say(T.tooManyToSumUp) }}
+      >{{ t(TEXTS.tooManyToSumUp) }}
       <button type="button" class="small-button" :disabled="summary.waiting" @click="loadFullSummary">{{
-        say(T.sumUp)
+        t(TEXTS.sumUp)
       }}</button></p
     >
     <section class="card office-estates">
       <header>
-        <h2>{{ say(T.estates) }}</h2>
-        <nav class="tabs" :aria-label="say(T.estates)">
+        <h2>{{ t(TEXTS.communities) }}</h2>
+        <nav class="tabs" :aria-label="t(TEXTS.communities)">
           <RouterLink
             v-for="{ state, name, communityCount } in tabs"
             :key="state"
             :to="linkWithQueryParam('state', state)"
             replace
             :aria-current="state === readQueryParam('state') ? 'page' : undefined"
-            >{{ say(name) }} {{ communityCount }}</RouterLink
+            >{{ t(name) }} {{ communityCount }}</RouterLink
           >
         </nav>
         <FindForm
@@ -187,10 +186,10 @@ const saveSpreadsheet = (): Promise<void> =>
         />
       </header>
       <MoreRows :key="JSON.stringify(filters)" :page="loadPage">
-        <template #default="{ rows }"><EstateTable :rows="rows" :with-street="office.kind === 'district'" /></template>
-        <template #none><p class="empty">{{ say(summary.value?.estates ? T.noMatch : T.noEstate) }}</p></template>
+        <template #default="{ rows }"><CommunityTable :rows="rows" :with-street="office.kind === 'district'" /></template>
+        <template #none><p class="empty">{{ t(summary.value?.estates ? TEXTS.noMatch : TEXTS.noCommunity) }}</p></template>
       </MoreRows>
-      <p v-if="summary.value?.estates" class="small soft">{{ say(T.leftOut) }}</p>
+      <p v-if="summary.value?.estates" class="small soft">{{ t(TEXTS.leftOut) }}</p>
     </section>
   </AskedPart>
 </template>

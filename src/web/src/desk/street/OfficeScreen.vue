@@ -1,24 +1,23 @@
 <script setup lang="ts">
 /** Lets the operator edit an office's details, staff and communities. */
 import { reactive } from 'vue';
-import { said } from '../../audit/said.ts';
-import { ask } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
+import { useQuery } from '../../base/query.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { api, read, readVersion } from '../client.ts';
 import { tell } from '../told.ts';
-import { W } from '../words.ts';
-import OfficeEstates from './OfficeEstates.vue';
+import { DESK_TEXTS } from '../words.ts';
+import OfficeCommunities from './OfficeCommunities.vue';
 import { readOffices } from './offices.ts';
 import OfficeSelect from './OfficeSelect.vue';
 import OfficeStaff from './OfficeStaff.vue';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
-const ADDRESS = said('办公地址', 'Address');
-const ADDRESS_HINT = said(
+const ADDRESS = bilingual('办公地址', 'Address');
+const ADDRESS_HINT = bilingual(
   '联名的发起人按这个地址送签名册。',
   'Petition initiators deliver their signatures to this address.',
 );
@@ -26,7 +25,7 @@ const ADDRESS_HINT = said(
 const { office } = defineProps<{ office: string }>();
 const path = { office };
 const fields = reactive({ name: '', district: '', address: '' });
-const officeQuery = ask(async () => {
+const officeQuery = useQuery(async () => {
   const [{ value: currentOffice, version }, allOffices] = await Promise.all([
     readVersion(api.GET('/api/v1/offices/{office}', { params: { path } })),
     readOffices(),
@@ -49,7 +48,7 @@ const save = (version: string): Promise<void> =>
     };
     await read(api.PUT('/api/v1/offices/{office}', { params: { path, header: { 'If-Match': version } }, body }));
     await officeQuery.again();
-    tell(T.officeSaved);
+    tell(TEXTS.officeSaved);
   });
 </script>
 
@@ -60,25 +59,25 @@ const save = (version: string): Promise<void> =>
       <OfficeStaff :office="currentOffice" />
       <form class="card" novalidate @submit.prevent="save(version)">
         <FormProblem :problem="problem" />
-        <TextField v-model="fields.name" :label="say(T.name)" :most="60" :wrong="wrong['name']" />
+        <TextField v-model="fields.name" :label="t(TEXTS.name)" :most="60" :wrong="wrong['name']" />
         <TextField
           v-if="currentOffice.kind === 'street'"
           v-model="fields.address"
-          :label="say(ADDRESS)"
-          :hint="say(ADDRESS_HINT)"
+          :label="t(ADDRESS)"
+          :hint="t(ADDRESS_HINT)"
           optional
           :wrong="wrong['address']"
         />
         <OfficeSelect
           v-if="currentOffice.kind === 'street'"
           v-model="fields.district"
-          :label="say(T.inDistrict)"
+          :label="t(TEXTS.inDistrict)"
           :offices="allOffices.filter(({ kind }) => kind === 'district')"
           optional
         />
-        <button type="submit" class="button" :disabled="sending">{{ say(W.save) }}</button>
+        <button type="submit" class="button" :disabled="sending">{{ t(DESK_TEXTS.save) }}</button>
       </form>
     </div>
-    <OfficeEstates v-if="currentOffice.kind === 'street'" :office="office" :offices="allOffices" />
+    <OfficeCommunities v-if="currentOffice.kind === 'street'" :office="office" :offices="allOffices" />
   </AskedPart>
 </template>

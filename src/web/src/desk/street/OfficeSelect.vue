@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** A field for choosing one office from a list that may be long. */
 import { useId } from 'vue';
-import { say } from '../../base/lang.ts';
+import { t } from '../../i18n/index.ts';
 import type { Office } from './offices.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 defineProps<{ label: string; offices: readonly Office[]; optional?: boolean }>();
 const selectedOfficeId = defineModel<string>({ required: true });
@@ -14,7 +14,7 @@ const id = useId();
   <div class="field">
     <label :for="id">{{ label }}</label>
     <select :id="id" v-model="selectedOfficeId">
-      <option v-if="optional" value="">{{ say(T.noOffice) }}</option>
+      <option v-if="optional" value="">{{ t(TEXTS.noOffice) }}</option>
       <option v-for="office in offices" :key="office.id" :value="office.id" lang="zh-CN">{{ office.name }}</option>
     </select>
   </div>

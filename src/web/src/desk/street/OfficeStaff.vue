@@ -2,24 +2,23 @@
 /** An office's staff and open invitations. */
 import { UserPlus } from 'lucide';
 import { ref, shallowRef } from 'vue';
-import type { Said } from '../../audit/said.ts';
-import { ask, type RowOf, type Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
+import { useQuery, type RowOf, type Schema } from '../../base/query.ts';
+import { t, type Bilingual } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import LinkCard from '../parts/LinkCard.vue';
 import { invitationWords, resetWords } from '../people/invitation-words.ts';
-import { T as PEOPLE } from '../people/words.ts';
+import { TEXTS as PEOPLE } from '../people/words.ts';
 import { useRepeat } from '../repeat.ts';
 import { quiet } from '../told.ts';
 import { readWhole } from '../whole.ts';
-import { W } from '../words.ts';
+import { DESK_TEXTS } from '../words.ts';
 import type { Office } from './offices.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 type Colleague = RowOf<'/api/v1/offices/{office}/staff'>;
 
@@ -29,7 +28,7 @@ const toPageOptions = (cursor: string | undefined) => ({
   params: { path, query: { limit: 200, ...(cursor && { cursor }) } },
 });
 
-const staffQuery = ask(async () => {
+const staffQuery = useQuery(async () => {
   const [staff, invitations] = await Promise.all([
     readWhole((cursor) => read(api.GET('/api/v1/offices/{office}/staff', toPageOptions(cursor)))),
     readWhole((cursor) => read(api.GET('/api/v1/offices/{office}/invitations', toPageOptions(cursor)))),
@@ -42,7 +41,7 @@ useRepeat(
 );
 
 const invitee = ref('');
-const shownLink = shallowRef<{ link: Schema<'Link'>; words: Said; resetFor?: string }>();
+const shownLink = shallowRef<{ link: Schema<'Link'>; words: Bilingual; resetFor?: string }>();
 const colleagueToRemove = shallowRef<Colleague>();
 const { sending, problem, wrong, key, send } = useForm();
 
@@ -90,7 +89,7 @@ function removeColleague({ account }: Colleague): Promise<void> {
 <template>
   <section class="card">
     <header
-      ><h2>{{ say(T.staff) }}</h2><p>{{ say(T.staffHint) }}</p></header
+      ><h2>{{ t(TEXTS.staff) }}</h2><p>{{ t(TEXTS.staffHint) }}</p></header
     >
     <FormProblem :problem="problem" />
     <AskedPart v-slot="{ value: { staff, open } }" :asked="staffQuery">
@@ -100,29 +99,29 @@ function removeColleague({ account }: Colleague): Promise<void> {
             ><strong lang="zh-CN">{{ colleague.name }}</strong> <small>{{ colleague.login }}</small></span
           >
           <button type="button" class="small-button" :disabled="sending" @click="resetPassword(colleague)">{{
-            say(T.resetPassword)
+            t(TEXTS.resetPassword)
           }}</button>
           <button type="button" class="small-button" :disabled="sending" @click="colleagueToRemove = colleague">{{
-            say(T.removeFromStaff)
+            t(TEXTS.removeFromStaff)
           }}</button>
         </li>
         <li v-for="{ id, name } in open" :key="id">
           <span class="grow"
-            ><strong lang="zh-CN">{{ name }}</strong> <small>{{ say(T.invitationPending) }}</small></span
+            ><strong lang="zh-CN">{{ name }}</strong> <small>{{ t(TEXTS.invitationPending) }}</small></span
           >
           <button type="button" class="small-button" :disabled="sending" @click="withdrawInvitation(id)">{{
-            say(T.withdrawInvitation)
+            t(TEXTS.withdrawInvitation)
           }}</button>
         </li>
       </ul>
     </AskedPart>
     <form novalidate @submit.prevent="invite">
-      <TextField v-model="invitee" :label="say(T.invitee)" :most="40" optional :wrong="wrong['name']" />
-      <button type="submit" class="button main" :disabled="sending">{{ say(T.createInvitation) }}</button>
+      <TextField v-model="invitee" :label="t(TEXTS.invitee)" :most="40" optional :wrong="wrong['name']" />
+      <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.createInvitation) }}</button>
     </form>
     <DialogFrame
       v-if="shownLink"
-      :heading="shownLink.resetFor ?? say(PEOPLE.linkReady)"
+      :heading="shownLink.resetFor ?? t(PEOPLE.linkReady)"
       :icon="shownLink.resetFor ? undefined : UserPlus"
       @close="shownLink = undefined"
     >
@@ -134,12 +133,12 @@ function removeColleague({ account }: Colleague): Promise<void> {
       />
     </DialogFrame>
     <DialogFrame v-if="colleagueToRemove" :heading="colleagueToRemove.name" @close="colleagueToRemove = undefined">
-      <p>{{ say(T.removeStaff) }}</p>
+      <p>{{ t(TEXTS.removeStaff) }}</p>
       <div class="actions">
         <button type="button" class="button danger" @click="removeColleague(colleagueToRemove)">{{
-          say(T.removeFromStaff)
+          t(TEXTS.removeFromStaff)
         }}</button>
-        <button type="button" class="button" @click="colleagueToRemove = undefined">{{ say(W.cancel) }}</button>
+        <button type="button" class="button" @click="colleagueToRemove = undefined">{{ t(DESK_TEXTS.cancel) }}</button>
       </div>
     </DialogFrame>
   </section>

@@ -2,22 +2,22 @@
 /** Lets the operator list and create subdistrict and district offices. */
 import { reactive } from 'vue';
 import { useRouter } from 'vue-router';
-import { ask } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
+import { useQuery } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { tell } from '../told.ts';
 import { readOffices, type Office } from './offices.ts';
 import OfficeSelect from './OfficeSelect.vue';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const router = useRouter();
-const officesQuery = ask(readOffices);
+const officesQuery = useQuery(readOffices);
 const listDistricts = (): Office[] => officesQuery.value?.filter(({ kind }) => kind === 'district') ?? [];
 const KINDS = ['street', 'district'] as const;
 const fields = reactive<{ kind: Office['kind'] | ''; name: string; district: string }>({
@@ -33,13 +33,13 @@ const createOffice = (): Promise<void> =>
     const body = { kind, name: name.trim(), ...(kind === 'street' && district && { district }) };
     const { id } = await read(api.POST('/api/v1/offices', { params: { header: key(body) }, body }));
     await router.push(linkTo(`offices/${id}`));
-    tell(T.officeCreated);
+    tell(TEXTS.officeCreated);
   });
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.offices) }}</h1>
-  <p class="soft">{{ say(T.officesHint) }}</p>
+  <h1 class="unseen">{{ t(TEXTS.offices) }}</h1>
+  <p class="soft">{{ t(TEXTS.officesHint) }}</p>
   <AskedPart v-slot="{ value: offices }" :asked="officesQuery">
     <div class="grid halves">
       <section v-if="offices.length > 0" class="card">
@@ -49,28 +49,28 @@ const createOffice = (): Promise<void> =>
               ><RouterLink :to="linkTo(`offices/${id}`)">{{ name }}</RouterLink>{{ ' '
               }}<small>{{ offices.find((other) => other.id === district)?.name }}</small></span
             >
-            <span class="tag">{{ say(T[kind]) }}</span>
+            <span class="tag">{{ t(TEXTS[kind]) }}</span>
           </li>
         </ul>
       </section>
       <form class="card" novalidate @submit.prevent="createOffice">
-        <h2>{{ say(T.newOffice) }}</h2>
+        <h2>{{ t(TEXTS.newOffice) }}</h2>
         <FormProblem :problem="problem" />
         <ChoiceField
           v-model="fields.kind"
           class="inline"
-          :label="say(T.kind)"
-          :choices="KINDS.map((value) => ({ value, name: say(T[value]) }))"
+          :label="t(TEXTS.kind)"
+          :choices="KINDS.map((value) => ({ value, name: t(TEXTS[value]) }))"
         />
-        <TextField v-model="fields.name" :label="say(T.name)" :most="60" :wrong="wrong['name']" />
+        <TextField v-model="fields.name" :label="t(TEXTS.name)" :most="60" :wrong="wrong['name']" />
         <OfficeSelect
           v-if="fields.kind === 'street' && listDistricts().length > 0"
           v-model="fields.district"
-          :label="say(T.inDistrict)"
+          :label="t(TEXTS.inDistrict)"
           :offices="listDistricts()"
           optional
         />
-        <button type="submit" class="button main" :disabled="sending">{{ say(T.createOffice) }}</button>
+        <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.createOffice) }}</button>
       </form>
     </div>
   </AskedPart>

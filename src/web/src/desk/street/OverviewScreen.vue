@@ -3,15 +3,15 @@
 import { Plus } from 'lucide';
 import { computed } from 'vue';
 import { useRoute, useRouter } from 'vue-router';
-import { ask } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
+import { useQuery } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
 import PageActions from '../parts/PageActions.vue';
 import { session } from '../session.ts';
 import OfficeOverview from './OfficeOverview.vue';
 import { readOffices } from './offices.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 import './street.css';
 
 const route = useRoute();
@@ -20,7 +20,7 @@ const myOffices = session.me?.offices ?? [];
 const isMyOffice = (id: string | undefined): boolean => myOffices.some((office) => office.id === id);
 
 // Operators can list all offices, but can open the overview only for those they belong to.
-const officesQuery = ask(async () =>
+const officesQuery = useQuery(async () =>
   (await readOffices()).filter(({ id, district }) => isMyOffice(id) || isMyOffice(district)),
 );
 const offices = computed(() => officesQuery.value ?? myOffices);
@@ -30,15 +30,15 @@ const chooseOffice = ({ target }: Event): Promise<unknown> =>
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.overview) }}</h1>
+  <h1 class="unseen">{{ t(TEXTS.overview) }}</h1>
   <PageActions>
     <span v-if="offices.length > 1" class="filters">
-      <select :value="office?.id" :aria-label="say(T.office)" lang="zh-CN" @change="chooseOffice">
+      <select :value="office?.id" :aria-label="t(TEXTS.office)" lang="zh-CN" @change="chooseOffice">
         <option v-for="{ id, name } in offices" :key="id" :value="id">{{ name }}</option>
       </select>
     </span>
     <RouterLink class="button" :to="{ path: linkTo('overview/new'), query: { office: office?.id } }"
-      ><AppIcon :icon="Plus" />{{ say(T.newEstate) }}</RouterLink
+      ><AppIcon :icon="Plus" />{{ t(TEXTS.newCommunity) }}</RouterLink
     >
   </PageActions>
   <OfficeOverview v-if="office" :key="office.id" :office="office" />

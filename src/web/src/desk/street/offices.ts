@@ -1,5 +1,5 @@
 /** Loads the offices that the user may see, and their communities. */
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
 import { api, read } from '../client.ts';
 import { readWhole } from '../whole.ts';
 
@@ -11,7 +11,7 @@ export const readOffices = (): Promise<Office[]> =>
   );
 
 /** Loads one page of communities whose name or address matches `q`, optionally limited to one office. */
-export const findEstates = (q: string, cursor: string | undefined, office = '') =>
+export const findCommunities = (q: string, cursor: string | undefined, office = '') =>
   read(
     api.GET('/api/v1/communities', {
       params: { query: { limit: 30, ...(q && { q }), ...(office && { office }), ...(cursor && { cursor }) } },

@@ -1,39 +1,39 @@
-import { said } from '../../audit/said.ts';
+import { bilingual } from '../../i18n/text.ts';
 import type { Screen } from '../screen.ts';
 
 export const SCREENS: readonly Screen[] = [
   {
     path: 'overview',
     of: 'service',
-    name: said('总览', 'Overview'),
+    name: bilingual('总览', 'Overview'),
     roles: ['office'],
     load: () => import('./OverviewScreen.vue'),
   },
   {
     path: 'overview/new',
     of: 'service',
-    name: said('新建小区', 'New community'),
+    name: bilingual('新建小区', 'New community'),
     roles: ['office'],
-    load: () => import('../office/NewEstateScreen.vue'),
+    load: () => import('../office/NewCommunityScreen.vue'),
   },
   {
     path: 'estates',
     of: 'service',
-    name: said('找小区', 'Find a community'),
+    name: bilingual('找小区', 'Find a community'),
     roles: ['office', 'operator'],
-    load: () => import('./EstatesScreen.vue'),
+    load: () => import('./CommunitiesScreen.vue'),
   },
   {
     path: 'offices',
     of: 'service',
-    name: said('街道和区', 'Subdistrict offices'),
+    name: bilingual('街道和区', 'Subdistrict offices'),
     roles: ['operator'],
     load: () => import('./OfficesScreen.vue'),
   },
   {
     path: 'offices/:office',
     of: 'service',
-    name: said('街道和区', 'Subdistrict offices'),
+    name: bilingual('街道和区', 'Subdistrict offices'),
     roles: ['operator'],
     load: () => import('./OfficeScreen.vue'),
   },

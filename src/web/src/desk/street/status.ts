@@ -1,22 +1,22 @@
 /** Derives a community's status in the overview from its tasks. */
 import { Check, CircleAlert, Clock, type IconNode } from 'lucide';
-import { said, type Said } from '../../audit/said.ts';
 import { NEVER_BEGAN } from '../../base/lapse.ts';
-import type { RowOf } from '../../base/asked.ts';
+import type { RowOf } from '../../base/query.ts';
+import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { twoThirds } from '../../public/turnout/quorum.ts';
 import { toTaskLine, type TaskLine } from '../today/task-line.ts';
 
-export type EstateRow = RowOf<'/api/v1/offices/{office}/overview'>;
+export type CommunityRow = RowOf<'/api/v1/offices/{office}/overview'>;
 
 export interface Status {
   readonly tone: 'bad' | 'warn' | 'good';
   readonly icon: IconNode;
-  readonly tag: Said;
+  readonly tag: Bilingual;
   /** The task that determines the status, or the first task if the community is on track. */
   readonly line: TaskLine | undefined;
 }
 
-function hasQuorum({ took_part: part, entitled }: NonNullable<EstateRow['poll']>): boolean {
+function hasQuorum({ took_part: part, entitled }: NonNullable<CommunityRow['poll']>): boolean {
   return (
     part !== undefined &&
     entitled !== undefined &&
@@ -26,24 +26,24 @@ function hasQuorum({ took_part: part, entitled }: NonNullable<EstateRow['poll']>
 }
 
 /** Task kinds that flag a community as needing attention even when nothing is overdue. */
-const ATTENTION_LABELS: Readonly<Record<string, Said>> = {
-  chair_missing: said('已邀请负责人，还没加入', 'chair invited, not joined'),
-  objections: said('有异议待答复', 'objections pending'),
-  roll_missing: said('还没有名册', 'no roll yet'),
+const ATTENTION_LABELS: Readonly<Record<string, Bilingual>> = {
+  chair_missing: bilingual('已邀请负责人，还没加入', 'chair invited, not joined'),
+  objections: bilingual('有异议待答复', 'objections pending'),
+  roll_missing: bilingual('还没有名册', 'no roll yet'),
 };
 
-export function describeStatus({ community, tasks, poll, chair_invited: isChairInvited }: EstateRow): Status {
+export function describeStatus({ community, tasks, poll, chair_invited: isChairInvited }: CommunityRow): Status {
   const lines = tasks.map((task) => toTaskLine(task, community));
   const urgent = lines.filter(({ tone }) => tone === 'bad');
   // As on the Today screen, the office's own tasks take priority.
   const late = urgent.find(({ task }) => task.mine) ?? urgent[0];
-  if (late) return { tone: 'bad', icon: CircleAlert, tag: late.task.when ?? said('已逾期', 'overdue'), line: late };
+  if (late) return { tone: 'bad', icon: CircleAlert, tag: late.task.when ?? bilingual('已逾期', 'overdue'), line: late };
 
   const lapsed = lines.find(({ task }) => task.kind === 'cancel_lapsed');
   if (lapsed) return { tone: 'bad', icon: CircleAlert, tag: NEVER_BEGAN, line: lapsed };
 
   const ownTask = lines.find(({ task }) => task.mine && !(task.kind === 'chair_missing' && isChairInvited));
-  if (ownTask) return { tone: 'warn', icon: Clock, tag: said('等您办理', 'waiting for you'), line: ownTask };
+  if (ownTask) return { tone: 'warn', icon: Clock, tag: bilingual('等您办理', 'waiting for you'), line: ownTask };
 
   for (const line of lines) {
     const tag = ATTENTION_LABELS[line.task.kind];
@@ -54,7 +54,7 @@ export function describeStatus({ community, tasks, poll, chair_invited: isChairI
   return {
     tone: 'good',
     icon: Check,
-    tag: isQuorate ? said('已到三分之二', 'two thirds reached') : said('正常', 'on track'),
+    tag: isQuorate ? bilingual('已到三分之二', 'two thirds reached') : bilingual('正常', 'on track'),
     line: lines[0],
   };
 }

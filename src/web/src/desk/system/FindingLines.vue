@@ -16,9 +16,8 @@ import {
   ScrollText,
   type IconNode,
 } from 'lucide';
-import { said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
+import { bilingual, t } from '../../i18n/index.ts';
 import { withLocalTimes, type Finding } from './findings.ts';
 import './system.css';
 
@@ -39,11 +38,11 @@ const ICONS: Readonly<Record<Finding['topic'], IconNode>> = {
   alerts: Bell,
 };
 const LEVELS = {
-  good: { tone: 'good', name: said('正常', 'OK') },
-  note: { tone: 'warn', name: said('注意', 'warning') },
-  bad: { tone: 'bad', name: said('不好', 'failed') },
+  good: { tone: 'good', name: bilingual('正常', 'OK') },
+  note: { tone: 'warn', name: bilingual('注意', 'warning') },
+  bad: { tone: 'bad', name: bilingual('不好', 'failed') },
 };
-const WHAT_TO_DO = said('怎么办：', 'What to do: ');
+const WHAT_TO_DO = bilingual('怎么办：', 'What to do: ');
 </script>
 
 <template>
@@ -51,11 +50,11 @@ const WHAT_TO_DO = said('怎么办：', 'What to do: ');
     <li v-for="({ topic, level, subject, state, title, summary, advice }, index) in findings" :key="index">
       <span class="tile" :class="LEVELS[level].tone"><AppIcon :icon="ICONS[topic]" /></span>
       <div class="grow">
-        <b>{{ say(title ?? subject) }}</b>
-        <p>{{ say(withLocalTimes(summary ?? state)) }}</p>
-        <p v-if="advice" class="advice"><b>{{ say(WHAT_TO_DO) }}</b>{{ say(withLocalTimes(advice)) }}</p>
+        <b>{{ t(title ?? subject) }}</b>
+        <p>{{ t(withLocalTimes(summary ?? state)) }}</p>
+        <p v-if="advice" class="advice"><b>{{ t(WHAT_TO_DO) }}</b>{{ t(withLocalTimes(advice)) }}</p>
       </div>
-      <span class="tag" :class="LEVELS[level].tone">{{ say(LEVELS[level].name) }}</span>
+      <span class="tag" :class="LEVELS[level].tone">{{ t(LEVELS[level].name) }}</span>
     </li>
   </ul>
 </template>

@@ -1,13 +1,12 @@
 <script setup lang="ts">
 /** A form for one year's holidays and make-up working days, in the order of the State Council's notice. */
-import { said, type Said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import type { Schema } from '../../base/query.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import { useDraft } from '../draft.ts';
-import { labelled, W } from '../words.ts';
+import { DESK_TEXTS, labelled } from '../words.ts';
 import './system.css';
 
 const { year, entered } = defineProps<{
@@ -18,31 +17,31 @@ const { year, entered } = defineProps<{
 const emit = defineEmits<{ saved: [year: number]; cancel: [] }>();
 
 const FESTIVALS = [
-  said('元旦', 'New Year’s Day'),
-  said('春节', 'Spring Festival'),
-  said('清明节', 'Qingming'),
-  said('劳动节', 'Labour Day'),
-  said('端午节', 'Dragon Boat Festival'),
-  said('中秋节', 'Mid-Autumn Festival'),
-  said('国庆节', 'National Day'),
+  bilingual('元旦', 'New Year’s Day'),
+  bilingual('春节', 'Spring Festival'),
+  bilingual('清明节', 'Qingming'),
+  bilingual('劳动节', 'Labour Day'),
+  bilingual('端午节', 'Dragon Boat Festival'),
+  bilingual('中秋节', 'Mid-Autumn Festival'),
+  bilingual('国庆节', 'National Day'),
 ];
-const T = {
-  from: said('第一天', 'first day'),
-  to: said('最后一天', 'last day'),
-  until: said('至', 'to'),
-  together: said(
+const TEXTS = {
+  from: bilingual('第一天', 'first day'),
+  to: bilingual('最后一天', 'last day'),
+  until: bilingual('至', 'to'),
+  together: bilingual(
     '中秋节和国庆节连在一起放假的，两行填一样的日期。',
     'If the Mid-Autumn Festival and National Day are combined, enter the same dates in both rows.',
   ),
-  worked: said('调休上班的周六、周日', 'Working Saturdays and Sundays'),
-  addDay: said('再加一天', 'Add a day'),
-  effect: said(
+  worked: bilingual('调休上班的周六、周日', 'Working Saturdays and Sundays'),
+  addDay: bilingual('再加一天', 'Add a day'),
+  effect: bilingual(
     '名册还没有公示的表决会用上；已经公示的表决，期限不变。',
     'This applies to polls whose roll has not been published yet. Other polls keep their deadlines.',
   ),
-  save: said('保存放假安排', 'Save the holidays'),
+  save: bilingual('保存放假安排', 'Save the holidays'),
 };
-const nameOf = (name: string): Said => FESTIVALS.find(({ zh }) => zh === name) ?? said(name, name);
+const nameOf = (name: string): Bilingual => FESTIVALS.find(({ zh }) => zh === name) ?? bilingual(name, name);
 /** Most years have five to seven make-up working days. */
 const USUAL_WORKED_DAYS = 6;
 
@@ -75,30 +74,30 @@ const save = (): Promise<void> =>
           class="field moment holiday"
           :class="{ wrong: findHolidayError(index) }"
         >
-          <b>{{ say(nameOf(holiday.name)) }}</b>
+          <b>{{ t(nameOf(holiday.name)) }}</b>
           <input
             v-model="holiday.from"
             type="date"
             required
             :min="earliest"
             :max="latest"
-            :aria-label="say(labelled(nameOf(holiday.name), T.from))"
+            :aria-label="t(labelled(nameOf(holiday.name), TEXTS.from))"
           />
-          <span>{{ say(T.until) }}</span>
+          <span>{{ t(TEXTS.until) }}</span>
           <input
             v-model="holiday.to"
             type="date"
             required
             :min="earliest"
             :max="latest"
-            :aria-label="say(labelled(nameOf(holiday.name), T.to))"
+            :aria-label="t(labelled(nameOf(holiday.name), TEXTS.to))"
           />
           <p v-if="findHolidayError(index)" class="complaint">✗ {{ findHolidayError(index) }}</p>
         </div>
-        <p class="hint">{{ say(T.together) }}</p>
+        <p class="hint">{{ t(TEXTS.together) }}</p>
       </div>
       <fieldset class="field moment worked-days">
-        <legend>{{ say(T.worked) }}</legend>
+        <legend>{{ t(TEXTS.worked) }}</legend>
         <input
           v-for="(_, index) in fields.worked"
           :key="index"
@@ -106,16 +105,16 @@ const save = (): Promise<void> =>
           type="date"
           :min="earliest"
           :max="latest"
-          :aria-label="`${say(T.worked)} ${index + 1}`"
+          :aria-label="`${t(TEXTS.worked)} ${index + 1}`"
         />
-        <button type="button" class="small-button" @click="fields.worked.push('')">+ {{ say(T.addDay) }}</button>
+        <button type="button" class="small-button" @click="fields.worked.push('')">+ {{ t(TEXTS.addDay) }}</button>
       </fieldset>
     </div>
     <FormProblem :problem="problem" />
     <div class="actions">
-      <button class="button main" :disabled="sending">{{ say(T.save) }}</button>
-      <button v-if="mayCancel" type="button" class="button" @click="emit('cancel')">{{ say(W.cancel) }}</button>
-      <span class="soft small">{{ say(T.effect) }}</span>
+      <button class="button main" :disabled="sending">{{ t(TEXTS.save) }}</button>
+      <button v-if="mayCancel" type="button" class="button" @click="emit('cancel')">{{ t(DESK_TEXTS.cancel) }}</button>
+      <span class="soft small">{{ t(TEXTS.effect) }}</span>
     </div>
   </form>
 </template>

@@ -1,7 +1,7 @@
 /** Loads and formats the findings of the service's self-check. */
 import { ref } from 'vue';
-import { said, type Said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
+import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { moment } from '../calendar.ts';
 import { api, read } from '../client.ts';
 
@@ -20,8 +20,8 @@ const UTC_TIME = /\d{4}-\d\d-\d\dT[\d:.]+Z/g;
  * Converts the UTC times in a finding to Beijing time. The service uses UTC because it prints the same text in a
  * terminal.
  */
-export const withLocalTimes = ({ zh, en }: Said): Said =>
-  said(
+export const withLocalTimes = ({ zh, en }: Bilingual): Bilingual =>
+  bilingual(
     zh.replace(UTC_TIME, (time) => moment(time).zh),
     en.replace(UTC_TIME, (time) => moment(time).en),
   );

@@ -4,12 +4,11 @@
  * user has permission.
  */
 import { computed, reactive, ref } from 'vue';
-import { said, type Said } from '../../audit/said.ts';
 import type { Form } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { GROUNDS, type Ground, type TakeDownMark } from '../../base/take-down.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { tell } from '../told.ts';
@@ -17,7 +16,7 @@ import { listed } from '../words.ts';
 import { isInGroup, rolesIn, usePlace } from '../work.ts';
 import OriginalDialog from './OriginalDialog.vue';
 import UndoButton from './UndoButton.vue';
-import { STILL_PUBLIC_NOTES, SCOPES, T, type Scope, type Subject } from './words.ts';
+import { SCOPES, STILL_PUBLIC_NOTES, TEXTS, type Scope, type Subject } from './words.ts';
 
 const {
   subject,
@@ -41,7 +40,7 @@ const {
   /** The title, or the text itself. */
   name?: string | undefined;
   /** Overrides the default explanation of what stays public. */
-  remains?: Said | undefined;
+  remains?: Bilingual | undefined;
 }>();
 const emit = defineEmits<{ done: [] }>();
 const { community } = usePlace();
@@ -70,9 +69,9 @@ const scopes = computed((): Scope[] => {
   };
   return (Object.keys(SCOPES) as Scope[]).filter((scope) => isStillPublic[scope]);
 });
-const scopeChoices = computed(() => scopes.value.map((value) => ({ value, name: say(SCOPES[value]) })));
+const scopeChoices = computed(() => scopes.value.map((value) => ({ value, name: t(SCOPES[value]) })));
 const groundChoices = computed(() =>
-  (Object.keys(GROUNDS) as Ground[]).map((value) => ({ value, name: say(GROUNDS[value]) })),
+  (Object.keys(GROUNDS) as Ground[]).map((value) => ({ value, name: t(GROUNDS[value]) })),
 );
 const asksScope = computed(() => scopes.value.some((scope) => scope !== 'text'));
 
@@ -98,8 +97,8 @@ async function takeDown(key: Form['key']): Promise<void> {
   fields.scope = '';
   tell(
     result.still_named.length > 0
-      ? T.stillNamed(listed(result.still_named.map(({ title }) => said(title, title))))
-      : T.done,
+      ? TEXTS.stillNamed(listed(result.still_named.map(({ title }) => bilingual(title, title))))
+      : TEXTS.done,
   );
   emit('done');
 }
@@ -112,7 +111,7 @@ async function takeDown(key: Form['key']): Promise<void> {
     :class="subject === 'entry' ? 'button' : 'small-button'"
     @click="isOpen = true"
     >{{
-      say(T.takeDown)
+      t(TEXTS.takeDown)
     }}</button
   >
   <UndoButton v-if="mark" :mark="mark" :large="subject === 'entry'" @done="emit('done')" />
@@ -122,7 +121,7 @@ async function takeDown(key: Form['key']): Promise<void> {
     :class="subject === 'entry' ? 'button' : 'small-button'"
     @click="showsOriginal = true"
     >{{
-      say(T.readOriginal)
+      t(TEXTS.readOriginal)
     }}</button
   >
   <OriginalDialog
@@ -135,27 +134,27 @@ async function takeDown(key: Form['key']): Promise<void> {
   <FormDialog
     v-if="isOpen"
     v-slot="{ wrong }"
-    :heading="say(T.takeDown)"
+    :heading="t(TEXTS.takeDown)"
     :hint="shortName"
-    :button="say(T.confirm)"
+    :button="t(TEXTS.confirm)"
     problem-below
     danger
     :submit="takeDown"
     @close="isOpen = false"
   >
-    <p class="panel warn">{{ say(isInGroup(community) ? T.warning : T.supervisorWarning) }}</p>
-    <p>{{ say(remains ?? STILL_PUBLIC_NOTES[subject]) }}</p>
+    <p class="panel warn">{{ t(isInGroup(community) ? TEXTS.warning : TEXTS.supervisorWarning) }}</p>
+    <p>{{ t(remains ?? STILL_PUBLIC_NOTES[subject]) }}</p>
     <ChoiceField
       v-if="asksScope"
       v-model="fields.scope"
-      :label="say(T.scope)"
+      :label="t(TEXTS.scope)"
       :choices="scopeChoices"
       :wrong="wrong['scope']"
     />
-    <ChoiceField v-model="fields.ground" :label="say(T.ground)" :choices="groundChoices" />
+    <ChoiceField v-model="fields.ground" :label="t(TEXTS.ground)" :choices="groundChoices" />
     <TextField
       v-model="fields.reason"
-      :label="say(T.reason)"
+      :label="t(TEXTS.reason)"
       :lines="2"
       :most="500"
       :optional="fields.ground !== 'other'"

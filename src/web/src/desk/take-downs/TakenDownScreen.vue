@@ -4,12 +4,12 @@
  * it down here by pasting its URL.
  */
 import { computed, ref, shallowRef } from 'vue';
-import type { Page } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import TextField from '../../base/parts/TextField.vue';
+import type { Page } from '../../base/query.ts';
 import { describeRestoration, describeTakeDown } from '../../base/take-down.ts';
+import { t } from '../../i18n/index.ts';
 import { day } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
@@ -17,7 +17,7 @@ import { isInGroup, rolesIn, usePlace } from '../work.ts';
 import OriginalDialog from './OriginalDialog.vue';
 import TakeDownButton from './TakeDownButton.vue';
 import UndoButton from './UndoButton.vue';
-import { nameTakeDown, T, type Subject, type TakeDownItem } from './words.ts';
+import { nameTakeDown, TEXTS, type Subject, type TakeDownItem } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const context = usePlace();
@@ -53,42 +53,42 @@ function resetAndReload(): void {
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.heading) }}</h1>
+  <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
   <section class="card">
-    <h2>{{ say(T.heading) }}</h2>
-    <p class="soft">{{ say(T.intro) }}</p>
+    <h2>{{ t(TEXTS.heading) }}</h2>
+    <p class="soft">{{ t(TEXTS.intro) }}</p>
     <MoreRows v-if="isSupervisor" :key="reloadCount" :page="loadPage">
       <template #default="{ rows }">
         <ul class="list">
           <li v-for="item in rows" :key="item.id">
             <div class="grow">
               <RouterLink v-if="findScreen(item)" :to="linkTo(findScreen(item) ?? '', community)"
-                ><strong>{{ say(nameTakeDown(item)) }}</strong></RouterLink
+                ><strong>{{ t(nameTakeDown(item)) }}</strong></RouterLink
               >
-              <strong v-else>{{ say(nameTakeDown(item)) }}</strong>
+              <strong v-else>{{ t(nameTakeDown(item)) }}</strong>
               <p
-                >{{ say(describeTakeDown(item.mark)) }}
-                {{ say(item.erase_at ? T.keptUntil(day(item.erase_at)) : T.noCopy) }}</p
+                >{{ t(describeTakeDown(item.mark)) }}
+                {{ t(item.erase_at ? TEXTS.keptUntil(day(item.erase_at)) : TEXTS.noCopy) }}</p
               >
-              <p v-if="item.mark.put_back">{{ say(describeRestoration(item.mark.put_back)) }}</p>
+              <p v-if="item.mark.put_back">{{ t(describeRestoration(item.mark.put_back)) }}</p>
             </div>
             <button v-if="item.erase_at" type="button" class="small-button" @click="selected = item">{{
-              say(T.readOriginal)
+              t(TEXTS.readOriginal)
             }}</button>
             <UndoButton :mark="item.mark" @done="resetAndReload" />
           </li>
         </ul>
       </template>
-      <template #none><p class="soft">{{ say(T.nothing) }}</p></template>
+      <template #none><p class="soft">{{ t(TEXTS.nothing) }}</p></template>
     </MoreRows>
   </section>
-  <FoldPart v-if="!isInGroup(context.community.value)" :title="say(T.byLink)" :open="!isSupervisor">
+  <FoldPart v-if="!isInGroup(context.community.value)" :title="t(TEXTS.byLink)" :open="!isSupervisor">
     <TextField
       v-model="address"
-      :label="say(T.address)"
-      :hint="say(T.byLinkHint)"
+      :label="t(TEXTS.address)"
+      :hint="t(TEXTS.byLinkHint)"
       :most="500"
-      :wrong="address && !target ? say(T.unknownAddress) : ''"
+      :wrong="address && !target ? t(TEXTS.unknownAddress) : ''"
     />
     <TakeDownButton
       v-if="target"

@@ -1,19 +1,19 @@
 <script setup lang="ts">
 /** Takes a member of the team to their own trustee page. */
-import { ask } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import { remember, TRUSTEE_FROM_DESK_KEY } from '../../base/memory.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { useQuery } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { session } from '../session.ts';
 import { readTeam } from './team.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 
-const status = ask(async () => {
+const status = useQuery(async () => {
   const members = await readTeam(community, poll);
-  if (!members.some((member) => member.is_trustee && member.account === session.me?.id)) return T.noKey;
+  if (!members.some((member) => member.is_trustee && member.account === session.me?.id)) return TEXTS.noKey;
 
   const { link } = await read(
     api.POST('/api/v1/communities/{community}/polls/{poll}/team/trustee-link', {
@@ -22,11 +22,11 @@ const status = ask(async () => {
   );
   remember(TRUSTEE_FROM_DESK_KEY, 'yes');
   location.replace(`/trustee${new URL(link).hash}`);
-  return T.openingKey;
+  return TEXTS.openingKey;
 });
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.myKey) }}</h1>
-  <AskedPart v-slot="{ value }" :asked="status"><p class="panel">{{ say(value) }}</p></AskedPart>
+  <h1 class="unseen">{{ t(TEXTS.myKey) }}</h1>
+  <AskedPart v-slot="{ value }" :asked="status"><p class="panel">{{ t(value) }}</p></AskedPart>
 </template>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** One member of the team with their duties. */
 import { UserRound } from 'lucide';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
+import { t } from '../../i18n/index.ts';
 import type { Duty } from './duties.ts';
 
 defineProps<{ name: string; duties: readonly Duty[] }>();
@@ -19,7 +19,7 @@ defineSlots<{ title(): unknown; side?(): unknown; default(): unknown }>();
     </div>
     <slot name="side" />
     <ul>
-      <li v-for="{ icon, text } in duties" :key="text.en"><AppIcon :icon="icon" />{{ say(text) }}</li>
+      <li v-for="{ icon, text } in duties" :key="text.en"><AppIcon :icon="icon" />{{ t(text) }}</li>
     </ul>
     <div class="team-status"><slot /></div>
   </div>

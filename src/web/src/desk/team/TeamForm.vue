@@ -1,15 +1,14 @@
 <script setup lang="ts">
 /** Lets the chair choose two colleagues and decide who holds the keys. */
 import { computed, reactive, ref, useId } from 'vue';
-import type { Said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import type { Schema } from '../../base/query.ts';
+import { t, type Bilingual } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { rememberTrusteeLinks } from '../opening/links.ts';
 import { session } from '../session.ts';
-import { ROLES, W } from '../words.ts';
+import { DESK_TEXTS, ROLES } from '../words.ts';
 import { listDuties } from './duties.ts';
 import MemberCard from './MemberCard.vue';
 import RiskNote from './RiskNote.vue';
@@ -22,7 +21,7 @@ import {
   type Side,
   type TeamFacts,
 } from './team.ts';
-import { labelColleague, SIDES, STATES, T } from './words.ts';
+import { labelColleague, SIDES, STATES, TEXTS } from './words.ts';
 
 interface Person {
   name: string;
@@ -45,9 +44,9 @@ const keyHolders = ref(proposeKeyHolders(facts));
 const discardsKeys = ref(false);
 
 const isOneSided = computed(() => colleagues.every(({ side }) => side === chair.side));
-const alternative = computed((): { keyHolders: KeyHolders; label: Said } => {
-  if (keyHolders.value !== 'team') return { keyHolders: 'team', label: T.useTeam };
-  return { keyHolders: 'others', label: T.useOthers };
+const alternative = computed((): { keyHolders: KeyHolders; label: Bilingual } => {
+  if (keyHolders.value !== 'team') return { keyHolders: 'team', label: TEXTS.useTeam };
+  return { keyHolders: 'others', label: TEXTS.useOthers };
 });
 
 function proposeColleague(member: Member | undefined): Person {
@@ -92,8 +91,8 @@ const submit = (): Promise<void> =>
 
 <template>
   <form class="card team" @submit.prevent="submit">
-    <h2>{{ say(T.question) }}</h2>
-    <p class="soft">{{ say(T.who) }} {{ say(T.noCompany) }}</p>
+    <h2>{{ t(TEXTS.question) }}</h2>
+    <p class="soft">{{ t(TEXTS.who) }} {{ t(TEXTS.noCompany) }}</p>
     <FormProblem :problem="problem" />
     <div class="team-members">
       <MemberCard
@@ -105,10 +104,10 @@ const submit = (): Promise<void> =>
         <template #title>
           <template v-if="person === chair">
             <h3 lang="zh-CN">{{ person.name }}</h3>
-            <span class="soft">{{ say(ROLES.chair) }}</span>
+            <span class="soft">{{ t(ROLES.chair) }}</span>
           </template>
           <div v-else class="field">
-            <label :for="`${id}-name-${index}`">{{ say(labelColleague(index)) }}</label>
+            <label :for="`${id}-name-${index}`">{{ t(labelColleague(index)) }}</label>
             <input
               :id="`${id}-name-${index}`"
               v-model="person.name"
@@ -120,39 +119,39 @@ const submit = (): Promise<void> =>
           </div>
         </template>
         <template #side>
-          <div class="team-sides" role="radiogroup" :aria-label="`${person.name} ${say(T.from)}`">
-            <span class="soft">{{ say(T.from) }}</span>
+          <div class="team-sides" role="radiogroup" :aria-label="`${person.name} ${t(TEXTS.from)}`">
+            <span class="soft">{{ t(TEXTS.from) }}</span>
             <label v-for="(label, side) in SIDES" :key="side" class="choice"
               ><input v-model="person.side" type="radio" :name="`${id}-side-${index}`" :value="side" required />{{
-                say(label)
+                t(label)
               }}</label
             >
           </div>
         </template>
-        <span v-if="person === chair" class="tag good">{{ say(STATES.joined) }}</span>
+        <span v-if="person === chair" class="tag good">{{ t(STATES.joined) }}</span>
         <span v-else class="soft">{{
-          say(findAccount(person.name, facts.members) ? T.hasAccount : T.getsInvitation)
+          t(findAccount(person.name, facts.members) ? TEXTS.hasAccount : TEXTS.getsInvitation)
         }}</span>
       </MemberCard>
     </div>
     <datalist :id="id"><option v-for="name in accounts.keys()" :key="name" :value="name" /></datalist>
     <p v-if="wrong['colleagues']" class="complaint">✗ {{ wrong['colleagues'] }}</p>
-    <p v-if="isOneSided" class="panel warn" role="status">{{ say(T.oneSide) }}</p>
+    <p v-if="isOneSided" class="panel warn" role="status">{{ t(TEXTS.oneSide) }}</p>
     <RiskNote :key-holders="keyHolders" :poll="facts.poll">
       <button v-if="!facts.poll.paper_only" type="button" class="button" @click="keyHolders = alternative.keyHolders">{{
-        say(alternative.label)
+        t(alternative.label)
       }}</button>
     </RiskNote>
-    <p v-if="facts.members.length > 0">{{ say(T.keepsAccount) }}</p>
+    <p v-if="facts.members.length > 0">{{ t(TEXTS.keepsAccount) }}</p>
     <label v-if="problem?.code === 'trustees_began' || discardsKeys" class="tick"
-      ><input v-model="discardsKeys" type="checkbox" />{{ say(T.discardKeys) }}</label
+      ><input v-model="discardsKeys" type="checkbox" />{{ t(TEXTS.discardKeys) }}</label
     >
     <div class="team-actions">
-      <p class="soft">{{ say(facts.poll.meeting ? T.correctNotice : T.published) }}</p>
+      <p class="soft">{{ t(facts.poll.meeting ? TEXTS.correctNotice : TEXTS.published) }}</p>
       <button v-if="facts.members.length > 0" type="button" class="button" @click="$emit('cancel')">{{
-        say(W.cancel)
+        t(DESK_TEXTS.cancel)
       }}</button>
-      <button type="submit" class="button main" :disabled="sending">{{ say(T.confirm) }}</button>
+      <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.confirm) }}</button>
     </div>
   </form>
 </template>

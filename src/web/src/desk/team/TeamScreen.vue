@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** Lets the chair appoint the team of three, then shows who has joined. */
 import { computed, reactive, ref } from 'vue';
-import { ask, type Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { useRepeat } from '../repeat.ts';
@@ -18,12 +18,12 @@ import MemberCard from './MemberCard.vue';
 import RiskNote from './RiskNote.vue';
 import { findKeyHolders, readTeamFacts, type Member } from './team.ts';
 import TeamForm from './TeamForm.vue';
-import { SIDES, STATES, T } from './words.ts';
+import { SIDES, STATES, TEXTS } from './words.ts';
 import './team.css';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const context = usePlace();
-const teamQuery = ask(() => readTeamFacts(community, poll));
+const teamQuery = useQuery(() => readTeamFacts(community, poll));
 const { sending, problem, send } = useForm();
 
 const members = computed(() => teamQuery.value?.members ?? []);
@@ -58,7 +58,7 @@ const renewInvitation = (member: Member): Promise<void> =>
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.heading) }}</h1>
+  <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
   <AskedPart v-slot="{ value: facts }" :asked="teamQuery">
     <TeamForm
       v-if="mayChange && (isChanging || members.length === 0)"
@@ -66,9 +66,9 @@ const renewInvitation = (member: Member): Promise<void> =>
       @named="showInvitations"
       @cancel="isChanging = false"
     />
-    <p v-else-if="members.length === 0" class="panel">{{ say(T.noTeam) }}</p>
+    <p v-else-if="members.length === 0" class="panel">{{ t(TEXTS.noTeam) }}</p>
     <section v-else class="card team">
-      <h2>{{ say(T.named) }}</h2>
+      <h2>{{ t(TEXTS.named) }}</h2>
       <FormProblem :problem="problem" />
       <div class="team-members">
         <MemberCard
@@ -79,13 +79,13 @@ const renewInvitation = (member: Member): Promise<void> =>
         >
           <template #title>
             <h3 lang="zh-CN">{{ member.name }}</h3>
-            <span class="soft">{{ say(ROLES[roleOf(member)]) }} · {{ say(SIDES[member.side]) }}</span>
+            <span class="soft">{{ t(ROLES[roleOf(member)]) }} · {{ t(SIDES[member.side]) }}</span>
           </template>
-          <span class="tag" :class="member.state === 'joined' ? 'good' : 'warn'">{{ say(STATES[member.state]) }}</span>
+          <span class="tag" :class="member.state === 'joined' ? 'good' : 'warn'">{{ t(STATES[member.state]) }}</span>
           <template v-if="isChair && member.state === 'invited'">
             <InvitationPart v-if="links.has(member.place)" :name="member.name" :link="links.get(member.place) ?? ''" />
             <button v-else type="button" class="small-button" :disabled="sending" @click="renewInvitation(member)">{{
-              say(T.showInvitation)
+              t(TEXTS.showInvitation)
             }}</button>
           </template>
           <RouterLink
@@ -98,7 +98,7 @@ const renewInvitation = (member: Member): Promise<void> =>
             class="small-button"
             :to="linkTo('team/key', community, poll)"
             >{{
-              say(T.myKey)
+              t(TEXTS.myKey)
             }}</RouterLink
           >
         </MemberCard>
@@ -109,14 +109,14 @@ const renewInvitation = (member: Member): Promise<void> =>
           class="button"
           :to="linkTo('opening', community, poll)"
           >{{
-            say(T.nameOthers)
+            t(TEXTS.nameOthers)
           }}</RouterLink
         >
       </RiskNote>
       <div v-if="isChair" class="team-actions">
-        <p><RouterLink :to="linkTo('staff', community, poll)">{{ say(T.more) }}</RouterLink></p>
-        <button v-if="mayChange" type="button" class="button" @click="isChanging = true">{{ say(T.change) }}</button>
-        <RouterLink class="button main" to="/">{{ say(T.next) }}</RouterLink>
+        <p><RouterLink :to="linkTo('staff', community, poll)">{{ t(TEXTS.more) }}</RouterLink></p>
+        <button v-if="mayChange" type="button" class="button" @click="isChanging = true">{{ t(TEXTS.change) }}</button>
+        <RouterLink class="button main" to="/">{{ t(TEXTS.next) }}</RouterLink>
       </div>
     </section>
   </AskedPart>

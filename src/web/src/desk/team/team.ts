@@ -1,5 +1,5 @@
 /** Reads a poll's team and works out what the form proposes. */
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
 import { api, read } from '../client.ts';
 import { readPreparation, usesServiceKey, type Preparation } from '../opening/steps.ts';
 import { readStaff, type Colleague } from '../people/staff.ts';

@@ -2,8 +2,8 @@
 /** Enters a committee that was elected elsewhere. */
 import { reactive } from 'vue';
 import type { Form } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { session } from '../session.ts';
 import { isInGroup, usePlace } from '../work.ts';
@@ -11,7 +11,7 @@ import DayField from './DayField.vue';
 import FormDialog from '../parts/FormDialog.vue';
 import PastEndField from './PastEndField.vue';
 import { listSittingMembers, splitNames, type Term } from './term.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community, replaces } = defineProps<{ community: string; replaces: boolean }>();
 const fields = reactive({
@@ -65,22 +65,22 @@ const findListError = (wrong: Form['wrong'], list: string): string | undefined =
 <template>
   <FormDialog
     v-slot="{ wrong }"
-    :heading="say(T.enterCommittee)"
-    :hint="say(replaces ? T.enterNextHint : T.enterHint)"
-    :button="say(replaces ? T.enter : T.enterAndPost)"
+    :heading="t(TEXTS.enterCommittee)"
+    :hint="t(replaces ? TEXTS.enterNextHint : TEXTS.enterHint)"
+    :button="t(replaces ? TEXTS.enter : TEXTS.enterAndPost)"
     :submit="submit"
   >
-    <p v-if="replaces" class="panel warn">{{ say(T.replaceWarning) }}</p>
+    <p v-if="replaces" class="panel warn">{{ t(TEXTS.replaceWarning) }}</p>
     <div class="fields-row">
-      <DayField v-model="fields.starts_on" :label="say(T.startsOn)" :wrong="wrong['starts_on']" />
-      <DayField v-model="fields.ends_on" :label="say(T.endsOn)" :wrong="wrong['ends_on']" />
-      <TextField v-model="fields.director" :label="say(T.director)" :most="40" optional />
-      <TextField v-model="fields.deputy" :label="say(T.deputies)" optional />
+      <DayField v-model="fields.starts_on" :label="t(TEXTS.startsOn)" :wrong="wrong['starts_on']" />
+      <DayField v-model="fields.ends_on" :label="t(TEXTS.endsOn)" :wrong="wrong['ends_on']" />
+      <TextField v-model="fields.director" :label="t(TEXTS.director)" :most="40" optional />
+      <TextField v-model="fields.deputy" :label="t(TEXTS.deputies)" optional />
     </div>
     <TextField
       v-model="fields.member"
-      :label="say(T.otherMembers)"
-      :hint="say(T.namesHint)"
+      :label="t(TEXTS.otherMembers)"
+      :hint="t(TEXTS.namesHint)"
       :lines="3"
       :most="1000"
       :wrong="findListError(wrong, 'members')"
@@ -89,14 +89,14 @@ const findListError = (wrong: Form['wrong'], list: string): string | undefined =
     <div class="fields-row">
       <TextField
         v-model="fields.alternates"
-        :label="say(T.alternates)"
+        :label="t(TEXTS.alternates)"
         :most="1000"
         :wrong="findListError(wrong, 'alternates')"
         optional
       />
       <TextField
         v-model="fields.vacant"
-        :label="say(T.emptySeats)"
+        :label="t(TEXTS.emptySeats)"
         inputmode="numeric"
         :most="2"
         :wrong="wrong['seats']"

@@ -2,8 +2,8 @@
 /** Confirms a hand-over. It offers the documents to pass on, and warns about who will lose access. */
 import { computed, shallowRef } from 'vue';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import { t } from '../../i18n/index.ts';
 import { api, download } from '../client.ts';
 import { saveBytes } from '../file.ts';
 import { linkTo } from '../link.ts';
@@ -11,7 +11,7 @@ import SheetView from '../parts/SheetView.vue';
 import { usePlace } from '../work.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import type { Outlook, Term } from './term.ts';
-import { listNames, T } from './words.ts';
+import { listNames, TEXTS } from './words.ts';
 
 const { community, term, outlook } = defineProps<{ community: string; term: Term; outlook: Outlook }>();
 defineEmits<{ close: []; done: [] }>();
@@ -29,7 +29,7 @@ const showSheet = (): Promise<void> =>
 
 const saveBundle = (poll: string): Promise<void> =>
   send(async () =>
-    saveBytes(await download(`/api/v1/communities/${community}/polls/${poll}/filing/bundle`), say(T.bundleName)),
+    saveBytes(await download(`/api/v1/communities/${community}/polls/${poll}/filing/bundle`), t(TEXTS.bundleName)),
   );
 
 const handOver = (): Promise<unknown> =>
@@ -39,36 +39,36 @@ const handOver = (): Promise<unknown> =>
 </script>
 
 <template>
-  <SheetView v-if="sheet" :html="sheet" :name="say(T.handOverSheet)" @close="sheet = undefined" />
+  <SheetView v-if="sheet" :html="sheet" :name="t(TEXTS.handOverSheet)" @close="sheet = undefined" />
   <FormDialog
     v-else
-    :heading="say(T.handOver)"
-    :hint="say(T.handOverCheck)"
-    :button="say(T.handOver)"
+    :heading="t(TEXTS.handOver)"
+    :hint="t(TEXTS.handOverCheck)"
+    :button="t(TEXTS.handOver)"
     :submit="handOver"
     @close="$emit('close')"
     @done="$emit('done')"
   >
-    <p v-if="outlook.caller_leaves" class="panel warn"><strong>{{ say(T.handOverSelf) }}</strong></p>
+    <p v-if="outlook.caller_leaves" class="panel warn"><strong>{{ t(TEXTS.handOverSelf) }}</strong></p>
     <FormProblem :problem="problem" />
     <ul class="list">
       <li v-if="term.poll && !term.has_ended && (unfiledPoll || outlook.caller_leaves)">
-        <span class="grow">{{ say(unfiledPoll ? T.notFiled : T.keepBundle) }}</span>
+        <span class="grow">{{ t(unfiledPoll ? TEXTS.notFiled : TEXTS.keepBundle) }}</span>
         <RouterLink v-if="unfiledPoll" class="button" :to="linkTo('filing', community, unfiledPoll)">{{
-          say(T.toFiling)
+          t(TEXTS.toFiling)
         }}</RouterLink>
         <button v-else type="button" class="button" :disabled="sending" @click="saveBundle(term.poll)">{{
-          say(T.saveBundle)
+          t(TEXTS.saveBundle)
         }}</button>
       </li>
       <li>
-        <span class="grow">{{ say(T.signSheet) }}</span>
-        <button type="button" class="button" :disabled="sending" @click="showSheet">{{ say(T.printHandOver) }}</button>
+        <span class="grow">{{ t(TEXTS.signSheet) }}</span>
+        <button type="button" class="button" :disabled="sending" @click="showSheet">{{ t(TEXTS.printHandOver) }}</button>
       </li>
     </ul>
     <p v-if="outlook.leaving?.length"
-      >{{ say(T.handOverEffect) }}<strong>{{ say(listNames(outlook.leaving)) }}</strong></p
+      >{{ t(TEXTS.handOverEffect) }}<strong>{{ t(listNames(outlook.leaving)) }}</strong></p
     >
-    <p v-else>{{ say(T.handOverNobody) }}</p>
+    <p v-else>{{ t(TEXTS.handOverNobody) }}</p>
   </FormDialog>
 </template>

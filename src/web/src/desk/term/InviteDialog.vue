@@ -4,19 +4,19 @@
  * an account, it is linked instead.
  */
 import { computed, ref, shallowRef, watch } from 'vue';
-import { ask, type Schema } from '../../base/asked.ts';
 import { OFFICES } from '../../base/committee.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import LinkCard from '../parts/LinkCard.vue';
 import { invitationWords } from '../people/invitation-words.ts';
 import { readStaff } from '../people/staff.ts';
-import { W } from '../words.ts';
+import { DESK_TEXTS } from '../words.ts';
 import { listSittingMembers, type Member, type Term } from './term.ts';
-import { describeInvitation, T } from './words.ts';
+import { describeInvitation, TEXTS } from './words.ts';
 
 const {
   community,
@@ -28,9 +28,9 @@ const emit = defineEmits<{ close: []; done: [] }>();
 const { sending, problem, key, send } = useForm();
 const invitation = shallowRef<Schema<'TermInvitation'>>();
 // Match the invitation page, which shows the account's role. Deputies have the same role as other members.
-const title = member ? OFFICES[member.office === 'deputy' ? 'member' : member.office] : T.caretaker;
+const title = member ? OFFICES[member.office === 'deputy' ? 'member' : member.office] : TEXTS.caretaker;
 
-const staff = ask(() => readStaff(community));
+const staff = useQuery(() => readStaff(community));
 const colleagues = computed(() => {
   const linkedAccounts = listSittingMembers(term).map(({ account }) => account);
   return (staff.value ?? []).filter(
@@ -62,8 +62,8 @@ const linkAccount = ({ id, name, unit, in_doubt }: Member): Promise<void> =>
 </script>
 
 <template>
-  <DialogFrame :heading="say(member ? describeInvitation(member.name) : T.inviteCaretaker)" @close="$emit('close')">
-    <p>{{ say(member ? T.inviteHint : T.caretakerHint) }}</p>
+  <DialogFrame :heading="t(member ? describeInvitation(member.name) : TEXTS.inviteCaretaker)" @close="$emit('close')">
+    <p>{{ t(member ? TEXTS.inviteHint : TEXTS.caretakerHint) }}</p>
     <LinkCard
       v-if="invitation"
       :link="invitation.link"
@@ -74,7 +74,7 @@ const linkAccount = ({ id, name, unit, in_doubt }: Member): Promise<void> =>
     <form v-else @submit.prevent="member && account ? linkAccount(member) : invite()">
       <FormProblem :problem="problem" />
       <label v-if="member && colleagues.length > 0" class="field">
-        <span class="hint">{{ say(T.existingAccountHint) }}</span>
+        <span class="hint">{{ t(TEXTS.existingAccountHint) }}</span>
         <select v-model="account">
           <option value="" />
           <option v-for="person in colleagues" :key="person.account + person.role" :value="person.account"
@@ -84,9 +84,9 @@ const linkAccount = ({ id, name, unit, in_doubt }: Member): Promise<void> =>
       </label>
       <div class="actions">
         <button type="submit" class="button main" :disabled="sending">{{
-          say(account ? T.linkAccount : T.makeLink)
+          t(account ? TEXTS.linkAccount : TEXTS.makeLink)
         }}</button>
-        <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
+        <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
       </div>
     </form>
   </DialogFrame>

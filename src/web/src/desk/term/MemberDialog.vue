@@ -5,13 +5,13 @@
  */
 import { reactive, ref } from 'vue';
 import type { Form } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
+import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import DayField from './DayField.vue';
 import FormDialog from '../parts/FormDialog.vue';
 import type { Member } from './term.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const {
   community,
@@ -41,18 +41,18 @@ function submit(key: Form['key']): Promise<unknown> {
 <template>
   <FormDialog
     v-slot="{ wrong }"
-    :heading="say(member ? T.editMember : T.addMember)"
-    :hint="say(member ? T.editHint : T.enterNextHint)"
-    :button="say(member ? T.save : T.enter)"
+    :heading="t(member ? TEXTS.editMember : TEXTS.addMember)"
+    :hint="t(member ? TEXTS.editHint : TEXTS.enterNextHint)"
+    :button="t(member ? TEXTS.save : TEXTS.enter)"
     :submit="submit"
   >
-    <TextField v-model="name" :label="say(T.name)" :most="40" :wrong="wrong['name']" />
-    <p class="hint">{{ say(T.flatHint) }}</p>
+    <TextField v-model="name" :label="t(TEXTS.name)" :most="40" :wrong="wrong['name']" />
+    <p class="hint">{{ t(TEXTS.flatHint) }}</p>
     <div class="fields-row">
-      <TextField v-model="unit.building" :label="say(T.building)" :most="40" optional />
-      <TextField v-model="unit.stair" :label="say(T.stair)" :most="40" optional />
+      <TextField v-model="unit.building" :label="t(TEXTS.building)" :most="40" optional />
+      <TextField v-model="unit.stair" :label="t(TEXTS.stair)" :most="40" optional />
     </div>
-    <TextField v-model="unit.room" :label="say(T.flat)" :most="40" :wrong="wrong['unit']" optional />
-    <DayField v-if="!member" v-model="day" :label="say(T.day)" :latest="today" :wrong="wrong['day']" />
+    <TextField v-model="unit.room" :label="t(TEXTS.flat)" :most="40" :wrong="wrong['unit']" optional />
+    <DayField v-if="!member" v-model="day" :label="t(TEXTS.day)" :latest="today" :wrong="wrong['day']" />
   </FormDialog>
 </template>

@@ -1,14 +1,14 @@
 <script setup lang="ts">
 /** Sets who is director and deputy, and the dates of the term. */
 import { reactive, useId, watch } from 'vue';
-import { say } from '../../base/lang.ts';
+import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import DayField from './DayField.vue';
 import FormDialog from '../parts/FormDialog.vue';
 import PastEndField from './PastEndField.vue';
 import { listSittingMembers, type Term } from './term.ts';
 import './term.css';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community, term } = defineProps<{ community: string; term: Term }>();
 const sittingMembers = listSittingMembers(term);
@@ -36,19 +36,19 @@ const submit = (): Promise<unknown> =>
 <template>
   <FormDialog
     v-slot="{ wrong }"
-    :heading="say(T.setOffices)"
-    :hint="say(T.officesHint)"
-    :button="say(T.saveAndPost)"
+    :heading="t(TEXTS.setOffices)"
+    :hint="t(TEXTS.officesHint)"
+    :button="t(TEXTS.saveAndPost)"
     :submit="submit"
   >
     <div class="field">
-      <label :for="id">{{ say(T.director) }}</label>
+      <label :for="id">{{ t(TEXTS.director) }}</label>
       <select :id="id" v-model="fields.director" required>
         <option v-for="member in sittingMembers" :key="member.id" :value="member.id">{{ member.name }}</option>
       </select>
     </div>
     <fieldset class="field">
-      <legend>{{ say(T.deputies) }}</legend>
+      <legend>{{ t(TEXTS.deputies) }}</legend>
       <label v-for="member in sittingMembers" :key="member.id" class="tick">
         <input
           v-model="fields.deputies"
@@ -58,14 +58,14 @@ const submit = (): Promise<unknown> =>
         />{{ member.name }}
       </label>
     </fieldset>
-    <DayField v-if="!term.poll" v-model="fields.starts_on" :label="say(T.startsOn)" :wrong="wrong['starts_on']" />
+    <DayField v-if="!term.poll" v-model="fields.starts_on" :label="t(TEXTS.startsOn)" :wrong="wrong['starts_on']" />
     <DayField
       v-model="fields.ends_on"
-      :label="say(T.endsOn)"
-      :hint="say(term.notice ? T.endsHint : T.endsProposed)"
+      :label="t(TEXTS.endsOn)"
+      :hint="t(term.notice ? TEXTS.endsHint : TEXTS.endsProposed)"
       :wrong="wrong['ends_on']"
     />
     <PastEndField :ends-on="fields.ends_on" />
-    <p class="hint">{{ say(T.officesMayWait) }}</p>
+    <p class="hint">{{ t(TEXTS.officesMayWait) }}</p>
   </FormDialog>
 </template>

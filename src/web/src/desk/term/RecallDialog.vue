@@ -2,15 +2,15 @@
 /** Drafts a recall vote (罢免): the members to recall, the grounds, and each member's defence. */
 import { computed, reactive } from 'vue';
 import type { Annex } from '../../base/annex.ts';
-import type { Schema } from '../../base/asked.ts';
 import type { Form } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import AnnexField from '../annexes/AnnexField.vue';
 import { session } from '../session.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { listSittingMembers, type Term } from './term.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { term, createPoll } = defineProps<{
   term: Term;
@@ -36,13 +36,13 @@ const submit = (key: Form['key']): Promise<void> =>
 <template>
   <FormDialog
     v-slot="{ wrong }"
-    :heading="say(T.beginRecall)"
-    :hint="say(T.recallHint)"
-    :button="say(T.makeDraft)"
+    :heading="t(TEXTS.beginRecall)"
+    :hint="t(TEXTS.recallHint)"
+    :button="t(TEXTS.makeDraft)"
     :submit="submit"
   >
     <fieldset class="field">
-      <legend>{{ say(T.recallWhom) }}</legend>
+      <legend>{{ t(TEXTS.recallWhom) }}</legend>
       <label v-for="recall in recalls" :key="recall.member" class="tick">
         <input v-model="recall.isChosen" type="checkbox" :required="chosenRecalls.length === 0" />{{ recall.name }}
       </label>
@@ -51,8 +51,8 @@ const submit = (key: Form['key']): Promise<void> =>
       <h3 lang="zh-CN">{{ recall.name }}</h3>
       <TextField
         v-model="recall.grounds"
-        :label="say(T.grounds)"
-        :hint="say(T.groundsHint)"
+        :label="t(TEXTS.grounds)"
+        :hint="t(TEXTS.groundsHint)"
         :lines="3"
         :most="200000"
         :wrong="wrong[`items/${index}/text`]"
@@ -60,8 +60,8 @@ const submit = (key: Form['key']): Promise<void> =>
       />
       <AnnexField
         v-model="recall.annexes"
-        :label="say(T.defence)"
-        :hint="say(T.defenceHint)"
+        :label="t(TEXTS.defence)"
+        :hint="t(TEXTS.defenceHint)"
         :wrong="(field) => wrong[`items/${index}/${field}`]"
       />
     </section>

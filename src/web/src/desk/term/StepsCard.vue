@@ -2,13 +2,13 @@
 /** Lists the committee's tasks. Those handled on this screen open a dialog when clicked or linked as `?task=KEY`. */
 import { computed, ref, watch } from 'vue';
 import { useRoute, useRouter } from 'vue-router';
-import type { Schema } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import TaskLines from '../today/TaskLines.vue';
 import { listTasks } from '../today/tasks.ts';
 import { usePlace } from '../work.ts';
 import { findTaskAction, isTermTask, type Action, type IsAllowed, type Term } from './term.ts';
-import { describeMoreSteps, T } from './words.ts';
+import { describeMoreSteps, TEXTS } from './words.ts';
 
 const INITIAL_TASK_COUNT = 3;
 
@@ -43,22 +43,22 @@ watch(
 
 <template>
   <section class="card task-card">
-    <header><h2>{{ say(T.nextSteps) }}</h2></header>
+    <header><h2>{{ t(TEXTS.nextSteps) }}</h2></header>
     <TaskLines v-if="lines.length > 0" :tasks="showsAll ? lines : lines.slice(0, INITIAL_TASK_COUNT)">
       <template #button="{ line: { task } }">
         <button v-if="findAction(task)" type="button" class="small-button" @click="openTask(task)">{{
-          say(task.button)
+          t(task.button)
         }}</button>
       </template>
     </TaskLines>
-    <p v-else class="soft">{{ say(T.nothingToDo) }}</p>
+    <p v-else class="soft">{{ t(TEXTS.nothingToDo) }}</p>
     <button
       v-if="!showsAll && lines.length > INITIAL_TASK_COUNT"
       type="button"
       class="small-button"
       @click="showsAll = true"
       >{{
-        say(describeMoreSteps(lines.length - INITIAL_TASK_COUNT))
+        t(describeMoreSteps(lines.length - INITIAL_TASK_COUNT))
       }}</button
     >
   </section>

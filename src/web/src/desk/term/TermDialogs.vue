@@ -3,9 +3,9 @@
  * Shows the dialog for an action on the current term. The listeners for `close` and `done` are passed on to that
  * dialog.
  */
-import type { Schema } from '../../base/asked.ts';
 import type { Form } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import EventDialog from './EventDialog.vue';
 import FormDialog from '../parts/FormDialog.vue';
@@ -15,7 +15,7 @@ import MemberDialog from './MemberDialog.vue';
 import OfficesDialog from './OfficesDialog.vue';
 import RecallDialog from './RecallDialog.vue';
 import { findMember, type Action, type Outlook, type Term } from './term.ts';
-import { EVENTS, T } from './words.ts';
+import { EVENTS, TEXTS } from './words.ts';
 
 const { community, term, createPoll } = defineProps<{
   community: string;
@@ -28,8 +28,8 @@ const { community, term, createPoll } = defineProps<{
 }>();
 
 const ELECTIONS = {
-  by_election: { heading: T.byElection, description: T.byElectionHint },
-  renewal: { heading: T.beginRenewal, description: T.renewalHint },
+  by_election: { heading: TEXTS.byElection, description: TEXTS.byElectionHint },
+  renewal: { heading: TEXTS.beginRenewal, description: TEXTS.renewalHint },
 };
 const startElection =
   (purpose: keyof typeof ELECTIONS) =>
@@ -83,21 +83,21 @@ const withdraw = (event: string) => (): Promise<unknown> =>
   <RecallDialog v-else-if="action.kind === 'recall'" :term="term" :create-poll="createPoll" />
   <FormDialog
     v-else-if="action.kind === 'by_election' || action.kind === 'renewal'"
-    :heading="say(ELECTIONS[action.kind].heading)"
-    :button="say(T.makeDraft)"
+    :heading="t(ELECTIONS[action.kind].heading)"
+    :button="t(TEXTS.makeDraft)"
     :submit="startElection(action.kind)"
   >
-    <p>{{ say(ELECTIONS[action.kind].description) }}</p>
-    <p class="hint">{{ say(T.onlyDraft) }}</p>
+    <p>{{ t(ELECTIONS[action.kind].description) }}</p>
+    <p class="hint">{{ t(TEXTS.onlyDraft) }}</p>
   </FormDialog>
   <FormDialog
     v-else-if="action.kind === 'withdraw'"
-    :heading="say(T.withdrawHeading)"
-    :hint="say(T.withdrawEffect)"
-    :button="say(T.withdrawAndPost)"
+    :heading="t(TEXTS.withdrawHeading)"
+    :hint="t(TEXTS.withdrawEffect)"
+    :button="t(TEXTS.withdrawAndPost)"
     :submit="withdraw(action.event.id)"
   >
-    <p>{{ findMember(term, action.event.member)?.name }} · {{ say(EVENTS[action.event.kind]) }}</p>
+    <p>{{ findMember(term, action.event.member)?.name }} · {{ t(EVENTS[action.event.kind]) }}</p>
   </FormDialog>
   <HandOverDialog v-else :community="community" :term="term" :outlook="outlook" />
 </template>

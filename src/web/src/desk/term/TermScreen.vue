@@ -2,11 +2,11 @@
 /** Shows the committee's status, seats and tasks, with its history and rules in collapsed sections. */
 import { computed, shallowRef } from 'vue';
 import { useRouter } from 'vue-router';
-import { ask, type Schema } from '../../base/asked.ts';
 import { COMMITTEE } from '../../base/committee.ts';
 import type { Form } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import PrintButton from '../board/PrintButton.vue';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
@@ -24,7 +24,7 @@ import type { Action } from './term.ts';
 import TermDialogs from './TermDialogs.vue';
 import TermFolds from './TermFolds.vue';
 import TermVerdict from './TermVerdict.vue';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const context = usePlace();
@@ -37,12 +37,12 @@ const isOnlyOperator = computed(
     !rolesIn(context.community.value).includes('supervisor'),
 );
 
-const termsQuery = ask(async () =>
+const termsQuery = useQuery(async () =>
   isOnlyOperator.value
     ? []
     : (await read(api.GET('/api/v1/communities/{community}/terms', { params: { path: { community } } }))).items,
 );
-const proposalsQuery = ask(
+const proposalsQuery = useQuery(
   async () =>
     (await read(api.GET('/api/v1/communities/{community}/term-proposals', { params: { path: { community } } })))
       .proposals,
@@ -114,15 +114,15 @@ async function showPostedNotice(): Promise<void> {
   postedNotice.value = listNotices().find((notice) => notice && !earlierNotices.includes(notice));
 
   if (isWaiting) tell(PROPOSALS.submitted);
-  else if (kind === 'withdraw') tell(T.eventWithdrawn);
+  else if (kind === 'withdraw') tell(TEXTS.eventWithdrawn);
   // If the user has no community left, the Today screen shows its own thank-you message.
-  else if (kind === 'hand_over' && context.community.value) tell(T.handedOver);
+  else if (kind === 'hand_over' && context.community.value) tell(TEXTS.handedOver);
   if (postedNotice.value || isWaiting || kind === 'withdraw') window.scrollTo(0, 0);
 }
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(COMMITTEE) }}</h1>
+  <h1 class="unseen">{{ t(COMMITTEE) }}</h1>
   <AskedPart v-slot="{ value: proposals }" :asked="proposalsQuery">
     <ProposalsCard
       v-if="proposals.length > 0"
@@ -130,12 +130,12 @@ async function showPostedNotice(): Promise<void> {
       :proposals="proposals"
       @decided="showPostedNotice"
     />
-    <p v-else-if="isOnlyOperator" class="empty">{{ say(PROPOSALS.nothingWaits) }}</p>
+    <p v-else-if="isOnlyOperator" class="empty">{{ t(PROPOSALS.nothingWaits) }}</p>
   </AskedPart>
   <AskedPart v-if="!isOnlyOperator" v-slot="{ value }" :asked="termsQuery">
     <div v-if="postedNotice" class="panel good" role="status">
-      <p>✓ {{ say(T.printNotices) }}</p>
-      <PrintButton :path="printUrl(postedNotice)" :name="say(T.printNotice)" main />
+      <p>✓ {{ t(TEXTS.printNotices) }}</p>
+      <PrintButton :path="printUrl(postedNotice)" :name="t(TEXTS.printNotice)" main />
     </div>
     <template v-if="currentTerm?.outlook">
       <TermVerdict
@@ -163,10 +163,10 @@ async function showPostedNotice(): Promise<void> {
       />
     </template>
     <section v-else class="card">
-      <h2>{{ say(T.noCommittee) }}</h2>
-      <p>{{ say(T.noCommitteeHint) }}</p>
+      <h2>{{ t(TEXTS.noCommittee) }}</h2>
+      <p>{{ t(TEXTS.noCommitteeHint) }}</p>
       <button v-if="isAllowed('enter')" type="button" class="button main" @click="openDialog({ kind: 'enter' })">{{
-        say(T.enterCommittee)
+        t(TEXTS.enterCommittee)
       }}</button>
     </section>
   </AskedPart>

@@ -2,17 +2,16 @@
 /** Shows the committee's status, the progress of its term and a menu of less common actions. */
 import { ChevronDown, Users } from 'lucide';
 import { computed } from 'vue';
-import type { Said } from '../../audit/said.ts';
 import { TERM_ENDED, UNCONFIRMED } from '../../base/committee.ts';
 import { dayNamed } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import '../../base/styles/figures.css';
+import { t, type Bilingual } from '../../i18n/index.ts';
 import DropMenu from '../frame/DropMenu.vue';
 import { linkTo } from '../link.ts';
 import { listSittingMembers, type Action, type IsAllowed, type Outlook, type Term } from './term.ts';
 import VerdictCard from './VerdictCard.vue';
-import { describeEnd, describeSitting, describeTimeLeft, T, VERDICTS } from './words.ts';
+import { describeEnd, describeSitting, describeTimeLeft, TEXTS, VERDICTS } from './words.ts';
 
 const { term, outlook, isAllowed } = defineProps<{
   community: string;
@@ -22,7 +21,7 @@ const { term, outlook, isAllowed } = defineProps<{
 }>();
 defineEmits<{ act: [Action] }>();
 
-const note = computed((): Said => {
+const note = computed((): Bilingual => {
   if (term.has_ended) return VERDICTS.ended;
   if (outlook.has_too_few) return VERDICTS.tooFew;
   if (outlook.polls.some(({ purpose }) => purpose === 'renewal')) return VERDICTS.renewing;
@@ -43,14 +42,14 @@ const elapsed = computed(() => {
 const choices = computed(() =>
   (
     [
-      ['offices', T.setOffices, true],
-      ['hand_over', T.handOver, Boolean(outlook.leaving?.length)],
-      ['recall', T.beginRecall, true],
-      ['by_election', T.byElection, outlook.vacancies > 0],
-      ['renewal', T.beginRenewal, true],
-      ['caretaker', T.inviteCaretaker, outlook.needs_caretaker],
-      ['add', T.addMember, outlook.vacancies > 0],
-      ['enter', T.enterNextCommittee, true],
+      ['offices', TEXTS.setOffices, true],
+      ['hand_over', TEXTS.handOver, Boolean(outlook.leaving?.length)],
+      ['recall', TEXTS.beginRecall, true],
+      ['by_election', TEXTS.byElection, outlook.vacancies > 0],
+      ['renewal', TEXTS.beginRenewal, true],
+      ['caretaker', TEXTS.inviteCaretaker, outlook.needs_caretaker],
+      ['add', TEXTS.addMember, outlook.vacancies > 0],
+      ['enter', TEXTS.enterNextCommittee, true],
     ] as const
   ).filter(([kind, , applies]) => applies && isAllowed(kind)),
 );
@@ -59,22 +58,22 @@ const choices = computed(() =>
 <template>
   <VerdictCard
     :icon="Users"
-    :heading="say(describeSitting(term.seats, listSittingMembers(term).length, term.has_ended))"
-    :note="say(note)"
+    :heading="t(describeSitting(term.seats, listSittingMembers(term).length, term.has_ended))"
+    :note="t(note)"
     :is-warning="term.has_ended || outlook.has_too_few"
   >
     <div class="term-span">
       <p
-        ><span>{{ say(describeEnd(dayNamed(term.ends_on))) }}</span
-        ><b>{{ say(term.has_ended ? TERM_ENDED : describeTimeLeft(outlook.today, term.ends_on)) }}</b></p
+        ><span>{{ t(describeEnd(dayNamed(term.ends_on))) }}</span
+        ><b>{{ t(term.has_ended ? TERM_ENDED : describeTimeLeft(outlook.today, term.ends_on)) }}</b></p
       >
       <div class="meter"><b :style="{ width: elapsed }"></b></div>
-      <span v-if="term.unconfirmed" class="tag warn">{{ say(UNCONFIRMED) }}</span>
+      <span v-if="term.unconfirmed" class="tag warn">{{ t(UNCONFIRMED) }}</span>
     </div>
     <DropMenu v-if="choices.length > 0 || outlook.polls.length > 0" class="term-menu">
-      <template #button>{{ say(T.menu) }}<AppIcon :icon="ChevronDown" /></template>
+      <template #button>{{ t(TEXTS.menu) }}<AppIcon :icon="ChevronDown" /></template>
       <button v-for="[ kind, name ] in choices" :key="kind" type="button" @click="$emit('act', { kind })">{{
-        say(name)
+        t(name)
       }}</button>
       <RouterLink v-for="poll in outlook.polls" :key="poll.id" :to="linkTo('', community, poll.id)" lang="zh-CN">{{
         poll.title

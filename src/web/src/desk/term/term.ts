@@ -1,5 +1,5 @@
 /** The API's types for a committee's term, and helpers to read them. */
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
 
 export type Term = Schema<'Term'>;
 export type Member = Schema<'TermMember'>;

@@ -1,14 +1,14 @@
 <script setup lang="ts">
 /** Lists the duties recently marked as done, each with an undo button. */
-import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { day } from '../calendar.ts';
 import { api } from '../client.ts';
 import { labelled } from '../words.ts';
 import { loadWork } from '../work.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string; done: readonly Schema<'DoneTask'>[] }>();
 const { sending, problem, send } = useForm();
@@ -25,15 +25,15 @@ const undo = ({ kind: duty, subject }: Schema<'DoneTask'>): Promise<void> =>
   <FormProblem :problem="problem" />
   <ul class="list panel done-tasks">
     <li v-for="task in done" :key="`${task.kind} ${task.subject}`">
-      <span class="grow">{{ say(task.title) }} <small>{{ say(labelled(T.markedOn, day(task.at))) }}</small></span>
+      <span class="grow">{{ t(task.title) }} <small>{{ t(labelled(TEXTS.markedOn, day(task.at))) }}</small></span>
       <button
         type="button"
         class="small-button"
         :disabled="sending"
-        :aria-label="say(labelled(T.notDone, task.title))"
+        :aria-label="t(labelled(TEXTS.notDone, task.title))"
         @click="undo(task)"
         >{{
-          say(T.notDone)
+          t(TEXTS.notDone)
         }}</button
       >
     </li>

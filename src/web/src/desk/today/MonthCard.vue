@@ -2,16 +2,15 @@
 /** A calendar of four weeks, starting with last week. It marks the poll's fixed or proposed dates. */
 import { ChevronRight } from 'lucide';
 import { computed } from 'vue';
-import { said, type Said } from '../../audit/said.ts';
 import { short } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import '../../base/styles/figures.css';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { omitYear } from '../calendar.ts';
-import { dayOfMonth, nameDay, weekdayOf, type Dates, type Milestone } from '../road/dates.ts';
-import { formatApproximateDay, T as ROAD } from '../road/words.ts';
-import { W } from '../words.ts';
-import { T, WEEKDAYS } from './words.ts';
+import { dayOfMonth, nameDay, weekdayOf, type Dates, type Milestone } from '../timeline/dates.ts';
+import { formatApproximateDay, TEXTS as TIMELINE } from '../timeline/words.ts';
+import { DESK_TEXTS } from '../words.ts';
+import { TEXTS, WEEKDAYS } from './words.ts';
 
 const { dates, today } = defineProps<{
   dates: Dates;
@@ -25,7 +24,7 @@ const firstDay = computed(() => today - weekdayOf(today) - 7);
 const range = computed(() => {
   const from = short(nameDay(firstDay.value));
   const until = short(nameDay(firstDay.value + DAYS_SHOWN - 1));
-  return said(`${from.zh}至${until.zh}`, `${from.en} to ${until.en}`);
+  return bilingual(`${from.zh}至${until.zh}`, `${from.en} to ${until.en}`);
 });
 
 const cells = computed(() =>
@@ -42,50 +41,50 @@ const cells = computed(() =>
       kind: span?.kind,
       milestone,
       ends: spanEdges,
-      note: milestone?.brief ?? (day === today ? W.today : undefined),
+      note: milestone?.brief ?? (day === today ? DESK_TEXTS.today : undefined),
     };
   }),
 );
 
 const upcoming = computed(() => dates.milestones.filter(({ day }) => day >= today));
 const firstLaterMilestone = computed(() => upcoming.value.find(({ day }) => day >= firstDay.value + DAYS_SHOWN));
-const nameDayOf = ({ day, plan }: Milestone): Said => (plan ? formatApproximateDay(nameDay(day)) : nameDay(day));
+const nameDayOf = ({ day, plan }: Milestone): Bilingual => (plan ? formatApproximateDay(nameDay(day)) : nameDay(day));
 const KINDS = [
-  ['voting', T.votingDays],
-  ['posted', T.postedDays],
-  ['expected', T.expectedDays],
+  ['voting', TEXTS.votingDays],
+  ['posted', TEXTS.postedDays],
+  ['expected', TEXTS.expectedDays],
 ] as const;
 </script>
 
 <template>
   <section class="card month-card">
     <header>
-      <h2>{{ say(T.calendar) }}</h2>
-      <p>{{ say(range) }}</p>
-      <RouterLink class="end" :to="to">{{ say(ROAD.allDates) }}<AppIcon :icon="ChevronRight" /></RouterLink>
+      <h2>{{ t(TEXTS.calendar) }}</h2>
+      <p>{{ t(range) }}</p>
+      <RouterLink class="end" :to="to">{{ t(TIMELINE.allDates) }}<AppIcon :icon="ChevronRight" /></RouterLink>
     </header>
     <div class="month" aria-hidden="true">
-      <span v-for="name in WEEKDAYS" :key="name.en" class="weekday">{{ say(name) }}</span>
+      <span v-for="name in WEEKDAYS" :key="name.en" class="weekday">{{ t(name) }}</span>
       <span
         v-for="{ day, kind, milestone, ends: spanEdges, note } in cells"
         :key="day"
         :class="[kind, spanEdges, { today: day === today, due: milestone }]"
-        :title="milestone && say(milestone.name)"
+        :title="milestone && t(milestone.name)"
       >
-        {{ dayOfMonth(day) === 1 ? say(omitYear(nameDay(day))) : dayOfMonth(day)
-        }}<small v-if="note">{{ say(note) }}</small>
+        {{ dayOfMonth(day) === 1 ? t(omitYear(nameDay(day))) : dayOfMonth(day)
+        }}<small v-if="note">{{ t(note) }}</small>
       </span>
     </div>
     <p aria-hidden="true">
       <template v-for="[ kind, name ] in KINDS" :key="kind">
-        <span v-if="cells.some((cell) => cell.kind === kind)" class="legend"><b :class="kind" />{{ say(name) }}</span>
+        <span v-if="cells.some((cell) => cell.kind === kind)" class="legend"><b :class="kind" />{{ t(name) }}</span>
       </template>
       <span v-if="firstLaterMilestone" class="soft small"
-        >{{ say(nameDayOf(firstLaterMilestone)) }} {{ say(firstLaterMilestone.name) }}</span
+        >{{ t(nameDayOf(firstLaterMilestone)) }} {{ t(firstLaterMilestone.name) }}</span
       >
     </p>
     <ul class="unseen">
-      <li v-for="entry in upcoming" :key="entry.name.en">{{ say(nameDayOf(entry)) }} {{ say(entry.name) }}</li>
+      <li v-for="entry in upcoming" :key="entry.name.en">{{ t(nameDayOf(entry)) }} {{ t(entry.name) }}</li>
     </ul>
   </section>
 </template>

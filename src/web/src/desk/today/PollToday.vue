@@ -1,20 +1,20 @@
 <script setup lang="ts">
 /** The Today screen for a community with a single poll: its timeline, next step, figures, tasks and calendar. */
 import { computed } from 'vue';
-import { ask, type Schema } from '../../base/asked.ts';
 import { people } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
 import { serviceNow } from '../../base/service.ts';
+import { t } from '../../i18n/index.ts';
 import { summarizeResult } from '../../public/result/current.ts';
 import { linkTo } from '../link.ts';
 import { useRepeat } from '../repeat.ts';
 import { readResult } from '../result/result.ts';
-import { mayOpen } from '../road/access.ts';
-import { dayAt, listDates } from '../road/dates.ts';
-import NextCard from '../road/NextCard.vue';
-import { isCounted, readProgress } from '../road/progress.ts';
-import RoadStrip from '../road/RoadStrip.vue';
+import { mayOpen } from '../timeline/access.ts';
+import { dayAt, listDates } from '../timeline/dates.ts';
+import NextCard from '../timeline/NextCard.vue';
+import { isCounted, readProgress } from '../timeline/progress.ts';
+import TimelineStrip from '../timeline/TimelineStrip.vue';
 import { rankStairs, subtract } from '../voting/gap.ts';
 import { readTurnout } from '../voting/stairs.ts';
 import { nameStair } from '../words.ts';
@@ -23,26 +23,26 @@ import MonthCard from './MonthCard.vue';
 import StateCard from './StateCard.vue';
 import TaskCard from './TaskCard.vue';
 import { listTasks } from './tasks.ts';
-import { describePriorityStairwells, T } from './words.ts';
+import { describePriorityStairwells, TEXTS } from './words.ts';
 
-const { estate, poll } = defineProps<{ estate: Schema<'CommunityWork'>; poll: Schema<'PollWork'> }>();
-const pollQuery = ask(async () => {
-  const progress = await readProgress(estate.community, poll.poll);
-  const { voting, state } = progress.road;
-  const stairs = voting && mayOpen('turnout', rolesIn(estate)) ? await readTurnout(estate.community, poll.poll) : [];
+const { communityWork, poll } = defineProps<{ communityWork: Schema<'CommunityWork'>; poll: Schema<'PollWork'> }>();
+const pollQuery = useQuery(async () => {
+  const progress = await readProgress(communityWork.community, poll.poll);
+  const { voting, state } = progress.timeline;
+  const stairs = voting && mayOpen('turnout', rolesIn(communityWork)) ? await readTurnout(communityWork.community, poll.poll) : [];
   return { progress, stairs, counted: isCounted(state) ? await readResult(poll.poll) : undefined };
 });
 const refresh = (): Promise<unknown> => Promise.all([pollQuery.again(), loadWork()]);
 // The count advances on other people's computers, and the service finishes it by itself.
 useRepeat(() => poll.state === 'closed', refresh);
 
-const tasks = computed(() => listTasks(estate));
+const tasks = computed(() => listTasks(communityWork));
 const nextTask = computed(() => tasks.value.find(({ task }) => isDue(task)));
 
 const MAX_STAIRWELLS = 6;
 /** The stairwells to visit first while turnout is below two thirds. */
 const priorityStairwells = computed(() => {
-  const voting = pollQuery.value?.progress.road.voting;
+  const voting = pollQuery.value?.progress.timeline.voting;
   const gap = voting && subtract(voting.needed, voting.took_part);
   if (!gap || gap.people + gap.area === 0 || (nextTask.value && nextTask.value.task.kind !== 'remind_voters'))
     return [];
@@ -60,41 +60,41 @@ const verdict = computed(() => {
 
 <template>
   <AskedPart v-slot="{ value: { progress, counted } }" :asked="pollQuery">
-    <div class="card road-card minor"><RoadStrip :progress="progress" brief /></div>
+    <div class="card road-card minor"><TimelineStrip :progress="progress" brief /></div>
     <div class="grid dashboard">
       <NextCard :progress="progress" :line="nextTask" @done="refresh">
         <p v-if="priorityStairwells.length > 0">{{
-          say(describePriorityStairwells(priorityStairwells.length, outstandingVoters))
+          t(describePriorityStairwells(priorityStairwells.length, outstandingVoters))
         }}</p>
-        <p v-if="verdict"><b>{{ say(verdict.headline) }}</b></p>
+        <p v-if="verdict"><b>{{ t(verdict.headline) }}</b></p>
         <template #beside>
           <table v-if="priorityStairwells.length > 0" class="first-stairs minor">
             <thead
               ><tr
-                ><th scope="col">{{ say(T.goHere) }}</th><th scope="col">{{ say(T.notVoted) }}</th></tr
+                ><th scope="col">{{ t(TEXTS.goHere) }}</th><th scope="col">{{ t(TEXTS.notVoted) }}</th></tr
               ></thead
             >
             <tbody>
               <tr v-for="stair in priorityStairwells" :key="nameStair(stair).zh"
-                ><th scope="row">{{ say(nameStair(stair)) }}</th><td>{{ say(people(stair.open.people)) }}</td></tr
+                ><th scope="row">{{ t(nameStair(stair)) }}</th><td>{{ t(people(stair.open.people)) }}</td></tr
               >
             </tbody>
           </table>
         </template>
       </NextCard>
-      <StateCard :progress="progress" :turnout="progress.road.voting ?? counted?.result.certified.participation" />
-      <TaskCard :estate="estate" :tasks="tasks.filter((line) => line !== nextTask)" :poll="poll.poll" />
+      <StateCard :progress="progress" :turnout="progress.timeline.voting ?? counted?.result.certified.participation" />
+      <TaskCard :community-work="communityWork" :tasks="tasks.filter((line) => line !== nextTask)" :poll="poll.poll" />
       <MonthCard
         :dates="
           listDates(
             progress.poll,
-            progress.road,
+            progress.timeline,
             tasks.map(({ task }) => task),
-            estate.group_until,
+            communityWork.group_until,
           )
         "
         :today="dayAt(serviceNow())"
-        :to="linkTo('', estate.community, poll.poll)"
+        :to="linkTo('', communityWork.community, poll.poll)"
       />
     </div>
   </AskedPart>

@@ -1,14 +1,13 @@
 <script setup lang="ts">
 /** Shows a card for each poll, consultation and committee meeting in progress. */
-import { said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import ShareMeter from '../../base/parts/ShareMeter.vue';
+import type { Schema } from '../../base/query.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { listSides, twoThirds } from '../../public/turnout/quorum.ts';
 import { linkTo } from '../link.ts';
 import { PURPOSES } from '../lists/words.ts';
 import { listed } from '../words.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { polls, lists, meetings } = defineProps<{
   community: string;
@@ -18,27 +17,27 @@ const { polls, lists, meetings } = defineProps<{
 }>();
 const summarize = () =>
   listed([
-    ...(polls.length > 0 ? [said(`${polls.length} 次表决`, `polls: ${polls.length}`)] : []),
-    ...(lists.length > 0 ? [said(`${lists.length} 项征集`, `consultations: ${lists.length}`)] : []),
-    ...(meetings.length > 0 ? [said(`${meetings.length} 次业委会会议`, `meetings: ${meetings.length}`)] : []),
+    ...(polls.length > 0 ? [bilingual(`${polls.length} 次表决`, `polls: ${polls.length}`)] : []),
+    ...(lists.length > 0 ? [bilingual(`${lists.length} 项征集`, `consultations: ${lists.length}`)] : []),
+    ...(meetings.length > 0 ? [bilingual(`${meetings.length} 次业委会会议`, `meetings: ${meetings.length}`)] : []),
   ]);
 </script>
 
 <template>
   <section class="running">
-    <header><h2>{{ say(T.running) }}</h2><small>{{ say(summarize()) }}</small></header>
+    <header><h2>{{ t(TEXTS.running) }}</h2><small>{{ t(summarize()) }}</small></header>
     <div v-if="polls.length > 0" class="grid">
       <RouterLink v-for="poll in polls" :key="poll.id" class="card" :to="linkTo('', community, poll.id)">
         <p class="row"
           ><b class="grow" lang="zh-CN">{{ poll.title }}</b
-          ><span class="tag" :class="{ good: poll.turnout }">{{ say(poll.tag) }}</span></p
+          ><span class="tag" :class="{ good: poll.turnout }">{{ t(poll.tag) }}</span></p
         >
         <div v-if="poll.turnout" class="bars">
           <template v-for="{ name, part, whole, gap, isEnough } in listSides(poll.turnout)" :key="name.en">
-            {{ say(name) }}<ShareMeter :part="part" :whole="whole" :needed="twoThirds(whole)" /><b
+            {{ t(name) }}<ShareMeter :part="part" :whole="whole" :needed="twoThirds(whole)" /><b
               :class="isEnough ? 'is-good' : 'is-warn'"
               >{{
-                say(gap)
+                t(gap)
               }}</b
             >
           </template>
@@ -47,16 +46,16 @@ const summarize = () =>
           <span class="stages" aria-hidden="true"
             ><b v-for="stage in poll.stages" :key="stage" :class="{ done: stage <= poll.stage }" /></span
           >
-          <small>{{ say(poll.note) }}</small>
+          <small>{{ t(poll.note) }}</small>
         </template>
       </RouterLink>
     </div>
     <div v-if="lists.length + meetings.length > 0" class="grid">
       <RouterLink v-for="list in lists" :key="list.id" class="card" :to="linkTo(`lists/${list.id}`, community)">
         <p class="row"
-          ><b class="grow" lang="zh-CN">{{ list.title }}</b><span class="tag">{{ say(PURPOSES[list.kind]) }}</span></p
+          ><b class="grow" lang="zh-CN">{{ list.title }}</b><span class="tag">{{ t(PURPOSES[list.kind]) }}</span></p
         >
-        <small>{{ say(list.note) }}</small>
+        <small>{{ t(list.note) }}</small>
       </RouterLink>
       <RouterLink
         v-for="meeting in meetings"
@@ -65,7 +64,7 @@ const summarize = () =>
         :to="linkTo(`meetings/${meeting.id}`, community)"
       >
         <p class="row"
-          ><b class="grow" lang="zh-CN">{{ meeting.title }}</b><span class="tag">{{ say(meeting.tag) }}</span></p
+          ><b class="grow" lang="zh-CN">{{ meeting.title }}</b><span class="tag">{{ t(meeting.tag) }}</span></p
         >
         <small lang="zh-CN">{{ meeting.note }}</small>
       </RouterLink>

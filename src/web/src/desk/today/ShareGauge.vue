@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** A semicircular gauge of turnout by owners or by area, with a mark at two thirds. */
 import { computed } from 'vue';
-import { say } from '../../base/lang.ts';
+import { t } from '../../i18n/index.ts';
 import type { Side } from '../../public/turnout/quorum.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { side } = defineProps<{ side: Side }>();
 const RADIUS = 76;
@@ -15,15 +15,15 @@ const arc = computed(() => {
 
 <template>
   <div class="gauge">
-    <svg viewBox="0 0 200 104" role="img" :aria-label="`${say(side.name)} ${side.share}`">
+    <svg viewBox="0 0 200 104" role="img" :aria-label="`${t(side.name)} ${side.share}`">
       <path class="whole" d="M24 100A76 76 0 0 1 176 100" />
       <path class="part" :d="arc" />
       <path class="mark" d="M132.5 43.7L144.5 22.9" />
-      <text class="needed" x="172" y="16">{{ say(T.twoThirds) }}</text>
-      <text x="100" y="66">{{ say(side.name) }}</text>
+      <text class="needed" x="172" y="16">{{ t(TEXTS.twoThirds) }}</text>
+      <text x="100" y="66">{{ t(side.name) }}</text>
       <text class="figure" x="100" y="98">{{ side.share }}</text>
     </svg>
-    <p class="soft small">{{ say(side.figures) }}</p>
-    <p><b :class="side.isEnough ? 'is-good' : 'is-warn'">{{ say(side.gap) }}</b></p>
+    <p class="soft small">{{ t(side.figures) }}</p>
+    <p><b :class="side.isEnough ? 'is-good' : 'is-warn'">{{ t(side.gap) }}</b></p>
   </div>
 </template>

@@ -1,37 +1,36 @@
 <script setup lang="ts">
 /** The card beside the next step. Depending on the stage, it shows the agenda, the turnout or the count's progress. */
 import { computed } from 'vue';
-import { said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
+import type { Schema } from '../../base/query.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { listSides } from '../../public/turnout/quorum.ts';
 import StageList from '../parts/StageList.vue';
-import type { Progress } from '../road/progress.ts';
+import type { Progress } from '../timeline/progress.ts';
 import ShareGauge from './ShareGauge.vue';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { progress } = defineProps<{ progress: Progress; turnout: Schema<'Turnout'> | undefined }>();
 
 const stages = computed(() => {
-  const { counting } = progress.road;
+  const { counting } = progress.timeline;
   if (!counting) return undefined;
 
   const needed = counting.trustees_needed;
   const trusteeProgress = (done: number) => ({
     isDone: done >= needed,
-    word: said(`已有 ${done} 位，要 ${needed} 位`, `${done} of ${needed}`),
+    word: bilingual(`已有 ${done} 位，要 ${needed} 位`, `${done} of ${needed}`),
   });
   const papers = {
-    name: T.papers,
+    name: TEXTS.papers,
     isDone: !counting.papers_open,
-    ...(!counting.papers_open && { word: T.noPapersLeft }),
+    ...(!counting.papers_open && { word: TEXTS.noPapersLeft }),
   };
   if (needed === 0) return [papers];
 
   return [
     papers,
-    { name: T.signatures, ...trusteeProgress(counting.signed) },
-    { name: T.shares, ...trusteeProgress(counting.shared) },
+    { name: TEXTS.signatures, ...trusteeProgress(counting.signed) },
+    { name: TEXTS.shares, ...trusteeProgress(counting.shared) },
   ];
 });
 </script>
@@ -39,16 +38,16 @@ const stages = computed(() => {
 <template>
   <section v-if="turnout" class="card">
     <header
-      ><h2>{{ say(T.turnout) }}</h2><p>{{ say(T.bothNeeded) }}</p></header
+      ><h2>{{ t(TEXTS.turnout) }}</h2><p>{{ t(TEXTS.bothNeeded) }}</p></header
     >
     <div class="gauges"><ShareGauge v-for="side in listSides(turnout)" :key="side.name.en" :side="side" /></div>
   </section>
   <section v-else-if="stages" class="card">
-    <header><h2>{{ say(T.count) }}</h2></header>
+    <header><h2>{{ t(TEXTS.count) }}</h2></header>
     <StageList :stages="stages" />
   </section>
   <section v-else class="card">
-    <header><h2>{{ say(T.items) }}</h2></header>
+    <header><h2>{{ t(TEXTS.items) }}</h2></header>
     <ol class="list asked-items">
       <li v-for="(item, index) in progress.poll.items" :key="index"
         ><span class="soft">{{ index + 1 }}</span><span class="grow" lang="zh-CN">{{ item.title }}</span></li

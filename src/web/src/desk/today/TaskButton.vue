@@ -5,7 +5,7 @@
  */
 import { computed } from 'vue';
 import { useRoute } from 'vue-router';
-import { say } from '../../base/lang.ts';
+import { t } from '../../i18n/index.ts';
 import { labelled } from '../words.ts';
 import type { TaskLine } from './tasks.ts';
 import TickButton from './TickButton.vue';
@@ -17,16 +17,16 @@ const task = computed(() => line.task);
 </script>
 
 <template>
-  <small v-if="!task.mine">{{ say(formatResponsibleRoles(task.roles)) }}</small>
+  <small v-if="!task.mine">{{ t(formatResponsibleRoles(task.roles)) }}</small>
   <TickButton v-else-if="task.only_tick" :line="line" :is-main="isMain" />
   <RouterLink
     v-else-if="line.to !== route.path"
     :class="isMain ? 'button main' : 'small-button'"
     :to="line.to"
     :aria-current="undefined"
-    :aria-label="say(labelled(task.button, task.title))"
+    :aria-label="t(labelled(task.button, task.title))"
     >{{
-      say(task.button)
+      t(task.button)
     }}</RouterLink
   >
 </template>

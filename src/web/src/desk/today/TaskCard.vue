@@ -2,17 +2,17 @@
 /** The user's to-do list. Colleagues' tasks and completed tasks are collapsed. */
 import { ChevronDown, CircleCheck } from 'lucide';
 import { computed, ref } from 'vue';
-import type { Schema } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { isDue, tasksOf } from '../work.ts';
 import DoneTasks from './DoneTasks.vue';
 import TaskLines from './TaskLines.vue';
 import type { TaskLine } from './tasks.ts';
-import { describeColleagueTasks, countTasks, T } from './words.ts';
+import { countTasks, describeColleagueTasks, TEXTS } from './words.ts';
 
-const { estate, tasks } = defineProps<{
-  estate: Schema<'CommunityWork'>;
+const { communityWork, tasks } = defineProps<{
+  communityWork: Schema<'CommunityWork'>;
   tasks: readonly TaskLine[];
   /** Set when the screen focuses on this poll and already highlights its next step. */
   poll?: string;
@@ -20,29 +20,29 @@ const { estate, tasks } = defineProps<{
 const ownTasks = computed(() => tasks.filter(({ task }) => task.mine));
 const colleagueTasks = computed(() => tasks.filter(({ task }) => !task.mine && task.urgency !== 'optional'));
 const dueCount = computed(() => ownTasks.value.filter(({ task }) => isDue(task)).length);
-const done = computed(() => tasksOf(estate)?.done ?? []);
+const done = computed(() => tasksOf(communityWork)?.done ?? []);
 const showsDone = ref(false);
 </script>
 
 <template>
   <section class="card task-card">
     <header>
-      <h2>{{ say(T.tasks) }}</h2>
-      <p v-if="ownTasks.length > 1">{{ say(countTasks(dueCount, ownTasks.length - dueCount, poll !== undefined)) }}</p>
+      <h2>{{ t(TEXTS.tasks) }}</h2>
+      <p v-if="ownTasks.length > 1">{{ t(countTasks(dueCount, ownTasks.length - dueCount, poll !== undefined)) }}</p>
       <button
         v-if="done.length > 0"
         type="button"
         class="task-more end"
         :aria-expanded="showsDone"
         @click="showsDone = !showsDone"
-        >{{ say(T.done) }}<AppIcon :icon="ChevronDown" /></button
+        >{{ t(TEXTS.done) }}<AppIcon :icon="ChevronDown" /></button
       >
     </header>
-    <DoneTasks v-if="showsDone && done.length > 0" :community="estate.community" :done="done" />
+    <DoneTasks v-if="showsDone && done.length > 0" :community="communityWork.community" :done="done" />
     <TaskLines v-if="ownTasks.length > 0" :tasks="ownTasks" :is-first-large="!poll && dueCount > 0" :poll="poll" />
-    <p v-else class="empty"><AppIcon :icon="CircleCheck" />{{ say(poll ? T.nothingElse : T.nothing) }}</p>
+    <p v-else class="empty"><AppIcon :icon="CircleCheck" />{{ t(poll ? TEXTS.nothingElse : TEXTS.nothing) }}</p>
     <details v-if="colleagueTasks.length > 0" class="others-tasks" :open="ownTasks.length === 0">
-      <summary>{{ say(describeColleagueTasks(colleagueTasks.length)) }}</summary>
+      <summary>{{ t(describeColleagueTasks(colleagueTasks.length)) }}</summary>
       <TaskLines :tasks="colleagueTasks" :poll="poll" />
     </details>
   </section>

@@ -1,4 +1,4 @@
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
 import { tasksOf, type Task } from '../work.ts';
 import { toTaskLine, type TaskLine } from './task-line.ts';
 
@@ -6,7 +6,7 @@ export type { TaskLine };
 
 /** Returns a community's matching tasks in the server's order. The list is empty until they have loaded. */
 export const listTasks = (
-  estate: Schema<'CommunityWork'> | undefined,
+  communityWork: Schema<'CommunityWork'> | undefined,
   isWanted: (task: Task) => boolean = () => true,
 ): TaskLine[] =>
-  estate ? (tasksOf(estate)?.tasks ?? []).filter(isWanted).map((task) => toTaskLine(task, estate.community)) : [];
+  communityWork ? (tasksOf(communityWork)?.tasks ?? []).filter(isWanted).map((task) => toTaskLine(task, communityWork.community)) : [];

@@ -2,13 +2,13 @@
 /** Sets one limit for the whole service or for one community. */
 import { computed, ref } from 'vue';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
-import { W } from '../words.ts';
-import { LIMITS, T, type Limit } from './words.ts';
+import { DESK_TEXTS } from '../words.ts';
+import { LIMITS, TEXTS, type Limit } from './words.ts';
 
 const { limit } = defineProps<{ limit: Limit }>();
 const emit = defineEmits<{ close: []; saved: [] }>();
@@ -23,8 +23,8 @@ const amountText = ref(limit.amount === undefined ? '' : String(Number((limit.am
 const isMistyped = ref(false);
 const labels = computed(() => LIMITS[limit.name]);
 const heading = computed(() => {
-  if (!limit.estate) return labels.value.name;
-  return limit.name === 'estate_mib' ? T.changeFiles(limit.estate.name) : T.changeMessages(limit.estate.name);
+  if (!limit.community) return labels.value.name;
+  return limit.name === 'estate_mib' ? TEXTS.changeFiles(limit.community.name) : TEXTS.changeMessages(limit.community.name);
 });
 const { sending, problem, wrong, key, send } = useForm();
 
@@ -33,7 +33,7 @@ const save = (amount?: number): Promise<void> =>
   send(async () => {
     const body = {
       limit: limit.name,
-      ...(limit.estate && { community: limit.estate.id }),
+      ...(limit.community && { community: limit.community.id }),
       ...(amount !== undefined && { amount }),
     };
     await read(api.POST('/api/v1/system/limits', { params: { header: key(body) }, body }));
@@ -48,23 +48,23 @@ async function submit(): Promise<void> {
 </script>
 
 <template>
-  <DialogFrame :heading="say(heading)" @close="$emit('close')">
+  <DialogFrame :heading="t(heading)" @close="$emit('close')">
     <form novalidate @submit.prevent="submit">
       <FormProblem :problem="problem" />
       <TextField
         v-model="amountText"
-        :label="say(isSize && !isInGigabytes ? T.megabytes : labels.label)"
-        :hint="say(labels.hint)"
+        :label="t(isSize && !isInGigabytes ? TEXTS.megabytes : labels.label)"
+        :hint="t(labels.hint)"
         :most="12"
         :inputmode="isInGigabytes ? 'text' : 'numeric'"
-        :wrong="isMistyped ? say(isInGigabytes ? T.notASize : T.notANumber) : wrong['amount']"
+        :wrong="isMistyped ? t(isInGigabytes ? TEXTS.notASize : TEXTS.notANumber) : wrong['amount']"
       />
       <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">{{ say(W.save) }}</button>
+        <button type="submit" class="button main" :disabled="sending">{{ t(DESK_TEXTS.save) }}</button>
         <button v-if="limit.isOwn" type="button" class="button" :disabled="sending" @click="save()">{{
-          say(T.reset)
+          t(TEXTS.reset)
         }}</button>
-        <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
+        <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
       </div>
     </form>
   </DialogFrame>

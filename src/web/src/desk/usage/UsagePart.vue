@@ -1,14 +1,14 @@
 <script setup lang="ts">
 /** Shows today's SMS usage, the service's limits and the usage of each community. */
 import { computed, shallowRef, watch } from 'vue';
-import { ask } from '../../base/asked.ts';
 import { count } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { useQuery } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
-import EstateUsage from './EstateUsage.vue';
+import CommunityUsage from './CommunityUsage.vue';
 import LimitDialog from './LimitDialog.vue';
-import { describeBytes, LIMITS, MIB, SHARES, T, type Limit, type LimitName } from './words.ts';
+import { describeBytes, LIMITS, MIB, SHARES, TEXTS, type Limit, type LimitName } from './words.ts';
 
 const NAMES: readonly LimitName[] = ['sms_per_day', 'sms_per_estate', 'estate_mib', 'database_mib'];
 
@@ -17,7 +17,7 @@ const { revision } = defineProps<{
   revision: number;
 }>();
 const emit = defineEmits<{ changed: [] }>();
-const usage = ask(() => read(api.GET('/api/v1/system/usage')));
+const usage = useQuery(() => read(api.GET('/api/v1/system/usage')));
 const limits = computed((): Limit[] => {
   const { value } = usage;
   return value ? NAMES.map((name) => ({ name, amount: value[name], isOwn: value.own_limits.includes(name) })) : [];
@@ -29,7 +29,7 @@ watch(
 );
 
 function describeAmount({ name, amount }: Limit): string {
-  if (amount === undefined) return say(T.notSet);
+  if (amount === undefined) return t(TEXTS.notSet);
   return name.endsWith('_mib') ? describeBytes(amount * MIB) : count(amount);
 }
 
@@ -43,50 +43,50 @@ function reload(): void {
   <AskedPart v-slot="{ value }" :asked="usage">
     <div class="grid halves system-cards">
       <section class="card">
-        <header><h2>{{ say(T.heading) }}</h2></header>
-        <p v-if="value.free_bytes === undefined" class="panel warn">{{ say(T.roomUnknown) }}</p>
+        <header><h2>{{ t(TEXTS.heading) }}</h2></header>
+        <p v-if="value.free_bytes === undefined" class="panel warn">{{ t(TEXTS.roomUnknown) }}</p>
         <p v-else class="soft">{{
-          say(T.room(describeBytes(value.free_bytes), describeBytes(value.reserved_bytes)))
+          t(TEXTS.room(describeBytes(value.free_bytes), describeBytes(value.reserved_bytes)))
         }}</p>
         <ul class="list">
           <li v-for="limit in limits" :key="limit.name">
             <div class="grow">
-              <b>{{ say(LIMITS[limit.name].name) }}</b>
+              <b>{{ t(LIMITS[limit.name].name) }}</b>
               <p>{{ describeAmount(limit) }}</p>
             </div>
             <button
               type="button"
               class="small-button"
-              :aria-label="`${say(T.change)} ${say(LIMITS[limit.name].name)}`"
+              :aria-label="`${t(TEXTS.change)} ${t(LIMITS[limit.name].name)}`"
               @click="editedLimit = limit"
               >{{
-                say(T.change)
+                t(TEXTS.change)
               }}</button
             >
           </li>
         </ul>
       </section>
       <section class="card">
-        <header><h2>{{ say(T.today) }}</h2></header>
+        <header><h2>{{ t(TEXTS.today) }}</h2></header>
         <table class="list">
           <thead>
             <tr>
-              <th scope="col">{{ say(T.purpose) }}</th>
-              <th scope="col" class="number">{{ say(T.sent) }}</th>
-              <th scope="col" class="number">{{ say(T.limit) }}</th>
+              <th scope="col">{{ t(TEXTS.purpose) }}</th>
+              <th scope="col" class="number">{{ t(TEXTS.sent) }}</th>
+              <th scope="col" class="number">{{ t(TEXTS.limit) }}</th>
             </tr>
           </thead>
           <tbody>
             <tr v-for="{ share, sent, limit } in value.today" :key="share">
-              <td>{{ say(SHARES[share]) }}</td>
+              <td>{{ t(SHARES[share]) }}</td>
               <td class="number">{{ count(sent) }}</td>
-              <td class="number">{{ limit === undefined ? say(T.noLimit) : count(limit) }}</td>
+              <td class="number">{{ limit === undefined ? t(TEXTS.noLimit) : count(limit) }}</td>
             </tr>
           </tbody>
         </table>
       </section>
     </div>
-    <EstateUsage :current-month="value.month" :revision="revision" @change="editedLimit = $event" />
+    <CommunityUsage :current-month="value.month" :revision="revision" @change="editedLimit = $event" />
   </AskedPart>
   <LimitDialog v-if="editedLimit" :limit="editedLimit" @close="editedLimit = undefined" @saved="reload" />
 </template>

@@ -1,16 +1,15 @@
 <script setup lang="ts">
 /** Charts cumulative daily turnout against the two-thirds quorum, with an equivalent table for screen readers. */
 import { computed } from 'vue';
-import { said, type Said } from '../../audit/said.ts';
 import { count, people } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
 import { large } from '../../base/size.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { twoThirds } from '../../public/turnout/quorum.ts';
 import { omitYear } from '../calendar.ts';
-import { dayOfMonth, nameDay } from '../road/dates.ts';
-import { labelled, W } from '../words.ts';
+import { dayOfMonth, nameDay } from '../timeline/dates.ts';
+import { DESK_TEXTS, labelled } from '../words.ts';
 import { forecastTotals, PACE_DAYS, type Day } from './days.ts';
-import { CHART as T, describeForecast, neededEachDay } from './words.ts';
+import { CHART, describeForecast, neededEachDay } from './words.ts';
 
 const { days, entitled, today } = defineProps<{
   days: readonly Day[];
@@ -55,31 +54,31 @@ function labelClass(index: number): string {
   return days.length > MAX_LABELS / 3 && distance % (3 * step) !== 0 ? 'wide-only' : '';
 }
 
-const abbreviateMonth = ({ zh, en }: Said): Said => said(zh, en.replace(/([A-Z][a-z]{2})[a-z]+/, '$1'));
+const abbreviateMonth = ({ zh, en }: Bilingual): Bilingual => bilingual(zh, en.replace(/([A-Z][a-z]{2})[a-z]+/, '$1'));
 
-function labelOf(day: number, index: number): Said {
-  if (day === today) return W.today;
-  if (index === days.length - 1) return T.closes;
+function labelOf(day: number, index: number): Bilingual {
+  if (day === today) return DESK_TEXTS.today;
+  if (index === days.length - 1) return CHART.closes;
   // The first label has the month, and is too wide for narrow columns.
   return index === 0 && days.length <= WIDE_COLUMNS && !large.value
     ? abbreviateMonth(omitYear(nameDay(day)))
-    : said(`${dayOfMonth(day)}日`, `${dayOfMonth(day)}`);
+    : bilingual(`${dayOfMonth(day)}日`, `${dayOfMonth(day)}`);
 }
 </script>
 
 <template>
   <section class="card day-card">
     <header>
-      <h2>{{ say(T.heading) }}</h2>
+      <h2>{{ t(CHART.heading) }}</h2>
       <p class="end" aria-hidden="true">
-        <span class="legend"><b class="added" />{{ say(T.added) }}</span>
-        <span class="legend"><b class="before" />{{ say(T.before) }}</span>
-        <span v-if="finalForecast !== undefined" class="legend"><b class="forecast" />{{ say(T.forecast) }}</span>
+        <span class="legend"><b class="added" />{{ t(CHART.added) }}</span>
+        <span class="legend"><b class="before" />{{ t(CHART.before) }}</span>
+        <span v-if="finalForecast !== undefined" class="legend"><b class="forecast" />{{ t(CHART.forecast) }}</span>
       </p>
     </header>
     <p class="row small">
-      <b class="quorum-key">{{ say(labelled(T.twoThirds, people(needed))) }}</b>
-      <b v-if="pace" class="end is-warn">{{ say(pace) }}</b>
+      <b class="quorum-key">{{ t(labelled(CHART.twoThirds, people(needed))) }}</b>
+      <b v-if="pace" class="end is-warn">{{ t(pace) }}</b>
     </p>
     <div class="day-chart" aria-hidden="true">
       <div class="plot"><i :style="{ bottom: height(needed) }" /></div>
@@ -101,25 +100,25 @@ function labelOf(day: number, index: number): Said {
           <b class="added" :style="{ height: height(Math.max(0, added)) }" />
           <b class="before" :style="{ height: height(total - Math.max(0, added)) }" />
         </div>
-        <span :class="{ strong: day === today }">{{ say(labelOf(day, index)) }}</span>
+        <span :class="{ strong: day === today }">{{ t(labelOf(day, index)) }}</span>
         <span v-if="added !== undefined">{{ formatChange(added) }}</span>
       </div>
     </div>
     <p v-if="finalForecast !== undefined" class="soft small">{{
-      say(describeForecast(PACE_DAYS, finalForecast, needed - finalForecast))
+      t(describeForecast(PACE_DAYS, finalForecast, needed - finalForecast))
     }}</p>
     <div class="unseen">
       <table>
-        <caption>{{ say(T.heading) }}</caption>
+        <caption>{{ t(CHART.heading) }}</caption>
         <thead
           ><tr
-            ><th scope="col">{{ say(T.day) }}</th><th scope="col">{{ say(T.added) }}</th
-            ><th scope="col">{{ say(T.total) }}</th></tr
+            ><th scope="col">{{ t(CHART.day) }}</th><th scope="col">{{ t(CHART.added) }}</th
+            ><th scope="col">{{ t(CHART.total) }}</th></tr
           ></thead
         >
         <tbody>
           <tr v-for="{ day, total, added } in daysSoFar" :key="day"
-            ><th scope="row">{{ say(nameDay(day)) }}</th><td>{{ formatChange(added) }}</td
+            ><th scope="row">{{ t(nameDay(day)) }}</th><td>{{ formatChange(added) }}</td
             ><td>{{ count(total) }}</td></tr
           >
         </tbody>

@@ -1,18 +1,18 @@
 <script setup lang="ts">
 /** Lists undelivered slips and records deliveries. */
 import { computed, reactive, ref, useTemplateRef } from 'vue';
-import { ask, asRefused, type RowOf, type Schema } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
 import { randomKey } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import ShareMeter from '../../base/parts/ShareMeter.vue';
 import TextField from '../../base/parts/TextField.vue';
+import { asRefused, useQuery, type RowOf, type Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { countPaperSlips } from '../opening/steps.ts';
-import { N } from '../opening/words.ts';
+import { COUNT_TEXTS } from '../opening/words.ts';
 import type { ListQuery } from '../pages.ts';
 import ListFrame from '../parts/ListFrame.vue';
 import { DELIVERY_METHOD_LABELS, SLIPS } from '../roll/words.ts';
@@ -22,13 +22,13 @@ import { isInGroup, loadWork, rolesIn, usePlace } from '../work.ts';
 import DoorsPart from './DoorsPart.vue';
 import PrintLink from './PrintLink.vue';
 import { readSlips } from './stairs.ts';
-import { describeUndelivered, T } from './words.ts';
+import { describeUndelivered, TEXTS } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const path = { community, poll };
-const details = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })));
+const details = useQuery(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })));
 const isPaperOnly = computed(() => details.value?.paper_only === true);
-const stairs = ask(() => readSlips(community, poll));
+const stairs = useQuery(() => readSlips(community, poll));
 const slips = computed(() => (stairs.value ?? []).reduce((sum, stair) => sum + countPaperSlips(stair), 0));
 const delivered = computed(() => (stairs.value ?? []).reduce((sum, { waiting }) => sum - waiting, slips.value));
 
@@ -50,13 +50,13 @@ const mayRemind = computed(() => context.poll.value?.state === 'open' && isInGro
 const loadPage = (query: ListQuery) =>
   read(api.GET('/api/v1/communities/{community}/polls/{poll}/slips/deliveries/list', { params: { path, query } }));
 /** As on the Today screen, a home also counts as reached by a paper ballot or a public notice. */
-const undelivered = ask(async () => (await loadPage({ state: 'open', count: true })).count ?? 0);
+const undelivered = useQuery(async () => (await loadPage({ state: 'open', count: true })).count ?? 0);
 const states = computed(() => [
-  { value: 'open', name: say(T.undelivered) },
-  ...(isPaperOnly.value ? [] : [{ value: 'all', name: say(T.all) }]),
+  { value: 'open', name: t(TEXTS.undelivered) },
+  ...(isPaperOnly.value ? [] : [{ value: 'all', name: t(TEXTS.all) }]),
 ]);
 const stateOf = ({ state }: RowOf<'/api/v1/communities/{community}/polls/{poll}/slips/deliveries/list'>): string =>
-  say(SLIPS[state]);
+  t(SLIPS[state]);
 
 /** Incremented to reload the list. */
 const reloadCount = ref(0);
@@ -72,7 +72,7 @@ const how = ref<Schema<'HandedHow'> | ''>('in_person');
 const deliveryMethods = computed(() =>
   (['in_person', 'household', 'letterbox', 'post'] as const).map((value) => ({
     value,
-    name: say(DELIVERY_METHOD_LABELS[value]),
+    name: t(DELIVERY_METHOD_LABELS[value]),
   })),
 );
 
@@ -95,7 +95,7 @@ async function send(body: { serial: string; how: Schema<'HandedHow'> }): Promise
     );
 
     errorsBySerial.delete(body.serial);
-    tell(labelled(T.handed, `${say(room(address))} ${name}`), () => undoDelivery(id));
+    tell(labelled(TEXTS.handed, `${t(room(address))} ${name}`), () => undoDelivery(id));
     void refresh();
     // The door list covers the whole community, so reload it only if this flat is on screen.
     if (doors.value?.shows(room(address).zh)) void doors.value.reload();
@@ -116,74 +116,74 @@ function record(): void {
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(isPaperOnly ? T.paperDeliveries : T.deliveries) }}</h1>
+  <h1 class="unseen">{{ t(isPaperOnly ? TEXTS.paperDeliveries : TEXTS.deliveries) }}</h1>
   <AskedPart v-slot="{ value }" :asked="stairs">
-    <p v-if="value.length === 0" class="empty">{{ say(isPaperOnly ? T.deliverPapers : T.deliveriesWhen) }}</p>
+    <p v-if="value.length === 0" class="empty">{{ t(isPaperOnly ? TEXTS.deliverPapers : TEXTS.deliveriesWhen) }}</p>
     <template v-else>
       <section v-if="isPaperOnly" class="card">
-        <h2 v-if="undelivered.value !== undefined">{{ say(describeUndelivered(undelivered.value)) }}</h2>
-        <p>{{ say(T.deliverPapers) }}</p>
+        <h2 v-if="undelivered.value !== undefined">{{ t(describeUndelivered(undelivered.value)) }}</h2>
+        <p>{{ t(TEXTS.deliverPapers) }}</p>
       </section>
       <section v-else class="card delivered">
         <header>
-          <h2 v-if="undelivered.value !== undefined">{{ say(describeUndelivered(undelivered.value)) }}</h2>
-          <p>{{ say(N.slips(slips, delivered)) }}</p>
+          <h2 v-if="undelivered.value !== undefined">{{ t(describeUndelivered(undelivered.value)) }}</h2>
+          <p>{{ t(COUNT_TEXTS.slips(slips, delivered)) }}</p>
         </header>
         <ShareMeter :part="delivered" :whole="slips" />
         <p v-if="undelivered.value !== undefined && undelivered.value < slips - delivered">{{
-          say(T.reachedOtherwise)
+          t(TEXTS.reachedOtherwise)
         }}</p>
-        <p v-if="hasEnded">{{ say(T.deliveriesEnded) }}</p>
-        <p v-else-if="delivered < slips" class="hint">{{ say(T.notWhoVoted) }}</p>
+        <p v-if="hasEnded">{{ t(TEXTS.deliveriesEnded) }}</p>
+        <p v-else-if="delivered < slips" class="hint">{{ t(TEXTS.notWhoVoted) }}</p>
         <p v-if="mayRemind"
-          >{{ say(T.remindHow) }}
-          <RouterLink :to="linkTo('turnout', community, poll)">{{ say(T.toStairs) }}</RouterLink></p
+          >{{ t(TEXTS.remindHow) }}
+          <RouterLink :to="linkTo('turnout', community, poll)">{{ t(TEXTS.toStairs) }}</RouterLink></p
         >
         <PrintLink v-if="mayPrint" :community="community" :poll="poll" />
       </section>
       <div class="grid" :class="{ halves: mayDeliver }">
         <DoorsPart ref="doors" :community="community" :poll="poll" :has-ended="hasEnded" @changed="refresh" />
         <form v-if="mayDeliver" class="card" @submit.prevent="record">
-          <h2>{{ say(T.byHand) }}</h2>
-          <p>{{ say(T.endsCheck) }}</p>
-          <TextField v-model="serial" :label="say(T.serial)" :hint="say(T.neverScan)" :most="16" />
-          <ChoiceField v-model="how" class="inline" :label="say(T.how)" :choices="deliveryMethods" />
+          <h2>{{ t(TEXTS.byHand) }}</h2>
+          <p>{{ t(TEXTS.endsCheck) }}</p>
+          <TextField v-model="serial" :label="t(TEXTS.serial)" :hint="t(TEXTS.neverScan)" :most="16" />
+          <ChoiceField v-model="how" class="inline" :label="t(TEXTS.how)" :choices="deliveryMethods" />
           <div v-if="errorsBySerial.size > 0" class="panel bad" role="alert">
-            <p>✗ {{ say(T.missed) }}</p>
+            <p>✗ {{ t(TEXTS.missed) }}</p>
             <p v-for="[ rejectedSerial, error ] in errorsBySerial" :key="rejectedSerial"
               ><strong>{{ rejectedSerial }}</strong> {{ error }}</p
             >
             <button type="button" class="small-button" @click="errorsBySerial.clear()">{{
-              say(T.forgetMissed)
+              t(TEXTS.forgetMissed)
             }}</button>
           </div>
-          <button type="submit" class="button main">{{ say(T.noteDelivery) }}</button>
+          <button type="submit" class="button main">{{ t(TEXTS.noteDelivery) }}</button>
         </form>
       </div>
       <ListFrame
         :key="reloadCount"
         v-slot="{ rows }"
         :page="loadPage"
-        :search="say(T.room)"
+        :search="t(TEXTS.room)"
         :states="states"
         :sheet="{
           path: `/api/v1/communities/${community}/polls/${poll}/slips/deliveries/list`,
-          name: say(T.deliveries),
+          name: t(TEXTS.deliveries),
         }"
       >
         <div class="scroll">
           <table class="list">
             <thead>
               <tr
-                ><th scope="col">{{ say(T.room) }}</th><th scope="col">{{ say(T.owner) }}</th
-                ><th scope="col">{{ say(T.state) }}</th></tr
+                ><th scope="col">{{ t(TEXTS.room) }}</th><th scope="col">{{ t(TEXTS.owner) }}</th
+                ><th scope="col">{{ t(TEXTS.state) }}</th></tr
               >
             </thead>
             <tbody>
               <tr v-for="row in rows" :key="row.number">
                 <th scope="row"
                   ><RouterLink :to="linkTo(`roll/${encodeURIComponent(row.room)}`, community)">{{
-                    say(room(row.address))
+                    t(room(row.address))
                   }}</RouterLink></th
                 >
                 <td lang="zh-CN">{{ row.name }}</td>

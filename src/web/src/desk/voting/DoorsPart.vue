@@ -2,18 +2,17 @@
 /** Manages door-to-door visits: links to the canvassers' page, prints lists, and shows homes that need follow-up. */
 import { computed, ref, shallowRef } from 'vue';
 import { useRouter } from 'vue-router';
-import type { Said } from '../../audit/said.ts';
-import { ask, type Schema } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import QrCode from '../../base/QrCode.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
 import { hasPublicAddress } from '../../base/service.ts';
 import { groupByStair, getDoorStatus, needsFollowUp, type Door } from '../../doors/doors.ts';
 import VisitText from '../../doors/VisitText.vue';
 import { STATUSES } from '../../doors/words.ts';
+import { t, type Bilingual } from '../../i18n/index.ts';
 import { api, download, read } from '../client.ts';
 import { saveBytes } from '../file.ts';
 import { linkTo } from '../link.ts';
@@ -22,7 +21,7 @@ import { tell } from '../told.ts';
 import { nameStair } from '../words.ts';
 import { isInGroup, rolesIn, usePlace } from '../work.ts';
 import './voting.css';
-import { D, PHOTO_RULES, T, unreached } from './words.ts';
+import { DOOR_TEXTS, PHOTO_RULES, TEXTS, unreached } from './words.ts';
 
 const { community, poll } = defineProps<{
   community: string;
@@ -33,7 +32,7 @@ const { community, poll } = defineProps<{
 const emit = defineEmits<{ changed: [] }>();
 
 const path = { community, poll };
-const doorsQuery = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}/doors', { params: { path } })));
+const doorsQuery = useQuery(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}/doors', { params: { path } })));
 const context = usePlace();
 const router = useRouter();
 const roles = computed(() => rolesIn(context.community.value));
@@ -54,7 +53,7 @@ defineExpose({
   shows: (flat: string): boolean => rows.value.some((door) => room(door).zh === flat),
 });
 
-const sheet = shallowRef<{ html: string; name: Said }>();
+const sheet = shallowRef<{ html: string; name: Bilingual }>();
 const { sending, problem, send } = useForm();
 
 const showSheet = (kind: 'lists' | 'register'): Promise<void> =>
@@ -66,7 +65,7 @@ const showSheet = (kind: 'lists' | 'register'): Promise<void> =>
         parseAs: 'text',
       }),
     );
-    sheet.value = { html, name: D[kind] };
+    sheet.value = { html, name: DOOR_TEXTS[kind] };
   });
 
 const draftNotice = (): Promise<void> =>
@@ -82,7 +81,7 @@ const setPhotoRule = (event: Event): Promise<void> =>
     const body = { photo_rule: (event.target as HTMLSelectElement).value as Schema<'PhotoRule'> };
     await api.POST('/api/v1/communities/{community}/polls/{poll}/doors/photo-rule', { params: { path }, body });
     await doorsQuery.again();
-    tell(D.ruleSet);
+    tell(DOOR_TEXTS.ruleSet);
   });
 
 const withdraw = (visit: string): Promise<void> =>
@@ -107,44 +106,44 @@ const savePhoto = (door: Door, visit: string): Promise<void> =>
   <AskedPart v-slot="{ value: { photo_rule: rule, unreachable } }" :asked="doorsQuery">
     <section class="card at-doors">
       <QrCode v-if="!hasEnded && hasPublicAddress()" :text="address" :label="address" />
-      <h2>{{ say(D.heading) }}</h2>
-      <p v-if="!hasEnded">{{ say(D.how) }} <a :href="address">{{ say(D.open) }}</a></p>
+      <h2>{{ t(DOOR_TEXTS.heading) }}</h2>
+      <p v-if="!hasEnded">{{ t(DOOR_TEXTS.how) }} <a :href="address">{{ t(DOOR_TEXTS.open) }}</a></p>
       <div v-if="!hasEnded && roles.includes('chair')" class="field">
-        <label for="photo-rule">{{ say(D.rule) }}</label>
-        <p class="hint">{{ say(D.ruleHint) }}</p>
+        <label for="photo-rule">{{ t(DOOR_TEXTS.rule) }}</label>
+        <p class="hint">{{ t(DOOR_TEXTS.ruleHint) }}</p>
         <select id="photo-rule" :value="rule" @change="setPhotoRule">
-          <option v-for="(name, value) in PHOTO_RULES" :key="value" :value="value">{{ say(name) }}</option>
+          <option v-for="(name, value) in PHOTO_RULES" :key="value" :value="value">{{ t(name) }}</option>
         </select>
       </div>
       <div class="field">
-        <label for="doors-stair">{{ say(D.which) }}</label>
+        <label for="doors-stair">{{ t(DOOR_TEXTS.which) }}</label>
         <select id="doors-stair" v-model="selectedStair">
-          <option :value="0">{{ say(T.all) }}</option>
+          <option :value="0">{{ t(TEXTS.all) }}</option>
           <option v-for="[ first ] in stairs" :key="first.number" :value="first.number">{{
-            say(nameStair(first))
+            t(nameStair(first))
           }}</option>
         </select>
       </div>
       <p class="actions">
-        <button type="button" class="button" :disabled="sending" @click="showSheet('lists')">{{ say(D.lists) }}</button>
+        <button type="button" class="button" :disabled="sending" @click="showSheet('lists')">{{ t(DOOR_TEXTS.lists) }}</button>
         <button v-if="mayViewOwners" type="button" class="button" :disabled="sending" @click="showSheet('register')">{{
-          say(D.register)
+          t(DOOR_TEXTS.register)
         }}</button>
       </p>
       <p v-if="!hasEnded && unreachable > 0 && isInGroup(context.community.value)" class="panel warn">
-        {{ say(unreached(unreachable)) }}
-        <button type="button" class="small-button" :disabled="sending" @click="draftNotice">{{ say(D.notice) }}</button>
+        {{ t(unreached(unreachable)) }}
+        <button type="button" class="small-button" :disabled="sending" @click="draftNotice">{{ t(DOOR_TEXTS.notice) }}</button>
       </p>
       <FormProblem :problem="problem" />
       <table v-if="rows.length > 0" class="list">
         <thead>
           <tr
-            ><th scope="col">{{ say(stair ? T.room : D.care) }}</th><th scope="col">{{ say(D.visits) }}</th></tr
+            ><th scope="col">{{ t(stair ? TEXTS.room : DOOR_TEXTS.care) }}</th><th scope="col">{{ t(DOOR_TEXTS.visits) }}</th></tr
           >
         </thead>
         <tbody>
           <tr v-for="door in rows" :key="door.number">
-            <th scope="row">{{ say(room(door)) }} <span class="tag">{{ say(STATUSES[getDoorStatus(door)]) }}</span></th>
+            <th scope="row">{{ t(room(door)) }} <span class="tag">{{ t(STATUSES[getDoorStatus(door)]) }}</span></th>
             <td>
               <p v-for="visit in door.visits" :key="visit.id">
                 <VisitText :visit="visit" />
@@ -155,7 +154,7 @@ const savePhoto = (door: Door, visit: string): Promise<void> =>
                   :disabled="sending"
                   @click="savePhoto(door, visit.id)"
                   >{{
-                    say(D.photo)
+                    t(DOOR_TEXTS.photo)
                   }}</button
                 >
                 <button
@@ -165,7 +164,7 @@ const savePhoto = (door: Door, visit: string): Promise<void> =>
                   :disabled="sending"
                   @click="withdraw(visit.id)"
                   >{{
-                    say(D.wrong)
+                    t(DOOR_TEXTS.wrong)
                   }}</button
                 >
               </p>
@@ -174,9 +173,9 @@ const savePhoto = (door: Door, visit: string): Promise<void> =>
         </tbody>
       </table>
       <p v-if="!hasEnded && rows.some((door) => getDoorStatus(door) === 'wants_paper')" class="hint">{{
-        say(D.paperWay)
+        t(DOOR_TEXTS.paperWay)
       }}</p>
     </section>
   </AskedPart>
-  <SheetView v-if="sheet" :html="sheet.html" :name="say(sheet.name)" @close="sheet = undefined" />
+  <SheetView v-if="sheet" :html="sheet.html" :name="t(sheet.name)" @close="sheet = undefined" />
 </template>

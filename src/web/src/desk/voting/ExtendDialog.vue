@@ -2,27 +2,26 @@
 /** Extends the voting period. */
 import { CalendarPlus, TriangleAlert } from 'lucide';
 import { computed, ref } from 'vue';
-import { said, type Said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { deadline } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import TimeField from '../parts/TimeField.vue';
-import { closeOf } from '../road/dates.ts';
-import type { Progress } from '../road/progress.ts';
+import { closeOf } from '../timeline/dates.ts';
+import type { Progress } from '../timeline/progress.ts';
 import { tell } from '../told.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { progress } = defineProps<{ progress: Progress }>();
 const emit = defineEmits<{ close: []; done: [] }>();
 const end = closeOf(progress.poll);
-const latest = progress.road.voting?.extend_until;
+const latest = progress.timeline.voting?.extend_until;
 // Voting can be extended only once, so default to the latest possible time.
 const until = ref(latest ?? '');
 const isLater = computed(() => Date.parse(until.value) > Date.parse(end ?? ''));
-const describeEnds = (present: Said, last: Said): Said =>
-  said(
+const describeEnds = (present: Bilingual, last: Bilingual): Bilingual =>
+  bilingual(
     `现在定在 ${present.zh} 截止。最晚可以延长到 ${last.zh}。`,
     `Voting currently ends on ${present.en}. You can extend it until ${last.en}.`,
   );
@@ -33,7 +32,7 @@ async function extend(): Promise<void> {
     header: { 'If-Match': progress.version },
   };
   await read(api.POST('/api/v1/communities/{community}/polls/{poll}/extend', { params, body: { until: until.value } }));
-  tell(T.extended);
+  tell(TEXTS.extended);
   emit('done');
 }
 </script>
@@ -41,16 +40,16 @@ async function extend(): Promise<void> {
 <template>
   <FormDialog
     v-slot="{ wrong }"
-    :heading="say(T.extend)"
+    :heading="t(TEXTS.extend)"
     :icon="CalendarPlus"
-    :button="say(T.extend)"
+    :button="t(TEXTS.extend)"
     problem-below
     :disabled="!isLater"
     :submit="extend"
     @close="$emit('close')"
   >
-    <p v-if="end && latest">{{ say(describeEnds(deadline(end), deadline(latest))) }}</p>
-    <TimeField v-model="until" ends :label="say(T.newEnd)" :wrong="wrong['until']" />
-    <p class="note warn"><AppIcon :icon="TriangleAlert" />{{ say(T.extendNote) }}</p>
+    <p v-if="end && latest">{{ t(describeEnds(deadline(end), deadline(latest))) }}</p>
+    <TimeField v-model="until" ends :label="t(TEXTS.newEnd)" :wrong="wrong['until']" />
+    <p class="note warn"><AppIcon :icon="TriangleAlert" />{{ t(TEXTS.extendNote) }}</p>
   </FormDialog>
 </template>

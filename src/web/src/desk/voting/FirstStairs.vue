@@ -2,10 +2,10 @@
 /** Lists the stairwells to visit first, because their outstanding votes would raise turnout the most. */
 import { computed } from 'vue';
 import { area, count } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
+import { t } from '../../i18n/index.ts';
 import { nameStair } from '../words.ts';
 import { sumOf, type OpenStair } from './gap.ts';
-import { enoughStairs, otherStairs, T } from './words.ts';
+import { enoughStairs, otherStairs, TEXTS } from './words.ts';
 
 const { ranked, enough } = defineProps<{
   ranked: readonly OpenStair[];
@@ -24,7 +24,7 @@ const summaryRows = computed(() => {
   const sum = (group: readonly OpenStair[]) => sumOf(group.map(({ open }) => open));
   return [
     ...(others.length > 0 ? [{ name: otherStairs(others.length), ...sum(others) }] : []),
-    { name: T.sum, ...sum(stairs.value) },
+    { name: TEXTS.sum, ...sum(stairs.value) },
   ];
 });
 const hasCanvassers = computed(() => visibleStairs.value.some(({ canvassers }) => canvassers.length > 0));
@@ -32,29 +32,29 @@ const hasCanvassers = computed(() => visibleStairs.value.some(({ canvassers }) =
 
 <template>
   <section class="card first-card">
-    <header><h2>{{ say(enough > 0 ? enoughStairs(enough) : T.mostOpen) }}</h2></header>
-    <p v-if="stairs.length === 0" class="empty">{{ say(T.allVoted) }}</p>
+    <header><h2>{{ t(enough > 0 ? enoughStairs(enough) : TEXTS.mostOpen) }}</h2></header>
+    <p v-if="stairs.length === 0" class="empty">{{ t(TEXTS.allVoted) }}</p>
     <table v-else class="list">
       <thead>
         <tr>
-          <th scope="col">{{ say(T.stair) }}</th>
-          <th v-if="hasCanvassers" scope="col" class="minor">{{ say(T.canvasser) }}</th>
-          <th scope="col" class="number">{{ say(T.open) }}</th>
-          <th scope="col" class="number">{{ say(T.area) }}</th>
+          <th scope="col">{{ t(TEXTS.stair) }}</th>
+          <th v-if="hasCanvassers" scope="col" class="minor">{{ t(TEXTS.canvasser) }}</th>
+          <th scope="col" class="number">{{ t(TEXTS.open) }}</th>
+          <th scope="col" class="number">{{ t(TEXTS.area) }}</th>
         </tr>
       </thead>
       <tbody>
         <tr v-for="stair in visibleStairs" :key="nameStair(stair).zh">
-          <th scope="row">{{ say(nameStair(stair)) }}</th>
+          <th scope="row">{{ t(nameStair(stair)) }}</th>
           <td v-if="hasCanvassers" class="minor soft" lang="zh-CN">{{ stair.canvassers.join('、') }}</td>
           <td class="number">{{ count(stair.open.people) }}</td>
-          <td class="number">{{ say(area(stair.open.area)) }}</td>
+          <td class="number">{{ t(area(stair.open.area)) }}</td>
         </tr>
-        <tr v-for="sum in summaryRows" :key="sum.name.en" :class="{ sum: sum.name === T.sum }">
-          <th scope="row">{{ say(sum.name) }}</th>
+        <tr v-for="sum in summaryRows" :key="sum.name.en" :class="{ sum: sum.name === TEXTS.sum }">
+          <th scope="row">{{ t(sum.name) }}</th>
           <td v-if="hasCanvassers" class="minor" />
           <td class="number">{{ count(sum.people) }}</td>
-          <td class="number">{{ say(area(sum.area)) }}</td>
+          <td class="number">{{ t(area(sum.area)) }}</td>
         </tr>
       </tbody>
     </table>

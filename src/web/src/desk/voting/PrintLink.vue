@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /** Links to the slip printing screen, or explains that the credential authority prints the slips. */
-import { ask } from '../../base/asked.ts';
-import { say } from '../../base/lang.ts';
+import { useQuery } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
-import { S, T } from '../opening/words.ts';
+import { SLIP_TEXTS, TEXTS } from '../opening/words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
-const issuer = ask(async () => {
+const issuer = useQuery(async () => {
   const voters = await read(
     api.GET('/api/v1/communities/{community}/polls/{poll}/voters', { params: { path: { community, poll } } }),
   );
@@ -16,8 +16,8 @@ const issuer = ask(async () => {
 </script>
 
 <template>
-  <p v-if="issuer.value === 'authority'">{{ say(T.authorityPrints) }}</p>
+  <p v-if="issuer.value === 'authority'">{{ t(TEXTS.authorityPrints) }}</p>
   <p v-else
-    ><RouterLink class="button" :to="linkTo('opening/slips', community, poll)">{{ say(S.heading) }}</RouterLink></p
+    ><RouterLink class="button" :to="linkTo('opening/slips', community, poll)">{{ t(SLIP_TEXTS.heading) }}</RouterLink></p
   >
 </template>

@@ -4,16 +4,16 @@ import { MessageSquareText } from 'lucide';
 import { ref } from 'vue';
 import { people } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import { sendsNotices } from '../../base/service.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import CodesOnlyNote from '../parts/CodesOnlyNote.vue';
 import DialogFrame from '../parts/DialogFrame.vue';
 import { tell } from '../told.ts';
-import { labelled, nameStair, W } from '../words.ts';
+import { DESK_TEXTS, labelled, nameStair } from '../words.ts';
 import type { OpenStair } from './gap.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community, poll, stairs, suggested } = defineProps<{
   community: string;
@@ -34,28 +34,28 @@ const remind = (): Promise<void> =>
       params: { path: { community, poll } },
       body: { building, stair },
     });
-    tell(T.reminded);
+    tell(TEXTS.reminded);
     emit('done');
   });
 </script>
 
 <template>
-  <DialogFrame :heading="say(T.remind)" :icon="MessageSquareText" @close="$emit('close')">
-    <CodesOnlyNote :instead="T.remindInstead" />
+  <DialogFrame :heading="t(TEXTS.remind)" :icon="MessageSquareText" @close="$emit('close')">
+    <CodesOnlyNote :instead="TEXTS.remindInstead" />
     <form v-if="sendsNotices()" @submit.prevent="remind">
       <div class="field">
-        <label for="remind-stair">{{ say(T.whichStair) }}</label>
+        <label for="remind-stair">{{ t(TEXTS.whichStair) }}</label>
         <select id="remind-stair" v-model="selectedIndex">
           <option v-for="(stair, index) in stairs" :key="index" :value="index">{{
-            say(labelled(nameStair(stair), T.notVoted(people(stair.open.people))))
+            t(labelled(nameStair(stair), TEXTS.notVoted(people(stair.open.people))))
           }}</option>
         </select>
       </div>
-      <p>{{ say(T.remindNote) }}</p>
+      <p>{{ t(TEXTS.remindNote) }}</p>
       <FormProblem :problem="problem" />
       <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">{{ say(T.remindNow) }}</button>
-        <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
+        <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.remindNow) }}</button>
+        <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
       </div>
     </form>
   </DialogFrame>

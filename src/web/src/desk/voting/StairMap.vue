@@ -2,11 +2,11 @@
 /** A heat map of outstanding votes, with one cell per stairwell. Screen readers use the stairwell table instead. */
 import { computed } from 'vue';
 import { people } from '../../base/figures.ts';
-import { langOf, say } from '../../base/lang.ts';
+import { langOf, t } from '../../i18n/index.ts';
 import { labelled, nameBuilding, nameStair } from '../words.ts';
 import type { OpenStair } from './gap.ts';
 import { listLevels } from './heat.ts';
-import { MAP as T, mapSummary, describeRange, formatStairwell } from './words.ts';
+import { describeRange, formatStairwell, MAP, mapSummary } from './words.ts';
 
 const { stairs, first } = defineProps<{
   /** Sorted by building and stairwell. */
@@ -38,12 +38,12 @@ const span = (cells: number): string => `span ${Math.min(3, Math.ceil(cells / ce
 <template>
   <section class="card map-card">
     <header>
-      <h2>{{ say(T.heading) }}</h2>
+      <h2>{{ t(MAP.heading) }}</h2>
       <p v-if="stairs.length > 1" class="end" aria-hidden="true">
         <span v-for="{ heat, least, most } in levels" :key="heat" class="legend"
-          ><b :class="`heat-${heat}`" />{{ say(describeRange(least, most)) }}</span
+          ><b :class="`heat-${heat}`" />{{ t(describeRange(least, most)) }}</span
         >
-        <span v-if="first.length > 0" class="legend"><b class="picked" />{{ say(T.first) }}</span>
+        <span v-if="first.length > 0" class="legend"><b class="picked" />{{ t(MAP.first) }}</span>
       </p>
     </header>
     <div
@@ -52,24 +52,24 @@ const span = (cells: number): string => `span ${Math.min(3, Math.ceil(cells / ce
       aria-hidden="true"
     >
       <div v-for="{ name, cells } in buildings" :key="name.zh" :style="{ gridColumn: span(cells.length) }">
-        <p class="roof" :lang="langOf(name)">{{ say(T.roof(name)) }}</p>
+        <p class="roof" :lang="langOf(name)">{{ t(MAP.roof(name)) }}</p>
         <div class="stairs">
           <span
             v-for="cell in cells"
             :key="cell.stair"
             :class="[heatClass(cell), { picked: isPriority(cell) }]"
-            :title="say(labelled(nameStair(cell), people(cell.open.people)))"
+            :title="t(labelled(nameStair(cell), people(cell.open.people)))"
           >
             {{ cell.open.people
             }}<small v-if="stairs.length <= MAX_LARGE_CELLS && cell.stair">{{
-              say(formatStairwell(cell.stair))
+              t(formatStairwell(cell.stair))
             }}</small>
           </span>
         </div>
       </div>
     </div>
     <p class="soft small">{{
-      say(
+      t(
         mapSummary(
           stairs.length,
           stairs.reduce((sum, { open }) => sum + open.people, 0),

@@ -3,15 +3,15 @@
 import { CalendarPlus, DoorOpen, Download, MessageSquareText, RefreshCw, Table2 } from 'lucide';
 import { computed, ref, shallowRef } from 'vue';
 import { useRoute } from 'vue-router';
-import { ask } from '../../base/asked.ts';
 import { area } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import { useQuery } from '../../base/query.ts';
 import { hasSms, serviceNow } from '../../base/service.ts';
+import { t } from '../../i18n/index.ts';
 import ShareBars from '../../public/parts/ShareBars.vue';
 import { deadline, moment } from '../calendar.ts';
 import { api, read } from '../client.ts';
@@ -20,10 +20,10 @@ import { linkTo } from '../link.ts';
 import GroupPostButton from '../parts/GroupPostButton.vue';
 import PageActions from '../parts/PageActions.vue';
 import SecrecyNote from '../parts/SecrecyNote.vue';
-import { closeOf, dayAt, lastDayBefore } from '../road/dates.ts';
-import { writePollPost } from '../road/post.ts';
-import { readProgress } from '../road/progress.ts';
-import { nameStair, W } from '../words.ts';
+import { closeOf, dayAt, lastDayBefore } from '../timeline/dates.ts';
+import { writePollPost } from '../timeline/post.ts';
+import { readProgress } from '../timeline/progress.ts';
+import { DESK_TEXTS, nameStair } from '../words.ts';
 import { loadWork, rolesIn, usePlace } from '../work.ts';
 import DayChart from './DayChart.vue';
 import { listDays } from './days.ts';
@@ -34,11 +34,11 @@ import RemindDialog from './RemindDialog.vue';
 import StairMap from './StairMap.vue';
 import { readTurnout } from './stairs.ts';
 import './voting.css';
-import { endsAt, requestedReminders, T } from './words.ts';
+import { endsAt, requestedReminders, TEXTS } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const params = { path: { community, poll } };
-const turnoutQuery = ask(async () => {
+const turnoutQuery = useQuery(async () => {
   const [progress, stairs] = await Promise.all([readProgress(community, poll), readTurnout(community, poll)]);
   if (stairs.length === 0) return null;
 
@@ -47,7 +47,7 @@ const turnoutQuery = ask(async () => {
     read(api.GET('/api/v1/communities/{community}/polls/{poll}/turnout/days', { params })),
   ]);
 
-  const { voting } = progress.road;
+  const { voting } = progress.timeline;
   const gap = voting ? subtract(voting.needed, voting.took_part) : { people: 0, area: 0 };
   const closes = closeOf(progress.poll);
   const days = listDays(byDay.days, voting && closes ? lastDayBefore(closes) : undefined);
@@ -70,7 +70,7 @@ const turnoutQuery = ask(async () => {
 
 const context = usePlace();
 const roles = computed(() => rolesIn(context.community.value));
-const isOpen = computed(() => turnoutQuery.value?.progress.road.state === 'open');
+const isOpen = computed(() => turnoutQuery.value?.progress.timeline.state === 'open');
 const isChair = computed(() => roles.value.includes('chair'));
 /** Canvassers see figures only for their own buildings. */
 const seesOnlyOwnBuildings = computed(
@@ -79,7 +79,7 @@ const seesOnlyOwnBuildings = computed(
 
 const { sending, problem, send } = useForm();
 const save = (): Promise<void> =>
-  send(() => saveSheet(`/api/v1/communities/${community}/polls/${poll}/turnout`, say(T.turnout)));
+  send(() => saveSheet(`/api/v1/communities/${community}/polls/${poll}/turnout`, t(TEXTS.turnout)));
 
 // A task can link here with `?extend` to open the dialog.
 const isExtending = ref('extend' in useRoute().query);
@@ -91,7 +91,7 @@ function lastReminder({ building, stair }: OpenStair): string {
   const last = turnoutQuery.value?.reminders.stairs
     .filter((reminder) => reminder.building === building && reminder.stair === stair)
     .pop();
-  return last ? say(moment(last.at)) : '';
+  return last ? t(moment(last.at)) : '';
 }
 
 async function refresh(): Promise<void> {
@@ -102,28 +102,28 @@ async function refresh(): Promise<void> {
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.turnout) }}</h1>
+  <h1 class="unseen">{{ t(TEXTS.turnout) }}</h1>
   <AskedPart v-slot="{ value }" :asked="turnoutQuery">
-    <p v-if="!value" class="empty">{{ say(T.when) }}</p>
+    <p v-if="!value" class="empty">{{ t(TEXTS.when) }}</p>
     <template v-else>
       <PageActions>
         <GroupPostButton v-if="isOpen" :post="writePollPost(value.progress)" />
         <button
-          v-if="isChair && value.progress.road.voting?.extend_until"
+          v-if="isChair && value.progress.timeline.voting?.extend_until"
           type="button"
           class="button"
           @click="isExtending = true"
-          ><AppIcon :icon="CalendarPlus" />{{ say(T.extend) }}</button
+          ><AppIcon :icon="CalendarPlus" />{{ t(TEXTS.extend) }}</button
         >
         <button v-if="isOpen" type="button" class="button" @click="refresh"
-          ><AppIcon :icon="RefreshCw" />{{ say(W.refresh) }}</button
+          ><AppIcon :icon="RefreshCw" />{{ t(DESK_TEXTS.refresh) }}</button
         >
         <button type="button" class="button" :disabled="sending" @click="save"
-          ><AppIcon :icon="Download" />{{ say(W.saveSheet) }}</button
+          ><AppIcon :icon="Download" />{{ t(DESK_TEXTS.saveSheet) }}</button
         >
       </PageActions>
       <FormProblem :problem="problem" />
-      <p v-if="seesOnlyOwnBuildings" class="panel">{{ say(isOpen ? T.ownBuildingsButGap : T.ownBuildings) }}</p>
+      <p v-if="seesOnlyOwnBuildings" class="panel">{{ t(isOpen ? TEXTS.ownBuildingsButGap : TEXTS.ownBuildings) }}</p>
       <div class="grid turnout">
         <DayChart
           :days="value.days"
@@ -132,8 +132,8 @@ async function refresh(): Promise<void> {
         />
         <section class="card gap-card">
           <header>
-            <h2>{{ say(isOpen ? T.gap : T.tookPart) }}</h2>
-            <p v-if="value.closes" class="end">{{ say(endsAt(deadline(value.closes))) }}</p>
+            <h2>{{ t(isOpen ? TEXTS.gap : TEXTS.tookPart) }}</h2>
+            <p v-if="value.closes" class="end">{{ t(endsAt(deadline(value.closes))) }}</p>
           </header>
           <ShareBars :turnout="value.turnout" />
         </section>
@@ -141,10 +141,10 @@ async function refresh(): Promise<void> {
         <FirstStairs :ranked="value.ranked" :enough="value.enough">
           <template v-if="isOpen && topPriorityStair">
             <RouterLink class="button main" :to="linkTo('deliveries', community, poll)"
-              ><AppIcon :icon="DoorOpen" />{{ say(T.visit) }}</RouterLink
+              ><AppIcon :icon="DoorOpen" />{{ t(TEXTS.visit) }}</RouterLink
             >
             <button v-if="isChair && hasSms()" type="button" class="button" @click="stairToRemind = topPriorityStair"
-              ><AppIcon :icon="MessageSquareText" />{{ say(T.remind) }}</button
+              ><AppIcon :icon="MessageSquareText" />{{ t(TEXTS.remind) }}</button
             >
           </template>
         </FirstStairs>
@@ -159,29 +159,29 @@ async function refresh(): Promise<void> {
       />
       <FoldPart
         :icon="Table2"
-        :title="say(T.byStair)"
-        :hint="value.reminders.requested > 0 ? say(requestedReminders(value.reminders.requested)) : undefined"
+        :title="t(TEXTS.byStair)"
+        :hint="value.reminders.requested > 0 ? t(requestedReminders(value.reminders.requested)) : undefined"
       >
-        <div class="scroll" tabindex="0" role="region" :aria-label="say(T.byStair)">
+        <div class="scroll" tabindex="0" role="region" :aria-label="t(TEXTS.byStair)">
           <table class="list">
             <thead>
               <tr>
-                <th scope="col">{{ say(T.stair) }}</th>
-                <th scope="col" class="number">{{ say(T.openPeople) }}</th>
-                <th scope="col" class="number">{{ say(T.openArea) }}</th>
-                <th scope="col" class="number minor">{{ say(T.voted) }}</th>
-                <th v-if="!value.progress.poll.paper_only" scope="col" class="number minor">{{ say(T.handed) }}</th>
-                <th scope="col">{{ say(T.reminder) }}</th>
+                <th scope="col">{{ t(TEXTS.stair) }}</th>
+                <th scope="col" class="number">{{ t(TEXTS.openPeople) }}</th>
+                <th scope="col" class="number">{{ t(TEXTS.openArea) }}</th>
+                <th scope="col" class="number minor">{{ t(TEXTS.voted) }}</th>
+                <th v-if="!value.progress.poll.paper_only" scope="col" class="number minor">{{ t(TEXTS.handed) }}</th>
+                <th scope="col">{{ t(TEXTS.reminder) }}</th>
               </tr>
             </thead>
             <tbody>
               <tr v-for="(stair, index) in value.ranked" :key="nameStair(stair).zh">
                 <th scope="row"
-                  >{{ say(nameStair(stair)) }}
-                  <span v-if="index < value.enough" class="tag lamp">{{ say(T.first) }}</span></th
+                  >{{ t(nameStair(stair)) }}
+                  <span v-if="index < value.enough" class="tag lamp">{{ t(TEXTS.first) }}</span></th
                 >
                 <td class="number">{{ stair.open.people }}</td>
-                <td class="number">{{ say(area(stair.open.area)) }}</td>
+                <td class="number">{{ t(area(stair.open.area)) }}</td>
                 <td class="number minor">{{ stair.turnout.took_part.people }} / {{ stair.turnout.entitled.people }}</td>
                 <td v-if="!value.progress.poll.paper_only" class="number minor">{{ stair.handed_over }}</td>
                 <td>
@@ -191,7 +191,7 @@ async function refresh(): Promise<void> {
                     class="small-button"
                     @click="stairToRemind = stair"
                     >{{
-                      say(T.remind)
+                      t(TEXTS.remind)
                     }}</button
                   >
                   {{ lastReminder(stair) }}
@@ -200,10 +200,10 @@ async function refresh(): Promise<void> {
             </tbody>
           </table>
         </div>
-        <p v-if="isChair"><RouterLink :to="linkTo('messages', community)">{{ say(T.messages) }}</RouterLink></p>
+        <p v-if="isChair"><RouterLink :to="linkTo('messages', community)">{{ t(TEXTS.messages) }}</RouterLink></p>
       </FoldPart>
       <ExtendDialog
-        v-if="isExtending && isChair && value.progress.road.voting?.extend_until"
+        v-if="isExtending && isChair && value.progress.timeline.voting?.extend_until"
         :progress="value.progress"
         @close="isExtending = false"
         @done="refresh"

@@ -1,19 +1,19 @@
 <script setup lang="ts">
 /** Lets a teller or canvasser check an owner's ID document against the name on the roll. */
 import { computed, nextTick, ref, shallowRef, useTemplateRef } from 'vue';
-import type { Schema } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import OwnerScanner from '../checks/OwnerScanner.vue';
 import { api, read } from '../client.ts';
 import OwnerChangeHelp from '../owner-changes/OwnerChangeHelp.vue';
 import { quiet, tell } from '../told.ts';
 import { labelled } from '../words.ts';
 import { usePlace } from '../work.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 import './voting.css';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
@@ -54,24 +54,24 @@ const confirm = (body: Schema<'Attestation'>): Promise<void> =>
     const params = { path: { community, poll }, header: key(body) };
     await read(api.POST('/api/v1/communities/{community}/polls/{poll}/attestations', { params, body }));
     startOver();
-    tell(T.confirmed);
+    tell(TEXTS.confirmed);
   });
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.witness) }}</h1>
+  <h1 class="unseen">{{ t(TEXTS.witness) }}</h1>
   <section v-if="found" class="card">
-    <h2 ref="heading" tabindex="-1">{{ say(room(found.voter.unit)) }}</h2>
+    <h2 ref="heading" tabindex="-1">{{ t(room(found.voter.unit)) }}</h2>
     <p class="expected-name" lang="zh-CN">{{ found.voter.names.join('、') }}</p>
-    <p v-if="found.voter.is_developer">{{ say(T.developerVotes) }}</p>
-    <p v-if="found.voter.representative">{{ say(labelled(T.representative, found.voter.representative)) }}</p>
-    <p v-if="found.voter.owner_note" class="panel warn" role="alert">{{ say(found.voter.owner_note) }}</p>
-    <p>{{ say(T.compareName) }}</p>
+    <p v-if="found.voter.is_developer">{{ t(TEXTS.developerVotes) }}</p>
+    <p v-if="found.voter.representative">{{ t(labelled(TEXTS.representative, found.voter.representative)) }}</p>
+    <p v-if="found.voter.owner_note" class="panel warn" role="alert">{{ t(found.voter.owner_note) }}</p>
+    <p>{{ t(TEXTS.compareName) }}</p>
     <FormProblem :problem="problem" />
     <button type="button" class="button main" :disabled="sending" @click="confirm(found.body)">{{
-      say(T.confirm)
+      t(TEXTS.confirm)
     }}</button>
-    <button type="button" class="button" :disabled="sending" @click="startOver">{{ say(T.notTheOwner) }}</button>
+    <button type="button" class="button" :disabled="sending" @click="startOver">{{ t(TEXTS.notTheOwner) }}</button>
     <OwnerChangeHelp />
   </section>
   <OwnerScanner v-else :community="community">
@@ -80,12 +80,12 @@ const confirm = (body: Schema<'Attestation'>): Promise<void> =>
       class="card owner-scanner"
       @submit.prevent="lookUp"
     >
-      <h2>{{ say(T.onlyThisVote) }}</h2>
-      <p>{{ say(T.witnessHow) }}</p>
-      <TextField v-model="serial" :label="say(T.serial)" :most="16" :wrong="wrong['serial']" />
-      <TextField v-model="pairing" :label="say(T.pairing)" :most="8" inputmode="numeric" :wrong="wrong['pairing']" />
+      <h2>{{ t(TEXTS.onlyThisVote) }}</h2>
+      <p>{{ t(TEXTS.witnessHow) }}</p>
+      <TextField v-model="serial" :label="t(TEXTS.serial)" :most="16" :wrong="wrong['serial']" />
+      <TextField v-model="pairing" :label="t(TEXTS.pairing)" :most="8" inputmode="numeric" :wrong="wrong['pairing']" />
       <FormProblem :problem="problem" />
-      <button type="submit" class="button" :disabled="sending">{{ say(T.showName) }}</button>
+      <button type="submit" class="button" :disabled="sending">{{ t(TEXTS.showName) }}</button>
     </form>
   </OwnerScanner>
 </template>

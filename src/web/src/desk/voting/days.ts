@@ -1,6 +1,6 @@
 /** Daily turnout and its forecast. */
-import type { Schema } from '../../base/asked.ts';
-import { dayFrom } from '../road/dates.ts';
+import type { Schema } from '../../base/query.ts';
+import { dayFrom } from '../timeline/dates.ts';
 
 export interface Day {
   readonly day: number;

@@ -1,5 +1,5 @@
 /** Finds the stairwells whose outstanding votes would bring turnout to two thirds. */
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
 
 type Weight = Schema<'Counted'>;
 

@@ -1,25 +1,25 @@
-import { said } from '../../audit/said.ts';
+import { bilingual } from '../../i18n/text.ts';
 import type { Screen } from '../screen.ts';
 
 export const SCREENS: readonly Screen[] = [
   {
     path: 'deliveries',
     of: 'poll',
-    name: said('通知单送达', 'Deliver slips'),
+    name: bilingual('通知单送达', 'Deliver slips'),
     roles: ['chair', 'member', 'supervisor', 'teller', 'canvasser'],
     load: () => import('./DeliveriesScreen.vue'),
   },
   {
     path: 'turnout',
     of: 'poll',
-    name: said('投票情况', 'Turnout'),
+    name: bilingual('投票情况', 'Turnout'),
     roles: ['chair', 'member', 'supervisor', 'canvasser'],
     load: () => import('./TurnoutScreen.vue'),
   },
   {
     path: 'witness',
     of: 'poll',
-    name: said('当面核验', 'Confirm a voter'),
+    name: bilingual('当面核验', 'Confirm a voter'),
     roles: ['teller', 'canvasser'],
     load: () => import('./WitnessScreen.vue'),
   },

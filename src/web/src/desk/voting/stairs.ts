@@ -1,5 +1,5 @@
 /** Loads turnout and slip counts by stairwell. */
-import { asRefused, type Schema } from '../../base/asked.ts';
+import { asRefused, type Schema } from '../../base/query.ts';
 import { api, read } from '../client.ts';
 import { readStairs } from '../opening/steps.ts';
 

@@ -1,8 +1,8 @@
-import type { Schema } from '../../base/asked.ts';
 import { buildingOf } from '../../base/candidate.ts';
 import { building } from '../../base/figures.ts';
 import { translateFlat } from '../../base/flat-label.ts';
-import { lang, say } from '../../base/lang.ts';
+import type { Schema } from '../../base/query.ts';
+import { locale, t } from '../../i18n/index.ts';
 
 /** Summarises a candidate in one line, such as `3栋 · 60–69岁 · 中共党员 · 退休教师`. */
 export function aboutCandidate(candidate: Schema<'Candidate'>): string {
@@ -11,8 +11,8 @@ export function aboutCandidate(candidate: Schema<'Candidate'>): string {
   const english = translateFlat(home).en;
 
   return [
-    lang.value === 'zh' || english === home ? say(building(home)) : english,
-    lang.value === 'zh' ? `${band}岁` : `aged ${band}`,
+    locale.value === 'zh' || english === home ? t(building(home)) : english,
+    locale.value === 'zh' ? `${band}岁` : `aged ${band}`,
     candidate.political_status,
     candidate.occupation,
   ]

@@ -2,16 +2,16 @@
 /** Shows the result of verifying a receipt: the verdict, the ballot and the individual checks. */
 import { Check, CircleHelp, TriangleAlert, X } from 'lucide';
 import { moment, short } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { shortCode } from '../../base/short-code.ts';
+import { t } from '../../i18n/index.ts';
 import { REPORT } from '../log/faults.ts';
 import FindingList from '../parts/FindingList.vue';
 import { poll } from '../poll.ts';
 import type { Checked } from './check.ts';
 import HandInPart from './HandInPart.vue';
-import { W } from './words.ts';
+import { W as TEXTS } from './words.ts';
 
 defineProps<{
   checked: Checked;
@@ -31,25 +31,25 @@ const BADGES = {
   <div class="card">
     <div class="row lead">
       <span class="tile" :class="BADGES[checked.verdict].tone"><AppIcon :icon="BADGES[checked.verdict].icon" /></span>
-      <h2 class="grow" tabindex="-1">{{ say(W[checked.verdict]) }}</h2>
+      <h2 class="grow" tabindex="-1">{{ t(TEXTS[checked.verdict]) }}</h2>
     </div>
     <p v-for="(words, index) in checked.later" :key="index" class="note warn"
-      ><AppIcon :icon="TriangleAlert" /><b class="grow">{{ say(words) }}</b></p
+      ><AppIcon :icon="TriangleAlert" /><b class="grow">{{ t(words) }}</b></p
     >
     <dl v-if="checked.receipt" class="facts">
-      <dt>{{ say(W.tracker) }}</dt>
+      <dt>{{ t(TEXTS.tracker) }}</dt>
       <dd><b>{{ shortCode(checked.receipt.tracker) }}</b></dd>
-      <dt>{{ say(W.at) }}</dt>
-      <dd>{{ say(short(moment(checked.receipt.leaf.time))) }}</dd>
+      <dt>{{ t(TEXTS.at) }}</dt>
+      <dd>{{ t(short(moment(checked.receipt.leaf.time))) }}</dd>
     </dl>
     <FindingList :findings="checked.steps" />
     <HandInPart v-if="checked.verdict === 'bad' && checked.receipt && given" :receipt="given" :is-open="isOpen" />
-    <p v-if="checked.grave"><b>{{ say(REPORT) }}</b></p>
+    <p v-if="checked.grave"><b>{{ t(REPORT) }}</b></p>
     <p v-if="checked.verdict === 'good' && !checked.looked" class="small soft">{{
-      say(poll?.record_access === 'public' ? W.later : W.over)
+      t(poll?.record_access === 'public' ? TEXTS.later : TEXTS.over)
     }}</p>
   </div>
-  <FoldPart v-if="checked.receipt" :title="say(W.whole)"
+  <FoldPart v-if="checked.receipt" :title="t(TEXTS.whole)"
     ><code class="digest">{{ checked.receipt.tracker }}</code></FoldPart
   >
 </template>

@@ -2,17 +2,17 @@
 /** Submits a valid receipt whose ballot is missing from the log, and tells the voter what to do next. */
 import { computed, shallowRef } from 'vue';
 import { fetchJson } from '../../base/api.ts';
-import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { path } from '../poll.ts';
-import { W } from './words.ts';
+import { W as TEXTS } from './words.ts';
 
 const { receipt, isOpen } = defineProps<{ receipt: string; isOpen: boolean }>();
 const { sending, problem, send } = useForm();
 const logged = shallowRef<Schema<'LostReceipt' | 'HeldReceipt'>>();
-const next = computed(() => (logged.value?.has_vote ? W.lostButVoted : isOpen ? W.lostVoteAgain : W.lostObject));
+const next = computed(() => (logged.value?.has_vote ? TEXTS.lostButVoted : isOpen ? TEXTS.lostVoteAgain : TEXTS.lostObject));
 
 const submitReceipt = (): Promise<void> =>
   send(async () => {
@@ -21,10 +21,10 @@ const submitReceipt = (): Promise<void> =>
 </script>
 
 <template>
-  <p v-if="logged" class="panel">✓ {{ say(W.handedIn) }} <b>{{ say(next) }}</b></p>
+  <p v-if="logged" class="panel">✓ {{ t(TEXTS.handedIn) }} <b>{{ t(next) }}</b></p>
   <template v-else>
-    <p>{{ say(W.handInWhy) }}</p>
+    <p>{{ t(TEXTS.handInWhy) }}</p>
     <FormProblem :problem="problem" />
-    <button type="button" class="button main" :disabled="sending" @click="submitReceipt">{{ say(W.handIn) }}</button>
+    <button type="button" class="button main" :disabled="sending" @click="submitReceipt">{{ t(TEXTS.handIn) }}</button>
   </template>
 </template>

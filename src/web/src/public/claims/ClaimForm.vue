@@ -6,16 +6,16 @@ import { useForm } from '../../base/form.ts';
 import FlatField from '../../base/identity/FlatField.vue';
 import { findFlatError, loadIdentity } from '../../base/identity/identity.ts';
 import { useSession } from '../../base/identity/session.ts';
-import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import PrivacyNote from '../../base/parts/PrivacyNote.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { hasSms } from '../../base/service.ts';
+import { t } from '../../i18n/index.ts';
 import type { Kept } from '../parts/kept.ts';
 import { saveReceipt } from '../parts/receipts.ts';
 import { cleanPhone, fileClaim } from './claims.ts';
-import { BASES, W } from './words.ts';
+import { BASES, W as TEXTS } from './words.ts';
 
 const { community, isCorrection } = defineProps<{
   community: string;
@@ -41,7 +41,7 @@ void session.findOwner().then((owner) => {
 });
 
 const bases = (): { value: string; name: string }[] =>
-  Object.entries(BASES).map(([value, words]) => ({ value, name: say(words) }));
+  Object.entries(BASES).map(([value, words]) => ({ value, name: t(words) }));
 const { sending, problem, wrong, key, send } = useForm();
 
 const submit = (): Promise<void> =>
@@ -66,8 +66,8 @@ const submit = (): Promise<void> =>
     <TextField
       v-if="isCorrection"
       v-model="note"
-      :label="say(W.correctNote)"
-      :hint="say(W.noteHint)"
+      :label="t(TEXTS.correctNote)"
+      :hint="t(TEXTS.noteHint)"
       :lines="3"
       :most="500"
       :wrong="wrong['note'] ?? ''"
@@ -75,28 +75,28 @@ const submit = (): Promise<void> =>
     <FlatField v-model="unit" :community="community" :wrong="findFlatError(wrong)" />
     <TextField
       v-model="name"
-      :label="say(W.name)"
-      :hint="say(W.nameHint)"
+      :label="t(TEXTS.name)"
+      :hint="t(TEXTS.nameHint)"
       :most="60"
       autocomplete="name"
       :wrong="wrong['name'] ?? ''"
     />
     <TextField
       v-model="phone"
-      :label="say(W.phone)"
-      :hint="say(hasSms() ? W.phoneHint : W.phoneHintWithoutSms)"
+      :label="t(TEXTS.phone)"
+      :hint="t(hasSms() ? TEXTS.phoneHint : TEXTS.phoneHintWithoutSms)"
       :most="20"
       type="tel"
       inputmode="tel"
       autocomplete="tel"
       :wrong="wrong['phone'] ?? ''"
     />
-    <ChoiceField v-model="basis" :label="say(W.basis)" :choices="bases()" :wrong="wrong['basis'] ?? ''" />
+    <ChoiceField v-model="basis" :label="t(TEXTS.basis)" :choices="bases()" :wrong="wrong['basis'] ?? ''" />
     <TextField
       v-if="!isCorrection"
       v-model="note"
-      :label="say(W.note)"
-      :hint="say(W.noteHint)"
+      :label="t(TEXTS.note)"
+      :hint="t(TEXTS.noteHint)"
       :lines="3"
       :most="500"
       optional
@@ -106,7 +106,7 @@ const submit = (): Promise<void> =>
     <FormProblem :problem="problem" />
     <div class="foot"
       ><button type="submit" class="button main" :disabled="sending">{{
-        say(sending ? W.sending : W.send)
+        t(sending ? TEXTS.sending : TEXTS.send)
       }}</button></div
     >
   </form>

@@ -7,5 +7,5 @@ defineProps<{ poll: Poll; more: string }>();
 </script>
 
 <template>
-  <RegisterPart :community="poll.community" part="claims" :subpath="more" :has-estate-page="!poll.rehearsal" />
+  <RegisterPart :community="poll.community" part="claims" :subpath="more" :has-community-page="!poll.rehearsal" />
 </template>

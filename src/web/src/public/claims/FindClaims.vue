@@ -2,22 +2,22 @@
 /** Finds the registrations submitted with a phone number, after verifying the number by SMS. */
 import { ChevronRight } from 'lucide';
 import { reactive, shallowRef } from 'vue';
-import type { Schema } from '../../base/asked.ts';
 import { keepDraft } from '../../base/draft.ts';
 import type { Form } from '../../base/form.ts';
 import type { IdentityProof } from '../../base/identity/identity.ts';
 import IdentityForm from '../../base/identity/IdentityForm.vue';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import TextField from '../../base/parts/TextField.vue';
+import type { Schema } from '../../base/query.ts';
 import { hasSms } from '../../base/service.ts';
+import { t } from '../../i18n/index.ts';
 import FindKept from '../parts/FindKept.vue';
 import type { Kept } from '../parts/kept.ts';
 import SavedReceipts from '../parts/SavedReceipts.vue';
 import { requestCode, requestPass } from './claims.ts';
 import FocusedHeading from './FocusedHeading.vue';
 import { toCardRow } from './thing.ts';
-import { CLAIM_STATES, W } from './words.ts';
+import { CLAIM_STATES, W as TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const emit = defineEmits<{ found: [Kept] }>();
@@ -37,8 +37,8 @@ async function submit({ challenge, code }: IdentityProof, key: Form['key']): Pro
 
 <template>
   <template v-if="pass">
-    <FocusedHeading>{{ say(W.findHeading) }}</FocusedHeading>
-    <p v-if="pass.claims.length === 0" class="panel">{{ say(W.findNone) }}</p>
+    <FocusedHeading>{{ t(TEXTS.findHeading) }}</FocusedHeading>
+    <p v-if="pass.claims.length === 0" class="panel">{{ t(TEXTS.findNone) }}</p>
     <div v-else class="card lines">
       <button
         v-for="claim in pass.claims"
@@ -47,15 +47,15 @@ async function submit({ challenge, code }: IdentityProof, key: Form['key']): Pro
         class="go"
         @click="emit('found', { number: claim.number, secret: pass.secret })"
       >
-        <span class="grow">{{ say(toCardRow(claim).title) }}</span
-        ><span class="soft small">{{ say(CLAIM_STATES[claim.state]) }}</span><AppIcon :icon="ChevronRight" />
+        <span class="grow">{{ t(toCardRow(claim).title) }}</span
+        ><span class="soft small">{{ t(CLAIM_STATES[claim.state]) }}</span><AppIcon :icon="ChevronRight" />
       </button>
     </div>
   </template>
   <template v-else-if="!hasSms()">
-    <FocusedHeading>{{ say(W.findHeading) }}</FocusedHeading>
+    <FocusedHeading>{{ t(TEXTS.findHeading) }}</FocusedHeading>
     <SavedReceipts :scope="community" @found="emit('found', $event)" />
-    <p class="card">{{ say(W.findByReceipt) }}</p>
+    <p class="card">{{ t(TEXTS.findByReceipt) }}</p>
     <FindKept @found="emit('found', $event)" />
   </template>
   <IdentityForm
@@ -63,7 +63,7 @@ async function submit({ challenge, code }: IdentityProof, key: Form['key']): Pro
     draft="claim.find.code"
     is-phone-only
     :community="community"
-    :heading="W.findHeading"
+    :heading="TEXTS.findHeading"
     :phone="fields.phone"
     :ways="['call']"
     :send-code="sendCode"
@@ -72,7 +72,7 @@ async function submit({ challenge, code }: IdentityProof, key: Form['key']): Pro
     <template #default="{ wrong }">
       <TextField
         v-model="fields.phone"
-        :label="say(W.findPhone)"
+        :label="t(TEXTS.findPhone)"
         :most="20"
         type="tel"
         inputmode="tel"
@@ -81,6 +81,6 @@ async function submit({ challenge, code }: IdentityProof, key: Form['key']): Pro
       />
     </template>
     <template #after><FindKept @found="emit('found', $event)" /></template>
-    <template #no-code><p class="small">{{ say(W.findNoCode) }}</p></template>
+    <template #no-code><p class="small">{{ t(TEXTS.findNoCode) }}</p></template>
   </IdentityForm>
 </template>

@@ -3,9 +3,9 @@
 import { computed, ref } from 'vue';
 import { useHead } from '../../base/frame.ts';
 import { useSession } from '../../base/identity/session.ts';
-import { say } from '../../base/lang.ts';
 import { hasSms } from '../../base/service.ts';
-import { W as SHARED } from '../../base/words.ts';
+import { COMMON_TEXTS } from '../../base/words.ts';
+import { t } from '../../i18n/index.ts';
 import { useKept, type Kept } from '../parts/kept.ts';
 import SavedReceipts from '../parts/SavedReceipts.vue';
 import { linkTo } from '../place.ts';
@@ -14,7 +14,7 @@ import FindClaims from './FindClaims.vue';
 import FocusedHeading from './FocusedHeading.vue';
 import OwnClaim from './OwnClaim.vue';
 import './claims.css';
-import { W } from './words.ts';
+import { W as TEXTS } from './words.ts';
 
 const { community, part, subpath } = defineProps<{
   community: string;
@@ -23,7 +23,7 @@ const { community, part, subpath } = defineProps<{
   /** `correct`, `find`, a request's number from My Home, or the number and secret from a saved link. */
   subpath: string;
   /** False in a rehearsal, which has no community page. */
-  hasEstatePage: boolean;
+  hasCommunityPage: boolean;
 }>();
 
 const isCorrection = subpath === 'correct';
@@ -51,7 +51,7 @@ function startOver(): void {
   if (isFinding) location.replace(linkTo(part));
 }
 
-useHead(() => ({ title: W.title }));
+useHead(() => ({ title: TEXTS.title }));
 </script>
 
 <template>
@@ -64,14 +64,14 @@ useHead(() => ({ title: W.title }));
     :erase-link="isOpenedByOwner ? linkTo(part, 'find') : undefined"
     @again="startOver"
   />
-  <p v-else-if="isWaiting" role="status">{{ say(SHARED.waiting) }}</p>
+  <p v-else-if="isWaiting" role="status">{{ t(COMMON_TEXTS.waiting) }}</p>
   <FindClaims v-else-if="isFinding" :community="community" @found="found = $event" />
   <template v-else>
-    <FocusedHeading>{{ say(isCorrection ? W.correctHeading : W.heading) }}</FocusedHeading>
-    <p class="small">{{ say(W.intro) }}</p>
+    <FocusedHeading>{{ t(isCorrection ? TEXTS.correctHeading : TEXTS.heading) }}</FocusedHeading>
+    <p class="small">{{ t(TEXTS.intro) }}</p>
     <p class="claim-links small">
-      <a v-if="hasEstatePage && hasSms()" :href="`/e/${community}#/phone`">{{ say(W.onlyPhone) }}</a>
-      <a :href="linkTo(part, 'find')">{{ say(W.mine) }}</a>
+      <a v-if="hasCommunityPage && hasSms()" :href="`/e/${community}#/phone`">{{ t(TEXTS.onlyPhone) }}</a>
+      <a :href="linkTo(part, 'find')">{{ t(TEXTS.mine) }}</a>
     </p>
     <SavedReceipts :scope="community" @found="kept = $event" />
     <ClaimForm :community="community" :is-correction="isCorrection" @made="kept = $event" />

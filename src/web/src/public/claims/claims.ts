@@ -1,8 +1,8 @@
 /** API calls for owner registrations and phone number changes. */
 import { fetchJson, type Refused } from '../../base/api.ts';
-import { asRefused, type Schema } from '../../base/asked.ts';
 import type { Form } from '../../base/form.ts';
 import { useSession } from '../../base/identity/session.ts';
+import { asRefused, type Schema } from '../../base/query.ts';
 import { withSecret, type Kept } from '../parts/kept.ts';
 import { prepared } from '../parts/photo.ts';
 

@@ -2,9 +2,8 @@
 /** Shows the elected candidates and the outcome of each proposal. */
 import { Check, Info, Minus } from 'lucide';
 import { computed } from 'vue';
-import { said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
+import { bilingual, t } from '../../i18n/index.ts';
 import { linkTo } from '../place.ts';
 import FacesCard from './FacesCard.vue';
 import type { Summary } from './summary.ts';
@@ -12,34 +11,34 @@ import type { Summary } from './summary.ts';
 const { summary } = defineProps<{ summary: Summary }>();
 const elections = computed(() => summary.items.filter(({ elected }) => elected.length > 0));
 const tagged = computed(() => summary.items.filter(({ isComplete }) => !isComplete));
-const ELECTED = said('当选的委员', 'Elected members');
-const PROVISIONAL = said('暂列当选', 'Provisional winners');
-const VOTES = said('看票数', 'See votes');
+const ELECTED = bilingual('当选的委员', 'Elected members');
+const PROVISIONAL = bilingual('暂列当选', 'Provisional winners');
+const VOTES = bilingual('看票数', 'See votes');
 </script>
 
 <template>
   <p v-if="summary.tone === 'warn'" class="note warn"
-    ><AppIcon :icon="Info" /><span class="grow">{{ say(summary.detail) }}</span></p
+    ><AppIcon :icon="Info" /><span class="grow">{{ t(summary.detail) }}</span></p
   >
   <p v-for="caveat in summary.caveats" :key="caveat.en" class="note warn"
-    ><AppIcon :icon="Info" /><a :href="linkTo('result')">{{ say(caveat) }}</a></p
+    ><AppIcon :icon="Info" /><a :href="linkTo('result')">{{ t(caveat) }}</a></p
   >
   <FacesCard
     v-for="({ elected }, index) in elections"
     :key="index"
-    :title="say(summary.isOnHold ? PROVISIONAL : ELECTED)"
+    :title="t(summary.isOnHold ? PROVISIONAL : ELECTED)"
     :faces="elected"
-    :link="say(VOTES)"
+    :link="t(VOTES)"
     :href="linkTo('result')"
   />
   <div v-if="tagged.length > 0" class="card lines outcomes">
     <a v-for="({ title, word, tone, meaning }, index) in tagged" :key="index" class="go small" :href="linkTo('result')">
       <span class="grow" lang="zh-CN">{{ title }}</span>{{ ' ' }}
-      <span class="tag" :class="tone"><AppIcon :icon="tone === 'good' ? Check : Minus" />{{ say(word) }}</span>
-      <span v-if="meaning" class="soft meaning">{{ say(meaning) }}</span>
+      <span class="tag" :class="tone"><AppIcon :icon="tone === 'good' ? Check : Minus" />{{ t(word) }}</span>
+      <span v-if="meaning" class="soft meaning">{{ t(meaning) }}</span>
     </a>
   </div>
   <p v-if="summary.unanswered" class="note warn"
-    ><AppIcon :icon="Info" /><a :href="linkTo('objections')">{{ say(summary.unanswered) }}</a></p
+    ><AppIcon :icon="Info" /><a :href="linkTo('objections')">{{ t(summary.unanswered) }}</a></p
   >
 </template>

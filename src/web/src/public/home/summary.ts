@@ -1,8 +1,8 @@
 /** Summarises the published result for the overview and the shareable picture. */
-import { said, type Said } from '../../audit/said.ts';
 import { fetchJson } from '../../base/api.ts';
-import { orNone } from '../../base/asked.ts';
 import { shortPercent } from '../../base/figures.ts';
+import { orNone } from '../../base/query.ts';
+import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { path, type Poll } from '../poll.ts';
 import { listCurrentItems, summarizeResult } from '../result/current.ts';
 import { listCaveats } from '../result/ruling-words.ts';
@@ -15,9 +15,9 @@ export interface Face {
 
 export interface ItemSummary {
   readonly title: string;
-  readonly word: Said;
+  readonly word: Bilingual;
   readonly tone: Tone;
-  readonly meaning: Said | undefined;
+  readonly meaning: Bilingual | undefined;
   /** The winners. Empty for proposals, and if nobody was elected. */
   readonly elected: readonly Face[];
   /** Whether every seat is filled, so that the photos need no further explanation. */
@@ -25,12 +25,12 @@ export interface ItemSummary {
 }
 
 export interface Summary extends Verdict {
-  readonly turnout: Said;
+  readonly turnout: Bilingual;
   readonly items: readonly ItemSummary[];
-  readonly caveats: readonly Said[];
+  readonly caveats: readonly Bilingual[];
   /** Whether the result is waiting for a ruling or a recount. */
   readonly isOnHold: boolean;
-  readonly unanswered: Said | undefined;
+  readonly unanswered: Bilingual | undefined;
 }
 
 export async function loadSummary(poll: Poll): Promise<Summary> {
@@ -66,11 +66,11 @@ export async function loadSummary(poll: Poll): Promise<Summary> {
     ...summarizeResult(result, lot),
     caveats: listCaveats(result),
     isOnHold: result.awaiting !== undefined,
-    turnout: said(`参与人数 ${byPeople}，面积 ${byArea}`, `Turnout ${byPeople} by number of owners, ${byArea} by area`),
+    turnout: bilingual(`参与人数 ${byPeople}，面积 ${byArea}`, `Turnout ${byPeople} by number of owners, ${byArea} by area`),
     items,
     unanswered:
       unansweredCount > 0
-        ? said(`还有 ${unansweredCount} 条异议没有答复`, `Objections not answered yet: ${unansweredCount}`)
+        ? bilingual(`还有 ${unansweredCount} 条异议没有答复`, `Objections not answered yet: ${unansweredCount}`)
         : undefined,
   };
 }

@@ -5,8 +5,8 @@ import { keepDraft } from '../../base/draft.ts';
 import { PHONE_FALLBACKS } from '../../base/identity/identity.ts';
 import OwnerGate from '../../base/identity/OwnerGate.vue';
 import { useSession } from '../../base/identity/session.ts';
-import { say } from '../../base/lang.ts';
 import { hasSms } from '../../base/service.ts';
+import { t } from '../../i18n/index.ts';
 import FindKept from '../parts/FindKept.vue';
 import { useKept, type Kept } from '../parts/kept.ts';
 import SavedReceipts from '../parts/SavedReceipts.vue';
@@ -14,7 +14,7 @@ import type { Poll } from '../poll.ts';
 import { takesNominations } from '../states.ts';
 import NomineePart from './NomineePart.vue';
 import SendForm from './SendForm.vue';
-import { W } from './words.ts';
+import { W as TEXTS } from './words.ts';
 
 const { poll, more } = defineProps<{ poll: Poll; more: string }>();
 const kept = useKept('nominate', more);
@@ -69,20 +69,20 @@ function closeReceipt(): void {
     <SavedReceipts :scope="poll.id" @found="kept = $event" />
     <template v-if="showsForm">
       <button v-if="hasSms()" type="button" class="quiet" @click="intent.toSkipCode = false">{{
-        say(W.withCode)
+        t(TEXTS.withCode)
       }}</button>
       <SendForm :poll="poll" @sent="showSentForm" />
     </template>
     <template v-else-if="showsGate">
       <button v-if="isOpen && isAskingForCode" type="button" class="quiet" @click="intent.toSkipCode = true">{{
-        say(W.withoutCode)
+        t(TEXTS.withoutCode)
       }}</button>
       <OwnerGate
         v-slot="{ pass, name, hasCode, leave }"
         :community="poll.community"
         :needs="needsCode ? 'code' : 'remembered'"
         :ways="PHONE_FALLBACKS"
-        :advice="W.noCode"
+        :advice="TEXTS.noCode"
       >
         <NomineePart
           :key="pass"
@@ -97,14 +97,14 @@ function closeReceipt(): void {
       </OwnerGate>
     </template>
     <template v-else>
-      <p class="card">{{ say(isOpen ? W.intro : W.closed) }}</p>
+      <p class="card">{{ t(isOpen ? TEXTS.intro : TEXTS.closed) }}</p>
       <button v-if="isOpen" type="button" class="button" @click="intent.toSkipCode = true">{{
-        say(W.withoutCode)
+        t(TEXTS.withoutCode)
       }}</button>
       <FindKept @found="kept = $event" />
       <div v-if="hasSms()" class="foot">
         <button type="button" class="button main" @click="intent.toLook = true">{{
-          say(isOpen ? W.begin : W.mine)
+          t(isOpen ? TEXTS.begin : TEXTS.mine)
         }}</button>
       </div>
     </template>

@@ -5,16 +5,16 @@
 import { Check } from 'lucide';
 import { computed, reactive, ref, watch } from 'vue';
 import { fetchJson, Refused } from '../../base/api.ts';
-import { ask, orNone } from '../../base/asked.ts';
 import { keepDraft } from '../../base/draft.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import OtherPolls from '../../base/parts/OtherPolls.vue';
 import PrivacyNote from '../../base/parts/PrivacyNote.vue';
+import { orNone, useQuery } from '../../base/query.ts';
 import { hasSms } from '../../base/service.ts';
+import { t } from '../../i18n/index.ts';
 import RoundLinks from '../parts/RoundLinks.vue';
 import type { Poll } from '../poll.ts';
 import { isUndecided, takesNominations } from '../states.ts';
@@ -22,7 +22,7 @@ import { newAnswers, toForm } from './answers.ts';
 import FormFields from './FormFields.vue';
 import OwnNomination from './OwnNomination.vue';
 import PhotoStep from './PhotoStep.vue';
-import { handInAs, W } from './words.ts';
+import { handInAs, W as TEXTS } from './words.ts';
 
 const { poll, secret, number, name, mayAct, isJustSent } = defineProps<{
   poll: Poll;
@@ -45,12 +45,12 @@ const emit = defineEmits<{
 
 const headers = { 'Yepiao-Secret': secret };
 const ownRoute = `polls/${encodeURIComponent(poll.id)}/nominations/own` as const;
-const asked = ask(async () => ({
+const query = useQuery(async () => ({
   own: await (number
     ? fetchJson(`nominations/${encodeURIComponent(number)}`, { headers, fresh: true })
     : orNone(fetchJson(ownRoute, { headers, fresh: true }))),
 }));
-const own = computed(() => asked.value?.own);
+const own = computed(() => query.value?.own);
 
 const answers = newAnswers();
 const clearDraft = keepDraft(`nomination.${name ?? ''}`, answers);
@@ -62,7 +62,7 @@ const isNew = ref(false);
 const standsAgain = ref(false);
 const { sending, problem, wrong, send } = useForm('form/');
 watch(
-  () => (asked.problem ?? problem.value)?.code,
+  () => (query.problem ?? problem.value)?.code,
   (code) => code === 'owner_pass_ended' && emit('expired'),
 );
 
@@ -77,7 +77,7 @@ const submitForm = (): Promise<void> =>
     });
 
     clearDraft();
-    await asked.again();
+    await query.again();
 
     progress.needsPhoto = !own.value?.form?.photo;
     isNew.value = true;
@@ -86,7 +86,7 @@ const submitForm = (): Promise<void> =>
   });
 
 async function finish(): Promise<void> {
-  await asked.again();
+  await query.again();
   progress.needsPhoto = false;
   isNew.value = true;
   scrollTo(0, 0);
@@ -94,7 +94,7 @@ async function finish(): Promise<void> {
 }
 
 async function reload(): Promise<void> {
-  await asked.again();
+  await query.again();
   isNew.value &&= own.value?.standing !== 'withdrawn';
 }
 </script>
@@ -102,37 +102,37 @@ async function reload(): Promise<void> {
 <template>
   <p class="row small">
     <b class="grow" lang="zh-CN">{{ name ?? own?.form?.name }}</b>
-    <button type="button" class="quiet" @click="emit('leave')">{{ say(number ? W.other : W.notMe) }}</button>
+    <button type="button" class="quiet" @click="emit('leave')">{{ t(number ? TEXTS.other : TEXTS.notMe) }}</button>
   </p>
-  <AskedPart :asked="asked">
+  <AskedPart :asked="query">
     <template v-if="takesForm">
-      <p v-if="isRecommended" class="panel">{{ say(W.recommended) }}</p>
+      <p v-if="isRecommended" class="panel">{{ t(TEXTS.recommended) }}</p>
       <form v-if="name && mayAct" class="task" @submit.prevent="submitForm">
-        <h2>{{ say(W.form) }}</h2>
+        <h2>{{ t(TEXTS.form) }}</h2>
         <FormFields :answers="answers" :wrong="wrong" />
         <PrivacyNote />
         <FormProblem :problem="problem" />
         <div class="foot"
           ><button type="submit" class="button main" :disabled="sending">{{
-            say(sending ? W.sending : handInAs(name))
+            t(sending ? TEXTS.sending : handInAs(name))
           }}</button></div
         >
       </form>
-      <p v-else-if="isRecommended && !hasSms()" class="card">{{ say(W.consentOnPaper) }}</p>
+      <p v-else-if="isRecommended && !hasSms()" class="card">{{ t(TEXTS.consentOnPaper) }}</p>
       <template v-else>
-        <p v-if="!isRecommended" class="card">{{ say(hasSms() ? W.intro : W.introWithoutCode) }}</p>
+        <p v-if="!isRecommended" class="card">{{ t(hasSms() ? TEXTS.intro : TEXTS.introWithoutCode) }}</p>
         <div class="foot"
           ><button type="button" class="button main" @click="emit('act')">{{
-            say(isRecommended ? W.answer : W.begin)
+            t(isRecommended ? TEXTS.answer : TEXTS.begin)
           }}</button></div
         >
       </template>
     </template>
-    <p v-else-if="!own" class="card">{{ say(W.closed) }}</p>
+    <p v-else-if="!own" class="card">{{ t(TEXTS.closed) }}</p>
     <PhotoStep v-else-if="progress.needsPhoto && mayAct" :kept="{ number: own.number, secret }" @finished="finish" />
     <template v-else>
       <p v-if="isNew" class="note good" role="status"
-        ><AppIcon :icon="Check" /><b class="grow">{{ say(W.taken) }}</b></p
+        ><AppIcon :icon="Check" /><b class="grow">{{ t(TEXTS.taken) }}</b></p
       >
       <OwnNomination
         :own="own"
@@ -144,7 +144,7 @@ async function reload(): Promise<void> {
         @act="emit('act')"
       />
       <template v-if="!own.is_unchecked_form && (poll.state === 'cancelled' || poll.repeated_by || isUndecided(poll))">
-        <p class="panel">{{ say(poll.state === 'cancelled' ? W.restarted : W.carriedOver) }}</p>
+        <p class="panel">{{ t(poll.state === 'cancelled' ? TEXTS.restarted : TEXTS.carriedOver) }}</p>
         <RoundLinks v-if="poll.repeated_by" :poll="poll" />
         <OtherPolls v-else :community="poll.community" :poll="poll.id" />
       </template>
@@ -154,7 +154,7 @@ async function reload(): Promise<void> {
         class="button"
         @click="standsAgain = true"
         >{{
-          say(W.again)
+          t(TEXTS.again)
         }}</button
       >
     </template>

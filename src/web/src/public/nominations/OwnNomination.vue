@@ -1,17 +1,16 @@
 <script setup lang="ts">
 /** The nominee's view of a nomination, where they can add a photo, edit the form or withdraw. */
 import { computed, ref, shallowRef } from 'vue';
-import { said } from '../../audit/said.ts';
 import { fetchJson } from '../../base/api.ts';
-import type { Schema } from '../../base/asked.ts';
 import { groupedSerial, room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import HelperPart from '../../base/HelperPart.vue';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import PrivacyNote from '../../base/parts/PrivacyNote.vue';
+import type { Schema } from '../../base/query.ts';
 import { hasSms } from '../../base/service.ts';
 import { isNotifiedBySms } from '../../base/sms-promise.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { dropSecondTap } from '../../vote/taps.ts';
 import { REMOVALS } from '../candidates/dropped.ts';
 import FormReceipt from '../parts/FormReceipt.vue';
@@ -21,7 +20,7 @@ import { newAnswers, toForm, type Answers } from './answers.ts';
 import FormFields from './FormFields.vue';
 import PhotoPart from './PhotoPart.vue';
 import { describeProgress, type Progress } from './progress.ts';
-import { REASONS, W } from './words.ts';
+import { REASONS, W as TEXTS } from './words.ts';
 
 const { own, secret, poll, reload, hasReceipt } = defineProps<{
   own: Schema<'OwnNomination'>;
@@ -36,7 +35,7 @@ const { own, secret, poll, reload, hasReceipt } = defineProps<{
 }>();
 defineEmits<{ act: [] }>();
 
-const CONTEST_REMOVAL = said(
+const CONTEST_REMOVAL = bilingual(
   '如果不对，请再提交一次报名表，会重新审查。',
   'If this is wrong, submit your form again to have it reviewed.',
 );
@@ -89,24 +88,24 @@ const withdraw = (): Promise<void> =>
 
 <template>
   <section class="card" aria-labelledby="own">
-    <h2 id="own">{{ say(progress.heading) }}</h2>
-    <p v-if="progress.advice">{{ say(progress.advice) }}</p>
-    <p v-if="own.dismissal && isEditable">{{ say(CONTEST_REMOVAL) }}</p>
+    <h2 id="own">{{ t(progress.heading) }}</h2>
+    <p v-if="progress.advice">{{ t(progress.advice) }}</p>
+    <p v-if="own.dismissal && isEditable">{{ t(CONTEST_REMOVAL) }}</p>
     <p v-if="own.removal && own.standing === 'rejected'">
-      {{ say(REMOVALS[own.removal]) }} {{ isEditable ? say(CONTEST_REMOVAL) : '' }}
+      {{ t(REMOVALS[own.removal]) }} {{ isEditable ? t(CONTEST_REMOVAL) : '' }}
     </p>
     <template v-if="own.reasons.length > 0">
-      <p>{{ say(W.reasons) }}</p>
+      <p>{{ t(TEXTS.reasons) }}</p>
       <ul
-        ><li v-for="reason in own.reasons" :key="reason">{{ say(REASONS[reason] ?? said(reason, reason)) }}</li></ul
+        ><li v-for="reason in own.reasons" :key="reason">{{ t(REASONS[reason] ?? bilingual(reason, reason)) }}</li></ul
       >
     </template>
-    <p v-if="poll.state === 'roll_published' && own.standing === 'in_review'" class="small">{{ say(W.notYetOpen) }}</p>
-    <p v-if="own.stays_on_ballot">{{ say(W.stays) }}</p>
+    <p v-if="poll.state === 'roll_published' && own.standing === 'in_review'" class="small">{{ t(TEXTS.notYetOpen) }}</p>
+    <p v-if="own.stays_on_ballot">{{ t(TEXTS.stays) }}</p>
     <p v-if="own.standing === 'in_review' && own.id_checks_needed === 0" class="small"
-      >{{ isNotifiedBySms('nomination') ? say(W.toldBySms) : '' }} {{ say(W.later) }}</p
+      >{{ isNotifiedBySms('nomination') ? t(TEXTS.toldBySms) : '' }} {{ t(TEXTS.later) }}</p
     >
-    <p v-if="!hasReceipt" class="small soft">{{ say(said('', 'Ref. ')) }}{{ groupedSerial(own.number) }}</p>
+    <p v-if="!hasReceipt" class="small soft">{{ t(bilingual('', 'Ref. ')) }}{{ groupedSerial(own.number) }}</p>
   </section>
 
   <FormReceipt
@@ -117,38 +116,38 @@ const withdraw = (): Promise<void> =>
   />
   <HelperPart v-if="progress.showsContact" :poll="poll" />
 
-  <p v-if="canWithdraw && !mayAct && !hasSms()" class="card">{{ say(W.manageByReceipt) }}</p>
+  <p v-if="canWithdraw && !mayAct && !hasSms()" class="card">{{ t(TEXTS.manageByReceipt) }}</p>
   <button v-else-if="canWithdraw && !mayAct" type="button" class="button" @click="$emit('act')">{{
-    say(W.manage)
+    t(TEXTS.manage)
   }}</button>
   <template v-else-if="canWithdraw">
     <section v-if="isEditable" class="card" aria-labelledby="photo">
-      <h2 id="photo">{{ say(W.photo) }}</h2>
+      <h2 id="photo">{{ t(TEXTS.photo) }}</h2>
       <PhotoPart :kept="{ number: own.number, secret }" :is-there="Boolean(own.form?.photo)" @added="reload" />
     </section>
     <section v-if="own.form" class="card" aria-labelledby="edit" @click.capture="dropSecondTap">
-      <h2 id="edit">{{ say(W.form) }}</h2>
+      <h2 id="edit">{{ t(TEXTS.form) }}</h2>
       <template v-if="own.is_unchecked_form && takesNominations(poll)">
-        <p>{{ say(room(own.form.address)) }} {{ own.form.name }}</p>
-        <p class="small soft">{{ say(W.wrongIdentity) }}</p>
+        <p>{{ t(room(own.form.address)) }} {{ own.form.name }}</p>
+        <p class="small soft">{{ t(TEXTS.wrongIdentity) }}</p>
       </template>
       <form v-if="answers" @submit.prevent="change">
-        <p>{{ say(W.editNote) }}</p>
+        <p>{{ t(TEXTS.editNote) }}</p>
         <FormFields :answers="answers" :wrong="wrong" />
         <PrivacyNote />
-        <button type="submit" class="button main" :disabled="sending">{{ say(sending ? W.sending : W.change) }}</button>
+        <button type="submit" class="button main" :disabled="sending">{{ t(sending ? TEXTS.sending : TEXTS.change) }}</button>
       </form>
       <button v-else-if="isEditable" type="button" class="button" @click="answers = newAnswers(own.form)">{{
-        say(W.edit)
+        t(TEXTS.edit)
       }}</button>
       <button v-if="!isConfirming" type="button" class="quiet" @click="isConfirming = true">{{
-        say(W.withdraw)
+        t(TEXTS.withdraw)
       }}</button>
       <button v-else type="button" class="button danger" :disabled="sending" @click="withdraw">{{
-        say(W.withdrawSure)
+        t(TEXTS.withdrawSure)
       }}</button>
     </section>
   </template>
   <FormProblem :problem="problem" />
-  <p v-if="own.standing === 'withdrawn'" class="card" role="status">{{ say(W.withdrawn) }}</p>
+  <p v-if="own.standing === 'withdrawn'" class="card" role="status">{{ t(TEXTS.withdrawn) }}</p>
 </template>

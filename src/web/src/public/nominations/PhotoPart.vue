@@ -3,12 +3,12 @@
 import { onBeforeUnmount, ref } from 'vue';
 import { fetchJson } from '../../base/api.ts';
 import { useForm } from '../../base/form.ts';
-import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import { t } from '../../i18n/index.ts';
 import { withSecret, type Kept } from '../parts/kept.ts';
 import { prepared } from '../parts/photo.ts';
 import PhotoPick from '../parts/PhotoPick.vue';
-import { W } from './words.ts';
+import { W as TEXTS } from './words.ts';
 
 const { kept } = defineProps<{ kept: Kept; isThere: boolean }>();
 const emit = defineEmits<{ added: [] }>();
@@ -32,9 +32,9 @@ onBeforeUnmount(() => URL.revokeObjectURL(previewUrl.value));
 </script>
 
 <template>
-  <p v-if="isThere" class="is-good" role="status"><b>✓ {{ say(W.photoThere) }}</b></p>
-  <p v-else>{{ say(W.photoHint) }}</p>
-  <img v-if="previewUrl" :src="previewUrl" :alt="say(W.photo)" class="taken" />
+  <p v-if="isThere" class="is-good" role="status"><b>✓ {{ t(TEXTS.photoThere) }}</b></p>
+  <p v-else>{{ t(TEXTS.photoHint) }}</p>
+  <img v-if="previewUrl" :src="previewUrl" :alt="t(TEXTS.photo)" class="taken" />
   <PhotoPick camera="user" :busy="sending" @picked="add" />
   <FormProblem :problem="problem" />
 </template>

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** The final step of a nomination. It comes before the receipt, because users stop once they read "received". */
 import { onMounted, ref, useTemplateRef } from 'vue';
-import { say } from '../../base/lang.ts';
+import { t } from '../../i18n/index.ts';
 import type { Kept } from '../parts/kept.ts';
 import PhotoPart from './PhotoPart.vue';
-import { W } from './words.ts';
+import { W as TEXTS } from './words.ts';
 
 defineProps<{ kept: Kept }>();
 defineEmits<{ finished: [] }>();
@@ -14,11 +14,11 @@ onMounted(() => heading.value?.focus());
 </script>
 
 <template>
-  <h2 ref="heading" tabindex="-1">{{ say(W.lastStep) }}</h2>
+  <h2 ref="heading" tabindex="-1">{{ t(TEXTS.lastStep) }}</h2>
   <div class="card"><PhotoPart :kept="kept" :is-there="hasPhoto" @added="hasPhoto = true" /></div>
   <div class="foot">
     <button type="button" class="button" :class="{ main: hasPhoto }" @click="$emit('finished')">{{
-      say(hasPhoto ? W.finish : W.photoLater)
+      t(hasPhoto ? TEXTS.finish : TEXTS.photoLater)
     }}</button>
   </div>
 </template>

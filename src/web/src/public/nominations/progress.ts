@@ -1,39 +1,39 @@
 /** Tells nominees the status of their form and what to do next. */
-import { said, type Said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
 import { day, deadline, short } from '../../base/figures.ts';
+import type { Schema } from '../../base/query.ts';
 import { serviceNow } from '../../base/service.ts';
+import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import type { Poll } from '../poll.ts';
 import { STANDINGS } from './words.ts';
 
 export interface Progress {
-  readonly heading: Said;
-  readonly advice?: Said;
+  readonly heading: Bilingual;
+  readonly advice?: Bilingual;
   readonly showsContact?: boolean;
 }
 
 const WAITING: Progress = {
-  heading: said('等待审查', 'Waiting for review'),
+  heading: bilingual('等待审查', 'Waiting for review'),
 };
 const NEEDS_ONE_CHECK: Progress = {
-  heading: said('还要当面核对', 'ID check needed'),
+  heading: bilingual('还要当面核对', 'ID check needed'),
   showsContact: true,
-  advice: said(
+  advice: bilingual(
     '一位工作人员核对过了。请带身份证，再找另一位核对。',
     'One staff member has checked your ID card. Please show it to a second one.',
   ),
 };
 const LEFT_OUT: Progress = {
-  heading: said('没有进入审查', 'Not reviewed'),
-  advice: said(
+  heading: bilingual('没有进入审查', 'Not reviewed'),
+  advice: bilingual(
     '候选人已经公布，这份报名表没有核对过本人。有疑问，请马上凭回执找工作人员，或者提出异议。',
     'The candidates were published before anyone recorded your ID check. If this is a mistake, take your receipt to staff now, or object.',
   ),
   showsContact: true,
 };
 const CANCELLED: Progress = {
-  heading: said('报名表已保留', 'Your form has been kept'),
-  advice: said(
+  heading: bilingual('报名表已保留', 'Your form has been kept'),
+  advice: bilingual(
     '这次表决已经取消。重新发起时，报名表会自动带过去。请按新的报名通知，带身份证去核对，照片要补交。',
     'This poll was cancelled. If it is restarted, your form carries over. Bring your ID and photo when the new call for candidates is posted.',
   ),
@@ -42,9 +42,9 @@ const CANCELLED: Progress = {
 /** Staff can record a check only after the roll's display, which may end on the last day for nominations. */
 function describeLaterChecks({ periods }: Poll, needed: number): Progress {
   const ends = periods.find(({ period }) => period === 'roll')?.ends;
-  const from = ends ? day(ends) : said('名册公示期满', 'the end of the roll’s display');
-  const staff = needed === 1 ? said('另一位', 'a second staff member') : said('两位', 'two staff members');
-  const advice = said(
+  const from = ends ? day(ends) : bilingual('名册公示期满', 'the end of the roll’s display');
+  const staff = needed === 1 ? bilingual('另一位', 'a second staff member') : bilingual('两位', 'two staff members');
+  const advice = bilingual(
     `从${from.zh}起，请带身份证找${staff.zh}工作人员核对，报上回执编号。当天就可能公布候选人，请先和工作人员约好。不核对，不能当候选人。`,
     `From ${from.en}, show your ID card and receipt number to ${staff.en}. Arrange this in advance, because the candidates may be published that day. You cannot stand otherwise.`,
   );
@@ -54,8 +54,8 @@ function describeLaterChecks({ periods }: Poll, needed: number): Progress {
 /** Asks only for the receipt's number, because its QR code would let staff withdraw the form. */
 function describeTwoChecks({ nomination_ends: end }: Poll): Progress {
   const due =
-    end && Date.parse(end) > serviceNow() ? short(deadline(end)) : said('公布候选人', 'the candidates are published');
-  const advice = said(
+    end && Date.parse(end) > serviceNow() ? short(deadline(end)) : bilingual('公布候选人', 'the candidates are published');
+  const advice = bilingual(
     `请在${due.zh}以前，带身份证找两位工作人员核对，报上回执编号。不核对，不能当候选人。`,
     `Show your ID card to two staff members before ${due.en}, and tell them your receipt number. You cannot stand otherwise.`,
   );
@@ -66,13 +66,13 @@ export function describeProgress(own: Schema<'OwnNomination'>, poll: Poll): Prog
   const { state } = poll;
   if (own.dismissal) {
     return {
-      heading: said('报名表已退回', 'Form dismissed'),
-      advice: said(`原因：${own.dismissal}`, `Reason: ${own.dismissal}`),
+      heading: bilingual('报名表已退回', 'Form dismissed'),
+      advice: bilingual(`原因：${own.dismissal}`, `Reason: ${own.dismissal}`),
       showsContact: true,
     };
   }
 
-  const plain: Progress = { heading: STANDINGS[own.standing] ?? said(own.standing, own.standing) };
+  const plain: Progress = { heading: STANDINGS[own.standing] ?? bilingual(own.standing, own.standing) };
   if (own.standing !== 'in_review') return plain;
   if (state === 'cancelled') return own.is_unchecked_form ? CANCELLED : plain;
   if (own.is_unchecked_form && state !== 'roll_published' && state !== 'nominating') return LEFT_OUT;

@@ -1,6 +1,6 @@
 /** Recognises notices about a list of candidates or a result that has since been replaced. */
 import { fetchJson } from '../../base/api.ts';
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
 
 /** The digest that an up-to-date notice must name, keyed by the kind of notice. */
 export type CurrentDigests = Readonly<Record<string, string | undefined>>;

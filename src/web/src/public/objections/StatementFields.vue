@@ -1,13 +1,12 @@
 <script setup lang="ts">
 /** The text and contact fields of an objection or issue. */
-import type { Said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
+import { t, type Bilingual } from '../../i18n/index.ts';
 import type { Sender } from './sender.ts';
 import SenderLine from './SenderLine.vue';
 import type { Statement } from './statement.ts';
 
-type Words = Readonly<Record<keyof Statement, Said> & Partial<Record<`${keyof Statement}Hint`, Said>>>;
+type Words = Readonly<Record<keyof Statement, Bilingual> & Partial<Record<`${keyof Statement}Hint`, Bilingual>>>;
 const { words, sender } = defineProps<{
   words: Words;
   wrong: Readonly<Record<string, string>>;
@@ -21,14 +20,14 @@ const parts = isOwn && fields.value.name ? ['contact', 'who'] : ['who', 'contact
 
 function hint(field: keyof Statement): string {
   const text = words[`${field}Hint`];
-  return text ? say(text) : '';
+  return text ? t(text) : '';
 }
 </script>
 
 <template>
   <TextField
     v-model="fields.text"
-    :label="say(words.text)"
+    :label="t(words.text)"
     :hint="hint('text')"
     :lines="5"
     :most="2000"
@@ -39,7 +38,7 @@ function hint(field: keyof Statement): string {
     <TextField
       v-if="part === 'contact'"
       v-model="fields.contact"
-      :label="say(words.contact)"
+      :label="t(words.contact)"
       :hint="hint('contact')"
       :most="100"
       v-bind="isOwn ? { type: 'tel', inputmode: 'tel', autocomplete: 'tel' } : {}"
@@ -48,7 +47,7 @@ function hint(field: keyof Statement): string {
     <template v-else>
       <TextField
         v-model="fields.name"
-        :label="say(words.name)"
+        :label="t(words.name)"
         :hint="hint('name')"
         :most="40"
         :autocomplete="isOwn ? 'name' : 'off'"
@@ -56,7 +55,7 @@ function hint(field: keyof Statement): string {
       />
       <TextField
         v-model="fields.room"
-        :label="say(words.room)"
+        :label="t(words.room)"
         :hint="hint('room')"
         :most="60"
         :wrong="wrong['room']"

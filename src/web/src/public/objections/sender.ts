@@ -1,11 +1,10 @@
 /** The sender of an issue or objection: either the signed-in owner or someone who enters their details. */
 import { computed, reactive, ref } from 'vue';
-import { said, type Said } from '../../audit/said.ts';
 import { room } from '../../base/figures.ts';
 import { loadIdentity } from '../../base/identity/identity.ts';
 import { useSession, type SignedInOwner } from '../../base/identity/session.ts';
-import { say } from '../../base/lang.ts';
 import { isNotifiedBySms } from '../../base/sms-promise.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { readMobile } from './phone.ts';
 import { emptyStatement, readStatement, type Statement } from './statement.ts';
 
@@ -52,30 +51,30 @@ export function useSender(community: string): Sender {
 /** An empty statement, with the flat and name that were last typed in this tab. */
 export function beginStatement(community: string): Statement {
   const { name, unit } = loadIdentity(community);
-  return { ...emptyStatement(), name, room: unit.room ? say(room(unit)) : '' };
+  return { ...emptyStatement(), name, room: unit.room ? t(room(unit)) : '' };
 }
 
-export const sendAs = (name: string): Said => said(`以${name}的名义提交`, `Send as ${name}`);
+export const sendAs = (name: string): Bilingual => bilingual(`以${name}的名义提交`, `Send as ${name}`);
 
 /** Tells the sender how they will receive the answer. */
-export function describeWhatFollows(subject: 'issue' | 'objection', { owner }: Sender, { contact }: Statement): Said {
+export function describeWhatFollows(subject: 'issue' | 'objection', { owner }: Sender, { contact }: Statement): Bilingual {
   const hasMobile = owner !== undefined || readMobile(contact) !== undefined;
   const sms =
     hasMobile && isNotifiedBySms(subject)
-      ? said('有了答复，会发短信告诉您。', 'You will get an SMS when there is an answer.')
-      : said('答复不会另外通知，请过几天再来看。', 'You will not be notified, so check back in a few days.');
+      ? bilingual('有了答复，会发短信告诉您。', 'You will get an SMS when there is an answer.')
+      : bilingual('答复不会另外通知，请过几天再来看。', 'You will not be notified, so check back in a few days.');
 
   const where = owner
-    ? said('原话和答复都在“我家”里，不用记编号。', 'You will find your message and the answer in My Home.')
+    ? bilingual('原话和答复都在“我家”里，不用记编号。', 'You will find your message and the answer in My Home.')
     : subject === 'issue'
-      ? said(
+      ? bilingual(
           '答复公开在小区主页的“议事”里，按这个编号找。',
           'The answer is published under “Issues” on the community page, with this number.',
         )
-      : said(
+      : bilingual(
           '答复公开在“异议与答复”里，按这个编号找。',
           'The answer is published under “Objections and answers”, with this number.',
         );
 
-  return said(sms.zh + where.zh, `${sms.en} ${where.en}`);
+  return bilingual(sms.zh + where.zh, `${sms.en} ${where.en}`);
 }

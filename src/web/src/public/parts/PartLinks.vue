@@ -23,15 +23,14 @@ import {
   Vote,
   type IconNode,
 } from 'lucide';
-import { said, type Said } from '../../audit/said.ts';
 import { people } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { namePart } from '../part-name.ts';
 import { linkTo, place } from '../place.ts';
 import type { Poll } from '../poll.ts';
 import type { Part } from '../states.ts';
-import { W } from '../words.ts';
+import { W as PUBLIC_TEXTS } from '../words.ts';
 
 const { poll } = defineProps<{ poll: Poll; parts: readonly Part[] }>();
 
@@ -55,15 +54,15 @@ const ICONS: Readonly<Record<Part, IconNode>> = {
   files: Download,
 };
 
-function describeCount(part: Part): Said | undefined {
-  if (part === 'items') return said(`${poll.items.length} 项`, `${poll.items.length}`);
+function describeCount(part: Part): Bilingual | undefined {
+  if (part === 'items') return bilingual(`${poll.items.length} 项`, `${poll.items.length}`);
   const candidates =
     poll.items.flatMap((item) => (item.type === 'committee' ? item.candidates : [])).length - poll.struck.length;
   return part === 'candidates' && candidates > 0 ? people(candidates) : undefined;
 }
 
-const describeLink = (part: Part): { name: Said; amount: Said | undefined } => ({
-  name: part === 'result' ? W.allFigures : namePart(part, poll),
+const describeLink = (part: Part): { name: Bilingual; amount: Bilingual | undefined } => ({
+  name: part === 'result' ? PUBLIC_TEXTS.allFigures : namePart(part, poll),
   amount: describeCount(part),
 });
 </script>
@@ -77,8 +76,8 @@ const describeLink = (part: Part): { name: Said; amount: Said | undefined } => (
     :aria-current="part === place.part ? 'page' : undefined"
   >
     <AppIcon :icon="ICONS[part]" />
-    <span class="grow">{{ say(name) }}</span>
-    <span v-if="amount" class="soft small keep">{{ say(amount) }}</span>
+    <span class="grow">{{ t(name) }}</span>
+    <span v-if="amount" class="soft small keep">{{ t(amount) }}</span>
     <AppIcon :icon="ChevronRight" />
   </a>
 </template>

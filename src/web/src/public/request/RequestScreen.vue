@@ -1,20 +1,19 @@
 <script setup lang="ts">
 /** Requests a new slip or a paper ballot, and links to the options for owners who are away. */
 import { ChevronRight, MapPin } from 'lucide';
-import { said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import RequestForm from '../../base/requests/RequestForm.vue';
+import { bilingual, t } from '../../i18n/index.ts';
 import type { Poll } from '../poll.ts';
 
 defineProps<{ poll: Poll }>();
-const AWAY = said('人在外地：邮寄或委托', 'Away? Vote by post or proxy');
+const AWAY = bilingual('人在外地：邮寄或委托', 'Away? Vote by post or proxy');
 </script>
 
 <template>
   <div class="card lines">
     <a class="go" :href="`/e/${poll.community}#/away/${poll.id}`"
-      ><AppIcon :icon="MapPin" /><span class="grow">{{ say(AWAY) }}</span><AppIcon :icon="ChevronRight" /></a
+      ><AppIcon :icon="MapPin" /><span class="grow">{{ t(AWAY) }}</span><AppIcon :icon="ChevronRight" /></a
     >
   </div>
   <RequestForm :poll="poll" :ways="poll.paper_only ? ['paper'] : ['slip', 'paper']" />

@@ -2,22 +2,21 @@
 /** Shows the result of a choice between offers in ballot order, with bars for people and area. */
 import { Check } from 'lucide';
 import { computed } from 'vue';
-import type { Said } from '../../audit/said.ts';
 import { area, people, shortPercent } from '../../base/figures.ts';
-import { langOf, say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import ShareMeter from '../../base/parts/ShareMeter.vue';
+import { langOf, t, type Bilingual } from '../../i18n/index.ts';
 import { describeChoice, describeOtherReading, findRequiredVotes, listAnswers } from './choice.ts';
 import OutcomeTag from './OutcomeTag.vue';
 import type { Choice } from './shape.ts';
 import { outcomeOf } from './verdict.ts';
-import { W } from './words.ts';
+import { W as TEXTS } from './words.ts';
 
 const { item } = defineProps<{ item: Choice; number: number }>();
 const whole = computed(() => item.readings.by_rule.took_part);
 const needed = computed(() => findRequiredVotes(item));
 const unanswered = computed(() => whole.value.people - item.turnout.both.valid.people);
-const SIDES: readonly { side: 'people' | 'area'; words: (value: number) => Said }[] = [
+const SIDES: readonly { side: 'people' | 'area'; words: (value: number) => Bilingual }[] = [
   { side: 'people', words: people },
   { side: 'area', words: area },
 ];
@@ -27,15 +26,15 @@ const SIDES: readonly { side: 'people' | 'area'; words: (value: number) => Said 
   <section class="card election choice-result">
     <header>
       <h2>{{ number }}. <span lang="zh-CN">{{ item.title }}</span></h2>
-      <p>{{ say(needed.rule) }}</p>
+      <p>{{ t(needed.rule) }}</p>
       <OutcomeTag :outcome="outcomeOf(item)" />
     </header>
-    <p>{{ say(describeChoice(item)) }}</p>
+    <p>{{ t(describeChoice(item)) }}</p>
     <p class="ranking-head soft small">
       <span />
-      <span>{{ say(needed.people) }}</span>
-      <span>{{ say(needed.area) }}</span>
-      <span class="standing">{{ say(W.outcome) }}</span>
+      <span>{{ t(needed.people) }}</span>
+      <span>{{ t(needed.area) }}</span>
+      <span class="standing">{{ t(TEXTS.outcome) }}</span>
     </p>
     <ul class="ranking">
       <li
@@ -43,7 +42,7 @@ const SIDES: readonly { side: 'people' | 'area'; words: (value: number) => Said 
         :key="index"
         :class="{ cut: index === item.readings.by_rule.approvals.length }"
       >
-        <component :is="row.isChosen ? 'b' : 'span'" :lang="langOf(row.name)">{{ say(row.name) }}</component>
+        <component :is="row.isChosen ? 'b' : 'span'" :lang="langOf(row.name)">{{ t(row.name) }}</component>
         <div v-for="{ side, words } in SIDES" :key="side" class="votes" :class="{ 'by-area': side === 'area' }">
           <ShareMeter
             :part="row.votes[side]"
@@ -52,21 +51,21 @@ const SIDES: readonly { side: 'people' | 'area'; words: (value: number) => Said 
             :pale="!row.isChosen"
           />
           <span
-            >{{ say(words(row.votes[side])) }}<br /><span class="soft">{{
+            >{{ t(words(row.votes[side])) }}<br /><span class="soft">{{
               shortPercent(row.votes[side], whole[side])
             }}</span></span
           >
         </div>
         <div class="standing">
           <span v-if="row.standing" :class="row.isChosen ? 'tag solid' : row.goesOn ? 'tag warn' : 'soft small'"
-            ><AppIcon v-if="row.isChosen" :icon="Check" />{{ say(row.standing) }}</span
+            ><AppIcon v-if="row.isChosen" :icon="Check" />{{ t(row.standing) }}</span
           >
         </div>
       </li>
     </ul>
     <p class="soft small">
-      <template v-if="unanswered > 0">{{ say(W.unanswered) }} {{ say(people(unanswered)) }} · </template>{{
-        say(describeOtherReading(item))
+      <template v-if="unanswered > 0">{{ t(TEXTS.unanswered) }} {{ t(people(unanswered)) }} · </template>{{
+        t(describeOtherReading(item))
       }}
     </p>
   </section>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Shows what a result leaves out, and whether that could change the outcome. The service writes the sentences. */
-import { say } from '../../base/lang.ts';
-import { T } from './ruling-words.ts';
+import { t } from '../../i18n/index.ts';
+import { TEXTS } from './ruling-words.ts';
 import type { Disclosure } from './shape.ts';
 
 defineProps<{ disclosure: Disclosure }>();
@@ -13,7 +13,7 @@ defineProps<{ disclosure: Disclosure }>();
     class="disclosure"
     :class="disclosure.clean ? 'soft small' : disclosure.could_change ? 'panel warn' : 'card'"
   >
-    <p v-if="!disclosure.clean"><b>{{ say(T.disclosure) }}</b></p>
-    <p v-for="(line, index) in disclosure.lines" :key="index">{{ say(line) }}</p>
+    <p v-if="!disclosure.clean"><b>{{ t(TEXTS.disclosure) }}</b></p>
+    <p v-for="(line, index) in disclosure.lines" :key="index">{{ t(line) }}</p>
   </div>
 </template>

@@ -1,29 +1,28 @@
 <script setup lang="ts">
 /** A table of all the certified figures for an item. */
 import { computed } from 'vue';
-import { said } from '../../audit/said.ts';
 import { area, count, percent } from '../../base/figures.ts';
-import { langOf, say } from '../../base/lang.ts';
+import { bilingual, langOf, t } from '../../i18n/index.ts';
 import { rankCandidates } from './ranking.ts';
 import type { Decided } from './shape.ts';
-import { answerName, W } from './words.ts';
+import { answerName, W as TEXTS } from './words.ts';
 
 const { item } = defineProps<{ item: Decided }>();
-const HEADINGS = [W.people, W.peopleShare, W.area, W.areaShare];
+const HEADINGS = [TEXTS.people, TEXTS.peopleShare, TEXTS.area, TEXTS.areaShare];
 
 const rows = computed(() => {
   const { total, blank, invalid } = item.turnout.both;
   const { took_part: tookPart } = item.readings.by_rule;
   const answers =
     item.type === 'committee'
-      ? rankCandidates(item, []).map(({ name, votes }) => ({ name: said(name, name), votes }))
+      ? rankCandidates(item, []).map(({ name, votes }) => ({ name: bilingual(name, name), votes }))
       : item.options.map(({ name, both }) => ({ name: answerName(name), votes: both }));
   return [
-    { name: W.entitled, votes: total, whole: undefined },
-    { name: W.tookPartOfAll, votes: tookPart, whole: total },
+    { name: TEXTS.entitled, votes: total, whole: undefined },
+    { name: TEXTS.tookPartOfAll, votes: tookPart, whole: total },
     ...answers.map((answer) => ({ ...answer, whole: tookPart })),
-    { name: W.blank, votes: blank, whole: undefined },
-    { name: W.invalid, votes: invalid, whole: undefined },
+    { name: TEXTS.blank, votes: blank, whole: undefined },
+    { name: TEXTS.invalid, votes: invalid, whole: undefined },
   ];
 });
 </script>
@@ -34,15 +33,15 @@ const rows = computed(() => {
       <thead>
         <tr>
           <td />
-          <th v-for="name in HEADINGS" :key="name.en" scope="col">{{ say(name) }}</th>
+          <th v-for="name in HEADINGS" :key="name.en" scope="col">{{ t(name) }}</th>
         </tr>
       </thead>
       <tbody>
         <tr v-for="({ name, votes, whole }, row) in rows" :key="row">
-          <th scope="row" :lang="langOf(name)">{{ say(name) }}</th>
+          <th scope="row" :lang="langOf(name)">{{ t(name) }}</th>
           <td>{{ count(votes.people) }}</td>
           <td>{{ whole && percent(votes.people, whole.people) }}</td>
-          <td>{{ say(area(votes.area)) }}</td>
+          <td>{{ t(area(votes.area)) }}</td>
           <td>{{ whole && percent(votes.area, whole.area) }}</td>
         </tr>
       </tbody>

@@ -2,8 +2,8 @@
 /** A short label for an item's outcome. */
 import { Check, Minus } from 'lucide';
 import { computed } from 'vue';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
+import { t } from '../../i18n/index.ts';
 import { tagOf, type Outcome } from './verdict.ts';
 
 const { outcome } = defineProps<{ outcome: Outcome }>();
@@ -11,5 +11,5 @@ const tag = computed(() => tagOf(outcome));
 </script>
 
 <template>
-  <span class="tag" :class="tag.tone"><AppIcon :icon="tag.tone === 'good' ? Check : Minus" />{{ say(tag.word) }}</span>
+  <span class="tag" :class="tag.tone"><AppIcon :icon="tag.tone === 'good' ? Check : Minus" />{{ t(tag.word) }}</span>
 </template>

@@ -6,11 +6,11 @@
 import { Scale, ShieldCheck, Table2 } from 'lucide';
 import { computed } from 'vue';
 import { Refused } from '../../base/api.ts';
-import { ask, type Schema } from '../../base/asked.ts';
 import { area, people } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import ProblemNote from '../../base/parts/ProblemNote.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import { certificateSays } from './certificate.ts';
 import ChoiceResult from './ChoiceResult.vue';
 import CommitteeResult from './CommitteeResult.vue';
@@ -22,12 +22,12 @@ import MatterResult from './MatterResult.vue';
 import OriginalResult from './OriginalResult.vue';
 import OutcomeTag from './OutcomeTag.vue';
 import './result.css';
-import { T } from './ruling-words.ts';
+import { TEXTS } from './ruling-words.ts';
 import RulingDetails from './RulingDetails.vue';
 import SentenceList from './SentenceList.vue';
 import type { Result, ResultPoll } from './shape.ts';
 import VerdictCard from './VerdictCard.vue';
-import { W } from './words.ts';
+import { W as RESULT_TEXTS } from './words.ts';
 
 const { result, poll, lot } = defineProps<{ result: Result; poll: ResultPoll; lot: Schema<'TieLot'> | null }>();
 defineSlots<{
@@ -57,7 +57,7 @@ const checkedLot = computed(() => {
 });
 const verdict = computed(() => summarizeResult(result, checkedLot.value));
 
-const signed = ask(() =>
+const signed = useQuery(() =>
   certificateSays(poll.id, result).catch((reason: unknown) => {
     if (reason instanceof Refused) throw reason;
     return false;
@@ -72,11 +72,11 @@ const channels = computed(() =>
 
 <template>
   <div class="result">
-    <p v-if="signed.value === false" class="panel bad" role="alert"><b>✗ {{ say(W.unsigned) }}</b></p>
+    <p v-if="signed.value === false" class="panel bad" role="alert"><b>✗ {{ t(RESULT_TEXTS.unsigned) }}</b></p>
     <VerdictCard :verdict="verdict" :participation="result.certified.participation" />
-    <p v-if="result.place_warning" class="panel warn">{{ say(result.place_warning) }}</p>
-    <p v-if="wasRecounted(result)" class="card"><b>{{ say(T.corrected) }}</b></p>
-    <p v-if="result.rulings.some(({ state }) => state === 'proposed')" class="panel warn">{{ say(T.orderPending) }}</p>
+    <p v-if="result.place_warning" class="panel warn">{{ t(result.place_warning) }}</p>
+    <p v-if="wasRecounted(result)" class="card"><b>{{ t(TEXTS.corrected) }}</b></p>
+    <p v-if="result.rulings.some(({ state }) => state === 'proposed')" class="panel warn">{{ t(TEXTS.orderPending) }}</p>
     <DisclosureNote v-if="result.disclosure.could_change" :disclosure="result.disclosure" />
     <slot name="urgent" />
     <section v-for="{ item, number } in annulled" :key="number" class="card">
@@ -98,15 +98,15 @@ const channels = computed(() =>
       <ChoiceResult v-for="{ item, number } in choices" :key="number" :item="item" :number="number" />
       <section v-if="matters.length > 0" class="card matters">
         <header>
-          <h2>{{ say(matters.length < items.length ? W.otherMatters : W.matters) }}</h2>
-          <p>{{ say(W.markMeans) }}</p>
+          <h2>{{ t(matters.length < items.length ? RESULT_TEXTS.otherMatters : RESULT_TEXTS.matters) }}</h2>
+          <p>{{ t(RESULT_TEXTS.markMeans) }}</p>
         </header>
         <MatterResult v-for="{ item, number } in matters" :key="number" :item="item" :number="number" />
       </section>
     </div>
     <DisclosureNote v-if="!result.disclosure.could_change" :disclosure="result.disclosure" />
     <section v-if="result.rulings.length > 0" class="card rulings">
-      <h2>{{ say(T.rulings) }}</h2>
+      <h2>{{ t(TEXTS.rulings) }}</h2>
       <RulingDetails
         v-for="ruling in result.rulings"
         :key="ruling.number"
@@ -118,29 +118,29 @@ const channels = computed(() =>
     <ProblemNote v-if="signed.problem" :problem="signed.problem" @again="signed.again()" />
     <div class="side-by-side">
       <!-- The signed wording calls the poll valid, which would mislead while the result is on hold. -->
-      <FoldPart v-if="items.length > 0 && !result.awaiting" :icon="Scale" :title="say(W.law)" :hint="say(W.article)">
+      <FoldPart v-if="items.length > 0 && !result.awaiting" :icon="Scale" :title="t(RESULT_TEXTS.law)" :hint="t(RESULT_TEXTS.article)">
         <template v-for="{ item, number } in items" :key="number">
           <h3>{{ number }}. <span lang="zh-CN">{{ item.title }}</span></h3>
           <SentenceList :item="item" :has-extent="result.certified.extent !== undefined" />
         </template>
       </FoldPart>
-      <FoldPart :icon="Table2" :title="say(W.figures)" :hint="say(W.figuresHint)">
+      <FoldPart :icon="Table2" :title="t(RESULT_TEXTS.figures)" :hint="t(RESULT_TEXTS.figuresHint)">
         <template v-for="{ item, number } in agenda" :key="number">
           <h3>{{ number }}. <span lang="zh-CN">{{ item.title }}</span></h3>
           <FiguresTable :item="item" />
         </template>
-        <p class="soft small">{{ say(W.shares) }}</p>
-        <h3>{{ say(W.channels) }}</h3>
+        <p class="soft small">{{ t(RESULT_TEXTS.shares) }}</p>
+        <h3>{{ t(RESULT_TEXTS.channels) }}</h3>
         <p v-for="way in channels" :key="way">
-          {{ say(W[way]) }} {{ say(people(result.certified.participation[way].people)) }} ·
-          {{ say(area(result.certified.participation[way].area)) }}
+          {{ t(RESULT_TEXTS[way]) }} {{ t(people(result.certified.participation[way].people)) }} ·
+          {{ t(area(result.certified.participation[way].area)) }}
         </p>
       </FoldPart>
-      <FoldPart :icon="ShieldCheck" :title="say(W.codes)" :hint="signed.value ? say(W.signedShort) : undefined">
-        <p v-if="signed.value"><b>✓ {{ say(W.signed) }}</b></p>
-        <p>{{ say(W.digest) }}<br /><code>{{ result.certificate_digest.replace(/.{8}/g, '$& ') }}</code></p>
+      <FoldPart :icon="ShieldCheck" :title="t(RESULT_TEXTS.codes)" :hint="signed.value ? t(RESULT_TEXTS.signedShort) : undefined">
+        <p v-if="signed.value"><b>✓ {{ t(RESULT_TEXTS.signed) }}</b></p>
+        <p>{{ t(RESULT_TEXTS.digest) }}<br /><code>{{ result.certificate_digest.replace(/.{8}/g, '$& ') }}</code></p>
         <a class="button" :href="`/api/v1/public/polls/${poll.id}/certificate.jws`" download="certificate.jws">{{
-          say(W.certificate)
+          t(RESULT_TEXTS.certificate)
         }}</a>
       </FoldPart>
       <OriginalResult v-if="result.supersedes" :poll="poll.id" />

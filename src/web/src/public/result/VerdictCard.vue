@@ -1,18 +1,18 @@
 <script setup lang="ts">
 /** Shows the result in one sentence, next to the turnout. */
 import { Check, TriangleAlert } from 'lucide';
-import type { Schema } from '../../base/asked.ts';
 import { area, people, shortPercent } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import ShareMeter from '../../base/parts/ShareMeter.vue';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
 import type { Verdict } from './verdict.ts';
-import { W } from './words.ts';
+import { W as TEXTS } from './words.ts';
 
 defineProps<{ verdict: Verdict; participation: Schema<'TookPart'> }>();
 const SIDES = [
-  { side: 'people', name: W.tookPart, words: people },
-  { side: 'area', name: W.area, words: area },
+  { side: 'people', name: TEXTS.tookPart, words: people },
+  { side: 'area', name: TEXTS.area, words: area },
 ] as const;
 </script>
 
@@ -24,18 +24,18 @@ const SIDES = [
       >
       <div class="grow">
         <!-- Wrap the Chinese sentence between clauses, never between a number and its noun. -->
-        <h2 :aria-label="say(verdict.headline)"
-          ><span v-for="clause in say(verdict.headline).match(/\P{P}+\p{P}*\s*/gu)" :key="clause">{{
+        <h2 :aria-label="t(verdict.headline)"
+          ><span v-for="clause in t(verdict.headline).match(/\P{P}+\p{P}*\s*/gu)" :key="clause">{{
             clause
           }}</span></h2
         >
-        <p>{{ say(verdict.detail) }}</p>
+        <p>{{ t(verdict.detail) }}</p>
       </div>
     </div>
     <div class="quorum small">
       <div v-for="{ side, name, words } in SIDES" :key="side">
         <p class="row">
-          {{ say(name) }} {{ say(words(participation.took_part[side])) }}
+          {{ t(name) }} {{ t(words(participation.took_part[side])) }}
           <b class="end">{{ shortPercent(participation.took_part[side], participation.entitled[side]) }}</b>
         </p>
         <ShareMeter

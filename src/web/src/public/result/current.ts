@@ -1,6 +1,6 @@
 /** Combines a signed tally with the doubts and rulings that affect it. Pages must not name winners without this. */
-import { said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
+import { bilingual } from '../../i18n/text.ts';
 import type { Decided, Result } from './shape.ts';
 import { electedOf, outcomeOf, verdictOf, type Outcome, type Verdict } from './verdict.ts';
 
@@ -16,16 +16,16 @@ export interface CurrentItem {
 const AWAITING: Readonly<Record<NonNullable<Result['awaiting']>, Verdict>> = {
   ruling: {
     tone: 'warn',
-    headline: said('结果有疑问，暂不生效', 'The result is in doubt and on hold'),
-    detail: said(
+    headline: bilingual('结果有疑问，暂不生效', 'The result is in doubt and on hold'),
+    detail: bilingual(
       '下面的结果可能会变。要等两位工作人员作出处理决定。',
       'The result below may change. Two staff members must rule on it first.',
     ),
   },
   recount: {
     tone: 'warn',
-    headline: said('正在重新计票，结果未定', 'A recount is under way'),
-    detail: said(
+    headline: bilingual('正在重新计票，结果未定', 'A recount is under way'),
+    detail: bilingual(
       '下面是原来的结果，重新计票以后可能会变。',
       'The result below is from the first count and may change.',
     ),

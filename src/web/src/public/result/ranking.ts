@@ -1,5 +1,5 @@
 /** Ranks an election's candidates and determines each one's outcome. */
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
 import type { Committee } from './shape.ts';
 
 export type Standing =

@@ -5,19 +5,18 @@
  */
 import { computed, nextTick, onBeforeUnmount, ref, shallowRef } from 'vue';
 import type { ResponseBody } from '../../api/responses.ts';
-import type { Said } from '../../audit/said.ts';
 import { fetchJson, type Refused } from '../../base/api.ts';
-import { say } from '../../base/lang.ts';
-import { ask, asRefused, query, type Page } from '../../base/asked.ts';
 import { deadline } from '../../base/figures.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import ProblemNote from '../../base/parts/ProblemNote.vue';
 import TextField from '../../base/parts/TextField.vue';
+import { asRefused, toQueryString, useQuery, type Page } from '../../base/query.ts';
+import { t, type Bilingual } from '../../i18n/index.ts';
 import { linkToObjection, type Flat } from '../objections/flat.ts';
 import { path } from '../poll.ts';
 import RollVoters from './RollVoters.vue';
-import { W } from './words.ts';
+import { W as TEXTS } from './words.ts';
 
 /** The response type for each list's API path. */
 interface Lists {
@@ -28,7 +27,7 @@ type Voters = Lists[keyof Lists]['voters'];
 
 const { name, words, objection } = defineProps<{
   name: Name;
-  words: Readonly<Record<'intro' | 'found' | 'right' | 'wrong' | 'total' | 'all' | 'over' | 'overNext', Said>>;
+  words: Readonly<Record<'intro' | 'found' | 'right' | 'wrong' | 'total' | 'all' | 'over' | 'overNext', Bilingual>>;
   /** The topic to use for objections to an entry. */
   objection: 'roll' | 'ballot';
 }>();
@@ -46,12 +45,12 @@ defineSlots<{
 async function read(fields: Readonly<Record<string, string | number | undefined>>): Promise<Lists[Name]> {
   // TypeScript cannot work out the response for a generic name, so request the union of both lists and narrow it again.
   const route: keyof Lists = name;
-  const list = await fetchJson(path(`${route}${query(fields)}`), { fresh: true });
+  const list = await fetchJson(path(`${route}${toQueryString(fields)}`), { fresh: true });
   // eslint-disable-next-line @typescript-eslint/no-unnecessary-type-assertion -- the linter reads `Name` as its whole constraint
   return list as Lists[Name];
 }
 
-const totals = ask(() => read({ limit: 1 }));
+const totals = useQuery(() => read({ limit: 1 }));
 const room = ref('');
 const found = shallowRef<Voters['items']>();
 /** The flat that was searched for, spelled as in the list. */
@@ -94,26 +93,26 @@ onBeforeUnmount(() => clearInterval(timer));
 
 <template>
   <div v-if="over" class="card" role="status">
-    <p><b>{{ say(words.over) }}</b></p>
-    <p>{{ say(words.overNext) }}</p>
+    <p><b>{{ t(words.over) }}</b></p>
+    <p>{{ t(words.overNext) }}</p>
     <slot name="over" />
   </div>
   <template v-else>
-    <p class="small">{{ say(words.intro) }}</p>
+    <p class="small">{{ t(words.intro) }}</p>
     <form class="card" @submit.prevent="find">
-      <TextField v-model="room" :label="say(W.label)" :hint="say(W.hint)" :most="40" />
-      <button type="submit" class="button main">{{ say(W.find) }}</button>
+      <TextField v-model="room" :label="t(TEXTS.label)" :hint="t(TEXTS.hint)" :most="40" />
+      <button type="submit" class="button main">{{ t(TEXTS.find) }}</button>
     </form>
     <div ref="answer" aria-live="polite">
       <p v-if="problem?.code === 'outside_extent'" class="panel warn">{{ problem.message }}</p>
       <ProblemNote v-else-if="problem" :problem="problem" @again="find" />
       <slot v-else-if="found?.length === 0" name="none" />
       <template v-else-if="found">
-        <h2>{{ say(words.found) }}</h2>
+        <h2>{{ t(words.found) }}</h2>
         <RollVoters :voters="found" />
-        <p v-if="!found.some((voter) => voter.is_owner_unknown)">{{ say(words.right) }}</p>
+        <p v-if="!found.some((voter) => voter.is_owner_unknown)">{{ t(words.right) }}</p>
         <template v-if="flat">
-          <a class="button" :href="linkToObjection(objection, 'own', flat)">{{ say(words.wrong) }}</a>
+          <a class="button" :href="linkToObjection(objection, 'own', flat)">{{ t(words.wrong) }}</a>
           <slot name="found" :voters="found" :flat="flat" />
         </template>
       </template>
@@ -122,12 +121,12 @@ onBeforeUnmount(() => clearInterval(timer));
     <AskedPart v-slot="{ value }" :asked="totals">
       <section aria-labelledby="total">
         <div class="card">
-          <h2 id="total">{{ say(words.total) }}</h2>
-          <p v-if="value.until" class="small soft">{{ say(W.until) }} {{ say(deadline(value.until)) }}</p>
+          <h2 id="total">{{ t(words.total) }}</h2>
+          <p v-if="value.until" class="small soft">{{ t(TEXTS.until) }} {{ t(deadline(value.until)) }}</p>
           <slot :value="value" />
         </div>
         <button v-if="!showsFullList" type="button" class="button" @click="showsFullList = true">{{
-          say(words.all)
+          t(words.all)
         }}</button>
         <MoreRows v-else v-slot="{ rows }" :page="page"><RollVoters :voters="rows" /></MoreRows>
       </section>

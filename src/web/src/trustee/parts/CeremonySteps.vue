@@ -2,17 +2,16 @@
 /** The steps of the key ceremony, and the wait until the count. */
 import { CircleCheck, Download, KeyRound, ShieldCheck } from 'lucide';
 import { computed } from 'vue';
-import { said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { saveFile } from '../../guide/files.ts';
 import { runTask, task } from '../../guide/task.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { saveKey } from '../actions.ts';
 import { fileOf } from '../board.ts';
 import { fetchCheckpoint } from '../link.ts';
 import { board, isCounting, link, me, state, step, unsent } from '../state.ts';
-import { T } from '../words.ts';
+import { TEXTS } from '../words.ts';
 import KeyCalls from './KeyCalls.vue';
 import KeyOpener from './KeyOpener.vue';
 import OutgoingFiles from './OutgoingFiles.vue';
@@ -23,11 +22,11 @@ const files = computed(() =>
   unsent.value.map(({ round, text }) =>
     me.value?.member
       ? {
-          action: said(`存下第 ${round} 轮的文件`, `Save the file for round ${round}`),
+          action: bilingual(`存下第 ${round} 轮的文件`, `Save the file for round ${round}`),
           name: fileOf(round, me.value.member),
           text,
         }
-      : { action: T.savePublic, name: 'public-key.json', text },
+      : { action: TEXTS.savePublic, name: 'public-key.json', text },
   ),
 );
 const digest = computed(() => state.progress?.certificates);
@@ -44,23 +43,23 @@ const saveCheckpoint = (): Promise<void> =>
   <OutgoingFiles :files="files" />
   <KeyCalls v-if="step === 'compare' && digest" :key="digest" :digest="digest" />
   <template v-else-if="step === 'rounds'">
-    <p v-if="!isCounting && me?.member">{{ say(T.joinWhy) }}</p>
-    <p v-if="!task.trouble">{{ say(link ? T.stay : isCounting ? T.needBoard : T.exchange) }}</p>
+    <p v-if="!isCounting && me?.member">{{ t(TEXTS.joinWhy) }}</p>
+    <p v-if="!task.trouble">{{ t(link ? TEXTS.stay : isCounting ? TEXTS.needBoard : TEXTS.exchange) }}</p>
     <OwnCode v-if="digest" :digest="digest" :own="me?.member ?? 0" />
-    <OwnDigits v-if="digest" :digest="digest" :own="me?.member ?? 0" :label="T.asked" />
+    <OwnDigits v-if="digest" :digest="digest" :own="me?.member ?? 0" :label="TEXTS.asked" />
   </template>
   <template v-else>
-    <p v-if="state.key" class="note good"><AppIcon :icon="CircleCheck" />{{ say(T.keyGood) }}</p>
-    <p>{{ say(!link ? T.readyOffline : board?.stage === 'voting' ? T.ready : T.counting) }}</p>
+    <p v-if="state.key" class="note good"><AppIcon :icon="CircleCheck" />{{ t(TEXTS.keyGood) }}</p>
+    <p>{{ t(!link ? TEXTS.readyOffline : board?.stage === 'voting' ? TEXTS.ready : TEXTS.counting) }}</p>
     <button v-if="!link && me?.member" type="button" class="button main" @click="saveKey"
-      ><AppIcon :icon="Download" />{{ say(T.saveMade) }}</button
+      ><AppIcon :icon="Download" />{{ t(TEXTS.saveMade) }}</button
     >
-    <OwnDigits v-if="digest" :digest="digest" :own="me?.member ?? 0" :label="T.asked" />
-    <FoldPart v-if="!state.key" :title="say(T.tryKey)" :icon="KeyRound"><KeyOpener /></FoldPart>
-    <FoldPart v-if="link" :title="say(T.watch)" :icon="ShieldCheck">
-      <p>{{ say(T.watchWhy) }}</p>
+    <OwnDigits v-if="digest" :digest="digest" :own="me?.member ?? 0" :label="TEXTS.asked" />
+    <FoldPart v-if="!state.key" :title="t(TEXTS.tryKey)" :icon="KeyRound"><KeyOpener /></FoldPart>
+    <FoldPart v-if="link" :title="t(TEXTS.watch)" :icon="ShieldCheck">
+      <p>{{ t(TEXTS.watchWhy) }}</p>
       <button type="button" class="button" @click="saveCheckpoint"
-        ><AppIcon :icon="Download" />{{ say(T.saveCheckpoint) }}</button
+        ><AppIcon :icon="Download" />{{ t(TEXTS.saveCheckpoint) }}</button
       >
     </FoldPart>
   </template>

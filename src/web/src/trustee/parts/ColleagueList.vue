@@ -1,18 +1,17 @@
 <script setup lang="ts">
 /** Lists each trustee's progress. */
 import { computed } from 'vue';
-import { said, type Said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { findPendingRound, type Board, type Colleague } from '../board.ts';
 import { STANDINGS } from '../standings.ts';
 import { isCounting, link, state, step } from '../state.ts';
 
 const { board } = defineProps<{ board: Board }>();
 
-const T = {
-  all: said('大家做到哪儿了', 'Everyone’s progress'),
-  you: said('（您）', ' (you)'),
-} satisfies Record<string, Said>;
+const TEXTS = {
+  all: bilingual('大家做到哪儿了', 'Everyone’s progress'),
+  you: bilingual('（您）', ' (you)'),
+} satisfies Record<string, Bilingual>;
 const ROUNDS = [STANDINGS[1], STANDINGS[2], STANDINGS[3]];
 
 /** Offline, the board does not include this trustee's latest work, so add it. */
@@ -30,7 +29,7 @@ const currentBoard = computed((): Board => {
       };
 });
 
-function getTrusteeStatus(trustee: Colleague): { says: Said; owes?: true } {
+function getTrusteeStatus(trustee: Colleague): { says: Bilingual; owes?: true } {
   const { count, progress } = state;
   if (trustee.shared) return { says: STANDINGS.shared };
   if (board.stage === 'opening' || board.stage === 'counted') return { says: STANDINGS.spared };
@@ -52,17 +51,17 @@ function getTrusteeStatus(trustee: Colleague): { says: Said; owes?: true } {
 
 const rows = computed(() =>
   currentBoard.value.trustees.map((trustee) => ({
-    name: trustee.name + (trustee.place === board.place ? say(T.you) : ''),
+    name: trustee.name + (trustee.place === board.place ? t(TEXTS.you) : ''),
     ...getTrusteeStatus(trustee),
   })),
 );
 const waiting = computed(() => {
   const names = rows.value.filter(({ owes }) => owes).map(({ name }) => name);
-  return names.length > 0 && said(`正在等：${names.join('、')}`, `Waiting for: ${names.join(', ')}`);
+  return names.length > 0 && bilingual(`正在等：${names.join('、')}`, `Waiting for: ${names.join(', ')}`);
 });
 const needed = computed(() => {
   const count = board.threshold + board.trustees.filter(({ member }) => !member).length;
-  return said(
+  return bilingual(
     `做钥匙要人人参加，开票要 ${count} 位。`,
     `All trustees help create the key. It takes ${count} of them to decrypt the totals.`,
   );
@@ -71,14 +70,14 @@ const needed = computed(() => {
 
 <template>
   <section v-if="rows.length > 1" class="card">
-    <h3>{{ say(T.all) }}</h3>
-    <p role="status"><strong v-if="waiting">{{ say(waiting) }}</strong></p>
+    <h3>{{ t(TEXTS.all) }}</h3>
+    <p role="status"><strong v-if="waiting">{{ t(waiting) }}</strong></p>
     <ul class="rows"
       ><li v-for="({ name, says, owes }, at) in rows" :key="at"
         ><span lang="zh-CN">{{ name }}</span>{{ ' '
-        }}<span class="tag" :class="owes ? 'warn' : 'good'">{{ say(says) }}</span></li
+        }}<span class="tag" :class="owes ? 'warn' : 'good'">{{ t(says) }}</span></li
       ></ul
     >
-    <p class="hint">{{ say(needed) }}</p>
+    <p class="hint">{{ t(needed) }}</p>
   </section>
 </template>

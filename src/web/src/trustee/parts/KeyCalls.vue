@@ -5,14 +5,13 @@
  */
 import { CircleCheck, Phone } from 'lucide';
 import { computed, reactive, ref } from 'vue';
-import { said, type Said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { confirmCertificates } from '../actions.ts';
 import type { Colleague } from '../board.ts';
 import { board, me } from '../state.ts';
-import { T } from '../words.ts';
+import { TEXTS } from '../words.ts';
 import DigitsForm from './DigitsForm.vue';
 import OwnCode from './OwnCode.vue';
 import ScanButton from './ScanButton.vue';
@@ -26,7 +25,7 @@ const ticked = reactive(new Set<number>());
 const left = computed(() => others.value.filter(({ member }) => !ticked.has(member)));
 const chosen = ref<number>();
 const speaker = computed(() => left.value.find(({ member }) => member === chosen.value) ?? left.value[0]);
-const agreed = ref<Said>();
+const agreed = ref<Bilingual>();
 /** Only one colleague is scanned at a time, so that nobody can show another's code along with their own. */
 const scanned = ref<number>();
 const own = computed(() => me.value?.member ?? 0);
@@ -34,24 +33,24 @@ const own = computed(() => me.value?.member ?? 0);
 function tick({ member, name }: Colleague): void {
   ticked.add(member);
   const { length } = left.value;
-  agreed.value = said(
+  agreed.value = bilingual(
     `和${name}对上了。也请对方核对您的。还差 ${length} 位。`,
     `${name}’s digits match. Ask them to check yours too. Still to compare: ${length}.`,
   );
   if (length === 0) void confirmCertificates(digest);
 }
-const askToScan = (name: string): Said => said(`扫${name}的屏幕`, `Scan ${name}’s screen`);
-const askToRead = (name: string): Said =>
-  said(`请${name}念，您输入听到的数字`, `Type the digits that ${name} reads out`);
+const askToScan = (name: string): Bilingual => bilingual(`扫${name}的屏幕`, `Scan ${name}’s screen`);
+const askToRead = (name: string): Bilingual =>
+  bilingual(`请${name}念，您输入听到的数字`, `Type the digits that ${name} reads out`);
 </script>
 
 <template>
-  <p>{{ say(T.compareKeys) }}</p>
+  <p>{{ t(TEXTS.compareKeys) }}</p>
   <OwnCode :digest="digest" :own="own" />
   <div class="calls">
     <template v-for="other in others" :key="other.member">
       <p v-if="ticked.has(other.member)" class="choice ticked"
-        >✓&ensp;<span lang="zh-CN">{{ other.name }}</span>&ensp;{{ say(T.same) }}</p
+        >✓&ensp;<span lang="zh-CN">{{ other.name }}</span>&ensp;{{ t(TEXTS.same) }}</p
       >
       <ScanButton
         v-else
@@ -66,11 +65,11 @@ const askToRead = (name: string): Said =>
     </template>
   </div>
   <div role="status"
-    ><p v-if="agreed && speaker" class="note good"><AppIcon :icon="CircleCheck" />{{ say(agreed) }}</p></div
+    ><p v-if="agreed && speaker" class="note good"><AppIcon :icon="CircleCheck" />{{ t(agreed) }}</p></div
   >
-  <FoldPart v-if="speaker" :title="say(T.dictate)" :icon="Phone">
+  <FoldPart v-if="speaker" :title="t(TEXTS.dictate)" :icon="Phone">
     <fieldset class="calls">
-      <legend>{{ say(T.speaker) }}</legend>
+      <legend>{{ t(TEXTS.speaker) }}</legend>
       <label v-for="{ member, name } in left" :key="member" class="choice" lang="zh-CN"
         ><input type="radio" name="speaker" :checked="member === speaker.member" @change="chosen = member" />{{
           name
@@ -82,7 +81,7 @@ const askToRead = (name: string): Said =>
       :own="own"
       :speaker="speaker.member"
       :label="askToRead(speaker.name)"
-      :action="T.goOn"
+      :action="TEXTS.goOn"
       @same="tick(speaker)"
     />
   </FoldPart>

@@ -1,13 +1,12 @@
 <script setup lang="ts">
 /** Offers the files that an offline trustee must send to the chair. */
 import { reactive } from 'vue';
-import type { Said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
 import { saveFile } from '../../guide/files.ts';
+import { t, type Bilingual } from '../../i18n/index.ts';
 import { link } from '../state.ts';
-import { T } from '../words.ts';
+import { TEXTS } from '../words.ts';
 
-defineProps<{ files: readonly { readonly action: Said; readonly name: string; readonly text: string }[] }>();
+defineProps<{ files: readonly { readonly action: Bilingual; readonly name: string; readonly text: string }[] }>();
 const saved = reactive(new Set<string>());
 
 function save(name: string, text: string): void {
@@ -18,7 +17,7 @@ function save(name: string, text: string): void {
 
 <template>
   <div v-if="!link && files.length > 0" class="panel warn">
-    <p>{{ say(T.send) }}</p>
+    <p>{{ t(TEXTS.send) }}</p>
     <button
       v-for="{ action, name, text } in files"
       :key="name"
@@ -26,7 +25,7 @@ function save(name: string, text: string): void {
       class="button"
       :class="{ main: !saved.has(name) }"
       @click="save(name, text)"
-      >{{ saved.has(name) ? '✓' : '' }} {{ say(action) }} ({{ name }})</button
+      >{{ saved.has(name) ? '✓' : '' }} {{ t(action) }} ({{ name }})</button
     >
   </div>
 </template>

@@ -5,42 +5,42 @@ import { computed } from 'vue';
 import { NO_FACTS } from '../../audit/disclosure/facts.ts';
 import { describeFacts } from '../../audit/disclosure/sentences.ts';
 import { showLine } from '../../audit/record/warnings.ts';
-import { said, shown, type Said } from '../../audit/said.ts';
+import { shown } from '../../audit/said.ts';
 import { area, people } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { describeChannels } from '../../base/secrecy.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import FilePick from '../../verify/parts/FilePick.vue';
 import type { RecordView } from '../../verify/work/messages.ts';
 import { takeFiles } from '../actions.ts';
 import { board, link, record } from '../state.ts';
-import { T } from '../words.ts';
+import { TEXTS } from '../words.ts';
 
 const { report } = defineProps<{ report: RecordView }>();
 const { held } = record;
 
-const facts = computed((): Said[] => {
+const facts = computed((): Bilingual[] => {
   const { participation, log, voids, losses, lostVotes } = report;
   const [entitled, turnout] = [participation?.entitled, participation?.tookPart].map(
-    (own) => own && `${say(people(Number(own.people)))} · ${say(area(Number(own.area)))}`,
+    (own) => own && `${t(people(Number(own.people)))} · ${t(area(Number(own.area)))}`,
   );
   return [
-    said(`有权表决：${entitled}`, `Eligible to vote: ${entitled}`),
-    said(`参加表决：${turnout}`, `Turnout: ${turnout}`),
-    said(
+    bilingual(`有权表决：${entitled}`, `Eligible to vote: ${entitled}`),
+    bilingual(`参加表决：${turnout}`, `Turnout: ${turnout}`),
+    bilingual(
       `计入的电子选票 ${log.counting} 张，纸质选票 ${log.papers} 张`,
       `Ballots that count: ${log.counting} electronic, ${log.papers} on paper`,
     ),
-    said(
+    bilingual(
       `作废的电子选票 ${voids.length} 张（作废的纸质选票不在其中，见计票单）`,
       `Voided electronic ballots: ${voids.length} (see the tally sheet for invalid paper ballots)`,
     ),
     ...(losses.length > 0 || lostVotes
       ? [
-          said(
-            `服务器从备份恢复过，丢了记录。${T.lostEntries.zh}`,
-            `The service was restored from a backup and lost entries. ${T.lostEntries.en}`,
+          bilingual(
+            `服务器从备份恢复过，丢了记录。${TEXTS.lostEntries.zh}`,
+            `The service was restored from a backup and lost entries. ${TEXTS.lostEntries.en}`,
           ),
         ]
       : []),
@@ -53,11 +53,11 @@ const exposure = computed(() =>
     paper: { voters: report.log.papers, exposed: report.exposedVoters.paper },
   }),
 );
-const CHECK_TURNOUT = said(
+const CHECK_TURNOUT = bilingual(
   '参加表决的人数和面积，应当和公开页“多少人投了票”里的一样。对不上就先不要往下做，问问其他保管人，或者街道、社区。',
   'The turnout by number of owners and by area should match the figures on the public page. If it does not, stop and ask the other trustees or the subdistrict office.',
 );
-const GO_ON = said(
+const GO_ON = bilingual(
   '合计依法必须公布：人数和面积对得上，就可以往下做。请不要对外说哪一户是怎么投票的。',
   'The totals must be published by law. If the headcount and area match, continue. Do not reveal any home’s voting method.',
 );
@@ -66,19 +66,19 @@ const GO_ON = said(
 <template>
   <div class="panel good">
     <strong lang="zh-CN">✓ {{ shown(report.archives[0].election?.parameters.name ?? '') }}</strong>
-    <div v-for="(fact, at) in facts" :key="at">{{ say(fact) }}</div>
-    <div v-for="(own, at) in held" :key="at">{{ own.holds ? '✓' : '✗' }} {{ own.name }} {{ say(own.said) }}</div>
+    <div v-for="(fact, at) in facts" :key="at">{{ t(fact) }}</div>
+    <div v-for="(own, at) in held" :key="at">{{ own.holds ? '✓' : '✗' }} {{ own.name }} {{ t(own.said) }}</div>
   </div>
   <p
-    >{{ say(CHECK_TURNOUT) }}
-    <a v-if="link" :href="`/p/${board?.poll}#/turnout`" target="_blank" rel="noopener">{{ say(T.result) }}</a></p
+    >{{ t(CHECK_TURNOUT) }}
+    <a v-if="link" :href="`/p/${board?.poll}#/turnout`" target="_blank" rel="noopener">{{ t(TEXTS.result) }}</a></p
   >
   <p v-for="(warning, at) in exposure" :key="at" class="note warn"
-    ><AppIcon :icon="TriangleAlert" />{{ say(warning) }}</p
+    ><AppIcon :icon="TriangleAlert" />{{ t(warning) }}</p
   >
-  <p v-if="exposure.length > 0">{{ say(GO_ON) }}</p>
-  <FoldPart :title="say(T.kept)" :icon="ShieldCheck">
-    <p v-if="held.length === 0">{{ say(T.noneKept) }}</p>
-    <FilePick :label="T.takeKept" @files="takeFiles" />
+  <p v-if="exposure.length > 0">{{ t(GO_ON) }}</p>
+  <FoldPart :title="t(TEXTS.kept)" :icon="ShieldCheck">
+    <p v-if="held.length === 0">{{ t(TEXTS.noneKept) }}</p>
+    <FilePick :label="TEXTS.takeKept" @files="takeFiles" />
   </FoldPart>
 </template>

@@ -5,13 +5,12 @@
  */
 import { CircleX, ScanLine } from 'lucide';
 import { ref } from 'vue';
-import type { Said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import CameraView from '../../base/parts/CameraView.vue';
 import { decodePicture } from '../../doors/decoder.ts';
+import { t, type Bilingual } from '../../i18n/index.ts';
 import { judgeScan } from '../../participants/digits.ts';
-import { SCAN_PROBLEMS, T } from '../words.ts';
+import { SCAN_PROBLEMS, TEXTS } from '../words.ts';
 
 const {
   digest,
@@ -23,11 +22,11 @@ const {
   own: number;
   /** The number of the trustee to scan. Without it, any other trustee will do. */
   speaker?: number;
-  label: Said;
+  label: Bilingual;
 }>();
 const emit = defineEmits<{ same: [] }>();
 const isScanning = defineModel<boolean>('scanning', { default: false });
-const problem = ref<Said>();
+const problem = ref<Bilingual>();
 
 const loadDecoder = (): Promise<{ decodePicture: typeof decodePicture }> => Promise.resolve({ decodePicture });
 
@@ -36,7 +35,7 @@ function start(): void {
   isScanning.value = true;
 }
 
-function stop(reason?: Said): void {
+function stop(reason?: Bilingual): void {
   problem.value = reason;
   isScanning.value = false;
 }
@@ -57,19 +56,19 @@ function compare(code: string | undefined): void {
 <template>
   <div>
     <template v-if="isScanning">
-      <p role="status"><strong>{{ say(label) }}</strong></p>
+      <p role="status"><strong>{{ t(label) }}</strong></p>
       <CameraView
         class="camera"
         :load-decoder="loadDecoder"
         @playing="bringIntoView"
         @frame="compare"
-        @failed="stop(T.noCamera)"
+        @failed="stop(TEXTS.noCamera)"
       />
-      <button type="button" class="button" @click="stop()">{{ say(T.stopScan) }}</button>
+      <button type="button" class="button" @click="stop()">{{ t(TEXTS.stopScan) }}</button>
     </template>
     <button v-else type="button" class="button main" @click="start"
-      ><AppIcon :icon="ScanLine" />{{ say(label) }}</button
+      ><AppIcon :icon="ScanLine" />{{ t(label) }}</button
     >
-    <p v-if="problem" class="note bad" role="alert"><AppIcon :icon="CircleX" />{{ say(problem) }}</p>
+    <p v-if="problem" class="note bad" role="alert"><AppIcon :icon="CircleX" />{{ t(problem) }}</p>
   </div>
 </template>

@@ -2,15 +2,15 @@
 /**
  * Asks the user to compare the key's fingerprint with the stairwell poster, since a forger could sign with another key.
  */
-import { say } from '../../base/lang.ts';
-import { E } from './words.ts';
+import { t } from '../../i18n/index.ts';
+import { EVIDENCE_TEXTS } from './words.ts';
 
 defineProps<{ fingerprint: string }>();
 </script>
 
 <template>
   <p class="card fingerprint">
-    {{ say(E.fingerprint) }} <code>{{ fingerprint }}</code>
-    <span class="hint">{{ say(E.compareFingerprint) }}</span>
+    {{ t(EVIDENCE_TEXTS.fingerprint) }} <code>{{ fingerprint }}</code>
+    <span class="hint">{{ t(EVIDENCE_TEXTS.compareFingerprint) }}</span>
   </p>
 </template>

@@ -2,12 +2,11 @@
 /** The verdict on an evidence file or a receipt. It takes the focus, so that it is read aloud. */
 import { Check, CircleHelp, X } from 'lucide';
 import { onMounted, useTemplateRef } from 'vue';
-import type { Said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
+import { t, type Bilingual } from '../../i18n/index.ts';
 import type { Tone } from '../sheet/sheet.ts';
 
-defineProps<{ subject: string | undefined; tone: Tone; headline: Said }>();
+defineProps<{ subject: string | undefined; tone: Tone; headline: Bilingual }>();
 const ICONS = { passed: Check, failed: X, open: CircleHelp };
 
 const card = useTemplateRef<HTMLElement>('card');
@@ -18,7 +17,7 @@ onMounted(() => card.value?.focus({ preventScroll: true }));
   <p v-if="subject" class="poll" lang="zh-CN">{{ subject }}</p>
   <div ref="card" class="card band verdict plain" :class="tone" tabindex="-1" role="status">
     <span class="tile"><AppIcon :icon="ICONS[tone]" /></span>
-    <h2>{{ say(headline) }}</h2>
+    <h2>{{ t(headline) }}</h2>
     <slot />
   </div>
 </template>

@@ -1,7 +1,7 @@
 /** Asks the server for a receipt's status. This is only needed until a public evidence file exists. */
 import { findSignatureFault, judgeReceipt, type KeptNote, type KeptOutcome } from '../../audit/evidence/kept.ts';
 import { formatFingerprint } from '../../audit/evidence/notes.ts';
-import type { Schema } from '../../base/asked.ts';
+import type { Schema } from '../../base/query.ts';
 import { base64url, utf8 } from '../../crypto/bytes.ts';
 import type { EvidenceAddress } from '../address.ts';
 import { toEstatePath } from '../service.ts';
@@ -18,14 +18,14 @@ export interface ReceiptStatus {
   readonly isReplaced?: boolean;
 }
 
-async function askService(
+async function queryService(
   receipt: Extract<KeptNote, { kind: 'receipt' }>,
 ): Promise<ReceiptStatus | EvidenceAddress | undefined> {
-  const estate = /^— \S*\/(\w[\w-]*) /m.exec(receipt.note)?.[1];
-  if (estate === undefined) return undefined;
+  const community = /^— \S*\/(\w[\w-]*) /m.exec(receipt.note)?.[1];
+  if (community === undefined) return undefined;
 
   const get = (path: string, headers: HeadersInit = {}): Promise<Response> =>
-    fetch(toEstatePath(estate) + path, { credentials: 'omit', redirect: 'error', headers });
+    fetch(toEstatePath(community) + path, { credentials: 'omit', redirect: 'error', headers });
   const checkpoint = await get('/board/checkpoint');
   if (!checkpoint.ok) return undefined;
 
@@ -48,7 +48,7 @@ async function askService(
     is_replaced: isReplaced = false,
     restores,
   } = (await response.json()) as Schema<'ListReceiptStatus'>;
-  if (hasFile) return { estate, list: receipt.list };
+  if (hasFile) return { estate: community, list: receipt.list };
 
   return {
     ...known,
@@ -65,5 +65,5 @@ async function askService(
  */
 export async function fetchReceiptStatus(kept: KeptNote): Promise<ReceiptStatus | EvidenceAddress | undefined> {
   // There is no server to ask when the page is opened from disk or is offline.
-  return kept.kind === 'receipt' && !isSingleFile ? await askService(kept).catch(() => undefined) : undefined;
+  return kept.kind === 'receipt' && !isSingleFile ? await queryService(kept).catch(() => undefined) : undefined;
 }

@@ -2,12 +2,12 @@
 /** Looks up a ballot in the verified record. The user's own ballot is looked up automatically. */
 import { CircleCheck, CircleX, TriangleAlert } from 'lucide';
 import { computed, ref } from 'vue';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { shortCode } from '../../base/short-code.ts';
+import { t } from '../../i18n/index.ts';
 import { ownTracker } from '../../public/check/own.ts';
 import { lookUp, type Searched } from '../lookup.ts';
-import { W } from '../words.ts';
+import { W as VERIFY_TEXTS } from '../words.ts';
 
 const { report, poll, tracker } = defineProps<{
   report: Searched;
@@ -34,27 +34,27 @@ const answers = computed(() => (asked.value ? lookUp(report, asked.value, asked.
       >
         <AppIcon :icon="ICONS[valid ? tone : 'bad']" />
         <div>
-          <p><b>{{ say(headline) }}</b></p>
-          <p class="hint">{{ say(detail) }}</p>
-          <p v-if="!valid">{{ say(W.lookupNotRelied) }}</p>
+          <p><b>{{ t(headline) }}</b></p>
+          <p class="hint">{{ t(detail) }}</p>
+          <p v-if="!valid">{{ t(VERIFY_TEXTS.lookupNotRelied) }}</p>
         </div>
       </div>
     </div>
     <form class="field entry" @submit.prevent="asked = typed">
-      <label for="tracker">{{ say(W.lookup) }}</label>
+      <label for="tracker">{{ t(VERIFY_TEXTS.lookup) }}</label>
       <input
         id="tracker"
         v-model="typed"
         type="text"
         maxlength="100"
-        :placeholder="say(W.lookupCode)"
+        :placeholder="t(VERIFY_TEXTS.lookupCode)"
         autocomplete="off"
         autocapitalize="off"
         spellcheck="false"
         required
       />
-      <button type="submit" class="button main">{{ say(W.lookupGo) }}</button>
+      <button type="submit" class="button main">{{ t(VERIFY_TEXTS.lookupGo) }}</button>
     </form>
-    <p v-if="!asked" class="hint">{{ say(W.lookupHint) }}</p>
+    <p v-if="!asked" class="hint">{{ t(VERIFY_TEXTS.lookupHint) }}</p>
   </div>
 </template>

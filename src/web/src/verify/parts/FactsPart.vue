@@ -2,44 +2,44 @@
 /** Shows the details that identify the file's poll. */
 import { FileText } from 'lucide';
 import { computed } from 'vue';
-import { said, shown, type Said } from '../../audit/said.ts';
-import { langOf, say } from '../../base/lang.ts';
+import { shown } from '../../audit/said.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
+import { bilingual, langOf, t, type Bilingual } from '../../i18n/index.ts';
 import { stageOf } from '../outcome.ts';
-import { W } from '../words.ts';
+import { W as VERIFY_TEXTS } from '../words.ts';
 import type { Audited } from '../work/messages.ts';
 
 const { opened, file } = defineProps<{ opened: Audited; file: string }>();
 
 /** Formats the number of trustees, followed by any names they provided. */
 function formatTrusteeNames(names: readonly (string | undefined)[]): string {
-  const all = say(said(`${names.length} 位`, String(names.length)));
+  const all = t(bilingual(`${names.length} 位`, String(names.length)));
   if (names.every((name) => name === undefined)) return all;
-  return `${all}：${names.map((name) => name ?? say(W.unnamed)).join(say(said('、', ', ')))}`;
+  return `${all}：${names.map((name) => name ?? t(VERIFY_TEXTS.unnamed)).join(t(bilingual('、', ', ')))}`;
 }
 
 const facts = computed(() => {
   const { election, trustees } = opened.kind === 'record' ? opened.report.archives[0] : opened.report;
   const rules = opened.kind === 'record' ? opened.report.remarks.rules : undefined;
-  const all: [Said, string | undefined][] = [
-    [W.file, file],
-    [W.election, election?.parameters.name],
-    [W.id, election?.parameters.uuid],
-    [said('第一轮的编号', 'First round'), opened.kind === 'record' ? opened.report.follows : undefined],
-    [W.fingerprint, election?.phi],
-    [W.rules, rules && say(said(`${shown(rules.name)}（${rules.id}）`, `${shown(rules.name)} (${rules.id})`))],
-    [W.trustees, trustees.length > 0 ? formatTrusteeNames(trustees) : undefined],
-    [W.stage, say(stageOf(opened))],
+  const all: [Bilingual, string | undefined][] = [
+    [VERIFY_TEXTS.file, file],
+    [VERIFY_TEXTS.election, election?.parameters.name],
+    [VERIFY_TEXTS.id, election?.parameters.uuid],
+    [bilingual('第一轮的编号', 'First round'), opened.kind === 'record' ? opened.report.follows : undefined],
+    [VERIFY_TEXTS.fingerprint, election?.phi],
+    [VERIFY_TEXTS.rules, rules && t(bilingual(`${shown(rules.name)}（${rules.id}）`, `${shown(rules.name)} (${rules.id})`))],
+    [VERIFY_TEXTS.trustees, trustees.length > 0 ? formatTrusteeNames(trustees) : undefined],
+    [VERIFY_TEXTS.stage, t(stageOf(opened))],
   ];
   return all.flatMap(([label, fact]) => (fact === undefined ? [] : [{ label, fact }]));
 });
 </script>
 
 <template>
-  <FoldPart :title="say(W.facts)" :icon="FileText">
+  <FoldPart :title="t(VERIFY_TEXTS.facts)" :icon="FileText">
     <dl class="facts">
       <template v-for="({ label, fact }, index) in facts" :key="index">
-        <dt>{{ say(label) }}</dt>
+        <dt>{{ t(label) }}</dt>
         <dd :lang="langOf({ zh: fact, en: fact })">{{ fact }}</dd>
       </template>
     </dl>

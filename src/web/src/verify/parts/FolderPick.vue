@@ -1,13 +1,12 @@
 <script setup lang="ts">
 /** Lets the file picker in its slot take a folder too, because Safari unpacks a downloaded zip without asking. */
-import { said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { isFolder, readChosenFolder, readDroppedFolder, type Folder } from '../folder.ts';
 
 /** Emits `undefined` if the folder is unreadable or too large. */
 const emit = defineEmits<{ folder: [folder: Folder | undefined] }>();
 
-const CHOOSE = said('已经解压了？选择文件夹', 'Already unpacked? Choose the folder');
+const CHOOSE = bilingual('已经解压了？选择文件夹', 'Already unpacked? Choose the folder');
 
 const dialog = document.createElement('input');
 dialog.type = 'file';
@@ -33,6 +32,6 @@ async function takeDropped(event: DragEvent): Promise<void> {
 <template>
   <div @drop.capture="takeDropped">
     <slot />
-    <p v-if="canChoose"><button type="button" class="button" @click="dialog.click()">{{ say(CHOOSE) }}</button></p>
+    <p v-if="canChoose"><button type="button" class="button" @click="dialog.click()">{{ t(CHOOSE) }}</button></p>
   </div>
 </template>

@@ -3,11 +3,10 @@
  * A form for pasting a link or a signed note. It uses a textarea because an input would drop the note's line breaks.
  */
 import { ref, useId } from 'vue';
-import type { Said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
-import { W } from '../words.ts';
+import { t, type Bilingual } from '../../i18n/index.ts';
+import { W as VERIFY_TEXTS } from '../words.ts';
 
-defineProps<{ label: Said }>();
+defineProps<{ label: Bilingual }>();
 const emit = defineEmits<{ entered: [text: string] }>();
 
 const id = useId();
@@ -17,7 +16,7 @@ const submit = (): void => emit('entered', text.value);
 
 <template>
   <form class="field entry" @submit.prevent="submit">
-    <label :for="id">{{ say(label) }}</label>
+    <label :for="id">{{ t(label) }}</label>
     <textarea
       :id="id"
       v-model="text"
@@ -28,6 +27,6 @@ const submit = (): void => emit('entered', text.value);
       required
       @keydown.enter.exact.prevent="submit"
     ></textarea>
-    <button type="submit" class="button">{{ say(W.revealGo) }}</button>
+    <button type="submit" class="button">{{ t(VERIFY_TEXTS.revealGo) }}</button>
   </form>
 </template>

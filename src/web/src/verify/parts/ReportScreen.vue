@@ -4,19 +4,18 @@ import { Eye, ListChecks } from 'lucide';
 import { computed } from 'vue';
 import { ARCHIVE_LIMITS, RECORD_LIMITS } from '../../audit/limits.ts';
 import { listDisclosureNotes, warningsOf } from '../../audit/record/warnings.ts';
-import { said, type Said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { saveBytes } from '../../base/save.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { ownTracker } from '../../public/check/own.ts';
 import { nameChecks, sortChecks } from '../checks.ts';
-import { E } from '../evidence/words.ts';
+import { EVIDENCE_TEXTS } from '../evidence/words.ts';
 import { exposureOf } from '../remarks.ts';
 import { describePoll } from '../sheet/poll.ts';
 import PrintButton from '../sheet/PrintButton.vue';
 import WarningList from '../sheet/WarningList.vue';
-import { W } from '../words.ts';
+import { W as VERIFY_TEXTS } from '../words.ts';
 import type { Audited, Held } from '../work/messages.ts';
 import ArchiveTotals from './ArchiveTotals.vue';
 import BallotLookup from './BallotLookup.vue';
@@ -43,12 +42,12 @@ const { opened, file, held, tracker, damaged, conclusion } = defineProps<{
   /** The record is valid, but its result is in doubt, or something that was saved could not be compared with it. */
   isUndecided: boolean;
   damaged: boolean;
-  verdict: Said;
-  conclusion: Said;
+  verdict: Bilingual;
+  conclusion: Bilingual;
 }>();
 defineEmits<{ kept: [files: File[]] }>();
 
-const SAVE_RECORD = said('保存这份选举档案', 'Save this record');
+const SAVE_RECORD = bilingual('保存这份选举档案', 'Save this record');
 
 const record = computed(() => (opened.kind === 'record' && !damaged ? opened.report : undefined));
 const sheet = computed(() => (opened.kind === 'record' ? describePoll(opened, held, damaged, conclusion) : undefined));
@@ -63,12 +62,12 @@ const failing = computed(() =>
     ? []
     : [
         ...nameChecks(checks.value.failed),
-        ...held.filter(({ holds, isOtherPoll }) => !holds && !isOtherPoll).map(({ what }) => W[what]),
+        ...held.filter(({ holds, isOtherPoll }) => !holds && !isOtherPoll).map(({ what }) => VERIFY_TEXTS[what]),
       ],
 );
 const passed = computed(() => {
   const count = checks.value.others.flatMap((group) => group.checks).filter(({ status }) => status === 'passed').length;
-  return said(`${count} 项通过`, `${count} passed`);
+  return bilingual(`${count} 项通过`, `${count} passed`);
 });
 
 function save(): void {
@@ -86,7 +85,7 @@ function save(): void {
 <template>
   <VerdictCard :opened="opened" :holds="holds" :is-undecided="isUndecided" :verdict="verdict" :failing="failing" />
   <section v-if="checks.failed.length > 0" class="card" aria-labelledby="failures">
-    <h2 id="failures">{{ say(W.failures) }}</h2>
+    <h2 id="failures">{{ t(VERIFY_TEXTS.failures) }}</h2>
     <CheckList v-for="(group, index) in checks.failed" :key="index" v-bind="group" />
   </section>
 
@@ -102,16 +101,16 @@ function save(): void {
   <WarningList v-if="hasOwnBallot" :warnings="warnings" />
   <PrintButton v-if="sheet" :sheet="sheet" />
   <template v-if="fetched">
-    <p><button type="button" class="button" @click="saveBytes(fetched, file)">{{ say(SAVE_RECORD) }}</button></p>
-    <p class="hint">{{ say(E.saveHint) }}</p>
+    <p><button type="button" class="button" @click="saveBytes(fetched, file)">{{ t(SAVE_RECORD) }}</button></p>
+    <p class="hint">{{ t(EVIDENCE_TEXTS.saveHint) }}</p>
   </template>
   <template v-if="record">
     <ResultCards v-if="opened.valid && record.items" :items="record.items" />
-    <p v-for="(line, index) in listDisclosureNotes(record)" :key="`disclosure${index}`" class="hint">{{ say(line) }}</p>
+    <p v-for="(line, index) in listDisclosureNotes(record)" :key="`disclosure${index}`" class="hint">{{ t(line) }}</p>
     <p v-for="(sentence, index) in exposureOf(record)" :key="`exposure${index}`" class="note"
-      ><AppIcon :icon="Eye" />{{ say(sentence) }}</p
+      ><AppIcon :icon="Eye" />{{ t(sentence) }}</p
     >
-    <p v-if="exposureOf(record).length > 0" class="soft">{{ say(W.whyExposed) }}</p>
+    <p v-if="exposureOf(record).length > 0" class="soft">{{ t(VERIFY_TEXTS.whyExposed) }}</p>
   </template>
   <ArchiveTotals v-else-if="opened.kind === 'archive'" :report="opened.report" :valid="opened.valid" />
 
@@ -120,20 +119,20 @@ function save(): void {
     <FiguresPart :report="record" :valid="opened.valid" />
     <RemarksPart :report="record" :valid="opened.valid" />
   </template>
-  <FoldPart :title="say(damaged ? W.stillBad : W.checks)" :hint="damaged ? undefined : say(passed)" :icon="ListChecks">
-    <p>{{ say(W.checksHint) }}</p>
+  <FoldPart :title="t(damaged ? VERIFY_TEXTS.stillBad : VERIFY_TEXTS.checks)" :hint="damaged ? undefined : t(passed)" :icon="ListChecks">
+    <p>{{ t(VERIFY_TEXTS.checksHint) }}</p>
     <CheckList v-for="(group, index) in checks.others" :key="index" v-bind="group" />
-    <button type="button" class="button" @click="save">{{ say(W.save) }}</button>
-    <p class="hint">{{ say(W.saveHint) }}</p>
+    <button type="button" class="button" @click="save">{{ t(VERIFY_TEXTS.save) }}</button>
+    <p class="hint">{{ t(VERIFY_TEXTS.saveHint) }}</p>
   </FoldPart>
   <section
     class="card band conclusion"
     :class="isUndecided ? 'open' : holds ? 'passed' : 'failed'"
     aria-labelledby="conclusion"
   >
-    <h2 id="conclusion">{{ say(W.conclusion) }}</h2>
-    <p>{{ say(conclusion) }}</p>
-    <p v-if="holds">{{ say(W.scope) }}</p>
+    <h2 id="conclusion">{{ t(VERIFY_TEXTS.conclusion) }}</h2>
+    <p>{{ t(conclusion) }}</p>
+    <p v-if="holds">{{ t(VERIFY_TEXTS.scope) }}</p>
   </section>
   <LimitsPart :kind="opened.kind" />
   <HeldPart v-if="opened.kind === 'record'" :held="held" @files="$emit('kept', $event)" />

@@ -3,12 +3,11 @@
 import { Check } from 'lucide';
 import { computed } from 'vue';
 import type { ItemResult } from '../../audit/record/decide.ts';
-import { said, type Said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { meaningOf, tagOf } from '../../public/result/verdict.ts';
 import { listOffers, outcomeOf, rankCandidates } from '../outcome.ts';
-import { W } from '../words.ts';
+import { W as VERIFY_TEXTS } from '../words.ts';
 import MajorityBars from './MajorityBars.vue';
 
 const { items } = defineProps<{ items: readonly ItemResult[] }>();
@@ -32,34 +31,34 @@ const matters = computed(() =>
   ),
 );
 
-const describeSeats = (seats: number): Said =>
-  said(
+const describeSeats = (seats: number): Bilingual =>
+  bilingual(
     `应选 ${seats} 人，人数和面积都要过半（竖线）`,
     `${seats} seats; a candidate needs a majority by number of owners and by area (marked by the line)`,
   );
-const describeMajority = (isSpecial: boolean): Said =>
+const describeMajority = (isSpecial: boolean): Bilingual =>
   isSpecial
-    ? said(
+    ? bilingual(
         '人数和面积都要达到四分之三（竖线）',
         'Needs three quarters by number of owners and by area (marked by the line)',
       )
-    : said('人数和面积都要过半（竖线）', 'Needs more than half by number of owners and by area (marked by the line)');
+    : bilingual('人数和面积都要过半（竖线）', 'Needs more than half by number of owners and by area (marked by the line)');
 </script>
 
 <template>
   <section class="results" aria-labelledby="result">
-    <h2 id="result" class="unseen">{{ say(W.result) }}</h2>
+    <h2 id="result" class="unseen">{{ t(VERIFY_TEXTS.result) }}</h2>
     <div v-for="{ item, number, needed, rows, hint, tag } in contests" :key="number" class="card">
       <div class="row">
         <h3 class="grow">{{ number }}. <span lang="zh-CN">{{ item.title }}</span></h3>
-        <span v-if="tag" class="tag" :class="tag.tone">{{ say(tag.word) }}</span>
+        <span v-if="tag" class="tag" :class="tag.tone">{{ t(tag.word) }}</span>
       </div>
-      <p class="hint">{{ say(hint) }}</p>
+      <p class="hint">{{ t(hint) }}</p>
       <ol class="candidates">
         <li v-for="({ name, votes, isElected, standing }, rank) in rows" :key="rank">
           <b lang="zh-CN">{{ name }}</b>
           <span :class="isElected ? 'tag solid' : 'soft small'"
-            ><AppIcon v-if="isElected" :icon="Check" />{{ say(standing) }}</span
+            ><AppIcon v-if="isElected" :icon="Check" />{{ t(standing) }}</span
           >
           <MajorityBars :part="votes" :whole="item.readings.byRule.tookPart" :needed="needed" :pale="!isElected" />
         </li>
@@ -69,12 +68,12 @@ const describeMajority = (isSpecial: boolean): Said =>
       <div v-for="{ item, number, tag, meaning } in matters" :key="number" class="matter">
         <div class="row">
           <h3 class="grow">{{ number }}. <span lang="zh-CN">{{ item.title }}</span></h3>
-          <span class="tag" :class="tag.tone">{{ say(tag.word) }}</span>
+          <span class="tag" :class="tag.tone">{{ t(tag.word) }}</span>
         </div>
-        <p v-if="meaning" class="hint">{{ say(meaning) }}</p>
+        <p v-if="meaning" class="hint">{{ t(meaning) }}</p>
         <MajorityBars
           v-if="item.options[0]"
-          :label="item.majority === 'special' ? W.threeQuarters : W.half"
+          :label="item.majority === 'special' ? VERIFY_TEXTS.threeQuarters : VERIFY_TEXTS.half"
           :part="item.options[0].both"
           :whole="item.readings.byRule.tookPart"
           :needed="item.majority === 'special' ? 3 / 4 : 1 / 2"

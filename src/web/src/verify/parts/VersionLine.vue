@@ -1,12 +1,11 @@
 <script setup lang="ts">
 /** Shows the verifier's version. */
-import { said } from '../../audit/said.ts';
-import { say } from '../../base/lang.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { VERSION } from '../version.ts';
 
-const LABEL = said('业票版本：', 'Yepiao version: ');
+const LABEL = bilingual('业票版本：', 'Yepiao version: ');
 </script>
 
 <template>
-  <p v-if="VERSION" class="hint version">{{ say(LABEL) }}{{ VERSION }}</p>
+  <p v-if="VERSION" class="hint version">{{ t(LABEL) }}{{ VERSION }}</p>
 </template>

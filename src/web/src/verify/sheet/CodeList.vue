@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Lists digests, with hints on where to find the values to compare them with. */
-import { say } from '../../base/lang.ts';
+import { t } from '../../i18n/index.ts';
 import type { Code } from './sheet.ts';
 
 defineProps<{ codes: readonly Code[] }>();
@@ -9,8 +9,8 @@ defineProps<{ codes: readonly Code[] }>();
 <template>
   <dl class="terms">
     <template v-for="({ label, code, hint }, index) in codes" :key="index">
-      <dt>{{ say(label) }}</dt>
-      <dd><code>{{ code }}</code> <span v-if="hint" class="soft">{{ say(hint) }}</span></dd>
+      <dt>{{ t(label) }}</dt>
+      <dd><code>{{ code }}</code> <span v-if="hint" class="soft">{{ t(hint) }}</span></dd>
     </template>
   </dl>
 </template>

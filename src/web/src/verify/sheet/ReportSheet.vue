@@ -3,66 +3,65 @@
 import { CircleCheck, CircleHelp, CircleX } from 'lucide';
 import { computed, onMounted, useTemplateRef } from 'vue';
 import { squareMetres } from '../../audit/outcome/weight.ts';
-import { said, type Said } from '../../audit/said.ts';
 import { grouped, moment, shortPercent } from '../../base/figures.ts';
-import { langOf, say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import QrCode from '../../base/QrCode.vue';
 import { hasPublicAddress, service, serviceNow } from '../../base/service.ts';
+import { bilingual, langOf, t, type Bilingual } from '../../i18n/index.ts';
 import { count } from '../figures.ts';
 import { VERSION } from '../version.ts';
-import { W } from '../words.ts';
+import { W as VERIFY_TEXTS } from '../words.ts';
 import { isSingleFile } from '../work/start.ts';
 import CodeList from './CodeList.vue';
 import RowList from './RowList.vue';
-import { S, type Sheet } from './sheet.ts';
+import { SHEET_TEXTS, type Sheet } from './sheet.ts';
 import WarningList from './WarningList.vue';
 import './sheet.css';
 
 const { sheet } = defineProps<{ sheet: Sheet }>();
 
 const ICONS = { passed: CircleCheck, failed: CircleX, open: CircleHelp };
-const NUMERALS = said('一二三四五六', '123456');
+const NUMERALS = bilingual('一二三四五六', '123456');
 const now = moment(serviceNow());
-const T = {
-  checkedAt: said(`${now.zh} 核验`, `Checked on ${now.en}`),
-  demo: said('【演示，不算数】', '[Demo, not valid]'),
-  area: said('面积（㎡）', 'Area (m²)'),
-  again: said('任何人都能重做', 'Anyone can repeat this check'),
+const TEXTS = {
+  checkedAt: bilingual(`${now.zh} 核验`, `Checked on ${now.en}`),
+  demo: bilingual('【演示，不算数】', '[Demo, not valid]'),
+  area: bilingual('面积（㎡）', 'Area (m²)'),
+  again: bilingual('任何人都能重做', 'Anyone can repeat this check'),
   open: isSingleFile
-    ? said('用业票的检查页打开这个文件；技术人员也可运行', 'Open the file with Yepiao’s verification page, or run')
-    : said(
+    ? bilingual('用业票的检查页打开这个文件；技术人员也可运行', 'Open the file with Yepiao’s verification page, or run')
+    : bilingual(
         `扫码，或在 ${location.host}/verify 打开这个文件；技术人员也可运行`,
         `Scan the code, open the file at ${location.host}/verify, or run`,
       ),
-  same: said(
+  same: bilingual(
     '文件校验码（SHA-256）相同，即为同一份文件；重新压缩后它会变。',
     'A file with the same digest (SHA-256) is the same file. Zipping it again changes the digest.',
   ),
-  exceptKept: said(
+  exceptKept: bilingual(
     '回执等留存的东西不在文件里，须由本人再出示。',
     'Saved receipts are not in the file, so their holders must provide them.',
   ),
-  signature: said('核验人签名', 'Signature'),
-  date: said('日期', 'Date'),
-  maker: said(`业票 ${VERSION}，在核验人的设备上算出`, `Yepiao ${VERSION}, run on the reviewer's own device`),
-  standing: said('不是公证书或鉴定意见，请连同文件提交', 'Not notarised or an expert opinion. Submit it with the file'),
+  signature: bilingual('核验人签名', 'Signature'),
+  date: bilingual('日期', 'Date'),
+  maker: bilingual(`业票 ${VERSION}，在核验人的设备上算出`, `Yepiao ${VERSION}, run on the reviewer's own device`),
+  standing: bilingual('不是公证书或鉴定意见，请连同文件提交', 'Not notarised or an expert opinion. Submit it with the file'),
 };
 const hasVerdicts = computed(() => sheet.result?.figures.some(({ verdict }) => verdict));
 const link = computed(() => `${location.origin}/verify${sheet.query}`);
 
 const titles = computed(() => [
-  S.checked,
-  ...(sheet.kept.length > 0 ? [S.kept] : []),
+  SHEET_TEXTS.checked,
+  ...(sheet.kept.length > 0 ? [SHEET_TEXTS.kept] : []),
   ...(sheet.result ? [sheet.result.title] : []),
-  S.limits,
-  S.codes,
-  T.again,
+  SHEET_TEXTS.limits,
+  SHEET_TEXTS.codes,
+  TEXTS.again,
 ]);
 
-function numberTitle(title: Said): string {
+function numberTitle(title: Bilingual): string {
   const index = titles.value.indexOf(title);
-  return say(said(`${NUMERALS.zh.charAt(index)}、`, `${NUMERALS.en.charAt(index)}. `)) + say(title);
+  return t(bilingual(`${NUMERALS.zh.charAt(index)}、`, `${NUMERALS.en.charAt(index)}. `)) + t(title);
 }
 
 const formatShare = (part: bigint, whole: bigint | undefined): string =>
@@ -92,24 +91,24 @@ onMounted(() => requestAnimationFrame(fitToPage));
     <header>
       <div>
         <p class="subject" lang="zh-CN">{{ sheet.subject }}</p>
-        <h2>{{ say(S.title) }}</h2>
+        <h2>{{ t(SHEET_TEXTS.title) }}</h2>
       </div>
       <p class="dates">
-        <b v-if="service.demo" class="is-failed">{{ say(T.demo) }}</b>
-        <span v-if="sheet.period">{{ say(sheet.period) }}</span>
-        <b>{{ say(T.checkedAt) }}</b>
+        <b v-if="service.demo" class="is-failed">{{ t(TEXTS.demo) }}</b>
+        <span v-if="sheet.period">{{ t(sheet.period) }}</span>
+        <b>{{ t(TEXTS.checkedAt) }}</b>
       </p>
     </header>
     <div class="finding">
       <AppIcon :icon="ICONS[sheet.tone]" />
-      <p><b>{{ say(sheet.headline) }}</b>{{ say(sheet.caveat) }}</p>
+      <p><b>{{ t(sheet.headline) }}</b>{{ t(sheet.caveat) }}</p>
     </div>
     <WarningList :warnings="sheet.warnings" />
 
-    <h3>{{ numberTitle(S.checked) }}</h3>
+    <h3>{{ numberTitle(SHEET_TEXTS.checked) }}</h3>
     <RowList :rows="sheet.checked" />
     <template v-if="sheet.kept.length > 0">
-      <h3>{{ numberTitle(S.kept) }}</h3>
+      <h3>{{ numberTitle(SHEET_TEXTS.kept) }}</h3>
       <RowList :rows="sheet.kept" />
     </template>
     <template v-if="sheet.result">
@@ -117,40 +116,40 @@ onMounted(() => requestAnimationFrame(fitToPage));
       <table>
         <thead>
           <tr>
-            <th scope="col">{{ say(sheet.result.electorate) }}</th>
-            <th scope="col">{{ say(W.people) }}</th>
-            <th scope="col">{{ say(T.area) }}</th>
-            <th v-if="hasVerdicts" scope="col">{{ say(W.conclusion) }}</th>
+            <th scope="col">{{ t(sheet.result.electorate) }}</th>
+            <th scope="col">{{ t(VERIFY_TEXTS.people) }}</th>
+            <th scope="col">{{ t(TEXTS.area) }}</th>
+            <th v-if="hasVerdicts" scope="col">{{ t(VERIFY_TEXTS.conclusion) }}</th>
           </tr>
         </thead>
         <tbody>
           <tr v-for="({ name, part, whole, verdict }, index) in sheet.result.figures" :key="index">
-            <th scope="row" :lang="langOf(name)">{{ say(name) }}</th>
+            <th scope="row" :lang="langOf(name)">{{ t(name) }}</th>
             <td>{{ count(part.people) + formatShare(part.people, whole?.people) }}</td>
             <td>{{ squareMetres(part.area).replace(/^\d+/, grouped) + formatShare(part.area, whole?.area) }}</td>
-            <td v-if="hasVerdicts"><b v-if="verdict">{{ say(verdict) }}</b></td>
+            <td v-if="hasVerdicts"><b v-if="verdict">{{ t(verdict) }}</b></td>
           </tr>
         </tbody>
       </table>
     </template>
-    <p v-for="(note, index) in sheet.notes" :key="index" class="aside">{{ say(note) }}</p>
+    <p v-for="(note, index) in sheet.notes" :key="index" class="aside">{{ t(note) }}</p>
     <section>
-      <h3>{{ numberTitle(S.limits) }}</h3>
+      <h3>{{ numberTitle(SHEET_TEXTS.limits) }}</h3>
       <RowList :rows="sheet.limits" />
     </section>
-    <h3>{{ numberTitle(S.codes) }}</h3>
+    <h3>{{ numberTitle(SHEET_TEXTS.codes) }}</h3>
     <CodeList :codes="sheet.codes" />
 
     <div class="closing">
       <QrCode v-if="!isSingleFile && hasPublicAddress()" :text="link" :label="link" />
       <div class="grow">
-        <h3>{{ numberTitle(T.again) }}</h3>
-        <p>{{ say(T.open) }} <code>yepiao verify {{ sheet.file }}</code></p>
-        <p v-if="sheet.expiry">{{ say(sheet.expiry) }}</p>
-        <p>{{ say(T.same) }}{{ ' ' }}<template v-if="sheet.kept.length > 0">{{ say(T.exceptKept) }}</template></p>
+        <h3>{{ numberTitle(TEXTS.again) }}</h3>
+        <p>{{ t(TEXTS.open) }} <code>yepiao verify {{ sheet.file }}</code></p>
+        <p v-if="sheet.expiry">{{ t(sheet.expiry) }}</p>
+        <p>{{ t(TEXTS.same) }}{{ ' ' }}<template v-if="sheet.kept.length > 0">{{ t(TEXTS.exceptKept) }}</template></p>
       </div>
-      <p class="blanks"><span>{{ say(T.signature) }}</span><span>{{ say(T.date) }}</span></p>
+      <p class="blanks"><span>{{ t(TEXTS.signature) }}</span><span>{{ t(TEXTS.date) }}</span></p>
     </div>
-    <p class="imprint"><span>{{ say(T.maker) }}</span><span>{{ say(T.standing) }}</span></p>
+    <p class="imprint"><span>{{ t(TEXTS.maker) }}</span><span>{{ t(TEXTS.standing) }}</span></p>
   </article>
 </template>

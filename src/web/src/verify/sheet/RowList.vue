@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** A list of labelled sentences, used on screen and in the printed report. */
-import { langOf, say } from '../../base/lang.ts';
+import { langOf, t } from '../../i18n/index.ts';
 import { TONE_SIGNS, type Row } from './sheet.ts';
 
 defineProps<{ rows: readonly Row[] }>();
@@ -11,10 +11,10 @@ defineProps<{ rows: readonly Row[] }>();
     <template v-for="({ label, text, tone }, index) in rows" :key="index">
       <dt
         ><span v-if="tone" class="sign" :class="`is-${tone}`" aria-hidden="true">{{ TONE_SIGNS[tone] }}</span>{{
-          say(label)
+          t(label)
         }}</dt
       >
-      <dd :lang="langOf(text)">{{ say(text) }}</dd>
+      <dd :lang="langOf(text)">{{ t(text) }}</dd>
     </template>
   </dl>
 </template>

@@ -5,26 +5,17 @@ import type { ItemResult } from '../../audit/record/decide.ts';
 import { findReservation } from '../../audit/record/report.ts';
 import { listDisclosureNotes, warningsOf } from '../../audit/record/warnings.ts';
 import { isWrong } from '../../audit/report.ts';
-import { said, shown, type Said } from '../../audit/said.ts';
+import { shown } from '../../audit/said.ts';
 import { day } from '../../base/figures.ts';
+import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { tagOf } from '../../public/result/verdict.ts';
 import { nameChecks, sortChecks } from '../checks.ts';
 import { count } from '../figures.ts';
 import { listOffers, outcomeOf, rankCandidates, stageOf } from '../outcome.ts';
 import { exposureOf, levels } from '../remarks.ts';
-import { W } from '../words.ts';
+import { W as VERIFY_TEXTS } from '../words.ts';
 import type { Audited, Held, RecordView } from '../work/messages.ts';
-import {
-  describeElectorate,
-  groupDigits,
-  joinSentences,
-  quote,
-  S,
-  type Code,
-  type Figure,
-  type Row,
-  type Sheet,
-} from './sheet.ts';
+import { describeElectorate, groupDigits, joinSentences, quote, SHEET_TEXTS, type Code, type Figure, type Row, type Sheet } from './sheet.ts';
 
 type AuditedRecord = Extract<Audited, { kind: 'record' }>;
 
@@ -36,7 +27,7 @@ const COUNT_CHECKS: readonly RecordCheck[] = ['closing', 'strong', 'outcome', 'c
 const LAST_DATE = 8.64e15;
 
 /** After a proposal's title, a bare "in favour" would read as the outcome. */
-const VOTES_IN_FAVOUR = said('同意票数', 'votes in favour');
+const VOTES_IN_FAVOUR = bilingual('同意票数', 'votes in favour');
 
 const countPassed = (checks: readonly { readonly status: string }[]): number =>
   checks.filter(({ status }) => status === 'passed').length;
@@ -50,48 +41,48 @@ function listPassed(report: RecordView): Row[] {
     countPassed(report.checks.filter(({ check }) => group.includes(check))),
   );
   const paper = count(report.participation?.paper.people ?? 0n);
-  const toRow = (name: Said, checks: number, text: Said): Row => ({
-    label: said(`${name.zh}（${checks} 项）`, `${name.en} (${checks} ${checks === 1 ? 'check' : 'checks'})`),
+  const toRow = (name: Bilingual, checks: number, text: Bilingual): Row => ({
+    label: bilingual(`${name.zh}（${checks} 项）`, `${name.en} (${checks} ${checks === 1 ? 'check' : 'checks'})`),
     text,
     tone: 'passed',
   });
 
   const rows = [
     toRow(
-      said('文件', 'Files'),
+      bilingual('文件', 'Files'),
       files,
-      said('选举档案齐全，每个文件都与清单相符。', 'The record is complete, and each file matches the manifest.'),
+      bilingual('选举档案齐全，每个文件都与清单相符。', 'The record is complete, and each file matches the manifest.'),
     ),
     toRow(
-      said('约定', 'Setup'),
+      bilingual('约定', 'Setup'),
       opening,
-      said(
+      bilingual(
         '名册、事项、规则和钥匙保管人，都在投票前锁定。',
         'The roll, agenda, rules and trustees were locked before voting.',
       ),
     ),
     toRow(
-      said('选票', 'Ballots'),
+      bilingual('选票', 'Ballots'),
       countPassed(listAllChecks(report)) - files - opening - counting,
-      said(
+      bilingual(
         `网上 ${report.log.counting} 张逐张验过，纸质 ${paper} 张票数相符，没有重复计入。`,
         `All ${report.log.counting} online ballots were checked, ${paper} paper ballots add up, and nobody is counted twice.`,
       ),
     ),
   ];
 
-  const counted = said(
+  const counted = bilingual(
     '解密证明和签名有效；人数、面积按民法典第二百七十八条重算。',
     'Proofs and signatures are valid; headcount and area were recounted under article 278.',
   );
-  return report.stage === 'counted' ? [...rows, toRow(said('计票', 'Count'), counting, counted)] : rows;
+  return report.stage === 'counted' ? [...rows, toRow(bilingual('计票', 'Count'), counting, counted)] : rows;
 }
 
 /** Returns an agenda item's table rows, which show its votes in favour or its winners. */
 function listItemFigures(item: ItemResult, index: number): Figure[] {
   const whole = item.readings.byRule.tookPart;
-  const label = (name: Said): Said =>
-    said(`${index + 1}. ${shown(item.title)}：${name.zh}`, `${index + 1}. ${shown(item.title)}: ${name.en}`);
+  const label = (name: Bilingual): Bilingual =>
+    bilingual(`${index + 1}. ${shown(item.title)}：${name.zh}`, `${index + 1}. ${shown(item.title)}: ${name.en}`);
   const verdict = tagOf(outcomeOf(item)).word;
   if (item.type === 'matter')
     return item.options.slice(0, 1).map(({ both }) => ({ name: label(VOTES_IN_FAVOUR), part: both, whole, verdict }));
@@ -115,35 +106,35 @@ function describeResult({ participation: turnout, items, extent }: RecordView): 
 
   const { tookPart, entitled } = turnout;
   const quorum = {
-    name: S.quorum,
+    name: SHEET_TEXTS.quorum,
     part: tookPart,
     whole: entitled,
-    verdict: participation(tookPart, entitled).reached ? S.reached : S.notReached,
+    verdict: participation(tookPart, entitled).reached ? SHEET_TEXTS.reached : SHEET_TEXTS.notReached,
   };
   return {
-    title: S.recounted,
+    title: SHEET_TEXTS.recounted,
     electorate: describeElectorate(quote(extent), entitled),
     figures: [quorum, ...items.flatMap(listItemFigures)],
   };
 }
 
-function listNotes(report: RecordView): Said[] {
+function listNotes(report: RecordView): Bilingual[] {
   const special = (report.items ?? []).flatMap((item, index) =>
     item.type !== 'committee' && item.majority === 'special' ? [index + 1] : [],
   );
   const majorities = joinSentences([
     special.length > 0
-      ? said(
+      ? bilingual(
           `各事项按参与表决的业主算：第 ${special.join('、')} 项须达到四分之三，其余须过半。`,
           `Percentages are based on turnout: item ${special.join(', ')} needs three quarters, and the rest need more than half.`,
         )
-      : said('各事项按参与表决的业主算，须过半。', 'Percentages are based on turnout; more than half is needed.'),
+      : bilingual('各事项按参与表决的业主算，须过半。', 'Percentages are based on turnout; more than half is needed.'),
     report.items?.some(({ type }) => type !== 'matter') &&
-      said('落选的候选人、选项未全部列出。', 'Losing candidates and options may be omitted.'),
+      bilingual('落选的候选人、选项未全部列出。', 'Losing candidates and options may be omitted.'),
   ]);
 
   const assumed = report.remarks.rules?.assumed.length ?? 0;
-  const assumptions = said(
+  const assumptions = bilingual(
     `规则里有 ${assumed} 项没有法律出处，是假定的。`,
     `Rule settings with no legal source: ${assumed}.`,
   );
@@ -157,15 +148,15 @@ function listNotes(report: RecordView): Said[] {
   ];
 }
 
-const writeCaveat = ({ stage, log }: RecordView): Said =>
+const writeCaveat = ({ stage, log }: RecordView): Bilingual =>
   joinSentences([
-    said(
+    bilingual(
       '这只说明档案里的票加对了，不证明每一票都是业主本人投的。',
       'This shows that the votes were added correctly, not that the owners themselves cast them.',
     ),
     stage === 'counted' &&
       log.papers > 0 &&
-      said(
+      bilingual(
         '纸质选票的合计取自计票人的计票单，没有重数。',
         'Paper totals come from the tellers’ sheets and were not recounted.',
       ),
@@ -173,78 +164,78 @@ const writeCaveat = ({ stage, log }: RecordView): Said =>
 
 const listLimits = ({ madeBy }: RecordView, held: readonly Held[]): Row[] => [
   {
-    label: said('是否本人投票', 'Who voted'),
+    label: bilingual('是否本人投票', 'Who voted'),
     text:
       madeBy === 'service'
-        ? said(
+        ? bilingual(
             '本次表决中，管系统的人在技术上能替没有投票的业主投票。须查参加名单。',
             'Whoever runs the service could vote for owners who did not. Check the participant list.',
           )
-        : said(
+        : bilingual(
             '拿到投票通知单的人就能投票。须查参加名单。',
             "Anyone holding an owner's slip could vote with it. Check the participant list.",
           ),
   },
   {
-    label: said('是否漏收选票', 'Missing ballots'),
+    label: bilingual('是否漏收选票', 'Missing ballots'),
     text: joinSentences([
-      said('须用每位业主留存的回执核对。', "Only each owner's receipt shows that a ballot reached the log."),
+      bilingual('须用每位业主留存的回执核对。', "Only each owner's receipt shows that a ballot reached the log."),
       !held.some(({ what, isOtherPoll }) => what === 'receipt' && !isOtherPoll) &&
-        said('本次没有核对回执。', 'None was checked here.'),
+        bilingual('本次没有核对回执。', 'None was checked here.'),
     ]),
   },
   {
-    label: said('手机是否如实加密', 'Phone tampering'),
-    text: said('只能由业主在投票时检查。', 'Only the voter can check the encryption, while voting.'),
+    label: bilingual('手机是否如实加密', 'Phone tampering'),
+    text: bilingual('只能由业主在投票时检查。', 'Only the voter can check the encryption, while voting.'),
   },
   {
-    label: said('纸质选票是否数对', 'The paper count'),
-    text: said('档案里的选择只有合计，须查封存的原票。', 'The record only has totals. Check the sealed paper ballots.'),
+    label: bilingual('纸质选票是否数对', 'The paper count'),
+    text: bilingual('档案里的选择只有合计，须查封存的原票。', 'The record only has totals. Check the sealed paper ballots.'),
   },
-  { label: S.rollLimit, text: S.rollRemedy },
+  { label: SHEET_TEXTS.rollLimit, text: SHEET_TEXTS.rollRemedy },
 ];
 
 function listCodes({ report, digests }: AuditedRecord): Code[] {
   const phi = report.archives[0].election?.phi;
   const codes = [
-    { label: S.fileCode, code: groupDigits(digests.file ?? '', 64) },
-    { label: W.fingerprint, code: phi ?? '' },
+    { label: SHEET_TEXTS.fileCode, code: groupDigits(digests.file ?? '', 64) },
+    { label: VERIFY_TEXTS.fingerprint, code: phi ?? '' },
     {
-      label: said('名册校验码', 'Roll'),
+      label: bilingual('名册校验码', 'Roll'),
       code: groupDigits(digests.roll ?? ''),
-      hint: said('应与名册公示上的相同', 'compare with the posted roll'),
+      hint: bilingual('应与名册公示上的相同', 'compare with the posted roll'),
     },
     {
-      label: said('结果校验码', 'Result code'),
+      label: bilingual('结果校验码', 'Result code'),
       code: groupDigits(digests.result ?? ''),
-      hint: said('应与纸质公告上的相同', 'compare with the paper notice'),
+      hint: bilingual('应与纸质公告上的相同', 'compare with the paper notice'),
     },
   ];
   return codes.filter(({ code }) => code !== '');
 }
 
-function describePeriod(opened: AuditedRecord): Said {
+function describePeriod(opened: AuditedRecord): Bilingual {
   const { stage, remarks } = opened.report;
   if (stage !== 'counted' || !remarks.window) return stageOf(opened);
 
-  const toDay = (time: number): Said => day(new Date(Math.min(time, LAST_DATE)).toISOString());
+  const toDay = (time: number): Bilingual => day(new Date(Math.min(time, LAST_DATE)).toISOString());
   // The end time is exclusive and often falls on midnight, so use the preceding millisecond.
   const first = toDay(remarks.window.from);
   const last = toDay(Math.max(remarks.window.from, remarks.window.until - 1));
-  return said(`${first.zh}至${last.zh}投票`, `Voting from ${first.en} to ${last.en}`);
+  return bilingual(`${first.zh}至${last.zh}投票`, `Voting from ${first.en} to ${last.en}`);
 }
 
 const wasComparisonSkipped = ({ needs, isOtherPoll }: Held): boolean => needs !== undefined || isOtherPoll === true;
 
-function writeHeadline(opened: AuditedRecord, holds: boolean): Said {
+function writeHeadline(opened: AuditedRecord, holds: boolean): Bilingual {
   const all = listAllChecks(opened.report);
   const passed = countPassed(all);
   const failed = all.filter(isWrong).length;
 
   if (!opened.valid)
-    return said(`${failed} 项检查没有通过，数字不能采信`, `${failed} checks failed: do not rely on the figures`);
+    return bilingual(`${failed} 项检查没有通过，数字不能采信`, `${failed} checks failed: do not rely on the figures`);
   if (!holds)
-    return said(
+    return bilingual(
       '档案自身的检查通过，留存的文件没有得到确认',
       'The record is valid, but does not confirm what you saved',
     );
@@ -252,8 +243,8 @@ function writeHeadline(opened: AuditedRecord, holds: boolean): Said {
   const reservation = findReservation(opened.report);
   if (reservation) return reservation;
   if (opened.report.stage !== 'counted')
-    return said(`${passed} 项检查通过，没有结果`, `${passed} checks passed; there is no result`);
-  return said(`${passed} 项检查全部通过，重算结果与档案一致`, `All ${passed} checks passed, and the recount agrees`);
+    return bilingual(`${passed} 项检查通过，没有结果`, `${passed} checks passed; there is no result`);
+  return bilingual(`${passed} 项检查全部通过，重算结果与档案一致`, `All ${passed} checks passed, and the recount agrees`);
 }
 
 /** Builds the printed report. `conclusion` covers both the record and any saved files compared with it. */
@@ -261,13 +252,13 @@ export function describePoll(
   opened: AuditedRecord,
   held: readonly Held[],
   isDamaged: boolean,
-  conclusion: Said,
+  conclusion: Bilingual,
 ): Sheet {
   const { report, valid } = opened;
   const holds = valid && held.every((saved) => saved.holds);
   const parameters = report.archives[0].election?.parameters;
   const failed = nameChecks(sortChecks(opened, isDamaged).failed);
-  const names = said(failed.map(({ zh }) => zh).join('、'), failed.map(({ en }) => en).join(', '));
+  const names = bilingual(failed.map(({ zh }) => zh).join('、'), failed.map(({ en }) => en).join(', '));
 
   return {
     subject: shown(parameters?.name ?? ''),
@@ -280,10 +271,10 @@ export function describePoll(
           : 'failed',
     headline: writeHeadline(opened, holds),
     caveat: holds ? writeCaveat(report) : conclusion,
-    checked: valid ? listPassed(report) : [{ label: W.failures, text: names, tone: 'failed' }],
+    checked: valid ? listPassed(report) : [{ label: VERIFY_TEXTS.failures, text: names, tone: 'failed' }],
     warnings: valid ? warningsOf(report) : [],
     kept: held.map((saved) => ({
-      label: W[saved.what],
+      label: VERIFY_TEXTS[saved.what],
       text: saved.said,
       tone: saved.holds ? 'passed' : wasComparisonSkipped(saved) ? 'open' : 'failed',
     })),
@@ -293,7 +284,7 @@ export function describePoll(
     codes: listCodes(opened),
     file: 'record.zip',
     query: parameters ? `?poll=${encodeURIComponent(parameters.uuid)}` : '',
-    expiry: said(
+    expiry: bilingual(
       '结果确定或表决取消 30 天后不再公开下载，请保存好文件。',
       'Keep the file: its public download ends 30 days after the poll is final or cancelled.',
     ),

@@ -1,13 +1,12 @@
 <script setup lang="ts">
 /** Before voting opens, tells an owner whether this phone is ready, and offers an ID check if it is not. */
 import { computed } from 'vue';
-import { said, type Said } from '../../audit/said.ts';
 import { fetchJson } from '../../base/api.ts';
-import { ask, type Schema } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
 import { describeEndedCheck } from '../../base/identity/check/state.ts';
-import { say } from '../../base/lang.ts';
+import { useQuery, type Schema } from '../../base/query.ts';
 import { hasSms } from '../../base/service.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { state, type Poll } from '../voting.ts';
 import { startCheck } from './start-check.ts';
 
@@ -15,24 +14,24 @@ type Owner = Schema<'RememberedOwners'>['owners'][number];
 
 const { poll } = defineProps<{ poll: Poll }>();
 
-const T = {
-  ready: ({ name, unit }: Owner): Said =>
-    said(
+const TEXTS = {
+  ready: ({ name, unit }: Owner): Bilingual =>
+    bilingual(
       `${name}已经核验。开始以后，用这部手机就能投 ${room(unit).zh} 的票。`,
       `The ID of ${name} has been checked. Once voting opens, this phone can vote for ${room(unit).en}.`,
     ),
-  needed: said(
+  needed: bilingual(
     '用手机投票，要先请工作人员看一次身份证。现在就可以办，但不能找送这张通知单的人。',
     'To vote by phone, show staff your ID card once. You can do that now, but not with the person who delivered this slip.',
   ),
-  optional: said(
+  optional: bilingual(
     '名册上没有您现在的手机号？请工作人员看一次身份证，就不用收验证码。',
     'If the roll does not have your current phone number, show staff your ID card once. You then need no code.',
   ),
-  start: said('去当面核验', 'Get my ID checked'),
+  start: bilingual('去当面核验', 'Get my ID checked'),
 };
 
-const signIns = ask(() => fetchJson(`communities/${poll.community}/owner/resume`, { withCookies: true }));
+const signIns = useQuery(() => fetchJson(`communities/${poll.community}/owner/resume`, { withCookies: true }));
 
 const findBallot = ({ check }: Owner): Schema<'CheckedBallot'> | undefined =>
   check?.ballots?.find((ballot) => ballot.poll === poll.id);
@@ -68,16 +67,16 @@ const mayGetCode = state.session ? state.session.levels.includes('sms') && !stat
     :class="findBallot(owner)?.hindrance ? 'warn' : 'good'"
     role="status"
     >{{
-      say(findBallot(owner)?.advice ?? T.ready(owner))
+      t(findBallot(owner)?.advice ?? TEXTS.ready(owner))
     }}</p
   >
   <div v-if="needsCheck" class="card">
     <template v-for="{ id, name, check } in signIns.value?.ended" :key="id">
-      <p v-if="check">{{ say(describeEndedCheck(name, check)) }}</p>
+      <p v-if="check">{{ t(describeEndedCheck(name, check)) }}</p>
     </template>
-    <p>{{ say(mayGetCode ? T.optional : T.needed) }}</p>
+    <p>{{ t(mayGetCode ? TEXTS.optional : TEXTS.needed) }}</p>
     <button type="button" class="button" :class="{ main: !mayGetCode }" @click="startCheck(poll)">{{
-      say(T.start)
+      t(TEXTS.start)
     }}</button>
   </div>
 </template>

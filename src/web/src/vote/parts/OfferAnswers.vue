@@ -4,14 +4,14 @@ import { ChevronDown, Columns3 } from 'lucide';
 import { computed } from 'vue';
 import { choiceRuleSaid } from '../../base/choice.ts';
 import { ESTIMATE, listPoints } from '../../base/comparison.ts';
-import { langOf, say } from '../../base/lang.ts';
 import AnnexList from '../../base/parts/AnnexList.vue';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import OfferTable from '../../base/parts/OfferTable.vue';
+import { langOf, t } from '../../i18n/index.ts';
 import { answerSaid, type Ask, type ChoiceItem } from '../asks.ts';
 import { findShare } from '../shares.ts';
 import { state } from '../voting.ts';
-import { T } from './item-words.ts';
+import { TEXTS } from './item-words.ts';
 import { chooseByArrow, describeRadio } from './radios.ts';
 
 const { ask, item } = defineProps<{ ask: Ask; item: ChoiceItem; picked: number }>();
@@ -32,7 +32,7 @@ const answers = computed(() =>
   ask.question.answers.map((answer, index) => ({
     words: answerSaid(answer),
     facts: brief.value.flatMap(({ name, values }) => values.slice(index, index + 1).map((value) => ({ name, value }))),
-    meaning: [T.noneMeans, T.abstainMeans][index - item.offers.length],
+    meaning: [TEXTS.noneMeans, TEXTS.abstainMeans][index - item.offers.length],
   })),
 );
 
@@ -45,7 +45,7 @@ function scrollToComparison({ target }: Event): void {
 <template>
   <details v-if="isComparable" class="compare" @toggle="scrollToComparison">
     <summary
-      ><AppIcon :icon="Columns3" /><b class="grow">{{ say(T.compare(item.offers.length)) }}</b><AppIcon
+      ><AppIcon :icon="Columns3" /><b class="grow">{{ t(TEXTS.compare(item.offers.length)) }}</b><AppIcon
         :icon="ChevronDown"
       /></summary
     >
@@ -65,15 +65,15 @@ function scrollToComparison({ target }: Event): void {
     >
       <span class="mark" aria-hidden="true"></span>
       <span class="grow">
-        <span class="words" :lang="langOf(words)">{{ say(words) }}</span>
-        <span v-if="index === picked" class="told">{{ say(T.chosen) }}</span>
+        <span class="words" :lang="langOf(words)">{{ t(words) }}</span>
+        <span v-if="index === picked" class="told">{{ t(TEXTS.chosen) }}</span>
         <span v-for="({ name, value }, line) in facts" :key="line" class="meaning">
-          <span :lang="langOf(name)">{{ say(name) }}</span> <b :lang="langOf(value)">{{ say(value) }}</b>
+          <span :lang="langOf(name)">{{ t(name) }}</span> <b :lang="langOf(value)">{{ t(value) }}</b>
         </span>
-        <span v-if="meaning" class="meaning">{{ say(meaning) }}</span>
+        <span v-if="meaning" class="meaning">{{ t(meaning) }}</span>
       </span>
     </button>
   </div>
-  <p class="small soft">{{ say(choiceRuleSaid(item.majority, state.poll?.follows !== undefined)) }}</p>
-  <p v-if="shares.some((share) => share !== undefined)" class="small soft">{{ say(ESTIMATE) }}</p>
+  <p class="small soft">{{ t(choiceRuleSaid(item.majority, state.poll?.follows !== undefined)) }}</p>
+  <p v-if="shares.some((share) => share !== undefined)" class="small soft">{{ t(ESTIMATE) }}</p>
 </template>

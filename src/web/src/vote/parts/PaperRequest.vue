@@ -4,18 +4,17 @@
  * the flat.
  */
 import { shallowRef } from 'vue';
-import { said } from '../../audit/said.ts';
 import { room } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
 import type { OwnRequest } from '../../base/requests/request.ts';
 import RequestCard from '../../base/requests/RequestCard.vue';
 import { saveTicket, loadSavedRequests } from '../../base/requests/tickets.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { pollOf } from '../slip.ts';
 import { requestPaper, state } from '../voting.ts';
 import { guarding } from './guarding.ts';
 import ProblemPart from './ProblemPart.vue';
 
-const ASK = said('请给我家送纸质选票', 'Bring me a paper ballot');
+const ASK = bilingual('请给我家送纸质选票', 'Bring me a paper ballot');
 
 const poll = pollOf(location.pathname);
 const flat = state.session ? room(state.session.voter).zh : '';
@@ -42,7 +41,7 @@ const send = (): Promise<void> =>
   <ProblemPart v-if="problem" :problem="problem" />
   <RequestCard v-if="request" :request="request" :flat="flat" />
   <template v-if="!request?.due">
-    <button v-if="state.session" type="button" class="button" :disabled="busy" @click="send">{{ say(ASK) }}</button>
-    <a v-else-if="poll" class="button" :href="`/p/${poll}#/request`">{{ say(ASK) }}</a>
+    <button v-if="state.session" type="button" class="button" :disabled="busy" @click="send">{{ t(ASK) }}</button>
+    <a v-else-if="poll" class="button" :href="`/p/${poll}#/request`">{{ t(ASK) }}</a>
   </template>
 </template>

@@ -2,10 +2,9 @@
 /** Lets an undecided owner request an SMS reminder before voting closes. */
 import { Clock } from 'lucide';
 import { ref } from 'vue';
-import { said } from '../../audit/said.ts';
 import { fetchJson, Refused } from '../../base/api.ts';
-import { say } from '../../base/lang.ts';
 import { sendsNotices } from '../../base/service.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { timeSaid } from '../format.ts';
 import { state } from '../voting.ts';
 import GoButton from './GoButton.vue';
@@ -22,17 +21,17 @@ async function request(): Promise<void> {
     problem.value = reason.message;
   }
 }
-const ASK = said('晚点再投，到时提醒我', 'Remind me later');
-const PLANNED = said(
+const ASK = bilingual('晚点再投，到时提醒我', 'Remind me later');
+const PLANNED = bilingual(
   '请收好通知单。不管投没投，都会发短信提醒您：',
   'Keep your slip. You will get an SMS even if you have voted: ',
 );
 </script>
 
 <template>
-  <p v-if="at" class="panel" role="status">{{ say(PLANNED) }}<span class="time">{{ timeSaid(at) }}</span></p>
+  <p v-if="at" class="panel" role="status">{{ t(PLANNED) }}<span class="time">{{ timeSaid(at) }}</span></p>
   <template v-else-if="sendsNotices()">
-    <GoButton :icon="Clock" @click="request">{{ say(ASK) }}</GoButton>
+    <GoButton :icon="Clock" @click="request">{{ t(ASK) }}</GoButton>
     <p v-if="problem" class="panel bad" role="alert">{{ problem }}</p>
   </template>
 </template>

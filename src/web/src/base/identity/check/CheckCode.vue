@@ -2,17 +2,17 @@
 /** Shows a request's QR code until a witness has decided, or it expires. */
 import { Phone } from 'lucide';
 import { computed, onBeforeUnmount, ref, shallowRef, useTemplateRef } from 'vue';
+import { t } from '../../../i18n/index.ts';
 import { fetchJson } from '../../api.ts';
-import { asRefused } from '../../asked.ts';
 import { room } from '../../figures.ts';
-import { say } from '../../lang.ts';
 import AppIcon from '../../parts/AppIcon.vue';
 import QrCode from '../../QrCode.vue';
+import { asRefused } from '../../query.ts';
 import { loadIdentity } from '../identity.ts';
 import { useSession, type SignedInOwner } from '../session.ts';
 import { useStep, type Step } from '../step.ts';
 import { groupSerial, nameWitnesses, toPhoneLink, type CheckOffer } from './offer.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community, secret, isForAction } = defineProps<{
   community: string;
@@ -25,7 +25,7 @@ const emit = defineEmits<{ back: []; ended: []; confirmed: [owner: SignedInOwner
 
 const POLL_INTERVAL_MS = 2000;
 
-const step = shallowRef<Step>({ title: T.title, heading: T.showCode, back: () => emit('back') });
+const step = shallowRef<Step>({ title: TEXTS.title, heading: TEXTS.showCode, back: () => emit('back') });
 useStep(step, useTemplateRef<HTMLElement>('heading'));
 
 const claim = loadIdentity(community);
@@ -51,7 +51,7 @@ async function collect(): Promise<void> {
     session.keepFresh({ ...owner, pass, isFresh: true });
     emit('confirmed', owner);
   } else {
-    warning.value = say(T.notRemembered);
+    warning.value = t(TEXTS.notRemembered);
   }
 }
 
@@ -76,34 +76,34 @@ onBeforeUnmount(() => clearInterval(timer));
 
 <template>
   <div class="task identity id-check">
-    <h1 ref="heading" class="above-claim" tabindex="-1">{{ say(T.showCode) }}</h1>
+    <h1 ref="heading" class="above-claim" tabindex="-1">{{ t(TEXTS.showCode) }}</h1>
     <p class="small claim"
-      ><b>{{ say(room(claim.unit)) }}&emsp;<span lang="zh-CN">{{ claim.name }}</span></b></p
+      ><b>{{ t(room(claim.unit)) }}&emsp;<span lang="zh-CN">{{ claim.name }}</span></b></p
     >
-    <QrCode :text="serial" :label="say(T.code)" />
+    <QrCode :text="serial" :label="t(TEXTS.code)" />
     <p class="centre">
-      <span class="small soft">{{ say(T.serial) }}</span>{{ ' '
+      <span class="small soft">{{ t(TEXTS.serial) }}</span>{{ ' '
       }}<b class="keep check-serial">{{ groupSerial(serial) }}</b><br /><span class="small soft">{{
-        say(T.tenMinutes)
+        t(TEXTS.tenMinutes)
       }}</span>
     </p>
     <p v-if="warning" class="panel warn small" role="alert">{{ warning }}</p>
     <dl class="panel small">
-      <dt>{{ say(T.who) }}</dt>
-      <dd>{{ say(nameWitnesses(offer, barredWitnesses)) }}</dd>
+      <dt>{{ t(TEXTS.who) }}</dt>
+      <dd>{{ t(nameWitnesses(offer, barredWitnesses)) }}</dd>
       <template v-if="offer.contact">
-        <dt>{{ say(T.where) }}</dt>
+        <dt>{{ t(TEXTS.where) }}</dt>
         <dd lang="zh-CN">{{ offer.contact.place }}</dd>
       </template>
       <template v-if="offer.contact?.hours">
-        <dt>{{ say(T.when) }}</dt>
+        <dt>{{ t(TEXTS.when) }}</dt>
         <dd lang="zh-CN">{{ offer.contact.hours }}</dd>
       </template>
-      <dt>{{ say(T.bring) }}</dt>
-      <dd>{{ say(T.idAndPhone) }}</dd>
+      <dt>{{ t(TEXTS.bring) }}</dt>
+      <dd>{{ t(TEXTS.idAndPhone) }}</dd>
     </dl>
     <div v-if="offer.contact" class="foot">
-      <a class="button" :href="toPhoneLink(offer.contact)"><AppIcon :icon="Phone" />{{ say(T.call) }}</a>
+      <a class="button" :href="toPhoneLink(offer.contact)"><AppIcon :icon="Phone" />{{ t(TEXTS.call) }}</a>
     </div>
   </div>
 </template>

@@ -1,11 +1,10 @@
 <script setup lang="ts">
 /** The owner's side of an in-person check: the form, the code for the witness, and the result. */
 import { reactive, ref, shallowRef } from 'vue';
-import type { Said } from '../../../audit/said.ts';
-import { ask, type Schema } from '../../asked.ts';
+import { t, type Bilingual } from '../../../i18n/index.ts';
 import { keepDraft } from '../../draft.ts';
-import { say } from '../../lang.ts';
 import AskedPart from '../../parts/AskedPart.vue';
+import { useQuery, type Schema } from '../../query.ts';
 import '../identity.css';
 import type { SignedInOwner } from '../session.ts';
 import './check.css';
@@ -14,21 +13,21 @@ import CheckForm from './CheckForm.vue';
 import CheckResult from './CheckResult.vue';
 import { loadOffer } from './offer.ts';
 import { findHindrance } from './state.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community } = defineProps<{
   community: string;
   /** Whether the owner wants to do something that needs a check from the past hour. */
   isForAction?: boolean;
   /** The label of the last button. */
-  doneLabel?: Said | undefined;
+  doneLabel?: Bilingual | undefined;
   /** Overrides the Back button on the first screen. */
   back?: (() => void) | undefined;
 }>();
 defineEmits<{ done: [] }>();
 defineSlots<{ default?(): unknown }>();
 
-const offerQuery = ask(() => loadOffer(community));
+const offerQuery = useQuery(() => loadOffer(community));
 const request = reactive({ serial: '', secret: '' });
 keepDraft('owner.check', request);
 const hasRequestEnded = ref(false);
@@ -58,7 +57,7 @@ function showResult(owner: SignedInOwner): void {
   <AskedPart v-slot="{ value: offer }" :asked="offerQuery">
     <CheckResult v-if="verifiedOwner" :owner="verifiedOwner">
       <button type="button" class="button main" @click="$emit('done')">{{
-        say(doneLabel && !findHindrance(verifiedOwner.check) ? doneLabel : T.goOn)
+        t(doneLabel && !findHindrance(verifiedOwner.check) ? doneLabel : TEXTS.goOn)
       }}</button>
     </CheckResult>
     <CheckCode
@@ -80,7 +79,7 @@ function showResult(owner: SignedInOwner): void {
       :is-for-action="isForAction"
       @requested="showCode"
     >
-      <p v-if="hasRequestEnded" class="panel warn small" role="status">{{ say(T.requestEnded) }}</p>
+      <p v-if="hasRequestEnded" class="panel warn small" role="status">{{ t(TEXTS.requestEnded) }}</p>
       <slot v-else />
     </CheckForm>
   </AskedPart>

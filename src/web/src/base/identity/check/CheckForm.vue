@@ -2,20 +2,20 @@
 /** Asks for the owner's flat and name, and requests a check. */
 import { Smartphone } from 'lucide';
 import { computed, ref, useTemplateRef } from 'vue';
+import { t } from '../../../i18n/index.ts';
 import { fetchJson } from '../../api.ts';
-import type { Schema } from '../../asked.ts';
 import { useForm } from '../../form.ts';
-import { say } from '../../lang.ts';
 import AppIcon from '../../parts/AppIcon.vue';
 import FormProblem from '../../parts/FormProblem.vue';
 import PrivacyNote from '../../parts/PrivacyNote.vue';
 import TextField from '../../parts/TextField.vue';
+import type { Schema } from '../../query.ts';
 import FlatField from '../FlatField.vue';
 import { findFlatError, loadIdentity, saveIdentity } from '../identity.ts';
 import { useStep, type Step } from '../step.ts';
 import NewOwnerLink from './NewOwnerLink.vue';
 import type { CheckOffer } from './offer.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { community, offer, back } = defineProps<{
   community: string;
@@ -27,7 +27,7 @@ const emit = defineEmits<{ requested: [request: Schema<'CheckRequest'>] }>();
 defineSlots<{ default(): unknown }>();
 
 const step = computed(
-  (): Step => ({ title: T.title, heading: offer.is_available ? T.whichFlat : T.title, ...(back && { back }) }),
+  (): Step => ({ title: TEXTS.title, heading: offer.is_available ? TEXTS.whichFlat : TEXTS.title, ...(back && { back }) }),
 );
 useStep(step, useTemplateRef<HTMLElement>('heading'));
 
@@ -45,32 +45,32 @@ async function requestCheck(): Promise<void> {
 
 <template>
   <form class="task identity id-check" @submit.prevent="send(requestCheck)">
-    <h1 ref="heading" class="above-claim" tabindex="-1">{{ say(step.heading) }}</h1>
-    <p v-if="!offer.is_available">{{ say(T.tooEarly) }}</p>
+    <h1 ref="heading" class="above-claim" tabindex="-1">{{ t(step.heading) }}</h1>
+    <p v-if="!offer.is_available">{{ t(TEXTS.tooEarly) }}</p>
     <template v-else>
-      <p v-if="isForAction" class="small soft">{{ say(T.whyToAct) }}</p>
-      <p v-else class="small soft">{{ say(offer.opens_ballot ? T.whyToVote : T.whyToSignIn) }}</p>
+      <p v-if="isForAction" class="small soft">{{ t(TEXTS.whyToAct) }}</p>
+      <p v-else class="small soft">{{ t(offer.opens_ballot ? TEXTS.whyToVote : TEXTS.whyToSignIn) }}</p>
       <slot />
       <FlatField v-model="unit" :community="community" :wrong="findFlatError(wrong)" />
       <TextField
         v-model="name"
-        :label="say(T.name)"
-        :hint="say(T.ownName)"
+        :label="t(TEXTS.name)"
+        :hint="t(TEXTS.ownName)"
         :most="60"
         autocomplete="name"
         :wrong="wrong['name']"
       />
       <FormProblem :problem="problem" />
       <p class="note"
-        ><AppIcon :icon="Smartphone" /><span><b>{{ say(T.ownPhone) }}</b><br />{{ say(T.remembersYou) }}</span></p
+        ><AppIcon :icon="Smartphone" /><span><b>{{ t(TEXTS.ownPhone) }}</b><br />{{ t(TEXTS.remembersYou) }}</span></p
       >
       <a v-if="offer.opens_ballot && !isForAction" class="quiet" :href="`/e/${encodeURIComponent(community)}#/paper`">{{
-        say(T.paper)
+        t(TEXTS.paper)
       }}</a>
       <NewOwnerLink v-if="!isForAction" :community="community" />
       <PrivacyNote />
       <div class="foot">
-        <button type="submit" class="button main" :disabled="sending">{{ say(T.next) }}</button>
+        <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.next) }}</button>
       </div>
     </template>
   </form>

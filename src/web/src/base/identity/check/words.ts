@@ -1,58 +1,58 @@
-import { said } from '../../../audit/said.ts';
+import { bilingual } from '../../../i18n/text.ts';
 
-export const T = {
-  title: said('当面核验', 'ID check'),
-  whichFlat: said('您是哪一户？', 'Which flat is yours?'),
-  whyToVote: said(
+export const TEXTS = {
+  title: bilingual('当面核验', 'ID check'),
+  whichFlat: bilingual('您是哪一户？', 'Which flat is yours?'),
+  whyToVote: bilingual(
     '请工作人员当面看一次证件，以后就能自己用手机投票。',
     'Show staff your ID once, and you can then vote on your own phone.',
   ),
-  whyToSignIn: said(
+  whyToSignIn: bilingual(
     '请工作人员当面看一次证件，以后就能用这部手机打开“我家”。',
     'Show staff your ID once, and you can then open My Home on this phone.',
   ),
-  whyToAct: said(
+  whyToAct: bilingual(
     '这件事要请工作人员当面看证件，以前核验过的也要再看。核验后一小时内办好就行。',
     'Staff must see your ID for this, even if they have checked you before. You then have an hour to finish.',
   ),
-  tooEarly: said(
+  tooEarly: bilingual(
     '现在还不能核验。请找小区的负责人：导入业主名册，再邀请一位计票人，就能核验了。',
     'ID checks are not available yet. The chair must first import the owner roll and invite a teller.',
   ),
-  name: said('业主姓名', 'Owner’s name'),
-  ownName: said('写您自己的，和身份证上一样', 'Your own name, as on your ID card'),
-  ownPhone: said('请用您自己的手机', 'Use your own phone'),
-  remembersYou: said('核验后，这部手机会记住您。', 'It will remember you after the check.'),
-  paper: said('我想用纸质选票', 'I would rather vote on paper'),
-  next: said('下一步', 'Next'),
-  requestEnded: said(
+  name: bilingual('业主姓名', 'Owner’s name'),
+  ownName: bilingual('写您自己的，和身份证上一样', 'Your own name, as on your ID card'),
+  ownPhone: bilingual('请用您自己的手机', 'Use your own phone'),
+  remembersYou: bilingual('核验后，这部手机会记住您。', 'It will remember you after the check.'),
+  paper: bilingual('我想用纸质选票', 'I would rather vote on paper'),
+  next: bilingual('下一步', 'Next'),
+  requestEnded: bilingual(
     '刚才的码过期了，或者没有通过核验。见到工作人员时，请再点“下一步”。',
     'That code has expired or was declined. Tap Next again when you are with a member of staff.',
   ),
 
-  showCode: said('请工作人员扫这个码', 'Let staff scan this code'),
-  code: said('给工作人员扫的二维码', 'QR code for staff to scan'),
-  serial: said('编号', 'Number'),
-  tenMinutes: said('10 分钟有效，见面时再打开就行', 'The code is valid for 10 minutes, so open it when you meet staff'),
-  who: said('找谁', 'Who'),
-  where: said('地点', 'Where'),
-  when: said('时间', 'When'),
-  bring: said('带上', 'Bring'),
-  idAndPhone: said('身份证和这部手机', 'Your ID card and this phone'),
-  call: said('去不了？打电话约上门', 'Call to ask for a home visit'),
-  notRemembered: said(
+  showCode: bilingual('请工作人员扫这个码', 'Let staff scan this code'),
+  code: bilingual('给工作人员扫的二维码', 'QR code for staff to scan'),
+  serial: bilingual('编号', 'Number'),
+  tenMinutes: bilingual('10 分钟有效，见面时再打开就行', 'The code is valid for 10 minutes, so open it when you meet staff'),
+  who: bilingual('找谁', 'Who'),
+  where: bilingual('地点', 'Where'),
+  when: bilingual('时间', 'When'),
+  bring: bilingual('带上', 'Bring'),
+  idAndPhone: bilingual('身份证和这部手机', 'Your ID card and this phone'),
+  call: bilingual('去不了？打电话约上门', 'Call to ask for a home visit'),
+  notRemembered: bilingual(
     '工作人员已经确认，但这部手机还没记住您。请检查网络，并在浏览器设置里允许 Cookie。',
     'Staff have confirmed you, but this phone has not saved the check. Check your connection and allow cookies.',
   ),
 
-  done: said('核验好了', 'Your ID has been checked'),
-  canVote: said('您可以用这部手机投票', 'You can vote on this phone'),
-  owner: said('业主', 'Owner'),
-  flat: said('房号', 'Flat'),
-  witness: said('核验人', 'Checked by'),
-  validUntil: said('有效期到', 'Valid until'),
-  useWeChat: said('投票时，请还用微信扫码', 'Use WeChat again to vote'),
-  useBrowser: said('投票时，请还用这个浏览器扫码，不要用微信', 'Scan your slip with this browser, not with WeChat'),
-  scanSlip: said('投票期间，扫一下您家的投票通知单，就能投票。', 'While voting is open, scan your voting slip.'),
-  goOn: said('继续', 'Continue'),
+  done: bilingual('核验好了', 'Your ID has been checked'),
+  canVote: bilingual('您可以用这部手机投票', 'You can vote on this phone'),
+  owner: bilingual('业主', 'Owner'),
+  flat: bilingual('房号', 'Flat'),
+  witness: bilingual('核验人', 'Checked by'),
+  validUntil: bilingual('有效期到', 'Valid until'),
+  useWeChat: bilingual('投票时，请还用微信扫码', 'Use WeChat again to vote'),
+  useBrowser: bilingual('投票时，请还用这个浏览器扫码，不要用微信', 'Scan your slip with this browser, not with WeChat'),
+  scanSlip: bilingual('投票期间，扫一下您家的投票通知单，就能投票。', 'While voting is open, scan your voting slip.'),
+  goOn: bilingual('继续', 'Continue'),
 };

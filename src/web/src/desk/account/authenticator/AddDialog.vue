@@ -1,25 +1,25 @@
 <script setup lang="ts">
 /** Sets up an authenticator app, and then shows its recovery codes once. */
 import { ref } from 'vue';
-import { ask } from '../../../base/asked.ts';
 import { useForm } from '../../../base/form.ts';
-import { say } from '../../../base/lang.ts';
 import TextField from '../../../base/parts/TextField.vue';
 import QrCode from '../../../base/QrCode.vue';
+import { useQuery } from '../../../base/query.ts';
+import { t } from '../../../i18n/index.ts';
 import { api, read } from '../../client.ts';
 import CopyButton from '../../parts/CopyButton.vue';
 import DialogFrame from '../../parts/DialogFrame.vue';
-import { W } from '../../words.ts';
+import { DESK_TEXTS } from '../../words.ts';
 import type { SecondFactor } from '../codes.ts';
 import CredentialFields from '../CredentialFields.vue';
 import './authenticator.css';
 import { generateKey, toKeyUri } from './key.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const { factor } = defineProps<{ factor: SecondFactor }>();
 defineEmits<{ close: [] }>();
 
-const account = ask(() => read(api.GET('/api/v1/me')));
+const account = useQuery(() => read(api.GET('/api/v1/me')));
 const appKey = generateKey();
 const groupedKey = appKey.replace(/.{4}(?=.)/g, '$& ');
 const appCode = ref('');
@@ -42,24 +42,24 @@ const add = (): Promise<void> =>
 </script>
 
 <template>
-  <DialogFrame :heading="say(T.add)" :stays="recoveryCodes !== ''" @close="$emit('close')">
+  <DialogFrame :heading="t(TEXTS.add)" :stays="recoveryCodes !== ''" @close="$emit('close')">
     <template v-if="recoveryCodes">
       <div class="field">
-        <p class="panel warn" role="status">{{ say(T.keepCodes) }}</p>
-        <textarea :value="recoveryCodes" rows="8" readonly :aria-label="say(T.recoveryCodes)" />
+        <p class="panel warn" role="status">{{ t(TEXTS.keepCodes) }}</p>
+        <textarea :value="recoveryCodes" rows="8" readonly :aria-label="t(TEXTS.recoveryCodes)" />
       </div>
       <div class="actions">
-        <button type="button" class="button main" @click="$emit('close')">{{ say(T.kept) }}</button>
-        <CopyButton class="button" :text="recoveryCodes">{{ say(T.copy) }}</CopyButton>
+        <button type="button" class="button main" @click="$emit('close')">{{ t(TEXTS.kept) }}</button>
+        <CopyButton class="button" :text="recoveryCodes">{{ t(TEXTS.copy) }}</CopyButton>
       </div>
     </template>
     <form v-else class="authenticator-setup" @submit.prevent="add">
-      <p>{{ say(T.scan) }}</p>
-      <QrCode v-if="account.value" :text="toKeyUri(appKey, account.value.login)" :label="say(T.qrCode)" />
-      <p>{{ say(T.typeKey) }}<br /><code>{{ groupedKey }}</code></p>
+      <p>{{ t(TEXTS.scan) }}</p>
+      <QrCode v-if="account.value" :text="toKeyUri(appKey, account.value.login)" :label="t(TEXTS.qrCode)" />
+      <p>{{ t(TEXTS.typeKey) }}<br /><code>{{ groupedKey }}</code></p>
       <TextField
         v-model="appCode"
-        :label="say(T.appCode)"
+        :label="t(TEXTS.appCode)"
         :most="40"
         inputmode="numeric"
         autocomplete="one-time-code"
@@ -72,8 +72,8 @@ const add = (): Promise<void> =>
         :code-error="wrong['code']"
       />
       <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">{{ say(T.confirm) }}</button>
-        <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
+        <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.confirm) }}</button>
+        <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
       </div>
     </form>
   </DialogFrame>

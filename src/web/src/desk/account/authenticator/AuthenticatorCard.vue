@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** Shows whether the account has an authenticator app, and lets the user add or remove one. */
 import { ref } from 'vue';
-import type { Schema } from '../../../base/asked.ts';
-import { say } from '../../../base/lang.ts';
+import type { Schema } from '../../../base/query.ts';
+import { t } from '../../../i18n/index.ts';
 import { findSecondFactor } from '../codes.ts';
 import AddDialog from './AddDialog.vue';
 import RemoveDialog from './RemoveDialog.vue';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 defineProps<{ security: Schema<'AccountSecurity'> }>();
 const emit = defineEmits<{ changed: [] }>();
@@ -21,14 +21,14 @@ function close(): void {
 
 <template>
   <section class="card">
-    <h2>{{ say(T.heading) }}</h2>
+    <h2>{{ t(TEXTS.heading) }}</h2>
     <template v-if="security.recovery_codes_left === undefined">
-      <p>{{ say(T.why) }}</p>
-      <button type="button" class="button" @click="dialog = 'add'">{{ say(T.add) }}</button>
+      <p>{{ t(TEXTS.why) }}</p>
+      <button type="button" class="button" @click="dialog = 'add'">{{ t(TEXTS.add) }}</button>
     </template>
     <template v-else>
-      <p>{{ say(T.isOn(security.recovery_codes_left)) }}</p>
-      <button type="button" class="button" @click="dialog = 'remove'">{{ say(T.remove) }}</button>
+      <p>{{ t(TEXTS.isOn(security.recovery_codes_left)) }}</p>
+      <button type="button" class="button" @click="dialog = 'remove'">{{ t(TEXTS.remove) }}</button>
     </template>
   </section>
   <AddDialog v-if="dialog === 'add'" :factor="findSecondFactor(security)" @close="close" />

@@ -2,12 +2,12 @@
 /** Removes the account's authenticator app. */
 import { ref } from 'vue';
 import { useForm } from '../../../base/form.ts';
-import { say } from '../../../base/lang.ts';
+import { t } from '../../../i18n/index.ts';
 import { api, read } from '../../client.ts';
 import DialogFrame from '../../parts/DialogFrame.vue';
-import { W } from '../../words.ts';
+import { DESK_TEXTS } from '../../words.ts';
 import CredentialFields from '../CredentialFields.vue';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
 const emit = defineEmits<{ close: [] }>();
 
@@ -24,9 +24,9 @@ const remove = (): Promise<void> =>
 </script>
 
 <template>
-  <DialogFrame :heading="say(T.remove)" @close="$emit('close')">
+  <DialogFrame :heading="t(TEXTS.remove)" @close="$emit('close')">
     <form @submit.prevent="remove">
-      <p>{{ say(T.removeEffect) }}</p>
+      <p>{{ t(TEXTS.removeEffect) }}</p>
       <CredentialFields
         v-model:password="password"
         v-model:code="code"
@@ -35,8 +35,8 @@ const remove = (): Promise<void> =>
         :code-error="wrong['code']"
       />
       <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">{{ say(T.confirm) }}</button>
-        <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
+        <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.confirm) }}</button>
+        <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
       </div>
     </form>
   </DialogFrame>

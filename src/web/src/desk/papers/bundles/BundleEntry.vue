@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** The counting screen: the progress, the current bundle, and the current ballot in large type. */
 import { computed, ref, useId, useTemplateRef, watch } from 'vue';
-import type { Schema } from '../../../base/asked.ts';
-import { say } from '../../../base/lang.ts';
 import FoldPart from '../../../base/parts/FoldPart.vue';
 import ShareMeter from '../../../base/parts/ShareMeter.vue';
+import type { Schema } from '../../../base/query.ts';
+import { t } from '../../../i18n/index.ts';
 import { tell } from '../../told.ts';
 import { playVerdict } from '../sound.ts';
 import { BUNDLE_SIZE, hasUsedCode, listEntered } from './bundle.ts';
@@ -15,7 +15,7 @@ import { useEntry } from './entry.ts';
 import { readPaper, splitLine, writeExample } from './line.ts';
 import MissingAreas from './MissingAreas.vue';
 import SubmitPart from './SubmitPart.vue';
-import { BUNDLES as T, SUBMIT } from './words.ts';
+import { BUNDLES, SUBMIT } from './words.ts';
 
 const { poll, areas, draft } = defineProps<{
   poll: Schema<'Poll'>;
@@ -40,8 +40,8 @@ const readings = computed(() => readPaper(items, knownAreas, splitLine(items, te
 const showsCode = computed(() => step.value.kind === 'write' || hasUsedCode(bundle.value));
 
 const heading = computed(() => {
-  if (step.value.kind === 'paper') return T.paper(position.value + 1, step.value.index + 1);
-  return step.value.kind === 'submit' ? SUBMIT.heading : T.complete(position.value + 1);
+  if (step.value.kind === 'paper') return BUNDLES.paper(position.value + 1, step.value.index + 1);
+  return step.value.kind === 'submit' ? SUBMIT.heading : BUNDLES.complete(position.value + 1);
 });
 
 function selectLine(): void {
@@ -71,7 +71,7 @@ function clearBundle(): void {
   const before = bundle.value;
   entry.clearBundle();
 
-  tell(T.cleared, () => {
+  tell(BUNDLES.cleared, () => {
     draft.save(index, before);
     entry.openBundle(index);
     return Promise.resolve();
@@ -82,16 +82,16 @@ function clearBundle(): void {
 <template>
   <section class="card count-head">
     <div class="grow">
-      <h2 aria-live="polite">{{ say(heading) }}</h2>
-      <p role="status" :class="{ 'is-good': confirmation }">{{ say(confirmation ?? T.kept) }}</p>
+      <h2 aria-live="polite">{{ t(heading) }}</h2>
+      <p role="status" :class="{ 'is-good': confirmation }">{{ t(confirmation ?? BUNDLES.kept) }}</p>
     </div>
     <div class="count-progress">
-      <b>{{ say(T.progress(enteredCount, areas.length)) }}</b>
+      <b>{{ t(BUNDLES.progress(enteredCount, areas.length)) }}</b>
       <ShareMeter :part="enteredCount" :whole="areas.length" />
     </div>
   </section>
   <p v-if="enteredCount === 0 && areas.length > 0 && !papers.recount" class="panel">
-    {{ say(T.prepare(areas.length, BUNDLE_SIZE)) }}
+    {{ t(BUNDLES.prepare(areas.length, BUNDLE_SIZE)) }}
   </p>
   <div
     class="count-columns"
@@ -112,14 +112,14 @@ function clearBundle(): void {
     <template v-else>
       <form class="card count-entry" @submit.prevent="accept">
         <p v-if="comparison && comparison.kind !== 'same'" class="panel warn" role="alert">
-          <b v-if="comparison.kind === 'one'">{{ say(T.oneDiffers(comparison.index + 1)) }}</b>
-          <b v-else>{{ say(comparison.kind === 'several' ? T.severalDiffer : T.miscopied) }}</b>
+          <b v-if="comparison.kind === 'one'">{{ t(BUNDLES.oneDiffers(comparison.index + 1)) }}</b>
+          <b v-else>{{ t(comparison.kind === 'several' ? BUNDLES.severalDiffer : BUNDLES.miscopied) }}</b>
           <template v-if="comparison.kind !== 'miscopied'">{{
-            say(step.kind === 'paper' ? T.checkPaper : T.askColleague)
+            t(step.kind === 'paper' ? BUNDLES.checkPaper : BUNDLES.askColleague)
           }}</template>
         </p>
         <div class="field" :class="{ wrong: error }">
-          <label :for="id">{{ say(step.kind === 'paper' ? T.line : T[step.kind]) }}</label>
+          <label :for="id">{{ t(step.kind === 'paper' ? BUNDLES.line : BUNDLES[step.kind]) }}</label>
           <div class="count-line">
             <input
               :id="id"
@@ -134,25 +134,25 @@ function clearBundle(): void {
               @keydown.up.prevent="entry.movePaper(-1)"
               @keydown.down.prevent="entry.movePaper(1)"
             />
-            <button type="submit" class="button main">{{ say(T.accept) }}</button>
+            <button type="submit" class="button main">{{ t(BUNDLES.accept) }}</button>
           </div>
-          <p v-if="error" class="complaint" role="alert">✗ {{ say(error) }}</p>
+          <p v-if="error" class="complaint" role="alert">✗ {{ t(error) }}</p>
           <p v-if="step.kind === 'paper'" class="count-example">
-            {{ say(T.example) }} <code>{{ writeExample(items) }}</code> {{ say(T.lineHint) }}
+            {{ t(BUNDLES.example) }} <code>{{ writeExample(items) }}</code> {{ t(BUNDLES.lineHint) }}
           </p>
-          <p v-else-if="step.kind === 'compare' && !comparison">{{ say(T.compareHint) }}</p>
+          <p v-else-if="step.kind === 'compare' && !comparison">{{ t(BUNDLES.compareHint) }}</p>
         </div>
         <dl v-if="step.kind === 'paper'" class="count-echo">
           <div v-for="({ title, hint, words }, part) in readings" :key="part">
-            <dt>{{ say(title) }}</dt>
+            <dt>{{ t(title) }}</dt>
             <dd>
-              <b v-for="(word, index) in words" :key="index">{{ say(word) }}</b>
-              <span v-if="words.length === 0" class="soft">{{ say(hint) }}</span>
+              <b v-for="(word, index) in words" :key="index">{{ t(word) }}</b>
+              <span v-if="words.length === 0" class="soft">{{ t(hint) }}</span>
             </dd>
           </div>
         </dl>
-        <p v-else-if="showsCode">{{ say(T.ownCode) }}<b class="check-code">{{ bundle.code }}</b></p>
-        <p class="hint">{{ say(T.keys) }}</p>
+        <p v-else-if="showsCode">{{ t(BUNDLES.ownCode) }}<b class="check-code">{{ bundle.code }}</b></p>
+        <p class="hint">{{ t(BUNDLES.keys) }}</p>
       </form>
       <BundlePapers
         :items="items"
@@ -164,11 +164,11 @@ function clearBundle(): void {
   </div>
   <FoldPart
     v-if="step.kind !== 'submit'"
-    :title="say(T.trouble)"
+    :title="t(BUNDLES.trouble)"
     @toggle="isHelpOpen = ($event.target as HTMLDetailsElement).open"
   >
-    <p>{{ say(T.emptyEnvelope) }}</p>
+    <p>{{ t(BUNDLES.emptyEnvelope) }}</p>
     <MissingAreas v-if="isHelpOpen" :areas="areas" :bundles="draft.bundles" />
-    <button type="button" class="button danger" @click="clearBundle">{{ say(T.clear) }}</button>
+    <button type="button" class="button danger" @click="clearBundle">{{ t(BUNDLES.clear) }}</button>
   </FoldPart>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Lists the bundles with their states, followed by the last step. */
 import { useTemplateRef, watch } from 'vue';
-import { say } from '../../../base/lang.ts';
+import { t } from '../../../i18n/index.ts';
 import { stateOf, type Bundle } from './bundle.ts';
 import { revealRow } from './reveal-row.ts';
 import { BUNDLE_STATES, BUNDLES, SUBMIT } from './words.ts';
@@ -14,13 +14,13 @@ watch([list, () => position], () => revealRow(list.value, position), { flush: 'p
 </script>
 
 <template>
-  <nav class="card count-list" :aria-label="say(BUNDLES.all)">
-    <h3>{{ say(BUNDLES.all) }}</h3>
+  <nav class="card count-list" :aria-label="t(BUNDLES.all)">
+    <h3>{{ t(BUNDLES.all) }}</h3>
     <ol ref="list">
       <li v-for="(bundle, index) in bundles" :key="index">
         <button type="button" :aria-current="index === position || undefined" @click="$emit('open', index)">
-          <span class="grow">{{ say(BUNDLES.name(index + 1)) }}</span>
-          <small :class="`bundle-${stateOf(bundle)}`">{{ say(BUNDLE_STATES[stateOf(bundle)]) }}</small>
+          <span class="grow">{{ t(BUNDLES.name(index + 1)) }}</span>
+          <small :class="`bundle-${stateOf(bundle)}`">{{ t(BUNDLE_STATES[stateOf(bundle)]) }}</small>
         </button>
       </li>
       <li>
@@ -29,7 +29,7 @@ watch([list, () => position], () => revealRow(list.value, position), { flush: 'p
           :aria-current="position === bundles.length || undefined"
           @click="$emit('open', bundles.length)"
           >{{
-            say(SUBMIT.heading)
+            t(SUBMIT.heading)
           }}</button
         >
       </li>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Lists the lines of one bundle. Once the bundle has been compared or handed on, each line shows its short code. */
 import { useTemplateRef, watch } from 'vue';
-import { say } from '../../../base/lang.ts';
+import { t } from '../../../i18n/index.ts';
 import type { Item } from '../tally.ts';
 import { hasUsedCode, type Bundle } from './bundle.ts';
 import { computePaperCode } from './check-code.ts';
@@ -17,7 +17,7 @@ watch([list, () => current], () => revealRow(list.value, current), { flush: 'pos
 
 <template>
   <section class="card count-list">
-    <h3>{{ say(BUNDLES.papers) }}</h3>
+    <h3>{{ t(BUNDLES.papers) }}</h3>
     <ol ref="list">
       <li v-for="(paper, index) in bundle.papers" :key="index">
         <button type="button" :aria-current="index === current || undefined" @click="$emit('open', index)">

@@ -2,7 +2,7 @@
 /** Lists the areas that have not been entered, once there are few enough to be useful. */
 import { computed } from 'vue';
 import { area } from '../../../base/figures.ts';
-import { say } from '../../../base/lang.ts';
+import { t } from '../../../i18n/index.ts';
 import { balanceAreas, BUNDLE_SIZE, type Bundle } from './bundle.ts';
 import { BUNDLES } from './words.ts';
 
@@ -12,6 +12,6 @@ const missing = computed(() => balanceAreas(areas, bundles).missing);
 
 <template>
   <p v-if="missing.length > 0 && missing.length <= BUNDLE_SIZE">
-    {{ say(BUNDLES.missingAreas) }}<b>{{ missing.map((value) => say(area(value))).join(', ') }}</b>
+    {{ t(BUNDLES.missingAreas) }}<b>{{ missing.map((value) => t(area(value))).join(', ') }}</b>
   </p>
 </template>

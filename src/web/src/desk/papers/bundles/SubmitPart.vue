@@ -1,15 +1,15 @@
 <script setup lang="ts">
 /** The last step of a teller's count, and the only one that sends anything: the grand totals. */
 import { computed, useTemplateRef, watch } from 'vue';
-import type { Schema } from '../../../base/asked.ts';
 import { useForm } from '../../../base/form.ts';
-import { say } from '../../../base/lang.ts';
+import type { Schema } from '../../../base/query.ts';
+import { t } from '../../../i18n/index.ts';
 import { api } from '../../client.ts';
 import { listDifferingLines } from '../lines.ts';
 import { addPapers, listQuestions, readArea } from '../tally.ts';
 import { balanceAreas, listEntered, stateOf, type Bundle } from './bundle.ts';
 import MissingAreas from './MissingAreas.vue';
-import { BUNDLES, SUBMIT as T } from './words.ts';
+import { BUNDLES, SUBMIT } from './words.ts';
 
 const { poll, papers, areas, bundles } = defineProps<{
   poll: Schema<'Poll'>;
@@ -69,27 +69,27 @@ async function submit(): Promise<void> {
 <template>
   <section ref="card" class="card count-submit" tabindex="-1">
     <div v-if="papers.differences.length > 0 && !papers.own_step && !hasJustAgreed" class="panel warn" role="status">
-      <p>{{ say(T.differ) }}</p>
+      <p>{{ t(SUBMIT.differ) }}</p>
       <ul>
         <li v-for="{ title, name, pointer } in listDifferingLines(poll.items, papers.differences)" :key="pointer">
-          <span lang="zh-CN">{{ title }}</span> · {{ say(name) }}
+          <span lang="zh-CN">{{ title }}</span> · {{ t(name) }}
         </li>
       </ul>
     </div>
-    <p v-if="papers.own_step" class="panel good" role="status">✓ {{ say(T.submitted) }}</p>
+    <p v-if="papers.own_step" class="panel good" role="status">✓ {{ t(SUBMIT.submitted) }}</p>
     <template v-else-if="unsettled.length > 0">
-      <p>{{ say(unsettled.every((index) => states[index] === 'needs_code') ? T.needsCode : T.unfinished) }}</p>
+      <p>{{ t(unsettled.every((index) => states[index] === 'needs_code') ? SUBMIT.needsCode : SUBMIT.unfinished) }}</p>
       <p class="actions">
         <button v-for="index in unsettled" :key="index" type="button" class="button" @click="$emit('open', index)">{{
-          say(BUNDLES.name(index + 1))
+          t(BUNDLES.name(index + 1))
         }}</button>
       </p>
-      <p v-if="states.includes('differs')">{{ say(BUNDLES.askColleague) }}</p>
+      <p v-if="states.includes('differs')">{{ t(BUNDLES.askColleague) }}</p>
     </template>
     <template v-else>
-      <p v-if="!isCompared">{{ say(isShared ? T.askFirst : T.wait) }}</p>
+      <p v-if="!isCompared">{{ t(isShared ? SUBMIT.askFirst : SUBMIT.wait) }}</p>
       <template v-if="suspects.length > 0">
-        <p class="panel warn">{{ say(T.surplus) }}</p>
+        <p class="panel warn">{{ t(SUBMIT.surplus) }}</p>
         <p class="actions">
           <button
             v-for="({ bundle, paper }, index) in suspects"
@@ -98,24 +98,24 @@ async function submit(): Promise<void> {
             class="button"
             @click="$emit('open', bundle, paper)"
             >{{
-              say(BUNDLES.paper(bundle + 1, paper + 1))
+              t(BUNDLES.paper(bundle + 1, paper + 1))
             }}</button
           >
         </p>
         <MissingAreas :areas="areas" :bundles="bundles" />
       </template>
       <template v-else-if="isCompared">
-        <p>{{ say(T.ready) }}</p>
+        <p>{{ t(SUBMIT.ready) }}</p>
         <button ref="button" type="button" class="button main" :disabled="sending" @click="submit">{{
-          say(T.submit)
+          t(SUBMIT.submit)
         }}</button>
       </template>
       <p v-else class="actions">
         <button type="button" class="button" @click="$emit('open', states.indexOf('written'))">{{
-          say(T.compareNow)
+          t(SUBMIT.compareNow)
         }}</button>
         <button type="button" :class="isShared ? 'button' : 'quiet'" :disabled="sending" @click="submit">{{
-          say(T.submitFirst)
+          t(SUBMIT.submitFirst)
         }}</button>
       </p>
       <div v-if="problem" class="panel bad" role="alert" tabindex="-1">

@@ -1,6 +1,6 @@
 /** Leads a teller through the bundles. Every step is answered in the same field, so the hands stay on the keyboard. */
 import { computed, ref, shallowRef, type Ref } from 'vue';
-import type { Said } from '../../../audit/said.ts';
+import type { Bilingual } from '../../../i18n/text.ts';
 import type { Item } from '../tally.ts';
 import { needsWork, withPapers, type Bundle } from './bundle.ts';
 import { compareCodes, readCheckCode, type Comparison } from './check-code.ts';
@@ -19,9 +19,9 @@ export interface Entry {
   readonly step: Readonly<Ref<Step>>;
   readonly comparison: Readonly<Ref<Comparison | undefined>>;
   readonly text: Ref<string>;
-  readonly error: Ref<Said | undefined>;
+  readonly error: Ref<Bilingual | undefined>;
   /** Confirms that the previous bundle agreed. */
-  readonly confirmation: Readonly<Ref<Said | undefined>>;
+  readonly confirmation: Readonly<Ref<Bilingual | undefined>>;
   readonly openBundle: (index: number) => void;
   readonly openPaper: (index: number) => void;
   readonly movePaper: (offset: number) => void;
@@ -34,8 +34,8 @@ export function useEntry(items: readonly Item[], areas: ReadonlySet<number>, dra
   const position = ref(0);
   const step = shallowRef<Step>({ kind: 'submit' });
   const text = ref('');
-  const error = shallowRef<Said>();
-  const confirmation = shallowRef<Said>();
+  const error = shallowRef<Bilingual>();
+  const confirmation = shallowRef<Bilingual>();
 
   const bundle = computed<Bundle>(() => draft.bundles[position.value] ?? { papers: [] });
   const comparison = computed(() => {

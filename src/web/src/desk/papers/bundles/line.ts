@@ -1,19 +1,19 @@
 /** Reads the line that a teller types for one ballot, and spells out what it means. */
-import { said, type Said } from '../../../audit/said.ts';
 import { area } from '../../../base/figures.ts';
+import { bilingual, type Bilingual } from '../../../i18n/text.ts';
 import { listQuestions, normalizeInput, readArea, readMarks, type Item, type Paper } from '../tally.ts';
-import { ANSWERS, T } from '../words.ts';
+import { ANSWERS, TEXTS } from '../words.ts';
 import { LINE } from './words.ts';
 
 /** What one part of a line means. A part that has not been typed yet has no `words`. */
 export interface Reading {
-  readonly title: Said;
-  readonly hint: Said;
-  readonly words: readonly Said[];
-  readonly error?: Said;
+  readonly title: Bilingual;
+  readonly hint: Bilingual;
+  readonly words: readonly Bilingual[];
+  readonly error?: Bilingual;
 }
 
-const verbatim = (text: string): Said => said(text, text);
+const verbatim = (text: string): Bilingual => bilingual(text, text);
 
 /** A plus sign separates the parts as a space does, so that the numeric keypad is enough. */
 export function splitLine(items: readonly Item[], line: string): Paper {
@@ -22,9 +22,9 @@ export function splitLine(items: readonly Item[], line: string): Paper {
   return items.length === 1 && marks.length > 1 ? [typedArea, marks.join('.')] : parts;
 }
 
-function describeKeys(item: Item): Said {
+function describeKeys(item: Item): Bilingual {
   const names = listQuestions(item)[0]?.names ?? [];
-  if (item.type === 'choice') return said(names.join('\u3000'), names.join(', '));
+  if (item.type === 'choice') return bilingual(names.join('\u3000'), names.join(', '));
   if (item.type === 'matter') return LINE.threeAnswers;
   return item.vote === 'each' ? LINE.eachCandidate : LINE.candidates(item.seats);
 }
@@ -45,15 +45,15 @@ function readItemPart(item: Item, text: string | undefined): Reading {
   const marks = readMarks(item, text);
   if (marks === 'unreadable') return { ...part, error: LINE.badMarks };
   if (marks === 'too_many') return { ...part, error: item.type === 'choice' ? LINE.onlyOne : LINE.tooMany };
-  if (marks === 'blank' || marks === 'invalid') return { ...part, words: [T[marks]] };
+  if (marks === 'blank' || marks === 'invalid') return { ...part, words: [TEXTS[marks]] };
 
   const names = listQuestions(item)[0]?.names;
   const words = marks.flat().map((answer, question) => {
     if (names) return verbatim(names[answer] ?? '');
 
-    const { zh, en } = ANSWERS[answer] ?? T.invalid;
+    const { zh, en } = ANSWERS[answer] ?? TEXTS.invalid;
     const candidate = item.type === 'committee' ? `${item.candidates[question]?.name} ` : '';
-    return said(candidate + zh, candidate + en);
+    return bilingual(candidate + zh, candidate + en);
   });
   return { ...part, words };
 }
@@ -64,7 +64,7 @@ export function readPaper(items: readonly Item[], areas: ReadonlySet<number>, pa
 }
 
 /** Explains why a ballot cannot be saved, if there is a reason. */
-export function findLineError(items: readonly Item[], areas: ReadonlySet<number>, paper: Paper): Said | undefined {
+export function findLineError(items: readonly Item[], areas: ReadonlySet<number>, paper: Paper): Bilingual | undefined {
   if (paper.length > items.length + 1) return LINE.tooLong;
 
   const unread = readPaper(items, areas, paper).find(({ words }) => words.length === 0);

@@ -1,165 +1,165 @@
-import { said, type Said } from '../../../audit/said.ts';
+import { bilingual, type Bilingual } from '../../../i18n/text.ts';
 import type { BundleState } from './bundle.ts';
 
 export const LINE = {
-  area: said('面积', 'Area'),
-  areaHint: said('照票上写，例如 89.56', 'As printed on the ballot, such as 89.56'),
-  unknownArea: said('收回的有效票里没有这个面积，请照票上再输一遍', 'No valid ballot has this area. Check the ballot'),
-  threeAnswers: said('1 同意　2 反对　3 弃权', '1 for, 2 against, 3 abstain'),
-  eachCandidate: said(
+  area: bilingual('面积', 'Area'),
+  areaHint: bilingual('照票上写，例如 89.56', 'As printed on the ballot, such as 89.56'),
+  unknownArea: bilingual('收回的有效票里没有这个面积，请照票上再输一遍', 'No valid ballot has this area. Check the ballot'),
+  threeAnswers: bilingual('1 同意　2 反对　3 弃权', '1 for, 2 against, 3 abstain'),
+  eachCandidate: bilingual(
     '按顺序每位候选人一个数字，连着写：1 同意　2 反对　3 弃权',
     'One digit for each candidate, without spaces: 1 for, 2 against, 3 abstain',
   ),
-  candidates: (seats: number): Said =>
-    said(`打了勾的序号，用小数点隔开，最多 ${seats} 人`, `Up to ${seats} ticked numbers, separated by dots`),
-  badMarks: said('看不懂，请照下面的说明写', 'Please use the format shown below'),
-  tooMany: said(
+  candidates: (seats: number): Bilingual =>
+    bilingual(`打了勾的序号，用小数点隔开，最多 ${seats} 人`, `Up to ${seats} ticked numbers, separated by dots`),
+  badMarks: bilingual('看不懂，请照下面的说明写', 'Please use the format shown below'),
+  tooMany: bilingual(
     '选的人太多。票上真是这样，这一项就无效：请写 -',
     'Too many candidates. If the ballot really has this many, type - to mark it invalid',
   ),
-  onlyOne: said(
+  onlyOne: bilingual(
     '只能选一个。票上真是选了几个，这一项就无效：请写 -',
     'Only one option is allowed. If the ballot has several, type - to mark it invalid',
   ),
-  missing: said(
+  missing: bilingual(
     '还没有写。一张票写在一行里，各项用空格隔开',
     'This is missing. Type the whole ballot on one line, with spaces between items',
   ),
-  tooLong: said(
+  tooLong: bilingual(
     '比票上的事项多了。候选人之间用小数点，事项之间才用空格',
     'There are more parts than items. Use dots between candidates, and spaces only between items',
   ),
-  about: (title: Said, message: Said): Said => said(`${title.zh}：${message.zh}`, `${title.en}: ${message.en}`),
+  about: (title: Bilingual, message: Bilingual): Bilingual => bilingual(`${title.zh}：${message.zh}`, `${title.en}: ${message.en}`),
 };
 
-export const BUNDLE_STATES: Readonly<Record<BundleState, Said>> = {
-  unfinished: said('没录完', 'unfinished'),
-  needs_code: said('差核对码', 'needs code'),
-  written: said('已录', 'entered'),
-  differs: said('不一致', 'differs'),
-  agreed: said('一致', 'agreed'),
+export const BUNDLE_STATES: Readonly<Record<BundleState, Bilingual>> = {
+  unfinished: bilingual('没录完', 'unfinished'),
+  needs_code: bilingual('差核对码', 'needs code'),
+  written: bilingual('已录', 'entered'),
+  differs: bilingual('不一致', 'differs'),
+  agreed: bilingual('一致', 'agreed'),
 };
 
 export const BUNDLES = {
-  all: said('各捆', 'Bundles'),
-  name: (bundle: number): Said => said(`第 ${bundle} 捆`, `Bundle ${bundle}`),
-  paper: (bundle: number, paper: number): Said =>
-    said(`第 ${bundle} 捆 第 ${paper} 张`, `Bundle ${bundle}, ballot ${paper}`),
-  complete: (bundle: number): Said => said(`第 ${bundle} 捆录完了`, `Bundle ${bundle} is complete`),
-  progress: (entered: number, total: number): Said =>
-    said(`共 ${total} 张，已录 ${entered} 张`, `${entered} of ${total} entered`),
-  kept: said(
+  all: bilingual('各捆', 'Bundles'),
+  name: (bundle: number): Bilingual => bilingual(`第 ${bundle} 捆`, `Bundle ${bundle}`),
+  paper: (bundle: number, paper: number): Bilingual =>
+    bilingual(`第 ${bundle} 捆 第 ${paper} 张`, `Bundle ${bundle}, ballot ${paper}`),
+  complete: (bundle: number): Bilingual => bilingual(`第 ${bundle} 捆录完了`, `Bundle ${bundle} is complete`),
+  progress: (entered: number, total: number): Bilingual =>
+    bilingual(`共 ${total} 张，已录 ${entered} 张`, `${entered} of ${total} entered`),
+  kept: bilingual(
     '录过的只存在这台电脑的这个浏览器里。关掉页面、退出登录，回来都能接着录。',
     'Your entries stay in this browser. You can close the page or sign out, and continue here later.',
   ),
-  prepare: (total: number, size: number): Said =>
-    said(
+  prepare: (total: number, size: number): Bilingual =>
+    bilingual(
       `还没有分捆的：只拆有效的 ${total} 个信封（连同投票期间扫过的那一袋），把票打乱，每 ${size} 张一捆，余下的算最后一捆。每捆加一张封面写上第几捆，每张票角上从 1 起写号。两人各把每一捆录一遍。`,
       `If the ballots are not bundled yet, open only the ${total} valid envelopes, including any scanned during voting, and shuffle the ballots. Make bundles of ${size}, with the rest in the last one. Give each bundle a numbered cover, and number its ballots from 1. Both of you enter every bundle.`,
     ),
-  line: said('这张票的面积和各项选择', 'This ballot’s area and marks'),
-  example: said('例如', 'Example:'),
-  lineHint: said(
+  line: bilingual('这张票的面积和各项选择', 'This ballot’s area and marks'),
+  example: bilingual('例如', 'Example:'),
+  lineHint: bilingual(
     '用空格或 + 隔开，写完按回车。没有填的一项写 0，无效的写减号 -。',
     'Separate the items with a space or +, then press Enter. Type 0 for a blank item, and - for an invalid one.',
   ),
-  compare: said('另一位写在封面上的核对码', 'The other teller’s check code on the cover'),
-  compareHint: said('封面上还没有，就直接按回车。', 'If the cover has no code yet, just press Enter.'),
-  write: said(
+  compare: bilingual('另一位写在封面上的核对码', 'The other teller’s check code on the cover'),
+  compareHint: bilingual('封面上还没有，就直接按回车。', 'If the cover has no code yet, just press Enter.'),
+  write: bilingual(
     '把下面的核对码抄到封面上，写上您的姓，再按回车',
     'Write the code below and your name on the cover, then press Enter',
   ),
-  ownCode: said('您的核对码', 'Your check code'),
-  badCode: said(
+  ownCode: bilingual('您的核对码', 'Your check code'),
+  badCode: bilingual(
     '这一捆已经录满，这里只填 8 位数字的核对码。',
     'This bundle is full. Only an eight-digit check code belongs here.',
   ),
-  accept: said('确定', 'Enter'),
-  agreed: (bundle: number, code: string): Said =>
-    said(
+  accept: bilingual('确定', 'Enter'),
+  agreed: (bundle: number, code: string): Bilingual =>
+    bilingual(
       `第 ${bundle} 捆一致。封面上只留 ${code}，有别的码请划掉。`,
       `Bundle ${bundle} agrees. Cross out any code on its cover other than ${code}.`,
     ),
-  oneDiffers: (paper: number): Said =>
-    said(`第 ${paper} 张，两人录的不一样。`, `Your entries for ballot ${paper} differ. `),
-  checkPaper: said(
+  oneDiffers: (paper: number): Bilingual =>
+    bilingual(`第 ${paper} 张，两人录的不一样。`, `Your entries for ballot ${paper} differ. `),
+  checkPaper: bilingual(
     '请拿出这张票来看。是您录错了，就重写这一行；没有错，直接按回车。',
     'Look at the ballot. Retype the line if you made the mistake, or press Enter if it is right.',
   ),
-  askColleague: said(
+  askColleague: bilingual(
     '您的没有错，就请另一位打开这一捆，输入您的核对码来改。改好以后，您再输一遍封面上留下的码。',
     'If yours is right, ask the other teller to open this bundle and enter your code. Afterwards, enter the code that remains on the cover.',
   ),
-  miscopied: said(
+  miscopied: bilingual(
     '核对码只对上一半，多半是抄错或输错了。请再输一遍。',
     'Only half of the code matches, so it was probably miscopied. Enter it again.',
   ),
-  severalDiffer: said(
+  severalDiffer: bilingual(
     '不止一张不一样。先看有没有拿错捆，再和另一位逐张对“这一捆”里的三位短码；合用一台电脑的，把短码抄给对方。',
     'Several ballots differ. Check that you have the right bundle, then compare the three-digit codes under “This bundle” with the other teller. If you share a computer, write them down.',
   ),
-  papers: said('这一捆', 'This bundle'),
-  keys: said(
+  papers: bilingual('这一捆', 'This bundle'),
+  keys: bilingual(
     '↑ ↓ 换一张，PageUp、PageDown 换一捆。',
     'Use ↑ and ↓ to change ballots, and Page Up and Page Down to change bundles.',
   ),
-  trouble: said('信封是空的，或者要重录', 'Empty envelopes, and starting again'),
-  emptyEnvelope: said(
+  trouble: bilingual('信封是空的，或者要重录', 'Empty envelopes, and starting again'),
+  emptyEnvelope: bilingual(
     '信封里没有票，或者不止一张：用一张白纸代替，放在最后一捆的末尾，各项都写 -。面积写最后剩下的那个。',
     'If an envelope holds no ballot or several, put a blank sheet for it at the end of the last bundle. Enter the area that is left over, and - for every item.',
   ),
-  missingAreas: said('还没有录到的面积：', 'Areas not entered yet: '),
-  clear: said('清空这一捆，重新录', 'Clear this bundle'),
-  cleared: said('这一捆已经清空。', 'The bundle has been cleared.'),
-  unsaved: said(
+  missingAreas: bilingual('还没有录到的面积：', 'Areas not entered yet: '),
+  clear: bilingual('清空这一捆，重新录', 'Clear this bundle'),
+  cleared: bilingual('这一捆已经清空。', 'The bundle has been cleared.'),
+  unsaved: bilingual(
     '浏览器存不下录过的票。交上以前，请不要离开或关掉这一页。',
     'The browser cannot store your entries. Stay on this page until you have submitted your count.',
   ),
-  damaged: said(
+  damaged: bilingual(
     '这几捆存下的内容被改动过，读不出来，请重录：',
     'These stored bundles were altered and cannot be read. Enter them again: ',
   ),
-  imported: said(
+  imported: bilingual(
     '升级以前录的票都还在，已经按录入的先后分了捆。请照这个顺序给票写号；顺序乱了的，清空那一捆重录。',
     'The ballots that you entered before the upgrade have been bundled in the order of entry. Number the papers in that order, or clear a bundle and enter it again.',
   ),
-  unusable: said(
+  unusable: bilingual(
     '升级以前在这一页填的内容不能接着用。现在要分捆，一张一张录；已经交上的计票仍然有效。',
     'What you entered on this page before the upgrade cannot be carried over. Ballots are now entered one by one, in bundles. A count that you have submitted is still valid.',
   ),
 };
 
 export const SUBMIT = {
-  heading: said('交上合计', 'Submit your totals'),
-  unfinished: said('这几捆还没有录完，或者两人还不一致：', 'These bundles are unfinished, or still differ:'),
-  needsCode: said(
+  heading: bilingual('交上合计', 'Submit your totals'),
+  unfinished: bilingual('这几捆还没有录完，或者两人还不一致：', 'These bundles are unfinished, or still differ:'),
+  needsCode: bilingual(
     '票都录了，还差核对码。请点开下面的捆：先录的人把码抄到封面上，后录的人输入封面上的码。',
     'Every ballot is entered, but these bundles still need their check codes. Open each one. The first teller writes the code on its cover, and the second enters it.',
   ),
-  surplus: said(
+  surplus: bilingual(
     '下面这些票里，有的面积录错了或者录重了：',
     'One of these ballots has the wrong area, or was entered twice:',
   ),
-  ready: said(
+  ready: bilingual(
     '每一捆都录完了。交给系统的只有全部选票的合计。',
     'Every bundle is complete. Only the grand totals are sent to the server.',
   ),
-  wait: said(
+  wait: bilingual(
     '您录完了。请另一位用自己的账号把每一捆录一遍，对封面上的核对码。等对方交上以后，您再回来交。合用一台电脑的，现在可以退出登录。对方也已经录完的，不用等，请点下面的按钮。',
     'You have finished. The other teller now enters every bundle from their own account and compares the codes. Come back to submit once they have. If you share a computer, you can sign out now. If they have already finished, use the button below instead of waiting.',
   ),
-  askFirst: said(
+  askFirst: bilingual(
     '您录完了。标着“已录”的捆由另一位核对，请问问对方是不是都一致了。都一致，谁先交都可以。',
     'You have finished. The other teller compares the bundles marked “entered”, so ask whether they all agree. If they do, either of you can submit first.',
   ),
-  submit: said('交上我的计票', 'Submit my count'),
-  compareNow: said('对方也录完了，输入对方的核对码', 'We have both finished, so enter their code'),
-  submitFirst: said('两人都录完了，每捆都一致，我先交', 'We agree on every bundle, so submit mine first'),
-  submitted: said(
+  submit: bilingual('交上我的计票', 'Submit my count'),
+  compareNow: bilingual('对方也录完了，输入对方的核对码', 'We have both finished, so enter their code'),
+  submitFirst: bilingual('两人都录完了，每捆都一致，我先交', 'We agree on every bundle, so submit mine first'),
+  submitted: bilingual(
     '您已经交上，等另一位交。这一页会自己更新。',
     'Your count is in. This page will update when the other teller submits.',
   ),
-  differ: said(
+  differ: bilingual(
     '上一次交的时候，两个人录的不一样，两份合计都已删除。请逐捆对好核对码，再各交一次。上一次有出入的是：',
     'The counts that you last submitted differed, so both sets of totals were deleted. Compare every bundle’s code again, then both submit. These totals differed:',
   ),

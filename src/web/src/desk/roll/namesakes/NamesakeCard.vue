@@ -1,14 +1,14 @@
 <script setup lang="ts">
 /** Shows the owners who share a name and asks whether they are the same person. */
 import { computed } from 'vue';
-import type { Schema } from '../../../base/asked.ts';
 import { room } from '../../../base/figures.ts';
-import { say } from '../../../base/lang.ts';
 import ChoiceField from '../../../base/parts/ChoiceField.vue';
+import type { Schema } from '../../../base/query.ts';
+import { t } from '../../../i18n/index.ts';
 import { bracketed, listed } from '../../words.ts';
 import { addressOf, linkToFlat } from '../flats.ts';
 import { createChoice, type Choice, type Question } from './questions.ts';
-import { describeResult, nameGroup, T } from './words.ts';
+import { describeResult, nameGroup, TEXTS } from './words.ts';
 
 const { question, choice } = defineProps<{
   community: string;
@@ -22,7 +22,7 @@ const choices = computed(() => {
   const verdicts: Choice['verdict'][] = ['different'];
   if (question.owners.filter((owner) => owner.has_id_number).length < 2) verdicts.unshift('same');
   if (question.owners.length > 2) verdicts.push('partly');
-  return verdicts.map((value) => ({ value, name: say(T[value]) }));
+  return verdicts.map((value) => ({ value, name: t(TEXTS[value]) }));
 });
 const verdict = computed({
   get: () => choice?.verdict ?? '',
@@ -35,8 +35,8 @@ const canUndo = computed(() => question.is_answered || question.owners.some((own
 const hasSeveralPhones = computed(() => question.owners.some((owner) => owner.phone_group === 2));
 
 const describePhone = (group: number): string =>
-  say(T.samePhone) + (hasSeveralPhones.value ? say(bracketed(nameGroup(group))) : '');
-const describeFlats = ({ units }: Schema<'Namesake'>): string => say(listed(units.map((unit) => room(unit))));
+  t(TEXTS.samePhone) + (hasSeveralPhones.value ? t(bracketed(nameGroup(group))) : '');
+const describeFlats = ({ units }: Schema<'Namesake'>): string => t(listed(units.map((unit) => room(unit))));
 
 function setGroup(position: number, { target }: Event): void {
   if (!choice || !(target instanceof HTMLSelectElement)) return;
@@ -56,27 +56,27 @@ function setGroup(position: number, { target }: Event): void {
           :to="linkToFlat(community, unit)"
           target="_blank"
           >{{
-            say(room(unit))
+            t(room(unit))
           }}</RouterLink
         >
         <span v-if="owner.phone_group" class="tag warn">{{ describePhone(owner.phone_group) }}</span>
-        <span v-if="owner.has_id_number" class="tag">{{ say(T.hasIdNumber) }}</span>
+        <span v-if="owner.has_id_number" class="tag">{{ t(TEXTS.hasIdNumber) }}</span>
         <select
           v-if="choice?.verdict === 'partly'"
           :value="choice.groupNumbers[position]"
           :aria-label="describeFlats(owner)"
           @change="setGroup(position, $event)"
         >
-          <option :value="0">{{ say(T.alone) }}</option>
-          <option v-for="number in offeredGroups" :key="number" :value="number">{{ say(nameGroup(number)) }}</option>
+          <option :value="0">{{ t(TEXTS.alone) }}</option>
+          <option v-for="number in offeredGroups" :key="number" :value="number">{{ t(nameGroup(number)) }}</option>
         </select>
       </li>
     </ul>
-    <p v-if="question.is_answered">✓ {{ say(describeResult(question.owners.length)) }}</p>
-    <ChoiceField v-else-if="mayAnswer" v-model="verdict" :label="say(T.question)" :choices="choices" />
-    <p v-if="verdict === 'partly'" class="hint">{{ say(T.howToGroup) }}</p>
+    <p v-if="question.is_answered">✓ {{ t(describeResult(question.owners.length)) }}</p>
+    <ChoiceField v-else-if="mayAnswer" v-model="verdict" :label="t(TEXTS.question)" :choices="choices" />
+    <p v-if="verdict === 'partly'" class="hint">{{ t(TEXTS.howToGroup) }}</p>
     <button v-if="mayAnswer && canUndo" type="button" class="small-button" @click="emit('undo')">{{
-      say(T.undo)
+      t(TEXTS.undo)
     }}</button>
   </article>
 </template>

@@ -1,11 +1,10 @@
 <script setup lang="ts">
 /** Asks whether owners with the same name and no ID number are the same person. */
 import { computed, reactive, ref } from 'vue';
-import type { Said } from '../../../audit/said.ts';
-import { ask, orNone } from '../../../base/asked.ts';
 import { useForm } from '../../../base/form.ts';
-import { say } from '../../../base/lang.ts';
 import AskedPart from '../../../base/parts/AskedPart.vue';
+import { orNone, useQuery } from '../../../base/query.ts';
+import { t, type Bilingual } from '../../../i18n/index.ts';
 import { tell } from '../../told.ts';
 import { isInGroup, loadWork, usePlace } from '../../work.ts';
 import NoRoll from '../NoRoll.vue';
@@ -21,7 +20,7 @@ import {
   type Answer,
   type Choice,
 } from './questions.ts';
-import { chooseRest, T } from './words.ts';
+import { chooseRest, TEXTS } from './words.ts';
 
 const PAGE_SIZE = 20;
 /** The button that answers all remaining questions appears only when at least this many are left. */
@@ -34,7 +33,7 @@ const hasFrozenPoll = computed(() =>
   context.community.value?.polls.some(({ state }) => state === 'announced' || state === 'open'),
 );
 
-const rollQuery = ask(async () => ({ roll: await orNone(loadQuestions(community)) }));
+const rollQuery = useQuery(async () => ({ roll: await orNone(loadQuestions(community)) }));
 const questions = computed(() => rollQuery.value?.roll?.items ?? []);
 const unanswered = computed(() => questions.value.filter((question) => !question.is_answered));
 const shownCount = ref(PAGE_SIZE);
@@ -64,7 +63,7 @@ async function reload(): Promise<void> {
 }
 
 const { sending, problem, send } = useForm();
-const save = (all: readonly Answer[], message: Said): Promise<void> =>
+const save = (all: readonly Answer[], message: Bilingual): Promise<void> =>
   send(async () => {
     try {
       await saveAnswers(community, rollQuery.value?.roll?.base ?? '', all);
@@ -78,15 +77,15 @@ const save = (all: readonly Answer[], message: Said): Promise<void> =>
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.heading) }}</h1>
+  <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
   <RollTabs :community="community" />
   <AskedPart v-slot="{ value: { roll } }" :asked="rollQuery">
     <NoRoll v-if="!roll" :community="community" />
-    <p v-else-if="questions.length === 0" class="empty">{{ say(T.none) }}</p>
+    <p v-else-if="questions.length === 0" class="empty">{{ t(TEXTS.none) }}</p>
     <template v-else>
-      <p v-if="unanswered.length > 0">{{ say(T.intro) }}</p>
-      <p v-else class="panel good">{{ say(T.done) }}{{ ' ' }}<RouterLink to="/">{{ say(T.next) }}</RouterLink></p>
-      <p v-if="hasFrozenPoll" class="panel warn">{{ say(T.frozen) }}</p>
+      <p v-if="unanswered.length > 0">{{ t(TEXTS.intro) }}</p>
+      <p v-else class="panel good">{{ t(TEXTS.done) }}{{ ' ' }}<RouterLink to="/">{{ t(TEXTS.next) }}</RouterLink></p>
+      <p v-if="hasFrozenPoll" class="panel warn">{{ t(TEXTS.frozen) }}</p>
       <NamesakeCard
         v-for="question in questions.slice(0, shownCount)"
         :key="question.id"
@@ -95,10 +94,10 @@ const save = (all: readonly Answer[], message: Said): Promise<void> =>
         :choice="choices.get(question.id)"
         :may-answer="mayAnswer"
         @choose="choices.set(question.id, $event)"
-        @undo="save([{ question: question.id, verdict: 'undo', groups: [] }], T.undone)"
+        @undo="save([{ question: question.id, verdict: 'undo', groups: [] }], TEXTS.undone)"
       />
       <p v-if="questions.length > shownCount">
-        <button type="button" class="button" @click="shownCount *= 2">{{ say(T.more) }}</button>
+        <button type="button" class="button" @click="shownCount *= 2">{{ t(TEXTS.more) }}</button>
       </p>
       <p v-if="problem" class="panel bad" role="alert" tabindex="-1">{{
         problem.fields[0]?.detail ?? problem.message
@@ -108,9 +107,9 @@ const save = (all: readonly Answer[], message: Said): Promise<void> =>
           type="button"
           class="button main"
           :disabled="sending || answers.length === 0"
-          @click="save(answers, T.saved)"
+          @click="save(answers, TEXTS.saved)"
           >{{
-            say(T.save)
+            t(TEXTS.save)
           }}</button
         >
         <button
@@ -119,7 +118,7 @@ const save = (all: readonly Answer[], message: Said): Promise<void> =>
           class="button"
           @click="chooseDifferentForRest"
           >{{
-            say(chooseRest(remainingQuestions.length))
+            t(chooseRest(remainingQuestions.length))
           }}</button
         >
       </p>

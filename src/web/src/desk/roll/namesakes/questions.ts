@@ -1,5 +1,5 @@
 /** Questions about owners with the same name, and the answers that have not been saved yet. */
-import type { Schema } from '../../../base/asked.ts';
+import type { Schema } from '../../../base/query.ts';
 import { api, read } from '../../client.ts';
 
 export type Question = Schema<'NamesakeQuestion'>;

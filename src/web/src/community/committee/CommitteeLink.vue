@@ -1,0 +1,25 @@
+<script setup lang="ts">
+/** Links from the community's home screen to its committee, if it has one. */
+import { ChevronRight, Users } from 'lucide';
+import { TERM_ENDED, UNCONFIRMED } from '../../base/committee.ts';
+import AppIcon from '../../base/parts/AppIcon.vue';
+import { useQuery } from '../../base/query.ts';
+import { bilingual, t } from '../../i18n/index.ts';
+import { linkTo } from '../../public/place.ts';
+import { readCommittee } from './committee.ts';
+
+const termQuery = useQuery(readCommittee);
+const NAME = bilingual('业委会', 'Committee');
+</script>
+
+<template>
+  <a v-if="termQuery.value" class="go" :href="linkTo('committee')">
+    <AppIcon :icon="Users" />
+    <span class="grow">
+      {{ t(NAME) }}
+      <span v-if="termQuery.value.has_ended" class="tag warn">{{ t(TERM_ENDED) }}</span>
+      <span v-else-if="termQuery.value.unconfirmed" class="tag warn">{{ t(UNCONFIRMED) }}</span>
+    </span>
+    <AppIcon :icon="ChevronRight" />
+  </a>
+</template>

@@ -1,0 +1,55 @@
+<script setup lang="ts">
+/** Lets the owner sign out or switch to another family member. */
+import { ChevronRight, LogOut, ShieldOff, Users } from 'lucide';
+import { useForm } from '../../base/form.ts';
+import { useHead } from '../../base/frame.ts';
+import { useSession } from '../../base/identity/session.ts';
+import AppIcon from '../../base/parts/AppIcon.vue';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import { bilingual, t } from '../../i18n/index.ts';
+import { linkTo } from '../../public/place.ts';
+import { communityId } from '../community.ts';
+import { TEXTS } from './words.ts';
+
+const { name } = defineProps<{ name: string }>();
+useHead(() => ({ title: TEXTS.leave }));
+const session = useSession(communityId);
+const { sending, problem, send } = useForm();
+
+const signOut = (): Promise<void> =>
+  send(async () => {
+    await session.signOut();
+    location.replace(linkTo(''));
+  });
+
+/** Clears the selected owner, so that `OwnerGate` asks who is using the phone. */
+function changeOwner(): void {
+  session.choose();
+  location.replace(linkTo('me'));
+}
+</script>
+
+<template>
+  <h1 tabindex="-1">{{ t(bilingual(`现在是${name}`, `Signed in as ${name}`)) }}</h1>
+  <div class="card lines">
+    <button type="button" class="go" @click="changeOwner">
+      <AppIcon :icon="Users" /><span class="grow">{{ t(TEXTS.otherPerson) }}</span><AppIcon :icon="ChevronRight" />
+    </button>
+  </div>
+  <div class="card lines">
+    <button type="button" class="go" :disabled="sending" @click="signOut">
+      <AppIcon :icon="LogOut" />
+      <span class="grow"
+        >{{ t(TEXTS.signOut) }}
+        <span class="soft below">{{ t(session.owner?.check ? TEXTS.signOutCheckedHint : TEXTS.signOutHint) }}</span></span
+      >
+      <AppIcon :icon="ChevronRight" />
+    </button>
+    <a class="go" :href="linkTo('me', 'leave-all')">
+      <AppIcon :icon="ShieldOff" />
+      <span class="grow">{{ t(TEXTS.signOutAll) }} <span class="soft below">{{ t(TEXTS.signOutAllHint) }}</span></span>
+      <AppIcon :icon="ChevronRight" />
+    </a>
+  </div>
+  <FormProblem :problem="problem" />
+</template>

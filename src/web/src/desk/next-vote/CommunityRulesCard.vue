@@ -1,0 +1,34 @@
+<script setup lang="ts">
+/** Saves a poll's rules as the community's defaults for new polls. */
+import { useForm } from '../../base/form.ts';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
+import { api, read } from '../client.ts';
+import { tell } from '../told.ts';
+import RuleChanges from './RuleChanges.vue';
+import { TEXTS } from './words.ts';
+
+const { community, changes } = defineProps<{ community: string; changes: readonly Schema<'Variant'>[] }>();
+const params = { path: { community } };
+const savedRulesQuery = useQuery(() => read(api.GET('/api/v1/communities/{community}/rules', { params })));
+const { sending, problem, wrong, send } = useForm();
+
+const save = (): Promise<void> =>
+  send(async () => {
+    await read(api.PUT('/api/v1/communities/{community}/rules', { params, body: { changes: [...changes] } }));
+    await savedRulesQuery.again();
+    tell(TEXTS.rulesStored);
+  });
+</script>
+
+<template>
+  <section class="card">
+    <h2>{{ t(TEXTS.communityRules) }}</h2>
+    <p class="soft">{{ t(TEXTS.communityRulesNote) }}</p>
+    <RuleChanges v-if="savedRulesQuery.value?.saved" :rules="savedRulesQuery.value" />
+    <FormProblem :problem="problem" />
+    <p v-for="(message, field) in wrong" :key="field" class="complaint">✗ {{ message }}</p>
+    <button type="button" class="button" :disabled="sending" @click="save">{{ t(TEXTS.saveRules) }}</button>
+  </section>
+</template>

@@ -1,0 +1,110 @@
+<script setup lang="ts">
+/** New community (新建小区): the operator or office staff create a community, and then invite its chair. */
+import { ref, shallowRef, watch } from 'vue';
+import { useRoute, useRouter } from 'vue-router';
+import { useForm } from '../../base/form.ts';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import { useQuery } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
+import { api, read } from '../client.ts';
+import { useDraft } from '../draft.ts';
+import { linkTo } from '../link.ts';
+import { session } from '../session.ts';
+import { findCommunities, readOffices } from '../street/offices.ts';
+import OfficeSelect from '../street/OfficeSelect.vue';
+import { TEXTS as STREET } from '../street/words.ts';
+import { tell } from '../told.ts';
+import { loadWork } from '../work.ts';
+import { DESK_TEXTS } from '../words.ts';
+import { bodyOf, type CommunityFields } from './community.ts';
+import CommunityForm from './CommunityForm.vue';
+import { TEXTS } from './words.ts';
+
+const router = useRouter();
+const draft = useDraft<CommunityFields>('estate/new', { name: '', address: '', rules: '', formed: '' });
+const isOperator = session.me?.operator === true;
+const route = useRoute();
+const suggestedOffice = route.query['office'];
+const office = ref('');
+const subdistrictOffices = useQuery(async () => {
+  const all = (await readOffices()).filter(({ kind }) => kind === 'street');
+  office.value = (all.find(({ id }) => id === suggestedOffice) ?? (isOperator ? undefined : all[0]))?.id ?? '';
+  return all;
+});
+
+/** An office's communities share a jurisdiction, so their rules are suggested unless the user has already chosen. */
+let suggestedRules = '';
+watch(office, async (id) => {
+  // If the request fails, the user chooses the rules without a suggestion.
+  const others = id ? await findCommunities('', undefined, id).catch(() => undefined) : undefined;
+  if (id !== office.value || !['', suggestedRules].includes(draft.fields.rules)) return;
+
+  const neighbour = others?.items.pop();
+  suggestedRules = neighbour?.unsupported_place ?? neighbour?.rules ?? '';
+  draft.fields.rules = suggestedRules;
+});
+
+async function cancel(): Promise<void> {
+  draft.clear();
+  await router.push(route.path === linkTo('new') ? '/' : { path: linkTo('overview'), query: route.query });
+}
+
+/** An existing community with the same name. Duplicates are allowed, so submitting again creates the new one anyway. */
+const namesake = shallowRef<{ id: string; name: string; address: string }>();
+watch(
+  () => draft.fields.name,
+  () => (namesake.value = undefined),
+);
+
+const { sending, problem, wrong, key, send } = useForm();
+const create = (): Promise<void> =>
+  send(async () => {
+    const body = bodyOf(draft.fields);
+    if (!namesake.value) {
+      // If the search fails, continue. The server reports any problem with the name on creation.
+      const found = await findCommunities(body.name.trim(), undefined, office.value).catch(() => undefined);
+      namesake.value = found?.items.find(({ name }) => name === body.name.trim());
+      if (namesake.value) return;
+    }
+
+    const header = key([office.value, body]);
+    const { id } = await read(
+      office.value
+        ? api.POST('/api/v1/offices/{office}/communities', { params: { path: { office: office.value }, header }, body })
+        : api.POST('/api/v1/communities', { params: { header }, body }),
+    );
+
+    draft.clear();
+    await loadWork();
+    await router.replace(linkTo('people', id));
+    tell(TEXTS.created);
+  });
+</script>
+
+<template>
+  <h1>{{ t(TEXTS.newCommunity) }}</h1>
+  <form class="card" novalidate @submit.prevent="create">
+    <FormProblem :problem="problem" />
+    <AskedPart v-slot="{ value }" :asked="subdistrictOffices">
+      <OfficeSelect
+        v-if="value.length > 0"
+        v-model="office"
+        :label="t(STREET.inStreet)"
+        :offices="value"
+        :optional="isOperator"
+      />
+    </AskedPart>
+    <CommunityForm v-model="draft.fields" :wrong="wrong" />
+    <p v-if="namesake" class="panel warn" role="alert">
+      {{ t(TEXTS.namesake) }}
+      <RouterLink :to="linkTo('people', namesake.id)" lang="zh-CN" @click="draft.clear()"
+        >{{ namesake.name }} · {{ namesake.address }}</RouterLink
+      >
+    </p>
+    <div class="row">
+      <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.create) }}</button>
+      <button type="button" class="button" :disabled="sending" @click="cancel">{{ t(DESK_TEXTS.cancel) }}</button>
+    </div>
+  </form>
+</template>

@@ -1,0 +1,81 @@
+<script setup lang="ts">
+/** A button that advances a poll to its next stage after confirmation. */
+import { computed, ref } from 'vue';
+import { useRouter } from 'vue-router';
+import AppIcon from '../../base/parts/AppIcon.vue';
+import { t, type Bilingual } from '../../i18n/index.ts';
+import { describeModels } from '../items/models.ts';
+import { openDueNotices } from '../notices/open-due.ts';
+import { tell } from '../told.ts';
+import { labelled } from '../words.ts';
+import { usePlace } from '../work.ts';
+import type { Progress } from './progress.ts';
+import { STEP_ICONS, STEP_NOTICES } from './steps.ts';
+import StepDialog from './StepDialog.vue';
+import { findStepWords, TEXTS } from './words.ts';
+
+const { progress } = defineProps<{
+  progress: Progress;
+  main: boolean;
+  /** Overrides the step's name as the button label. */
+  label?: Bilingual | undefined;
+}>();
+const emit = defineEmits<{ done: [] }>();
+const next = computed(() => progress.timeline.next);
+const name = computed(() => (next.value && findStepWords(next.value)?.name) ?? TEXTS.next);
+const icon = computed(() => STEP_ICONS[next.value?.action ?? '']);
+const isOpen = ref(false);
+const context = usePlace();
+const router = useRouter();
+
+/**
+ * The service cannot check the preparatory group's deadline without its formation date. In that case, show a reminder
+ * instead of saying that all checks passed.
+ */
+const reminder = computed(() => {
+  const isUnchecked =
+    progress.poll.convener === 'preparatory_group' && context.community.value?.group_until === undefined;
+  const reminders = [describeModels(progress.poll.items), isUnchecked ? TEXTS.groupLimitUnchecked : undefined].flatMap(
+    (words) => words ?? [],
+  );
+  return reminders.length > 0
+    ? { zh: reminders.map(({ zh }) => zh).join(''), en: reminders.map(({ en }) => en).join(' ') }
+    : undefined;
+});
+
+function finish(): void {
+  const action = next.value?.action ?? '';
+  const message = action === 'announce' ? TEXTS.announced : labelled(TEXTS.done, name.value);
+  isOpen.value = false;
+
+  const { community, id: poll } = progress.poll;
+  const notice = STEP_NOTICES[action];
+  if (notice) void openDueNotices(router, { community, poll }, notice, message);
+  else tell(message);
+  emit('done');
+}
+</script>
+
+<template>
+  <button type="button" class="button" :class="{ main }" @click="isOpen = true"
+    ><AppIcon v-if="icon" :icon="icon" />{{ t(label ?? name) }}</button
+  >
+  <!-- Teleported so that the dialog does not inherit styles from the card or page header. -->
+  <Teleport v-if="isOpen && next" to="#content">
+    <!-- The key resets the dialog when the step changes, which discards outdated dates and reasons. -->
+    <StepDialog
+      :key="JSON.stringify(next)"
+      :community="progress.poll.community"
+      :poll="progress.poll.id"
+      :version="progress.version"
+      :next="next"
+      :timeline="progress.timeline"
+      :is-paper-only="progress.poll.paper_only === true"
+      :has-election="progress.poll.items.some(({ type }) => type === 'committee')"
+      :has-offers="progress.poll.items.some(({ type }) => type === 'choice')"
+      :reminder="next.action === 'announce' ? reminder : undefined"
+      @close="isOpen = false"
+      @done="finish"
+    />
+  </Teleport>
+</template>

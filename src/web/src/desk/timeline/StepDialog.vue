@@ -1,0 +1,321 @@
+<script setup lang="ts">
+/** Confirms an irreversible step. It explains what will be published and locked, and collects any required reasons. */
+import { TriangleAlert } from 'lucide';
+import { computed, onBeforeUnmount, reactive, ref, watch } from 'vue';
+import type { Refused } from '../../base/api.ts';
+import { useForm } from '../../base/form.ts';
+import AppIcon from '../../base/parts/AppIcon.vue';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import TextField from '../../base/parts/TextField.vue';
+import { useQuery, type Schema } from '../../base/query.ts';
+import { hasPublicAddress } from '../../base/service.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
+import { dayNamed } from '../calendar.ts';
+import { METHOD, explainMethod } from '../items/voting-method.ts';
+import { linkTo } from '../link.ts';
+import { toLocal } from '../local-time.ts';
+import { countPlaceholders } from '../notices/known.ts';
+import LockChoice from '../opening/LockChoice.vue';
+import DialogFrame from '../parts/DialogFrame.vue';
+import NoticeText from '../parts/NoticeText.vue';
+import SecrecyNote from '../parts/SecrecyNote.vue';
+import TimeField from '../parts/TimeField.vue';
+import { readResult } from '../result/result.ts';
+import { TEXTS as NAMESAKES } from '../roll/namesakes/words.ts';
+import { DESK_TEXTS, labelled } from '../words.ts';
+import { followStep } from './follow-ups.ts';
+import './timeline.css';
+import StepChecks from './StepChecks.vue';
+import { hasNotice, previewStep, STEP_ICONS, takeStep } from './steps.ts';
+import VotingDays from './VotingDays.vue';
+import { speaksAgainst } from './warnings.ts';
+import WarningsTick from './WarningsTick.vue';
+import { findStepWords, PERIODS, postBy, TEXTS } from './words.ts';
+
+const { community, poll, version, next, timeline, isPaperOnly } = defineProps<{
+  community: string;
+  poll: string;
+  version: string;
+  next: Schema<'NextStep'>;
+  timeline: Schema<'PollRoad'>;
+  isPaperOnly: boolean;
+  hasElection?: boolean;
+  hasOffers?: boolean;
+  reminder?: Bilingual | undefined;
+}>();
+const emit = defineEmits<{ close: []; done: [] }>();
+
+const words = computed(() => findStepWords(next));
+const REASON_POINTER_PREFIX = '/override_reasons/';
+const runningPeriods = next.blockers.flatMap(({ can_be_set_aside: canOverride, period }) =>
+  canOverride && period ? [period] : [],
+);
+/** The periods that the service reported as too short for the chosen dates. */
+const foundPeriods = ref<string[]>([]);
+/** All periods that are cut short. */
+const shortenedPeriods = computed(() => [...new Set([...runningPeriods, ...foundPeriods.value])]);
+const namePeriod = (name: string): Bilingual => PERIODS[name] ?? bilingual(name, name);
+const reasons = reactive<Record<string, string>>({});
+
+/** Whether objections are still unanswered, in which case publishing the result requires a reason. */
+const hasOpenObjections = computed(
+  () => next.action === 'publish_result' && next.blockers.some((blocker) => blocker.can_be_set_aside),
+);
+const reason = ref('');
+
+const opens = ref(timeline.proposed_voting?.opens ?? next.opens ?? '');
+const closes = ref(timeline.proposed_voting?.closes ?? next.closes ?? '');
+const proposed = { opens: opens.value, closes: closes.value };
+const isEndChosen = ref(false);
+// Move the end date along with the start until the user edits it, so that voting is not shortened by accident.
+watch(
+  opens,
+  (start) => {
+    const shift = Date.parse(toLocal(start).day) - Date.parse(toLocal(proposed.opens).day);
+    const end = new Date(Date.parse(proposed.closes) + shift);
+    if (!isEndChosen.value && !Number.isNaN(end.getTime())) closes.value = end.toISOString();
+  },
+  { flush: 'sync' },
+);
+
+const { sending, problem, wrong, clear, send } = useForm();
+
+const enteredReasons = computed(() =>
+  Object.fromEntries(
+    shortenedPeriods.value.flatMap((name) => (reasons[name]?.trim() ? [[name, reasons[name].trim()]] : [])),
+  ),
+);
+const input = computed(() => ({
+  community,
+  poll,
+  version,
+  next,
+  reasons: enteredReasons.value,
+  reason: reason.value.trim(),
+  opens: opens.value,
+  closes: closes.value,
+}));
+/** The step can be previewed only once all required reasons have been entered. */
+const hasAllReasons = computed(
+  () =>
+    shortenedPeriods.value.every((name) => enteredReasons.value[name]) &&
+    (!hasOpenObjections.value || input.value.reason !== ''),
+);
+const isComplete = computed(
+  () => hasAllReasons.value && (next.action !== 'announce' || (opens.value !== '' && closes.value !== '')),
+);
+
+const preview = useQuery(async () => (isComplete.value ? previewStep(input.value) : undefined));
+/** Hides the previous preview if the latest request failed. */
+const currentPreview = computed(() => (preview.problem ? undefined : preview.value));
+/** The preview's error is listed with the checks, unless a failed submission already shows it on a field. */
+const previewError = computed(() =>
+  problem.value ? undefined : (preview.problem?.fields[0]?.detail ?? preview.problem?.message),
+);
+
+function collectShortenedPeriods(refused: Refused | undefined): void {
+  const pointers =
+    refused?.fields.map(({ pointer }) => pointer).filter((pointer) => pointer.startsWith(REASON_POINTER_PREFIX)) ?? [];
+  foundPeriods.value = [
+    ...foundPeriods.value,
+    ...pointers.map((pointer) => pointer.slice(REASON_POINTER_PREFIX.length)),
+  ];
+}
+
+watch(problem, collectShortenedPeriods);
+watch(() => preview.problem, collectShortenedPeriods);
+// New dates may not shorten any period, in which case no reason should be published.
+watch([opens, closes], () => (foundPeriods.value = []), { flush: 'sync' });
+
+// Refresh the preview while the user types. Refreshing on blur would swallow their click on the submit button.
+const TYPING_PAUSE_MS = 500;
+const isStale = ref(false);
+let timer: ReturnType<typeof setTimeout> | undefined;
+
+function refresh(): void {
+  clearTimeout(timer);
+  if (isStale.value) void preview.again();
+  isStale.value = false;
+}
+
+function refreshSoon(): void {
+  clear();
+  clearTimeout(timer);
+  isStale.value = hasNotice(next.action);
+  timer = setTimeout(refresh, TYPING_PAUSE_MS);
+}
+
+watch(() => JSON.stringify([enteredReasons.value, input.value.reason, opens.value, closes.value]), refreshSoon, {
+  flush: 'sync',
+});
+onBeforeUnmount(() => clearTimeout(timer));
+
+const isAboutResult = next.action === 'publish_result' || next.action === 'make_final';
+const disclosure = useQuery(async () => (isAboutResult ? (await readResult(poll)).result.disclosure : undefined));
+
+const notice = computed(() => currentPreview.value?.notice);
+
+// Warnings to hide for each step. `petition_limit` is based on the planned dates, not the ones entered here, and
+// `unreached` is no longer useful once the office has responded to the filing.
+const HIDDEN_WARNINGS: Readonly<Record<string, string>> = { announce: 'petition_limit', file: 'unreached' };
+const warnings = computed(
+  () => currentPreview.value?.warnings ?? timeline.warnings.filter(({ code }) => code !== HIDDEN_WARNINGS[next.action]),
+);
+const stepWarnings = computed(() => warnings.value.filter((warning) => speaksAgainst(warning, next.action)));
+/**
+ * The API only warns, for compatibility with older clients. The staff console does not let the user skip this check.
+ */
+const mustCheckNamesakes = computed(
+  () => next.action === 'publish_roll' && stepWarnings.value.some(({ code }) => code === 'namesakes_unanswered'),
+);
+
+/** Publishing the roll locks the voting method, so the dialog explains it. */
+const methodLines = computed(() => (next.action === 'publish_roll' ? explainMethod(isPaperOnly) : []));
+const mustChoosePaper = computed(() => next.action === 'publish_roll' && !isPaperOnly && !hasPublicAddress());
+
+const areWarningsAccepted = ref(false);
+const isNoteShown = ref(false);
+const awaitsNote = computed(() => next.action === 'publish_result' && !isNoteShown.value);
+const lastDayToPost = computed(() =>
+  next.action === 'announce'
+    ? currentPreview.value?.plan.find(({ state }) => state === 'announced')?.post_by
+    : undefined,
+);
+
+const credentialReason = ref<string>();
+
+const submit = (): Promise<void> =>
+  send(async () => {
+    await takeStep(input.value);
+    await followStep({ community, poll }, next.action, credentialReason.value);
+    emit('done');
+  });
+</script>
+
+<template>
+  <DialogFrame
+    v-if="words"
+    :heading="t(words.name)"
+    :hint="t(words.publishes)"
+    :icon="STEP_ICONS[next.action]"
+    :wide="hasNotice(next.action)"
+    @close="$emit('close')"
+  >
+    <form @submit.prevent="submit" @change="refresh">
+      <div :class="{ 'step-columns': hasNotice(next.action) }">
+        <div>
+          <FormProblem :problem="problem ?? disclosure.problem" />
+          <StepChecks
+            :warnings="warnings"
+            :against="stepWarnings"
+            :reminder="reminder"
+            :refusal="previewError"
+            :shortened="shortenedPeriods.map(namePeriod)"
+            :disclosure="isAboutResult ? (disclosure.value ?? null) : undefined"
+            :is-refused="problem !== undefined"
+          />
+          <SecrecyNote
+            v-if="next.action === 'publish_result'"
+            :community="community"
+            :poll="poll"
+            stage="counted"
+            :is-paper-only="isPaperOnly"
+            @ready="isNoteShown = true"
+          />
+          <template v-if="next.action === 'announce'">
+            <div class="voting-times">
+              <TimeField v-model="opens" :label="t(TEXTS.opens)" :wrong="wrong['opens']" />
+              <TimeField
+                v-model="closes"
+                :label="t(TEXTS.closes)"
+                :wrong="wrong['closes']"
+                ends
+                @update:model-value="isEndChosen = true"
+              />
+            </div>
+            <VotingDays :plan="currentPreview?.plan ?? []" />
+          </template>
+          <TextField
+            v-for="name in shortenedPeriods"
+            :key="name"
+            :model-value="reasons[name] ?? ''"
+            :label="t(labelled(namePeriod(name), TEXTS.why))"
+            :lines="3"
+            :most="1000"
+            :wrong="wrong[REASON_POINTER_PREFIX.slice(1) + name] ?? ''"
+            @update:model-value="reasons[name] = $event"
+          />
+          <TextField
+            v-if="hasOpenObjections"
+            v-model="reason"
+            :label="t(TEXTS.whyUnanswered)"
+            :lines="3"
+            :most="1000"
+            :wrong="wrong['reason'] ?? ''"
+          />
+          <p class="note warn"
+            ><AppIcon :icon="TriangleAlert" /><span
+              >{{ t(words.fixes) }} <b v-if="lastDayToPost">{{ t(postBy(dayNamed(lastDayToPost))) }}</b></span
+            ></p
+          >
+          <p v-for="line in methodLines" :key="line.en" class="panel">{{ t(line) }}</p>
+          <p v-if="next.action === 'publish_roll' && hasElection && timeline.plan.length > 0" class="hint">{{
+            t(TEXTS.reviewsFollow)
+          }}</p>
+          <LockChoice
+            v-if="next.action === 'announce'"
+            :community="community"
+            :poll="poll"
+            :is-paper-only="isPaperOnly"
+            @chosen="credentialReason = $event"
+          />
+          <p v-if="next.action === 'announce'" class="hint">{{ t(TEXTS.earlyPosting) }}</p>
+          <template v-if="hasNotice(next.action)">
+            <h3>{{ t(TEXTS.noticeLater) }}</h3>
+            <ol class="checklist">
+              <li v-if="notice?.some(({ text }) => countPlaceholders(text) > 0)">{{ t(TEXTS.noticeGaps) }}</li>
+              <li>{{ t(TEXTS.noticeFinal) }}</li>
+              <li>{{ t(TEXTS.noticeHang) }}</li>
+            </ol>
+          </template>
+        </div>
+        <section v-if="hasNotice(next.action)" class="step-preview">
+          <h3>{{ t(DESK_TEXTS.noticePreview) }}</h3>
+          <p v-if="hasOffers && next.action === 'announce'" class="panel warn">{{ t(TEXTS.offersDrawn) }}</p>
+          <NoticeText
+            v-if="notice"
+            :kind="currentPreview?.kind ?? ''"
+            :parts="notice"
+            :relayed-by="currentPreview?.relayed_by"
+          />
+          <p v-else-if="!preview.waiting" class="empty">{{ t(previewError ? TEXTS.noticeRefused : TEXTS.noticeWhen) }}</p>
+        </section>
+      </div>
+      <div v-if="mustCheckNamesakes" class="actions">
+        <RouterLink class="button main" :to="linkTo('roll/namesakes', community)">{{
+          t(NAMESAKES.checkFirst)
+        }}</RouterLink>
+        <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
+      </div>
+      <div v-else-if="mustChoosePaper" class="actions">
+        <RouterLink class="button main" :to="linkTo('items', community, poll)">{{
+          t(METHOD.chooseFirst)
+        }}</RouterLink>
+        <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
+      </div>
+      <div v-else class="actions">
+        <!-- Disabled until the preview has loaded, so that the user can read the notice and the layout is stable. -->
+        <button
+          type="submit"
+          class="button main"
+          :disabled="sending || isStale || preview.waiting || disclosure.waiting || awaitsNote || !areWarningsAccepted"
+          >{{
+            t(words.name)
+          }}</button
+        >
+        <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
+        <WarningsTick :against="stepWarnings" @settled="areWarningsAccepted = $event" />
+      </div>
+    </form>
+  </DialogFrame>
+</template>

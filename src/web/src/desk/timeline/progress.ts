@@ -1,0 +1,21 @@
+/** Loads a poll and its timeline for the Today and Progress screens. */
+import type { Schema } from '../../base/query.ts';
+import { api, read, readVersion } from '../client.ts';
+
+export interface Progress {
+  readonly poll: Schema<'Poll'>;
+  /** The poll's ETag, to send in `If-Match`. */
+  readonly version: string;
+  readonly timeline: Schema<'PollRoad'>;
+}
+
+export async function readProgress(community: string, poll: string): Promise<Progress> {
+  const params = { path: { community, poll } };
+  const [{ value, version }, timeline] = await Promise.all([
+    readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })),
+    read(api.GET('/api/v1/communities/{community}/polls/{poll}/road', { params })),
+  ]);
+  return { poll: value, version, timeline };
+}
+
+export const isCounted = (state: string): boolean => ['counted', 'published', 'final', 'filed'].includes(state);

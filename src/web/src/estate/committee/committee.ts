@@ -1,7 +1,0 @@
-import { fetchJson } from '../../base/api.ts';
-import type { Schema } from '../../base/asked.ts';
-import { path } from '../estate.ts';
-
-/** The community's newest committee, or `null` if it has none. */
-export const readCommittee = async (): Promise<Schema<'PublicTerm'> | null> =>
-  (await fetchJson(path('terms/current'))).term ?? null;
