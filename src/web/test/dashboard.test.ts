@@ -21,7 +21,11 @@ beforeEach(() => void (service.clock = new Date(NOW).toISOString()));
 afterEach(() => void (service.clock = ''));
 const words = (zh: string) => ({ zh, en: 'words' });
 const createProgress = (timeline: Partial<Schema<'PollRoad'>>, periods: object[] = []): Progress =>
-  ({ timeline: { plan: [], warnings: [], ...timeline }, poll: { id: 'p', community: 'c', periods }, version: '' }) as Progress;
+  ({
+    timeline: { plan: [], warnings: [], ...timeline },
+    poll: { id: 'p', community: 'c', periods },
+    version: '',
+  }) as Progress;
 
 const withoutTask = (progress: Progress, role: 'chair' | 'member' | 'teller' | 'canvasser' = 'chair') =>
   findNextStep(progress, [role], undefined, []);

@@ -18,7 +18,10 @@ async function render(
 
 it('labels the day after nominations close as the start of reviews', async () => {
   const plan = [{ state: 'nominating', from: '2027-01-09', until: '2027-01-08' }];
-  const progress = { poll: { periods: [] }, timeline: { state: 'roll_published', stops: [{ state: 'nominating' }], plan } };
+  const progress = {
+    poll: { periods: [] },
+    timeline: { state: 'roll_published', stops: [{ state: 'nominating' }], plan },
+  };
 
   expect(await render(import('../src/desk/timeline/TimelineStrip.vue'), { progress })).toMatch(/审查报名.*1月9日/);
 });

@@ -10,7 +10,9 @@ declare const id: string;
 
 expectTypeOf(await fetchJson(`polls/${id}`)).toEqualTypeOf<Schema<'PublicPoll'>>();
 expectTypeOf(await fetchJson(`polls/${id}/result`)).toEqualTypeOf<Schema<'PollResult'>>();
-expectTypeOf(await fetchJson(`communities/${id}/issues${toQueryString({ limit: 2 })}`)).toEqualTypeOf<Schema<'PublicIssues'>>();
+expectTypeOf(await fetchJson(`communities/${id}/issues${toQueryString({ limit: 2 })}`)).toEqualTypeOf<
+  Schema<'PublicIssues'>
+>();
 expectTypeOf(await fetchJson(`communities/${id}/issues`, { body: {} })).toEqualTypeOf<Schema<'RaisedIssue'>>();
 expectTypeOf(await fetchJson(`claims/${id}`, { method: 'DELETE' })).toBeUndefined();
 

@@ -33,7 +33,9 @@ export const ACCOUNT_FIGURES: readonly (readonly [keyof Accounts, Bilingual])[] 
 export const TAKEN_DOWN = bilingual('已撤下的公告', 'Removed entry');
 /** The tag of a result. A survey or a consultation has totals, but no votes. */
 export const tagResult = ({ kind }: BoardItem): Bilingual =>
-  kind === 'decision' ? bilingual('系统计票', 'Counted by the service') : bilingual('系统汇总', 'Totalled by the service');
+  kind === 'decision'
+    ? bilingual('系统计票', 'Counted by the service')
+    : bilingual('系统汇总', 'Totalled by the service');
 export const MANUAL_RESULT = bilingual('工作人员填写', 'Entered by staff');
 export const CORRECTED = bilingual('已有更正', 'Corrected');
 export const OVER_APPROVED_AMOUNT = bilingual('超出表决金额', 'Over the approved amount');

@@ -3,7 +3,8 @@ import { bilingual, type Bilingual } from '../i18n/text.ts';
 
 /** A run-off is the last round. */
 export function choiceRuleSaid(majority: string, isRunOff: boolean): Bilingual {
-  const needs = majority === 'special' ? bilingual('都达到四分之三', 'three quarters') : bilingual('都过半', 'more than half');
+  const needs =
+    majority === 'special' ? bilingual('都达到四分之三', 'three quarters') : bilingual('都过半', 'more than half');
   const otherwise = isRunOff
     ? bilingual('这是第二轮，没有第三轮。', 'This is the run-off, and there is no third round.')
     : bilingual('没有选出，可能对领先的再投一轮。', 'If none wins, there may be a run-off between the leaders.');

@@ -15,7 +15,13 @@ export const TERM_ENDED = bilingual('任期已结束', 'Term ended');
 
 export const describeAlternate = (rank: number): Bilingual => bilingual(`第 ${rank} 候补`, `Alternate ${rank}`);
 
-export function describeTerm({ starts_on, ends_on }: { readonly starts_on: string; readonly ends_on: string }): Bilingual {
+export function describeTerm({
+  starts_on,
+  ends_on,
+}: {
+  readonly starts_on: string;
+  readonly ends_on: string;
+}): Bilingual {
   const from = dayNamed(starts_on);
   const until = dayNamed(ends_on);
   return bilingual(`任期 ${from.zh}至${until.zh}`, `Term from ${from.en} to ${until.en}`);

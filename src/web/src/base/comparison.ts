@@ -37,7 +37,8 @@ export function listPoints(
   offers: readonly Offer[],
   shares: readonly (number | undefined)[] = [],
 ): Point[] {
-  const formatAsMoney = (fen: number | undefined): Bilingual | undefined => (fen === undefined ? undefined : money(fen));
+  const formatAsMoney = (fen: number | undefined): Bilingual | undefined =>
+    fen === undefined ? undefined : money(fen);
   const asWritten = (text = ''): Bilingual | undefined => (text.trim() === '' ? undefined : bilingual(text, text));
 
   return [

@@ -61,7 +61,11 @@
     banner = page.document.createElement('div');
     banner.className = 'load-failed bad';
     banner.setAttribute('role', 'alert');
-    append('p', '', bilingual('有一部分没有打开。请检查网络。', 'Part of this page did not load. Check your connection.'));
+    append(
+      'p',
+      '',
+      bilingual('有一部分没有打开。请检查网络。', 'Part of this page did not load. Check your connection.')
+    );
     append('button', 'button', bilingual('重新打开', 'Reload')).onclick = reload;
     body.insertBefore(banner, body.firstChild);
   }

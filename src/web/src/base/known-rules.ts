@@ -27,7 +27,10 @@ export const KNOWN: Readonly<Record<string, Bilingual>> = {
     '没有查到本地规定；清远至少 15 天。',
     'No local rule was found. Qingyuan requires 15 days.',
   ),
-  seats: bilingual('指导规则第三十一条：5 到 11 人，单数。', 'National guidelines, article 31: 5 to 11, an odd number.'),
+  seats: bilingual(
+    '指导规则第三十一条：5 到 11 人，单数。',
+    'National guidelines, article 31: 5 to 11, an odd number.',
+  ),
   alternates: bilingual(
     '没有查到本地规定；湖州最多是委员人数的一半。',
     'No local rule was found. Huzhou allows up to half the number of seats.',

@@ -133,7 +133,9 @@ export function describeRollCheck(
 ): Bilingual {
   const peopleText = people(signed.people);
   const areaText = area(signed.area);
-  const verdict = reached ? bilingual('，达到要求', ', which is enough') : bilingual('，没有达到要求', ', which is not enough');
+  const verdict = reached
+    ? bilingual('，达到要求', ', which is enough')
+    : bilingual('，没有达到要求', ', which is not enough');
   const { zh, en } = isBinding(threshold) ? verdict : bilingual('', '');
   return bilingual(
     `按现在的业主名册核对：相符的有 ${peopleText.zh}、${areaText.zh}${zh}。`,

@@ -14,7 +14,8 @@ export const ENTERERS: Readonly<Record<Enterer, Bilingual>> = {
   committee_member: bilingual('业委会委员', 'a member of the committee'),
 };
 
-export const describeRelay = (by: Enterer): Bilingual => bilingual(`${ENTERERS[by].zh}代录`, `entered by ${ENTERERS[by].en}`);
+export const describeRelay = (by: Enterer): Bilingual =>
+  bilingual(`${ENTERERS[by].zh}代录`, `entered by ${ENTERERS[by].en}`);
 
 /** Appends the "entered by" label to an organisation's name, as on printouts. */
 export const withRelay = (body: Bilingual, by: Enterer | undefined): Bilingual =>

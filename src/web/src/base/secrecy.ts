@@ -61,5 +61,8 @@ export function describeChannels({
     ];
   };
 
-  return [...describe(electronic, bilingual('用手机', 'by phone')), ...describe(paper, bilingual('用纸质选票', 'on paper'))];
+  return [
+    ...describe(electronic, bilingual('用手机', 'by phone')),
+    ...describe(paper, bilingual('用纸质选票', 'on paper')),
+  ];
 }

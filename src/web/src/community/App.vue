@@ -88,7 +88,9 @@ watch(
     <template #head>
       <BrandMark v-if="showsTabs || head?.isEnd" :name="brandName" />
       <template v-else>
-        <a class="tool back" :href="backLink" @click="goBack"><AppIcon :icon="ChevronLeft" />{{ t(PAGE_TEXTS.back) }}</a>
+        <a class="tool back" :href="backLink" @click="goBack">
+          <AppIcon :icon="ChevronLeft" />{{ t(PAGE_TEXTS.back) }}
+        </a>
         <b v-if="head?.title">{{ t(head.title) }}</b>
         <b v-else lang="zh-CN">{{ communityQuery.value?.name }}</b>
       </template>
@@ -117,7 +119,9 @@ watch(
       <AskedPart v-else :asked="communityQuery" />
     </main>
 
-    <footer v-if="communityQuery.value && locale === 'en'" class="remarks"><p>{{ t(PAGE_TEXTS.untranslatedNote) }}</p></footer>
+    <footer v-if="communityQuery.value && locale === 'en'" class="remarks">
+      <p>{{ t(PAGE_TEXTS.untranslatedNote) }}</p>
+    </footer>
     <TabBar v-if="communityQuery.value && showsTabs" :current="place.part" />
   </PhoneFrame>
 </template>

@@ -42,7 +42,9 @@ const goToPrint = (): boolean => delete state.fresh;
 <template>
   <GuideFrame :title="TEXTS.title" :stages="STAGES" :at="STEPS[step][0]" :heading="STEPS[step][1]">
     <template #about><p v-if="size" class="soft">{{ t(size) }}</p></template>
-    <p v-if="!canSaveFiles()" class="note warn"><AppIcon :icon="TriangleAlert" />{{ t(OPEN_IN_BROWSER) }}</p>
+    <p v-if="!canSaveFiles()" class="note warn">
+      <AppIcon :icon="TriangleAlert" />{{ t(OPEN_IN_BROWSER) }}
+    </p>
     <template v-else-if="step === 'start'">
       <p>{{ t(TEXTS.what) }}</p>
       <p>{{ t(TEXTS.why) }}</p>
@@ -56,23 +58,24 @@ const goToPrint = (): boolean => delete state.fresh;
     </form>
     <template v-else-if="step === 'meeting'">
       <p>{{ t(TEXTS.meetingHow) }}</p>
-      <figure class="meeting"
-        ><QrCode :text="publicPage" :label="t(TEXTS.publicPage)" /><figcaption class="hint">{{
-          publicPage
-        }}</figcaption></figure
-      >
+      <figure class="meeting">
+        <QrCode :text="publicPage" :label="t(TEXTS.publicPage)" />
+        <figcaption class="hint">{{ publicPage }}</figcaption>
+      </figure>
       <button type="button" class="button main" @click="state.isSameMeeting = true">{{ t(TEXTS.sameMeeting) }}</button>
       <p>{{ t(TEXTS.otherMeeting) }}</p>
     </template>
     <template v-else-if="step === 'passphrase'">
-      <p class="note warn"><AppIcon :icon="TriangleAlert" />{{ t(TEXTS.onlyOnce) }}</p>
+      <p class="note warn">
+        <AppIcon :icon="TriangleAlert" />{{ t(TEXTS.onlyOnce) }}
+      </p>
       <PassphraseForm fresh :action="TEXTS.make" @given="makeCredentials" />
     </template>
     <template v-else-if="step === 'keep'">
       <p>{{ t(TEXTS.keepWhy) }}</p>
-      <button type="button" class="button" :class="{ main: !state.isSaved }" @click="saveList"
-        ><AppIcon :icon="Download" />{{ t(TEXTS.save) }}</button
-      >
+      <button type="button" class="button" :class="{ main: !state.isSaved }" @click="saveList">
+        <AppIcon :icon="Download" />{{ t(TEXTS.save) }}
+      </button>
       <template v-if="state.isSaved">
         <p role="status">{{ t(TEXTS.tryWhy) }}</p>
         <FilePick :label="TEXTS.choose" main @files="takeFile" />
@@ -81,20 +84,22 @@ const goToPrint = (): boolean => delete state.fresh;
     <PassphraseForm v-else-if="step === 'open'" :action="TEXTS.open" @given="openList" />
     <template v-else-if="step === 'points'">
       <p>{{ t(TEXTS.pointsWhy) }}</p>
-      <button type="button" class="button" :class="{ main: !state.points }" @click="savePoints"
-        ><AppIcon :icon="Download" />{{ t(TEXTS.savePoints) }}</button
-      >
+      <button type="button" class="button" :class="{ main: !state.points }" @click="savePoints">
+        <AppIcon :icon="Download" />{{ t(TEXTS.savePoints) }}
+      </button>
       <p v-if="state.points" role="status">{{ t(TEXTS.sendPoints) }}</p>
       <button v-if="state.points" type="button" class="button main" @click="goToPrint">{{ t(TEXTS.toPrint) }}</button>
     </template>
     <template v-else-if="state.list">
       <PrintStep :list="state.list" />
       <FoldPart :title="t(TEXTS.pointsAgain)" :icon="Download">
-        <button type="button" class="button" @click="savePoints"
-          ><AppIcon :icon="Download" />{{ t(TEXTS.savePoints) }}</button
-        >
+        <button type="button" class="button" @click="savePoints">
+          <AppIcon :icon="Download" />{{ t(TEXTS.savePoints) }}
+        </button>
       </FoldPart>
     </template>
-    <button v-if="step !== 'start'" type="button" class="quiet" @click="runTask(forgetAll)">{{ t(TEXTS.close) }}</button>
+    <button v-if="step !== 'start'" type="button" class="quiet" @click="runTask(forgetAll)">
+      {{ t(TEXTS.close) }}
+    </button>
   </GuideFrame>
 </template>

@@ -20,8 +20,9 @@ const sizeOf = ({ slips }: Pile): Bilingual => bilingual(`${slips.length} 张`, 
         class="button"
         :aria-label="`${t(TEXTS.print)} ${t(pile.name)}`"
         @click="$emit('print', pile)"
-        ><AppIcon :icon="Printer" />{{ t(TEXTS.print) }}</button
       >
+        <AppIcon :icon="Printer" />{{ t(TEXTS.print) }}
+      </button>
     </li>
   </ul>
 </template>

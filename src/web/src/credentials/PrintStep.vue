@@ -66,19 +66,24 @@ async function print(pile: Pile): Promise<void> {
     <TextField v-model="head.boxes" :label="t(TEXTS.boxes)" :most="80" optional />
   </form>
   <h3>{{ t(TEXTS.all) }}</h3>
-  <label class="choice"><input v-model="head.isWhole" type="checkbox" /><span>{{ t(TEXTS.whole) }}</span></label>
+  <label class="choice">
+    <input v-model="head.isWhole" type="checkbox" />
+    <span>{{ t(TEXTS.whole) }}</span>
+  </label>
   <p>{{ t(head.isWhole ? TEXTS.afterwardsWhole : TEXTS.afterwards) }}</p>
   <PileList :piles="all" @print="print" />
   <FoldPart :title="t(TEXTS.byStair)" :icon="Building2"><PileList :piles="stairs" @print="print" /></FoldPart>
   <FoldPart :title="t(TEXTS.single)" :icon="RotateCcw">
     <p>{{ t(TEXTS.singleWhy) }}</p>
     <FilePick :label="TEXTS.newer" @files="takeFile" />
-    <p v-if="state.renewed" class="note good" role="status"><AppIcon :icon="CircleCheck" />{{ t(renewal) }}</p>
+    <p v-if="state.renewed" class="note good" role="status">
+      <AppIcon :icon="CircleCheck" />{{ t(renewal) }}
+    </p>
     <TextField v-model="search" :label="t(TEXTS.search)" optional />
     <PileList :piles="found" @print="print" />
     <p v-if="search && found.length === 0" role="status">{{ t(TEXTS.nobody) }}</p>
   </FoldPart>
-  <PrintView v-if="shown" :note="TEXTS.note" @close="shown = undefined"
-    ><SlipSheet :destination="list" :slips="shown.slips" v-bind="head" /></PrintView
-  >
+  <PrintView v-if="shown" :note="TEXTS.note" @close="shown = undefined">
+    <SlipSheet :destination="list" :slips="shown.slips" v-bind="head" />
+  </PrintView>
 </template>

@@ -75,9 +75,11 @@ const STEPS = [
           <p>{{ text }}</p>
         </div>
       </div>
-      <div class="on-paper"
-        ><h3>不会用手机？纸质选票一样有效</h3><p>{{ help }}</p><p>这张通知单丢了，可以补领。</p></div
-      >
+      <div class="on-paper">
+        <h3>不会用手机？纸质选票一样有效</h3>
+        <p>{{ help }}</p>
+        <p>这张通知单丢了，可以补领。</p>
+      </div>
       <p class="privacy">个人信息保护：您的信息怎样使用、保存多久，见 {{ hostOf(destination) }}/privacy</p>
       <p class="tear">✂ 签收后沿虚线撕下，由送达人带回</p>
       <div class="stub">
@@ -90,20 +92,24 @@ const STEPS = [
       <div class="link">
         <QrCode :text="linkOf(destination, slip)" label="投票二维码" />
         <p>{{ hostOf(destination) }}</p>
-        <p>编号<br /><span class="serial">{{ groupedSerial(slip.serial) }}</span></p>
+        <p>
+          {{ '编号' }}<br />
+          <span class="serial">{{ groupedSerial(slip.serial) }}</span>
+        </p>
         <p class="privacy">个人信息保护<br />{{ hostOf(destination) }}/privacy</p>
       </div>
       <div class="text">
         <SheetHead class="brief" :issuer="heading" />
         <p class="to">投票通知单&emsp;{{ formatFlat(slip) }}&emsp;{{ slip.name }}</p>
-        <p
-          >用手机扫码投票，<template v-if="from"><b>{{ from }}</b> 开始，</template>到 <b>{{ until }}</b> 为止。</p
-        >
+        <p>用手机扫码投票，<template v-if="from"><b>{{ from }}</b> 开始，</template>到 <b>{{ until }}</b> 为止。</p>
         <p>这张投票通知单只给本户，请不要转给别人。</p>
-        <p>不会用手机？可以要纸质选票。<br />{{ help }}</p>
+        <p>
+          {{ '不会用手机？可以要纸质选票。' }}<br />{{ help }}
+        </p>
       </div>
       <div class="stub">
-        <b>存根</b>&emsp;签字后撕下<br /><b>{{ formatFlat(slip) }}</b>
+        <b>存根</b>&emsp;签字后撕下<br />
+        <b>{{ formatFlat(slip) }}</b>
         <QrCode :text="groupedSerial(slip.serial)" label="编号的二维码" />{{ groupedSerial(slip.serial) }}
         <p v-for="label in BLANKS" :key="label" class="blank">{{ label }}</p>
       </div>

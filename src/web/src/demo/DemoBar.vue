@@ -36,7 +36,8 @@ dismissSimulatedSms().catch(() => undefined);
 
 function loadSubtitles(): void {
   // If loading fails, the Chinese text is shown without subtitles.
-  if (locale.value === 'en') import('./subtitles.ts').then(({ showSubtitles }) => showSubtitles()).catch(() => undefined);
+  if (locale.value === 'en')
+    import('./subtitles.ts').then(({ showSubtitles }) => showSubtitles()).catch(() => undefined);
 }
 watch(locale, loadSubtitles, { immediate: true });
 
@@ -55,18 +56,19 @@ const isNextStep = computed(() => step.value !== RESTART);
   <div class="demo-bar" :class="{ front: page === '' }" @keydown.esc="isOpen = false">
     <div class="banner demo" role="note">
       <span class="demo-tag">{{ t(TEXTS.demo) }}</span>
-      <span class="grow" :class="{ crowded: step }"
-        >{{ t(page === '' && tour.progress ? welcome : TEXTS.noVoteCounts)
-        }}<span v-if="service.clock" class="demo-clock"
-          >{{ t(TEXTS.clock) }} {{ t(short(moment(serviceNow()))) }}</span
-        ></span
-      >
-      <button v-if="step" type="button" class="demo-button" :class="{ lit: isNextStep }" @click="step.take"
-        ><span>{{ t(step.name) }}<AppIcon v-if="isNextStep" :icon="ArrowRight" /></span></button
-      >
-      <button v-if="tour.progress" type="button" class="demo-button" :aria-expanded="isOpen" @click="isOpen = !isOpen"
-        ><span>{{ t(TEXTS.roles) }}<AppIcon :icon="ChevronDown" /></span></button
-      >
+      <span class="grow" :class="{ crowded: step }">
+        {{ t(page === '' && tour.progress ? welcome : TEXTS.noVoteCounts) }}<span v-if="service.clock" class="demo-clock">{{ t(TEXTS.clock) }} {{ t(short(moment(serviceNow()))) }}</span>
+      </span>
+      <button v-if="step" type="button" class="demo-button" :class="{ lit: isNextStep }" @click="step.take">
+        <span>
+          {{ t(step.name) }}<AppIcon v-if="isNextStep" :icon="ArrowRight" />
+        </span>
+      </button>
+      <button v-if="tour.progress" type="button" class="demo-button" :aria-expanded="isOpen" @click="isOpen = !isOpen">
+        <span>
+          {{ t(TEXTS.roles) }}<AppIcon :icon="ChevronDown" />
+        </span>
+      </button>
     </div>
     <p v-if="guidance.hint" class="demo-hint" role="status">{{ t(guidance.hint) }}</p>
     <template v-if="isOpen">

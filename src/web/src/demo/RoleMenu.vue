@@ -20,8 +20,9 @@ const people = useQuery(loadPeople);
       <b>{{ t(TEXTS.home) }}</b> <span>{{ t(TEXTS.homeShows) }}</span>
     </button>
     <button type="button" @click="actAsAuditor">
-      <b>{{ t(TEXTS.auditor) }}</b>{{ ' '
-      }}<span>{{ t(tour.progress?.stage === 'result' ? TEXTS.auditorChecks : TEXTS.auditorCountsFirst) }}</span>
+      <b>{{ t(TEXTS.auditor) }}</b>
+      {{ ' ' }}
+      <span>{{ t(tour.progress?.stage === 'result' ? TEXTS.auditorChecks : TEXTS.auditorCountsFirst) }}</span>
     </button>
     <button
       v-for="person in people.value"
@@ -29,10 +30,10 @@ const people = useQuery(loadPeople);
       type="button"
       @click="actAsStaff(person)"
     >
-      <b
-        >{{ (person.login === DIRECTOR ? OFFICES.director : ROLES[person.role])[locale] }} ·
-        <i lang="zh-CN">{{ person.name }}</i></b
-      >{{ ' ' }}<span>{{ t(TRY[person.role]) }}</span>
+      <b>
+        {{ (person.login === DIRECTOR ? OFFICES.director : ROLES[person.role])[locale] }} ·
+        <i lang="zh-CN">{{ person.name }}</i>
+      </b>{{ ' ' }}<span>{{ t(TRY[person.role]) }}</span>
     </button>
     <div>
       <a class="demo-button" href="/"><span>{{ t(TEXTS.front) }}</span></a>

@@ -128,7 +128,8 @@ const TEXTS = {
     <ToldLine />
     <ClockAlert />
     <p v-if="weakAccount && weakAccount === session.me?.id" class="panel warn" role="status">
-      {{ t(TEXTS.weak) }} <RouterLink class="small-button" :to="linkTo('account')">{{ t(TEXTS.toAccount) }}</RouterLink>
+      {{ t(TEXTS.weak) }}
+      <RouterLink class="small-button" :to="linkTo('account')">{{ t(TEXTS.toAccount) }}</RouterLink>
     </p>
     <ProblemNote v-if="problem" :problem="problem" @again="initialise" />
     <RouterView v-if="!isCommunityLoading" :key="route.path" />

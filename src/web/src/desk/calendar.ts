@@ -13,7 +13,8 @@ export const moment = (time: string | number): Bilingual => omitThisYear(figures
 export const deadline = (time: string): Bilingual => omitThisYear(figures.deadline(time));
 
 /** Omits the year in English too. Use it only where space is tight, such as on a chart axis or in a calendar cell. */
-export const omitYear = (date: Bilingual): Bilingual => bilingual(figures.short(date).zh, date.en.replace(/ \d{4}/, ''));
+export const omitYear = (date: Bilingual): Bilingual =>
+  bilingual(figures.short(date).zh, date.en.replace(/ \d{4}/, ''));
 
 /** Formats a month such as `2027-03` as `March 2027`. */
 export const formatEnglishMonth = (month: string): string => figures.dayNamed(`${month}-01`).en.replace(/^1 /, '');

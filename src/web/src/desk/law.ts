@@ -6,7 +6,9 @@ import { dayNamed } from './calendar.ts';
 /** Basis `A` marks a Yepiao default rather than a legal requirement. The Chinese source text already explains that. */
 export function citeLaw({ basis, source }: Schema<'Citation'>): Bilingual {
   if (basis === 'A') return bilingual(source, 'A Yepiao default, not a legal requirement');
-  return basis === 'S' ? bilingual(`参考：${source}`, `See ${source}`) : bilingual(`依据：${source}`, `Under ${source}`);
+  return basis === 'S'
+    ? bilingual(`参考：${source}`, `See ${source}`)
+    : bilingual(`依据：${source}`, `Under ${source}`);
 }
 
 /** Cites a deadline that is shown elsewhere. It mentions the date, so that the duty itself does not sound optional. */

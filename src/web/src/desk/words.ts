@@ -82,4 +82,5 @@ export function nameStair(place: { readonly building: string; readonly stair: st
 }
 
 /** The building name may be empty if the community is a single tower. */
-export const nameBuilding = (name: string): Bilingual => (name ? building(name) : bilingual('整栋楼', 'the whole building'));
+export const nameBuilding = (name: string): Bilingual =>
+  name ? building(name) : bilingual('整栋楼', 'the whole building');

@@ -109,7 +109,10 @@ export function choosePlace(community: string, poll = chosen.value.poll ?? ''): 
   remember(POLL_KEY, poll);
 }
 
-function findCommunity(all: readonly Schema<'CommunityWork'>[], preferredId: string): Schema<'CommunityWork'> | undefined {
+function findCommunity(
+  all: readonly Schema<'CommunityWork'>[],
+  preferredId: string,
+): Schema<'CommunityWork'> | undefined {
   const find = (id: string | undefined) => all.find((entry) => entry.community === id);
   return (
     find(preferredId) ?? find(chosen.value.community) ?? all.find((entry) => entry.rehearsal_of === undefined) ?? all[0]

@@ -142,9 +142,10 @@ const recordResponse = (
   <PhoneFrame :reads="() => main?.innerText ?? ''" @click.capture="dropSecondTap">
     <template #head>
       <BrandMark v-if="isHome" />
-      <button v-else type="button" class="tool back" @click="goBack"
-        ><AppIcon :icon="ChevronLeft" /><span>{{ t(TEXTS.back) }}</span></button
-      >
+      <button v-else type="button" class="tool back" @click="goBack">
+        <AppIcon :icon="ChevronLeft" />
+        <span>{{ t(TEXTS.back) }}</span>
+      </button>
     </template>
     <template #below><QueuePart v-if="phone.snapshot" /></template>
     <main ref="main" tabindex="-1" :class="{ tinted: phone.snapshot && isHome }">
@@ -190,17 +191,18 @@ const recordResponse = (
       <div v-if="hasStorageFailed || (last && !door && !listRound) || onlyRound" class="foot">
         <p v-if="hasStorageFailed" class="panel bad" role="alert">{{ t(TEXTS.noStorage) }}</p>
         <p v-else-if="last && !door && !listRound" class="undo" role="status">
-          <span
-            ><AppIcon class="is-good" :icon="Check" /> {{ t(room(last.door)) }}
-            {{ t(OUTCOMES[last.outcome]) }}</span
-          >
-          <button type="button" class="button" @click="withdraw(last.round, last.door, last.id)">{{
-            t(TEXTS.undo)
-          }}</button>
+          <span>
+            <AppIcon class="is-good" :icon="Check" />
+            {{ t(room(last.door)) }}
+            {{ t(OUTCOMES[last.outcome]) }}
+          </span>
+          <button type="button" class="button" @click="withdraw(last.round, last.door, last.id)">
+            {{ t(TEXTS.undo) }}
+          </button>
         </p>
-        <button v-if="onlyRound" type="button" class="button main" @click="goTo({ poll: onlyRound.poll, scans: true })"
-          ><AppIcon :icon="ScanLine" />{{ t(TEXTS.scan) }}</button
-        >
+        <button v-if="onlyRound" type="button" class="button main" @click="goTo({ poll: onlyRound.poll, scans: true })">
+          <AppIcon :icon="ScanLine" />{{ t(TEXTS.scan) }}
+        </button>
       </div>
     </main>
   </PhoneFrame>

@@ -27,19 +27,23 @@ const sortedDoors = computed(() => [...doors].sort((one, other) => findTime(one)
         @click="goTo({ poll, door: door.number })"
       >
         <AppIcon :icon="DoorClosed" />
-        <span class="grow"
-          ><b>{{ t(room(door)) }}</b>{{ ' '
-          }}<span class="tag" :class="TONES[getDoorStatus(door)]">{{
-            t(
-              getDoorStatus(door) === 'come_back'
-                ? short(moment(findAppointment(door)))
-                : STATUSES[getDoorStatus(door)],
-            )
-          }}</span>{{ ' '
-          }}<span v-if="findDue(door)" class="small soft keep date">{{
-            t(promisedBy(short(deadline(findDue(door)))))
-          }}</span></span
-        >
+        <span class="grow">
+          <b>{{ t(room(door)) }}</b>
+          {{ ' ' }}
+          <span class="tag" :class="TONES[getDoorStatus(door)]">
+            {{
+              t(
+                getDoorStatus(door) === 'come_back'
+                  ? short(moment(findAppointment(door)))
+                  : STATUSES[getDoorStatus(door)],
+              )
+            }}
+          </span>
+          {{ ' ' }}
+          <span v-if="findDue(door)" class="small soft keep date">
+            {{ t(promisedBy(short(deadline(findDue(door))))) }}
+          </span>
+        </span>
         <AppIcon :icon="ChevronRight" />
       </button>
     </div>

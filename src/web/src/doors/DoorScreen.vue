@@ -50,11 +50,13 @@ function handToOwner(slip: string): void {
 
 <template>
   <h1>{{ t(room(door)) }}</h1>
-  <p
-    ><span lang="zh-CN">{{ door.name }}</span>{{ ' '
-    }}<span class="tag" :class="TONES[status]">{{ t(STATUSES[status]) }}</span>{{ ' '
-    }}<span class="hint keep">{{ door.serial }}</span></p
-  >
+  <p>
+    <span lang="zh-CN">{{ door.name }}</span>
+    {{ ' ' }}
+    <span class="tag" :class="TONES[status]">{{ t(STATUSES[status]) }}</span>
+    {{ ' ' }}
+    <span class="hint keep">{{ door.serial }}</span>
+  </p>
   <HandOverForm
     v-if="form === 'hand_over' && door.slip"
     :slip="door.slip"
@@ -77,9 +79,9 @@ function handToOwner(slip: string): void {
     <p v-if="isPaperOnly" class="panel">{{ t(TEXTS.paperOnly) }}</p>
     <template v-else-if="door.state === 'waiting' && door.slip">
       <p v-if="mayBeWitness" class="panel warn">{{ t(TEXTS.witnessWarning) }}</p>
-      <button type="button" class="button main" @click="handToOwner(door.slip)"
-        ><AppIcon :icon="Check" />{{ t(TEXTS.quick) }}</button
-      >
+      <button type="button" class="button main" @click="handToOwner(door.slip)">
+        <AppIcon :icon="Check" />{{ t(TEXTS.quick) }}
+      </button>
       <button type="button" class="button" @click="form = 'hand_over'">{{ t(TEXTS.other) }}</button>
     </template>
     <button
@@ -87,48 +89,38 @@ function handToOwner(slip: string): void {
       type="button"
       class="button"
       @click="emit('note', { outcome: 'wish_met' })"
-      >{{
-        t(OUTCOMES.wish_met)
-      }}</button
     >
+      {{ t(OUTCOMES.wish_met) }}
+    </button>
     <div class="pair">
-      <button type="button" class="button" @click="emit('note', { outcome: 'nobody_home' })">{{
-        t(OUTCOMES.nobody_home)
-      }}</button>
+      <button type="button" class="button" @click="emit('note', { outcome: 'nobody_home' })">
+        {{ t(OUTCOMES.nobody_home) }}
+      </button>
       <button type="button" class="button" @click="form = 'appointment'">{{ t(OUTCOMES.come_back) }}</button>
-      <button
-        v-for="outcome in wishes"
-        :key="outcome"
-        type="button"
-        class="button"
-        @click="emit('note', { outcome })"
-        >{{
-          t(OUTCOMES[outcome])
-        }}</button
-      >
+      <button v-for="outcome in wishes" :key="outcome" type="button" class="button" @click="emit('note', { outcome })">
+        {{ t(OUTCOMES[outcome]) }}
+      </button>
       <button
         v-if="door.state === 'waiting'"
         type="button"
         class="button"
         @click="emit('note', { outcome: 'refused' })"
-        >{{
-          t(OUTCOMES.refused)
-        }}</button
       >
+        {{ t(OUTCOMES.refused) }}
+      </button>
       <button
         v-if="!isPaperOnly && door.state === 'handed_over' && !findRequest(door, 'slip')"
         type="button"
         class="button"
         :disabled="sending"
         @click="reportLostSlip"
-        >{{
-          t(TEXTS.slipLost)
-        }}</button
       >
+        {{ t(TEXTS.slipLost) }}
+      </button>
     </div>
-    <p v-if="problem" class="panel bad" role="alert" tabindex="-1">{{
-      problem.code === 'offline' ? t(TEXTS.slipLostNeedsSignal) : problem.message
-    }}</p>
+    <p v-if="problem" class="panel bad" role="alert" tabindex="-1">
+      {{ problem.code === 'offline' ? t(TEXTS.slipLostNeedsSignal) : problem.message }}
+    </p>
     <h2 v-if="door.visits.length > 0">{{ t(TEXTS.history) }}</h2>
     <p v-for="visit in door.visits" :key="visit.id" class="panel visit">
       <VisitText :visit="visit" />
@@ -137,10 +129,9 @@ function handToOwner(slip: string): void {
         type="button"
         class="button"
         @click="emit('withdraw', visit.id)"
-        >{{
-          t(TEXTS.undo)
-        }}</button
       >
+        {{ t(TEXTS.undo) }}
+      </button>
     </p>
   </template>
 </template>

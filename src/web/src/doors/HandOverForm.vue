@@ -40,7 +40,11 @@ async function takePhoto(event: Event): Promise<void> {
 function submit(): void {
   const signsOnScreen = hasRecipient.value && signed.value === 'glass';
   complaint.value =
-    signsOnScreen && !signature.value ? TEXTS.signHere : needsPhoto.value && !photo.value ? TEXTS.photoNeeded : undefined;
+    signsOnScreen && !signature.value
+      ? TEXTS.signHere
+      : needsPhoto.value && !photo.value
+        ? TEXTS.photoNeeded
+        : undefined;
   if (complaint.value || !way.value) return;
 
   // Remove invisible characters now. The server would reject them, possibly hours later.
@@ -85,11 +89,10 @@ function submit(): void {
     </template>
     <template v-if="needsPhoto || photo || !hasRecipient">
       <p class="hint">{{ t(TEXTS.photoHint) }}</p>
-      <label class="button"
-        ><input class="unseen" type="file" accept="image/*" capture="environment" @change="takePhoto" /><AppIcon
-          :icon="Camera"
-        />{{ t(TEXTS.photo) }}</label
-      >
+      <label class="button">
+        <input class="unseen" type="file" accept="image/*" capture="environment" @change="takePhoto" />
+        <AppIcon :icon="Camera" />{{ t(TEXTS.photo) }}
+      </label>
       <img v-if="photo" class="view" :src="`data:image/jpeg;base64,${photo}`" alt="" />
     </template>
     <div class="foot">

@@ -31,26 +31,29 @@ const { problem, send } = useForm();
 
 <template>
   <h1>{{ t(TEXTS.heading) }}</h1>
-  <p v-if="needsSafari" class="note warn"><AppIcon :icon="TriangleAlert" />{{ t(TEXTS.useSafari) }}</p>
-  <p v-if="phone.problem" class="note warn"
-    ><AppIcon :icon="WifiOff" />{{ phone.problem.code === 'offline' ? t(TEXTS.noSignal) : phone.problem.message }}</p
-  >
-  <p v-if="phone.taps.some(({ account }) => account !== phone.snapshot?.account)" class="note warn"
-    ><AppIcon :icon="TriangleAlert" />{{ t(TEXTS.others) }}</p
-  >
+  <p v-if="needsSafari" class="note warn">
+    <AppIcon :icon="TriangleAlert" />{{ t(TEXTS.useSafari) }}
+  </p>
+  <p v-if="phone.problem" class="note warn">
+    <AppIcon :icon="WifiOff" />{{ phone.problem.code === 'offline' ? t(TEXTS.noSignal) : phone.problem.message }}
+  </p>
+  <p v-if="phone.taps.some(({ account }) => account !== phone.snapshot?.account)" class="note warn">
+    <AppIcon :icon="TriangleAlert" />{{ t(TEXTS.others) }}
+  </p>
   <p
     v-if="rounds.every(({ doors }) => doors.length === 0) && lists.every(({ households }) => households.length === 0)"
     class="card"
-    >{{
-      t(TEXTS.none)
-    }}</p
   >
+    {{ t(TEXTS.none) }}
+  </p>
   <section v-for="{ poll, title, extent, doors } in rounds.filter((round) => round.doors.length > 0)" :key="poll">
     <p class="hint" lang="zh-CN">{{ title }}</p>
-    <p v-if="extent" class="hint">{{ t(TEXTS.scope) }}{{ t(extentSaid(extent)) }}</p>
-    <button v-if="scans" type="button" class="button main" @click="goTo({ poll, scans: true })"
-      ><AppIcon :icon="ScanLine" />{{ t(TEXTS.scan) }}</button
-    >
+    <p v-if="extent" class="hint">
+      {{ t(TEXTS.scope) }}{{ t(extentSaid(extent)) }}
+    </p>
+    <button v-if="scans" type="button" class="button main" @click="goTo({ poll, scans: true })">
+      <AppIcon :icon="ScanLine" />{{ t(TEXTS.scan) }}
+    </button>
     <CareList :heading="TEXTS.promised" :poll="poll" :doors="doors.filter((door) => findDue(door) !== '')" />
     <div class="card list">
       <button
@@ -61,16 +64,21 @@ const { problem, send } = useForm();
         @click="goTo({ poll, stair: stair[0].number })"
       >
         <AppIcon :icon="Building2" />
-        <span class="grow"
-          ><b>{{ t(nameStair(stair[0])) }}</b>{{ ' '
-          }}<span class="small" :class="countWaiting(stair) > 0 ? 'soft' : 'is-good'">{{
-            t(toDeliver(countWaiting(stair)))
-          }}</span></span
-        >
+        <span class="grow">
+          <b>{{ t(nameStair(stair[0])) }}</b>
+          {{ ' ' }}
+          <span class="small" :class="countWaiting(stair) > 0 ? 'soft' : 'is-good'">
+            {{ t(toDeliver(countWaiting(stair))) }}
+          </span>
+        </span>
         <AppIcon :icon="ChevronRight" />
       </button>
     </div>
-    <CareList :heading="TEXTS.care" :poll="poll" :doors="doors.filter((door) => needsFollowUp(door) && !findDue(door))" />
+    <CareList
+      :heading="TEXTS.care"
+      :poll="poll"
+      :doors="doors.filter((door) => needsFollowUp(door) && !findDue(door))"
+    />
   </section>
   <section v-for="{ list, households } in lists.filter((round) => round.households.length > 0)" :key="list.id">
     <h2 lang="zh-CN">{{ list.title }}</h2>
@@ -85,26 +93,30 @@ const { problem, send } = useForm();
         @click="goTo({ list: list.id, stair: stair[0].voter })"
       >
         <AppIcon :icon="Building2" />
-        <span class="grow"
-          ><b>{{ t(nameStair(stair[0])) }}</b>{{ ' '
-          }}<span class="small" :class="countUnanswered(stair) > 0 ? 'soft' : 'is-good'">{{
-            t(toAsk(countUnanswered(stair)))
-          }}</span></span
-        >
+        <span class="grow">
+          <b>{{ t(nameStair(stair[0])) }}</b>
+          {{ ' ' }}
+          <span class="small" :class="countUnanswered(stair) > 0 ? 'soft' : 'is-good'">
+            {{ t(toAsk(countUnanswered(stair))) }}
+          </span>
+        </span>
         <AppIcon :icon="ChevronRight" />
       </button>
     </div>
   </section>
-  <p class="hint"
-    >{{ t(opensOffline ? TEXTS.ready : TEXTS.keepOpen) }} {{ t(hasPersistentStorage ? TEXTS.stored : TEXTS.mayBeCleared) }}</p
-  >
+  <p class="hint">
+    {{ t(opensOffline ? TEXTS.ready : TEXTS.keepOpen) }}
+    {{ t(hasPersistentStorage ? TEXTS.stored : TEXTS.mayBeCleared) }}
+  </p>
   <FormProblem :problem="problem" />
   <div class="card list">
-    <button type="button" class="go" :disabled="phone.sending" @click="refresh"
-      ><AppIcon :icon="RefreshCw" /><span>{{ t(TEXTS.refresh) }}</span></button
-    >
+    <button type="button" class="go" :disabled="phone.sending" @click="refresh">
+      <AppIcon :icon="RefreshCw" />
+      <span>{{ t(TEXTS.refresh) }}</span>
+    </button>
     <button type="button" class="go" @click="send(() => signOut(forgetSnapshot))">
-      <AppIcon :icon="LogOut" /><span><span lang="zh-CN">{{ phone.snapshot?.name }}</span> · {{ t(TEXTS.signOut) }}</span>
+      <AppIcon :icon="LogOut" />
+      <span><span lang="zh-CN">{{ phone.snapshot?.name }}</span> · {{ t(TEXTS.signOut) }}</span>
     </button>
   </div>
 </template>

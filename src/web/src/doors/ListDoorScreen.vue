@@ -27,7 +27,10 @@ const TEXTS = {
   commented: bilingual('这一户已经提过意见，还可以再提。', 'This owner has commented, and may add more.'),
   answerAgain: bilingual('重新填写', 'Enter it again'),
   withdrawLine: bilingual('业主要撤回', 'Withdraw the response'),
-  withdrawing: bilingual('签字以后，这一户就算没有参加。', 'Once they sign, this owner counts as not having taken part.'),
+  withdrawing: bilingual(
+    '签字以后，这一户就算没有参加。',
+    'Once they sign, this owner counts as not having taken part.',
+  ),
   ownerSigns: bilingual(
     '请业主本人签字，家人不能代签。',
     'The owner must sign in person. Family members cannot sign for them.',
@@ -68,9 +71,9 @@ function submit(): void {
   <FoldPart v-if="list.text || list.annexes.length > 0" :title="t(TEXTS.wording)">
     <TakenDownNote :mark="list.taken_down" />
     <p class="wording" lang="zh-CN">{{ list.text }}</p>
-    <p v-if="list.annexes.length > 0" class="hint"
-      >{{ t(TEXTS.annexes) }}<span lang="zh-CN">{{ list.annexes.map(({ title }) => title).join(' · ') }}</span></p
-    >
+    <p v-if="list.annexes.length > 0" class="hint">
+      {{ t(TEXTS.annexes) }}<span lang="zh-CN">{{ list.annexes.map(({ title }) => title).join(' · ') }}</span>
+    </p>
   </FoldPart>
   <p v-if="isOver()" class="panel bad">{{ t(TEXTS.over) }}</p>
   <template v-else-if="!intent">

@@ -16,29 +16,29 @@ const { problem, send } = useForm();
 </script>
 
 <template>
-  <p v-if="pendingEntries.length + rejectedEntries.length > 0" class="queue warn"
-    ><AppIcon :icon="CloudUpload" />{{ t(unsent(pendingEntries.length + rejectedEntries.length)) }}</p
-  >
-  <p v-else class="queue is-good"><AppIcon :icon="CloudCheck" />{{ t(TEXTS.sent) }}</p>
+  <p v-if="pendingEntries.length + rejectedEntries.length > 0" class="queue warn">
+    <AppIcon :icon="CloudUpload" />{{ t(unsent(pendingEntries.length + rejectedEntries.length)) }}
+  </p>
+  <p v-else class="queue is-good">
+    <AppIcon :icon="CloudCheck" />{{ t(TEXTS.sent) }}
+  </p>
   <FoldPart v-if="session.state === 'out' || session.interrupted" :title="t(TEXTS.signIn)">
     <SignInForm :known="phone.snapshot?.login ?? ''" />
   </FoldPart>
   <div v-for="tap in rejectedEntries.slice(0, 1)" :key="tap.key" class="panel bad" role="alert">
-    <p
-      ><b>{{ t(TEXTS.refused) }}</b><br /><span :lang="langOf(translateFlat(tap.flat))">{{
-        t(translateFlat(tap.flat))
-      }}</span>
-      {{ t('visit' in tap ? OUTCOMES[tap.visit.outcome] : 'line' in tap ? TEXTS.line : TEXTS.undo) }}<br />{{
-        tap.refusal
-      }}</p
-    >
+    <p>
+      <b>{{ t(TEXTS.refused) }}</b>
+      <br />
+      <span :lang="langOf(translateFlat(tap.flat))">{{ t(translateFlat(tap.flat)) }}</span>
+      {{ t('visit' in tap ? OUTCOMES[tap.visit.outcome] : 'line' in tap ? TEXTS.line : TEXTS.undo) }}<br />{{ tap.refusal }}
+    </p>
     <div class="pair">
-      <button type="button" class="button" @click="send(() => resolveRejectedEntry(tap, 'retry'))">{{
-        t(TEXTS.retry)
-      }}</button>
-      <button type="button" class="button danger" @click="send(() => resolveRejectedEntry(tap, 'discard'))">{{
-        t(TEXTS.discard)
-      }}</button>
+      <button type="button" class="button" @click="send(() => resolveRejectedEntry(tap, 'retry'))">
+        {{ t(TEXTS.retry) }}
+      </button>
+      <button type="button" class="button danger" @click="send(() => resolveRejectedEntry(tap, 'discard'))">
+        {{ t(TEXTS.discard) }}
+      </button>
     </div>
   </div>
   <FormProblem :problem="problem" />

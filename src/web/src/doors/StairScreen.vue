@@ -22,7 +22,8 @@ defineProps<{
       :class="describe(door).tone"
       @click="goTo({ door: describe(door).key })"
     >
-      <b lang="zh-CN">{{ door.room }}</b> {{ t(describe(door).word) }}
+      <b lang="zh-CN">{{ door.room }}</b>
+      {{ t(describe(door).word) }}
     </button>
   </div>
 </template>

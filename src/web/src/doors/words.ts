@@ -205,10 +205,15 @@ export const RELATIONS = [
   bilingual('其他同住人', 'housemate'),
 ];
 /** The label for each appointment hour. */
-export const HOURS = { 10: bilingual('上午', 'Morning'), 15: bilingual('下午', 'Afternoon'), 19: bilingual('晚上', 'Evening') };
+export const HOURS = {
+  10: bilingual('上午', 'Morning'),
+  15: bilingual('下午', 'Afternoon'),
+  19: bilingual('晚上', 'Evening'),
+};
 
 export const promisedBy = ({ zh, en }: Bilingual): Bilingual => bilingual(`${zh} 前送到`, `due by ${en}`);
-export const unsent = (taps: number): Bilingual => bilingual(`${taps} 条存在手机里，待上传`, `${taps} waiting to upload`);
+export const unsent = (taps: number): Bilingual =>
+  bilingual(`${taps} 条存在手机里，待上传`, `${taps} waiting to upload`);
 export const toDeliver = (doors: number): Bilingual =>
   doors === 0 ? bilingual('✓ 没有待送的', '✓ none left') : bilingual(`还有 ${doors} 户`, `${doors} to deliver`);
 export const toAsk = (doors: number): Bilingual =>

@@ -36,7 +36,10 @@ const STAGES = bilingual('步骤', 'Steps');
 
 <template>
   <PhoneFrame :reads="() => main?.innerText ?? ''">
-    <template #head><BrandMark /><h1>{{ t(title) }}</h1></template>
+    <template #head>
+      <BrandMark />
+      <h1>{{ t(title) }}</h1>
+    </template>
     <template #below>
       <ol class="stages" :aria-label="t(STAGES)">
         <li
@@ -52,9 +55,9 @@ const STAGES = bilingual('步骤', 'Steps');
     <main ref="main" :aria-busy="task.doing !== undefined">
       <slot name="about" />
       <h2 ref="top" tabindex="-1">{{ t(heading) }}</h2>
-      <p v-if="task.trouble" ref="alert" class="note bad" role="alert" tabindex="-1"
-        ><AppIcon :icon="CircleX" />{{ t(task.trouble) }}</p
-      >
+      <p v-if="task.trouble" ref="alert" class="note bad" role="alert" tabindex="-1">
+        <AppIcon :icon="CircleX" />{{ t(task.trouble) }}
+      </p>
       <slot />
       <div role="status"><div v-if="task.doing" class="doing">{{ t(task.doing) }}</div></div>
     </main>

@@ -77,7 +77,9 @@ const PRIVATE_INPUT_ATTRIBUTES = { autocomplete: 'off', autocapitalize: 'off', s
         v-bind="PRIVATE_INPUT_ATTRIBUTES"
       />
     </div>
-    <label class="choice"><input v-model="visible" type="checkbox" />{{ t(TEXTS.show) }}</label>
+    <label class="choice">
+      <input v-model="visible" type="checkbox" />{{ t(TEXTS.show) }}
+    </label>
     <p v-if="wrong" class="complaint" role="alert">✗ {{ t(wrong) }}</p>
     <button type="submit" class="button main" :disabled="task.doing !== undefined">{{ t(action) }}</button>
   </form>

@@ -33,14 +33,14 @@ const BACK = bilingual('返回', 'Back');
       <div class="bar">
         <h1>{{ t(PREVIEW) }}</h1>
         <p>{{ t(note) }}</p>
-        <button ref="first" type="button" class="button main" @click="print"
-          ><AppIcon :icon="Printer" />{{ t(PRINT) }}</button
-        >
+        <button ref="first" type="button" class="button main" @click="print">
+          <AppIcon :icon="Printer" />{{ t(PRINT) }}
+        </button>
         <button type="button" class="button" @click="$emit('close')">{{ t(BACK) }}</button>
       </div>
-      <FitToScreen
-        ><div class="sheets"><slot /></div></FitToScreen
-      >
+      <FitToScreen>
+        <div class="sheets"><slot /></div>
+      </FitToScreen>
     </main>
   </Teleport>
 </template>

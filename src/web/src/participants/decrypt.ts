@@ -80,7 +80,10 @@ export function addSignature(request: ToDecrypt, sender: string, text: string): 
     !attempt(() => verify(key, closingText(request.statement, keyText), proofOfText(signed.signature))).value
   ) {
     throw new ParticipantError(
-      bilingual(`${sender}：签名不对。请打电话问他本人。`, `${sender}: the signature is invalid. Please call this trustee.`),
+      bilingual(
+        `${sender}：签名不对。请打电话问他本人。`,
+        `${sender}: the signature is invalid. Please call this trustee.`,
+      ),
     );
   }
 
@@ -110,7 +113,9 @@ export function decryptSums(
   ),
 ): string {
   if (!hasEnoughSignatures(request))
-    throw new ParticipantError(bilingual('签名的人还不够，不能开票。', 'Not enough trustees have signed to decrypt the totals.'));
+    throw new ParticipantError(
+      bilingual('签名的人还不够，不能开票。', 'Not enough trustees have signed to decrypt the totals.'),
+    );
 
   const { statement } = request;
   const [, phi = '', , , peopleEvent = '', areaEvent = ''] = statement.split('|');

@@ -75,7 +75,9 @@ watchEffect(() => {
       <div class="wrap">
         <div class="words">
           <h1>{{ t(TEXTS.title) }}</h1>
-          <p>{{ t(TEXTS.what) }}<br />{{ t(hasPublicAddress() ? TEXTS.how : TEXTS.howOnPaper) }}</p>
+          <p>
+            {{ t(TEXTS.what) }}<br />{{ t(hasPublicAddress() ? TEXTS.how : TEXTS.howOnPaper) }}
+          </p>
           <form class="find row" role="search" @submit.prevent="find">
             <input
               v-model="typed"
@@ -90,9 +92,9 @@ watchEffect(() => {
         </div>
         <div class="houses" aria-hidden="true">
           <img :src="houses" alt="" />
-          <b class="row"
-            ><span class="count solid"><AppIcon :icon="Check" /></span>{{ t(TEXTS.voted) }}</b
-          >
+          <b class="row">
+            <span class="count solid"><AppIcon :icon="Check" /></span>{{ t(TEXTS.voted) }}
+          </b>
         </div>
       </div>
     </div>
@@ -118,17 +120,25 @@ watchEffect(() => {
       <section id="vote" aria-labelledby="vote-title">
         <h2 id="vote-title">{{ t(TEXTS.vote) }}</h2>
         <div class="columns">
-          <div v-if="hasPublicAddress()" class="note"
-            ><AppIcon :icon="ScanLine" /><p><b>{{ t(TEXTS.hasSlip) }}</b>{{ t(TEXTS.slip) }}</p></div
-          >
-          <div v-if="sendsNotices()" class="note"
-            ><AppIcon :icon="MessageSquareText" /><p
-              ><b>{{ t(TEXTS.hasSms) }}</b><a class="quiet" href="/r">{{ t(TEXTS.sent) }}</a></p
-            ></div
-          >
-          <div class="note"
-            ><AppIcon :icon="Mail" /><p><b>{{ t(TEXTS.noSlip) }}</b>{{ t(TEXTS.lost) }}</p></div
-          >
+          <div v-if="hasPublicAddress()" class="note">
+            <AppIcon :icon="ScanLine" />
+            <p>
+              <b>{{ t(TEXTS.hasSlip) }}</b>{{ t(TEXTS.slip) }}
+            </p>
+          </div>
+          <div v-if="sendsNotices()" class="note">
+            <AppIcon :icon="MessageSquareText" />
+            <p>
+              <b>{{ t(TEXTS.hasSms) }}</b>
+              <a class="quiet" href="/r">{{ t(TEXTS.sent) }}</a>
+            </p>
+          </div>
+          <div class="note">
+            <AppIcon :icon="Mail" />
+            <p>
+              <b>{{ t(TEXTS.noSlip) }}</b>{{ t(TEXTS.lost) }}
+            </p>
+          </div>
         </div>
       </section>
 
@@ -136,7 +146,11 @@ watchEffect(() => {
     </div>
   </main>
   <footer class="wrap">
-    <a class="quiet" href="/doors"><AppIcon :icon="DoorOpen" />{{ t(TEXTS.doors) }}</a>
-    <p><AppIcon :icon="KeyRound" />{{ t(TEXTS.trustee) }}</p>
+    <a class="quiet" href="/doors">
+      <AppIcon :icon="DoorOpen" />{{ t(TEXTS.doors) }}
+    </a>
+    <p>
+      <AppIcon :icon="KeyRound" />{{ t(TEXTS.trustee) }}
+    </p>
   </footer>
 </template>

@@ -33,9 +33,9 @@ const opened = reactive(new Set<string>());
         <ul class="columns polls">
           <li v-for="poll in rows" :key="poll.id" class="card">
             <a class="row" :href="`/p/${poll.id}`">
-              <span class="grow"
-                ><b lang="zh-CN">{{ poll.community_name }}</b> <span lang="zh-CN">{{ poll.title }}</span></span
-              >
+              <span class="grow">
+                <b lang="zh-CN">{{ poll.community_name }}</b> <span lang="zh-CN">{{ poll.title }}</span>
+              </span>
               <span class="tag good">{{ t(STATES[poll.state] ?? TEXTS.polls) }}</span>
               <AppIcon :icon="ChevronRight" class="soft" />
             </a>

@@ -29,7 +29,10 @@ export const TEXTS = {
   find: bilingual('找您的小区', 'Find your community'),
   findHint: bilingual('找您的小区：输入名称', 'Find your community by name'),
   search: bilingual('查找', 'Search'),
-  noCommunityFound: bilingual('没有找到这个小区。请只输名字的头两个字再试。', 'No community found. Try just part of its name.'),
+  noCommunityFound: bilingual(
+    '没有找到这个小区。请只输名字的头两个字再试。',
+    'No community found. Try just part of its name.',
+  ),
   noCommunity: bilingual('还没有小区。', 'There are no communities yet.'),
   vote: bilingual('怎样投票', 'How to vote'),
   hasSlip: bilingual('收到了投票通知单', 'I have my voting slip'),

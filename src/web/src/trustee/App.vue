@@ -45,26 +45,30 @@ const heading = computed(() => {
 
 <template>
   <GuideFrame :title="TEXTS.title" :stages="STAGES" :at="stage" :heading="heading">
-    <template #about
-      ><p v-if="board?.title" class="soft" lang="zh-CN"
-        >{{ board.title }} · <strong>{{ me?.name }}</strong></p
-      ></template
-    >
-    <p v-if="state.unreached" class="note bad" role="alert"><AppIcon :icon="CircleX" />{{ t(state.unreached) }}</p>
-    <button v-if="task.trouble && isAt('rounds', 'check')" type="button" class="button" @click="tryAgain">{{
-      t(COMMON_TEXTS.again)
-    }}</button>
+    <template #about>
+      <p v-if="board?.title" class="soft" lang="zh-CN">{{ board.title }} · <strong>{{ me?.name }}</strong></p>
+    </template>
+    <p v-if="state.unreached" class="note bad" role="alert">
+      <AppIcon :icon="CircleX" />{{ t(state.unreached) }}
+    </p>
+    <button v-if="task.trouble && isAt('rounds', 'check')" type="button" class="button" @click="tryAgain">
+      {{ t(COMMON_TEXTS.again) }}
+    </button>
 
-    <p v-if="isAt('start')">{{ t(isSingleFile ? TEXTS.offline : link && !state.unreached ? COMMON_TEXTS.waiting : TEXTS.noLink) }}</p>
-    <p v-else-if="needsOtherBrowser" class="note warn"><AppIcon :icon="TriangleAlert" />{{ t(TEXTS.weChat) }}</p>
+    <p v-if="isAt('start')">
+      {{ t(isSingleFile ? TEXTS.offline : link && !state.unreached ? COMMON_TEXTS.waiting : TEXTS.noLink) }}
+    </p>
+    <p v-else-if="needsOtherBrowser" class="note warn">
+      <AppIcon :icon="TriangleAlert" />{{ t(TEXTS.weChat) }}
+    </p>
     <PromiseStep v-else-if="isAt('promise')" />
     <KeepStep v-else-if="isAt('keep') && state.fresh" :file="state.fresh" />
     <KeyOpener v-else-if="isAt('open')" />
     <CeremonySteps v-else-if="isAt('rounds', 'compare', 'ready')" />
     <CountSteps v-else-if="!isAt('cancelled')" />
-    <a v-if="isFromStaffConsole && isAt('start', 'ready', 'done', 'cancelled')" class="button main" href="/desk">{{
-      t(TEXTS.toDesk)
-    }}</a>
+    <a v-if="isFromStaffConsole && isAt('start', 'ready', 'done', 'cancelled')" class="button main" href="/desk">
+      {{ t(TEXTS.toDesk) }}
+    </a>
     <p v-if="isAt('open', 'ready') && !state.chosen && me?.messages[0]" class="hint">{{ t(TEXTS.notMine) }}</p>
 
     <FilePick
@@ -80,17 +84,18 @@ const heading = computed(() => {
     <ColleagueList v-if="board && !isAt('cancelled', 'keep')" :board="board" />
     <template v-if="state.key">
       <FoldPart :title="t(TEXTS.more)" :icon="Archive">
-        <button type="button" class="button" @click="saveKey"><AppIcon :icon="Download" />{{ t(TEXTS.saveNow) }}</button>
+        <button type="button" class="button" @click="saveKey">
+          <AppIcon :icon="Download" />{{ t(TEXTS.saveNow) }}
+        </button>
         <PaperCopy v-if="state.chosen && !isCounting" :file="state.chosen.bytes" />
         <button
           v-if="isSingleFile && me?.member && state.progress?.item"
           type="button"
           class="button"
           @click="saveFile(state.progress.item, 'joint-key.json')"
-          >{{
-            t(TEXTS.saveItem)
-          }}</button
         >
+          {{ t(TEXTS.saveItem) }}
+        </button>
       </FoldPart>
       <button type="button" class="quiet" @click="closeKey">{{ t(TEXTS.close) }}</button>
     </template>

@@ -43,7 +43,8 @@ function checkOwner(key: Key): void {
   const first = me.value?.messages[0];
   if (JSON.stringify(key.place) !== JSON.stringify(ownPlace.value)) throw new ParticipantError(TROUBLES.otherPlace);
   if (first && !key.wrote(first)) throw otherMessage(1);
-  if (!first && (link ? key.wasUsed : state.receivedBoard?.poll && key.isLocked)) throw new ParticipantError(TROUBLES.used);
+  if (!first && (link ? key.wasUsed : state.receivedBoard?.poll && key.isLocked))
+    throw new ParticipantError(TROUBLES.used);
 }
 
 async function advanceCeremony(key: Key): Promise<void> {
@@ -186,7 +187,8 @@ export const fetchRecord = (): Promise<void> => act(() => guardMemory(() => reco
 export const takeFiles = (files: readonly File[]): Promise<void> =>
   act(async () => {
     const all = await Promise.all(files.map(async (file) => ({ file, ...(await recognizeFile(file)) })));
-    if (link && all.some(({ kind }) => kind !== 'key' && kind !== 'checkpoint')) throw new ParticipantError(TROUBLES.notNeeded);
+    if (link && all.some(({ kind }) => kind !== 'key' && kind !== 'checkpoint'))
+      throw new ParticipantError(TROUBLES.notNeeded);
 
     state.count = undefined;
     for (const received of all) {

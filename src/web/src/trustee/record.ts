@@ -80,7 +80,9 @@ export function useRecord(poll: () => string) {
     },
     hold(files: readonly File[]): Promise<void> {
       if (!report.value)
-        throw new ParticipantError(bilingual('请先核对档案，再放防改码。', 'Check the record first, then add the checkpoints.'));
+        throw new ParticipantError(
+          bilingual('请先核对档案，再放防改码。', 'Check the record first, then add the checkpoints.'),
+        );
       checkpoints.push(...files);
       return audit.keep(files).then(throwProblem);
     },

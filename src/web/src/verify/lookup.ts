@@ -55,7 +55,8 @@ function describeMissing({ losses }: Searched, ballot: Bilingual): Answer {
 
 /** Explains why a ballot was not counted. Returns undefined if it counts. */
 function reasonOf({ fate }: LoggedBallot, { voids, stage }: Searched): Bilingual | undefined {
-  if (stage === 'cancelled') return bilingual('表决已取消，所有选票都不计。', 'The poll was cancelled; no ballot counts.');
+  if (stage === 'cancelled')
+    return bilingual('表决已取消，所有选票都不计。', 'The poll was cancelled; no ballot counts.');
 
   switch (fate.became) {
     case 'counts':

@@ -66,9 +66,15 @@ const DOUBT_NAMES: Readonly<Record<Doubt, Bilingual>> = {
     'Ballots voided by staff, so that an earlier ballot counts',
   ),
   lost: bilingual('选票在恢复备份时丢失，没有重投', 'Ballots lost in a restore and not cast again'),
-  replaced: bilingual('业主否认交过信封，已换票重投', 'Envelopes that the owners disowned and replaced with a new ballot'),
+  replaced: bilingual(
+    '业主否认交过信封，已换票重投',
+    'Envelopes that the owners disowned and replaced with a new ballot',
+  ),
   challenged: bilingual('异议成立，涉及的选票仍然计入', 'Ballots that are counted despite an upheld objection'),
-  excluded: bilingual('异议成立，涉及的业主没有选票计入', 'Owners named in an upheld objection who have no counted ballot'),
+  excluded: bilingual(
+    '异议成立，涉及的业主没有选票计入',
+    'Owners named in an upheld objection who have no counted ballot',
+  ),
   rejected: bilingual('交回的信封不合要求，没有计入', 'Envelopes rejected and not counted'),
   unreturned: bilingual('领了纸质选票，没有交回', 'Paper ballots handed out and not returned'),
   doubled: bilingual(
@@ -197,7 +203,10 @@ function nameDoubtfulBallots(doubts: readonly Doubt[]): Bilingual {
 
   const hasDispute = doubts.some((doubt) => isBlocking(doubt) || doubt === 'doubled');
   return hasDispute
-    ? bilingual('未计入、有争议或漏登发放的选票', 'the ballots that are uncounted, are disputed or lack a recorded hand-out')
+    ? bilingual(
+        '未计入、有争议或漏登发放的选票',
+        'the ballots that are uncounted, are disputed or lack a recorded hand-out',
+      )
     : bilingual('未计入或漏登发放的选票', 'the ballots that are uncounted or lack a recorded hand-out');
 }
 

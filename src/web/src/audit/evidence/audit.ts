@@ -114,7 +114,8 @@ function checkAll(files: F.Files): Evidence {
   const stamps = checkStamps(files, key, board, list);
 
   checkSeal(files, key, index);
-  if (!isInOrder(list?.end.endedAt ?? board?.leaf.at ?? 0, index.madeAt)) throw new EvidenceError('impossible_time', F.INDEX);
+  if (!isInOrder(list?.end.endedAt ?? board?.leaf.at ?? 0, index.madeAt))
+    throw new EvidenceError('impossible_time', F.INDEX);
 
   return { form: index.form, key: index.key, madeAt: index.madeAt, board, list, stamps };
 }
@@ -265,7 +266,8 @@ function checkConsultation(
 
   const counted = electorate ? checkCount(files, list, electorate) : list;
   const checked = { ...counted, disclosure: board && checkResult(board, counted) };
-  if (electorate && !agreesWithResponses(electorate, checked)) throw new EvidenceError('impossible_electorate', F.VOTERS);
+  if (electorate && !agreesWithResponses(electorate, checked))
+    throw new EvidenceError('impossible_electorate', F.VOTERS);
   return checked;
 }
 

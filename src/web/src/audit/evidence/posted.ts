@@ -39,11 +39,13 @@ export function checkResult(
   const { opening, end } = list;
   const kind = end.totals?.verdict ? 'decision' : 'notice';
   const predatesSigning = leaves.some((item) => item.type === 'start' && leaf.number < item.next);
-  if (leaf.kind !== kind || leaf.at !== end.endedAt || predatesSigning) throw new EvidenceError('entry_contradicts', LEAVES);
+  if (leaf.kind !== kind || leaf.at !== end.endedAt || predatesSigning)
+    throw new EvidenceError('entry_contradicts', LEAVES);
   if (!entry) return undefined;
 
   const names = end.table === undefined ? [list.digest] : [end.table, list.digest];
-  if (entry.names.join() !== names.join() || entry.link !== `lists/${end.list}`) throw new EvidenceError('other_end', END);
+  if (entry.names.join() !== names.join() || entry.link !== `lists/${end.list}`)
+    throw new EvidenceError('other_end', END);
 
   const text = new Sentences(entry.text);
   const heading = `${PURPOSE_NAMES[opening.purpose]}${end.totals ? '结果' : '取消'}：`;

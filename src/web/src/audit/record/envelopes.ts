@@ -48,7 +48,8 @@ function findFault(
   items: number,
   { from, end }: { readonly from: number; readonly end: number },
 ): Bilingual | undefined {
-  if (loggedAt === undefined) return bilingual('公开记录的这一条不是纸质选票', 'the log has no paper ballot at this index');
+  if (loggedAt === undefined)
+    return bilingual('公开记录的这一条不是纸质选票', 'the log has no paper ballot at this index');
   const methodCount = [proxy, guardian, help].filter(Boolean).length;
   if (methodCount > 1 || (methodCount === 0 && !afterwards))
     return bilingual('没有写清是哪一种情况', 'expected exactly one return method');
@@ -60,7 +61,10 @@ function findFault(
       agent.items.length === 0 ||
       agent.items.some((item, at) => item >= (agent.items[at + 1] ?? items)))
   ) {
-    return bilingual('代理没有扫描件，或者事项不对', 'a vote through an agent needs a scan and agenda items from this poll');
+    return bilingual(
+      '代理没有扫描件，或者事项不对',
+      'a vote through an agent needs a scan and agenda items from this poll',
+    );
   }
 
   if (help && (help.scans.length === 0 || !areTwoDistinctNames(help.witnesses)))

@@ -52,7 +52,8 @@ export function holdExtract(
   if (!isWellFormed || rest.length !== 1 || !isStringArray(flats))
     return refuse(bilingual('参加证明不完整，或者被改过', 'not a proof of participation: expected six lines'));
 
-  if (!opening || origin !== opening.origin) return refuse(bilingual('这是另一次表决的参加证明', 'belongs to another poll'));
+  if (!opening || origin !== opening.origin)
+    return refuse(bilingual('这是另一次表决的参加证明', 'belongs to another poll'));
   const { fault } = attempt(() => note.value.verifyBy(receiptKey(opening)));
   if (fault) return refuse(fault);
   if (!hasCertificate(record, certificate)) {

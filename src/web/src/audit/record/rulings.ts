@@ -99,7 +99,8 @@ export function listAnnulled(rulings: readonly Ruling[]): number[] {
 }
 
 function findTextFault({ by, reason, remedy }: Ruling): Bilingual | undefined {
-  const inField = ({ zh, en }: Bilingual, fault: Bilingual | undefined): Bilingual | undefined => fault && at(zh, en, fault);
+  const inField = ({ zh, en }: Bilingual, fault: Bilingual | undefined): Bilingual | undefined =>
+    fault && at(zh, en, fault);
   // A reason may have several lines, but must not be empty.
   const reasonFault = reason === '' ? lineFault(reason, MAX_REASON_LENGTH) : textFault(reason, MAX_REASON_LENGTH);
 

@@ -47,7 +47,8 @@ const countStruck = ({ items = [] }: Findings): number =>
 function listItemWarnings(item: ItemResult, index: number): Bilingual[] {
   const { verdict } = item.readings.byRule;
   const warnings: Bilingual[] = [];
-  if (verdict === 'tied') warnings.push(bilingual('有候选人得票相同，要另行决定。', 'a tie has to be decided separately.'));
+  if (verdict === 'tied')
+    warnings.push(bilingual('有候选人得票相同，要另行决定。', 'a tie has to be decided separately.'));
   if (verdict === 'seats_empty') warnings.push(bilingual('有席位空缺。', 'some seats remain empty.'));
   return warnings.map(({ zh, en }) => bilingual(`第 ${index + 1} 项：${zh}`, `Item ${index + 1}: ${en}`));
 }

@@ -61,10 +61,9 @@ watch(
         :key="place"
         aria-hidden="true"
         :class="{ here: Math.min(code.length + 1, length) === place }"
-        >{{
-          code[place - 1]
-        }}</span
       >
+        {{ code[place - 1] }}
+      </span>
       <input
         :id="id"
         ref="input"
@@ -79,11 +78,13 @@ watch(
         @input="type"
       />
     </div>
-    <p v-if="wrong" :id="`${id}-wrong`" class="complaint" role="alert"><span aria-hidden="true">✗ </span>{{ wrong }}</p>
+    <p v-if="wrong" :id="`${id}-wrong`" class="complaint" role="alert">
+      <span aria-hidden="true">✗ </span>{{ wrong }}
+    </p>
     <template v-if="sentAt !== undefined">
-      <p v-if="secondsLeft > 0" class="small soft">{{
-        t(bilingual(`${secondsLeft} 秒后可以重新发送`, `Resend in ${secondsLeft} s`))
-      }}</p>
+      <p v-if="secondsLeft > 0" class="small soft">
+        {{ t(bilingual(`${secondsLeft} 秒后可以重新发送`, `Resend in ${secondsLeft} s`)) }}
+      </p>
       <button v-else type="button" class="quiet" @click="$emit('again')">{{ t(TEXTS.again) }}</button>
     </template>
   </div>

@@ -163,16 +163,9 @@ async function toggleChoice(): Promise<void> {
         @keydown.enter="pickActive"
         @keydown.esc="isSuggesting = false"
       />
-      <button
-        v-if="buildings.length > 0"
-        type="button"
-        class="quiet"
-        :aria-expanded="isChoosing"
-        @click="toggleChoice"
-        >{{
-          t(TEXTS.choose)
-        }}</button
-      >
+      <button v-if="buildings.length > 0" type="button" class="quiet" :aria-expanded="isChoosing" @click="toggleChoice">
+        {{ t(TEXTS.choose) }}
+      </button>
     </div>
     <ul
       v-show="suggestions.length > 0"
@@ -188,35 +181,34 @@ async function toggleChoice(): Promise<void> {
         role="option"
         :aria-selected="index === activeIndex"
         @click="pick(flat)"
-        >{{
-          t(room(flat))
-        }}</li
       >
+        {{ t(room(flat)) }}
+      </li>
     </ul>
     <p v-if="isBuildingMissing" class="small is-warn" role="status">{{ t(TEXTS.needsBuilding) }}</p>
     <div v-if="isChoosing" class="pair">
-      <label
-        >{{ t(TEXTS.building) }}
+      <label>
+        {{ t(TEXTS.building) }}
         <select ref="buildingSelect" v-model="chosenBuilding">
-          <option v-for="name in buildings" :key="name" :value="name">{{
-            t(name ? nameBuilding(name) : TEXTS.unnamed)
-          }}</option>
+          <option v-for="name in buildings" :key="name" :value="name">
+            {{ t(name ? nameBuilding(name) : TEXTS.unnamed) }}
+          </option>
         </select>
       </label>
-      <label
-        >{{ t(TEXTS.whichFlat) }}
+      <label>
+        {{ t(TEXTS.whichFlat) }}
         <select
           :key="chosenBuilding ?? ''"
           :disabled="flatsToChoose.length === 0"
           @change="pick(flatsToChoose[($event.target as HTMLSelectElement).selectedIndex - 1])"
         >
           <option value="" />
-          <option v-for="(flat, index) in flatsToChoose" :key="index">{{
-            t(room({ ...flat, building: '' }))
-          }}</option>
+          <option v-for="(flat, index) in flatsToChoose" :key="index">{{ t(room({ ...flat, building: '' })) }}</option>
         </select>
       </label>
     </div>
-    <p v-if="wrong" :id="`${id}-wrong`" class="complaint"><span aria-hidden="true">✗ </span>{{ wrong }}</p>
+    <p v-if="wrong" :id="`${id}-wrong`" class="complaint">
+      <span aria-hidden="true">✗ </span>{{ wrong }}
+    </p>
   </div>
 </template>

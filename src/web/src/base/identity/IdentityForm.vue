@@ -167,11 +167,12 @@ async function submitCode(): Promise<void> {
   <form v-else-if="fields.asksForCode" class="task identity" @submit.prevent="send(submitCode)">
     <h1 ref="headingElement" class="above-claim" tabindex="-1">{{ t(step.heading) }}</h1>
     <p class="row small claim">
-      <b class="grow"
-        ><template v-if="!isPhoneOnly"
-          >{{ t(room(unit)) }}&emsp;<span class="owner-name" lang="zh-CN">{{ claim.name }}</span></template
-        > {{ phone }}</b
-      >
+      <b class="grow">
+        <template v-if="!isPhoneOnly">
+          {{ t(room(unit)) }}&emsp;<span class="owner-name" lang="zh-CN">{{ claim.name }}</span>
+        </template>
+        {{ phone }}
+      </b>
       <button type="button" class="quiet" @click="goBack">{{ t(TEXTS.change) }}</button>
     </p>
     <p v-if="phone === undefined" class="small soft">{{ t(TEXTS.onlyIfOnRoll) }}</p>
@@ -185,13 +186,13 @@ async function submitCode(): Promise<void> {
     <SenderNote />
     <FormProblem :problem="wrong['code'] ? undefined : problem" />
     <OutageNote :when="['estate_codes_out']"><slot name="outage" /></OutageNote>
-    <OtherWays :community="community" :typed="phone === undefined ? 'identity' : 'phone'" :ways="ways"
-      ><slot name="no-code" /></OtherWays
-    >
+    <OtherWays :community="community" :typed="phone === undefined ? 'identity' : 'phone'" :ways="ways">
+      <slot name="no-code" />
+    </OtherWays>
     <slot name="alternative" />
-    <div class="foot"
-      ><button type="submit" class="button main" :disabled="sending">{{ label ?? t(TEXTS.next) }}</button></div
-    >
+    <div class="foot">
+      <button type="submit" class="button main" :disabled="sending">{{ label ?? t(TEXTS.next) }}</button>
+    </div>
   </form>
   <form v-else class="task identity" @submit.prevent="send(goToCode)">
     <h1 ref="headingElement" tabindex="-1">{{ t(step.heading) }}</h1>
@@ -211,17 +212,17 @@ async function submitCode(): Promise<void> {
           :aria-invalid="wrong['name'] ? true : undefined"
           :aria-describedby="wrong['name'] && `${nameId}-wrong`"
         />
-        <p v-if="wrong['name']" :id="`${nameId}-wrong`" class="complaint"
-          ><span aria-hidden="true">✗ </span>{{ wrong['name'] }}</p
-        >
+        <p v-if="wrong['name']" :id="`${nameId}-wrong`" class="complaint">
+          <span aria-hidden="true">✗ </span>{{ wrong['name'] }}
+        </p>
       </div>
     </template>
     <slot name="after" :wrong="wrong" :claim="claim" />
     <FormProblem :problem="problem" />
     <PrivacyNote />
     <slot name="alternative" />
-    <div class="foot"
-      ><button type="submit" class="button main" :disabled="sending">{{ sendLabel ?? t(TEXTS.sendCode) }}</button></div
-    >
+    <div class="foot">
+      <button type="submit" class="button main" :disabled="sending">{{ sendLabel ?? t(TEXTS.sendCode) }}</button>
+    </div>
   </form>
 </template>

@@ -22,7 +22,10 @@ const contact = computed(() => offerQuery.value?.contact);
 <template>
   <p>{{ t(TEXTS.why) }}</p>
   <template v-if="contact">
-    <p class="panel" lang="zh-CN"><b>{{ contact.name }}</b><br />{{ contact.place }}<br />{{ contact.hours }}</p>
+    <p class="panel" lang="zh-CN">
+      <b>{{ contact.name }}</b>
+      <br />{{ contact.place }}<br />{{ contact.hours }}
+    </p>
     <a class="button" :href="toPhoneLink(contact)">{{ t(TEXTS.call) }} {{ contact.phone }}</a>
   </template>
 </template>

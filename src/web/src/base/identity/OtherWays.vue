@@ -36,8 +36,18 @@ const CHANGE_PHONE = { screen: 'phone', icon: Smartphone, name: bilingual('换�
 const LINKS = {
   phone: { ...CHANGE_PHONE, hint: undefined },
   later_phone: { ...CHANGE_PHONE, hint: bilingual('下次才生效', 'for future polls') },
-  away: { screen: 'away', icon: MapPin, name: bilingual('人在外地', 'I am away'), hint: bilingual('可以委托', 'use a proxy') },
-  paper: { screen: 'paper', icon: Mail, name: bilingual('用纸质', 'On paper'), hint: bilingual('送上门', 'at your door') },
+  away: {
+    screen: 'away',
+    icon: MapPin,
+    name: bilingual('人在外地', 'I am away'),
+    hint: bilingual('可以委托', 'use a proxy'),
+  },
+  paper: {
+    screen: 'paper',
+    icon: Mail,
+    name: bilingual('用纸质', 'On paper'),
+    hint: bilingual('送上门', 'at your door'),
+  },
 };
 
 const offered: readonly FallbackOption[] =
@@ -65,11 +75,13 @@ const linkTo = (screen: string): string =>
     <p v-if="typed" id="check-typed" class="small typed">{{ t(TEXTS[typed]) }}</p>
     <slot />
     <a v-for="{ screen, icon, name, hint } in links" :key="screen" class="go" :href="linkTo(screen)">
-      <AppIcon :icon="icon" /><span class="grow">{{ t(name) }}</span
-      ><span v-if="hint" class="soft small">{{ t(hint) }}</span><AppIcon :icon="ChevronRight" />
+      <AppIcon :icon="icon" />
+      <span class="grow">{{ t(name) }}</span>
+      <span v-if="hint" class="soft small">{{ t(hint) }}</span>
+      <AppIcon :icon="ChevronRight" />
     </a>
   </section>
-  <a v-if="helper" class="other-ways-call small" :href="`tel:${helper.phone.replace(/[^+\d]/g, '')}`">{{
-    t(TEXTS.call(helper.name))
-  }}</a>
+  <a v-if="helper" class="other-ways-call small" :href="`tel:${helper.phone.replace(/[^+\d]/g, '')}`">
+    {{ t(TEXTS.call(helper.name)) }}
+  </a>
 </template>

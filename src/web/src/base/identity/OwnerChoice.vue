@@ -22,13 +22,17 @@ useStep(shallowRef({ heading: HEADING }), useTemplateRef<HTMLElement>('title'));
     <slot />
     <div class="card lines">
       <button v-for="owner in owners" :key="owner.id" type="button" class="go" @click="$emit('choose', owner.id)">
-        <span class="grow"
-          ><b lang="zh-CN">{{ owner.name }}</b><br /><span class="small soft">{{ t(room(owner.unit)) }}</span></span
-        >
+        <span class="grow">
+          <b lang="zh-CN">{{ owner.name }}</b>
+          <br />
+          <span class="small soft">{{ t(room(owner.unit)) }}</span>
+        </span>
         <AppIcon :icon="ChevronRight" />
       </button>
       <button type="button" class="go" @click="$emit('add')">
-        <AppIcon :icon="UserPlus" /><span class="grow">{{ t(SOMEBODY_ELSE) }}</span><AppIcon :icon="ChevronRight" />
+        <AppIcon :icon="UserPlus" />
+        <span class="grow">{{ t(SOMEBODY_ELSE) }}</span>
+        <AppIcon :icon="ChevronRight" />
       </button>
     </div>
   </div>

@@ -188,9 +188,9 @@ watch(
     :back="offersCode || options.isAdding ? closeCheck : undefined"
     @done="closeCheck"
   >
-    <p v-for="ended in session.ended" :key="ended.id" class="panel warn small" role="status">{{
-      t(describeEndedSignIn(ended))
-    }}</p>
+    <p v-for="ended in session.ended" :key="ended.id" class="panel warn small" role="status">
+      {{ t(describeEndedSignIn(ended)) }}
+    </p>
   </CheckFlow>
   <template v-else-if="owner">
     <!-- The key remounts the slot when the owner changes. A `name` attribute would select a named slot. -->
@@ -204,9 +204,9 @@ watch(
     @choose="session.choose"
     @add="options.isAdding = true"
   >
-    <p v-for="ended in session.ended" :key="ended.id" class="panel warn small" role="status">{{
-      t(describeEndedSignIn(ended))
-    }}</p>
+    <p v-for="ended in session.ended" :key="ended.id" class="panel warn small" role="status">
+      {{ t(describeEndedSignIn(ended)) }}
+    </p>
   </OwnerChoice>
   <IdentityForm
     v-else
@@ -219,9 +219,9 @@ watch(
     :resend-code="resendCode"
     :submit="signIn"
   >
-    <p v-for="ended in session.ended" :key="ended.id" class="panel warn small" role="status">{{
-      t(describeEndedSignIn(ended))
-    }}</p>
+    <p v-for="ended in session.ended" :key="ended.id" class="panel warn small" role="status">
+      {{ t(describeEndedSignIn(ended)) }}
+    </p>
     <p v-if="hasExpired && session.ended.length === 0" class="panel warn small" role="status">{{ t(TEXTS.expired) }}</p>
     <template #after="{ claim }">
       <label v-if="!isRemembered(claim)" class="remember">

@@ -56,15 +56,17 @@ const tapped = ref('');
       >
         <span class="tile"><AppIcon :icon="FileText" /></span>
         <span class="grow">
-          <strong lang="zh-CN">{{ annex.title }}</strong><br />
-          <span class="soft"
-            >{{ t(TEXTS.annex) }} · {{ isClosed ? t(erased ? TEXTS.erased : TEXTS.pending) : size(annex.bytes) }}</span
-          >
+          <strong lang="zh-CN">{{ annex.title }}</strong>
+          <br />
+          <span class="soft">
+            {{ t(TEXTS.annex) }} · {{ isClosed ? t(erased ? TEXTS.erased : TEXTS.pending) : size(annex.bytes) }}
+          </span>
         </span>
         <AppIcon v-if="!isClosed" :icon="ChevronRight" />
       </component>
       <p v-if="isWeChat && !isClosed && tapped === annex.sha256" class="small soft" role="status">
-        {{ t(TEXTS.inWeChat) }} <span class="annex-address">{{ origin + addressOf(annex) }}</span>
+        {{ t(TEXTS.inWeChat) }}
+        <span class="annex-address">{{ origin + addressOf(annex) }}</span>
       </p>
     </li>
   </ul>

@@ -28,7 +28,9 @@ const name = computed(() => NAMES[subject] ?? AMOUNT);
     <p><span class="soft">{{ t(name) }}</span> <b>{{ t(money(amount)) }}</b></p>
     <template v-if="share !== undefined">
       <p><span class="soft">{{ t(OWN_SHARE) }}</span> <b class="own-share">{{ t(money(share)) }}</b></p>
-      <p class="soft">{{ subject === 'use_of_fund' ? t(FROM_ACCOUNT) : '' }}{{ t(ESTIMATE) }}</p>
+      <p class="soft">
+        {{ subject === 'use_of_fund' ? t(FROM_ACCOUNT) : '' }}{{ t(ESTIMATE) }}
+      </p>
     </template>
   </div>
 </template>

@@ -43,9 +43,8 @@ function askToCheck(since: string | undefined): Bilingual {
     v-for="(one, at) in poll.restorations?.filter(({ since }) => !poll.losses?.some((loss) => loss.since === since))"
     :key="`restored-${at}`"
     class="panel warn"
-    >{{
-      t(askToCheck(one.since))
-    }}</p
   >
+    {{ t(askToCheck(one.since)) }}
+  </p>
   <p v-if="poll.lost_receipts && !poll.restorations" class="panel warn">{{ t(askToCheck(undefined)) }}</p>
 </template>

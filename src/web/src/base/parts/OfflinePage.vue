@@ -19,8 +19,8 @@ const DIGEST_HINT = bilingual('给懂电脑的人核对用', 'for verification')
 <template>
   <p><a :href="`/${name}`" download>{{ t(SAVE) }} {{ name }}</a></p>
   <AskedPart v-slot="{ value }" :asked="query">
-    <FoldPart :title="t(DIGEST)" :hint="t(DIGEST_HINT)"
-      ><code>{{ value.replace(/.{16}(?!$)/g, '$& ') }}</code></FoldPart
-    >
+    <FoldPart :title="t(DIGEST)" :hint="t(DIGEST_HINT)">
+      <code>{{ value.replace(/.{16}(?!$)/g, '$& ') }}</code>
+    </FoldPart>
   </AskedPart>
 </template>

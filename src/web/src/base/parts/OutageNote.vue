@@ -33,5 +33,8 @@ onBeforeUnmount(() => {
 </script>
 
 <template>
-  <p v-if="hasOutage" class="panel warn" role="alert"><b>{{ t(HEADING) }}</b><slot /></p>
+  <p v-if="hasOutage" class="panel warn" role="alert">
+    <b>{{ t(HEADING) }}</b>
+    <slot />
+  </p>
 </template>

@@ -51,7 +51,9 @@ function formatAtLeast(value: number): Bilingual {
 
 function describeShortfall(part: number, needed: number | undefined, format: (value: number) => Bilingual): Bilingual {
   if (needed === undefined) return TEXTS.notCounted;
-  return part >= needed ? TEXTS.enough : bilingual(`还差 ${format(needed - part).zh}`, `${format(needed - part).en} short`);
+  return part >= needed
+    ? TEXTS.enough
+    : bilingual(`还差 ${format(needed - part).zh}`, `${format(needed - part).en} short`);
 }
 
 const measures = computed(() => {
@@ -102,13 +104,13 @@ const lateness = computed(() => describeLateness(petition));
 <template>
   <div v-for="{ name, part, whole, needed, format, formatPart, shortfall } in measures" :key="name.en">
     <p class="row small">
-      <span class="grow"
-        >{{ t(name) }} <b>{{ t(formatPart(part)) }}</b>{{ ' '
-        }}<span class="soft">{{ shortPercent(part, whole) }}</span></span
-      >
-      <b class="keep" :class="needed === undefined ? 'soft' : part < needed ? 'is-warn' : 'is-good'">{{
-        t(shortfall)
-      }}</b>
+      <span class="grow">
+        {{ t(name) }}
+        <b>{{ t(formatPart(part)) }}</b>{{ ' ' }}<span class="soft">{{ shortPercent(part, whole) }}</span>
+      </span>
+      <b class="keep" :class="needed === undefined ? 'soft' : part < needed ? 'is-warn' : 'is-good'">
+        {{ t(shortfall) }}
+      </b>
     </p>
     <ShareMeter
       :part="part"
@@ -116,24 +118,29 @@ const lateness = computed(() => describeLateness(petition));
       :needed="needed"
       :pale="needed === undefined"
     />
-    <p v-if="needed !== undefined" class="small soft" :class="{ threshold: part <= needed }"
-      >{{ t(isBinding(petition.threshold) ? TEXTS.needed : TEXTS.suggested) }} {{ t(format(needed)) }}</p
-    >
+    <p v-if="needed !== undefined" class="small soft" :class="{ threshold: part <= needed }">
+      {{ t(isBinding(petition.threshold) ? TEXTS.needed : TEXTS.suggested) }}
+      {{ t(format(needed)) }}
+    </p>
   </div>
   <p v-if="areaVerdict" class="small"><b>{{ t(areaVerdict) }}</b> {{ t(TEXTS.areaWithheld) }}</p>
-  <p class="small"
-    >{{ t(thresholdText) }}<br /><span class="soft" lang="zh-CN">{{ petition.threshold.citation.source }}</span></p
-  >
+  <p class="small">
+    {{ t(thresholdText) }}<br />
+    <span class="soft" lang="zh-CN">{{ petition.threshold.citation.source }}</span>
+  </p>
   <p v-if="!petition.has_roll" class="panel warn small">{{ t(TEXTS.uncheckedNote) }}</p>
   <p v-if="petition.cancelled_poll" class="panel warn small">
-    {{ t(TEXTS.wasCancelled) }} <a :href="`/p/${encodeURIComponent(petition.cancelled_poll)}`">{{ t(TEXTS.seeReason) }}</a>
+    {{ t(TEXTS.wasCancelled) }}
+    <a :href="`/p/${encodeURIComponent(petition.cancelled_poll)}`">{{ t(TEXTS.seeReason) }}</a>
   </p>
   <p v-if="petition.due">
-    <b>{{ t(describeDue(petition, petition.due.day)) }}</b>{{ ' '
-    }}<b v-if="lateness" :class="{ 'is-warn': petition.days_late }">{{ t(lateness) }}</b><br />
-    <span v-if="petition.due.citation.basis === 'A'" class="soft small">{{
-      t(DEFAULT_PERIOD_NOTES[petition.kind === 'first_meeting' ? 'form_group' : 'answer_petition'])
-    }}</span>
+    <b>{{ t(describeDue(petition, petition.due.day)) }}</b>
+    {{ ' ' }}
+    <b v-if="lateness" :class="{ 'is-warn': petition.days_late }">{{ t(lateness) }}</b>
+    <br />
+    <span v-if="petition.due.citation.basis === 'A'" class="soft small">
+      {{ t(DEFAULT_PERIOD_NOTES[petition.kind === 'first_meeting' ? 'form_group' : 'answer_petition']) }}
+    </span>
     <span v-else class="soft small" lang="zh-CN">{{ petition.due.citation.source }}</span>
   </p>
 </template>

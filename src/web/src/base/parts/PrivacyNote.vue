@@ -7,7 +7,7 @@ const NAME = bilingual('个人信息处理规则', 'privacy notice');
 </script>
 
 <template>
-  <p class="small soft"
-    >{{ t(INTRO) }}<a :href="locale === 'zh' ? '/privacy' : '/privacy/en'" target="_blank">{{ t(NAME) }}</a></p
-  >
+  <p class="small soft">
+    {{ t(INTRO) }}<a :href="locale === 'zh' ? '/privacy' : '/privacy/en'" target="_blank">{{ t(NAME) }}</a>
+  </p>
 </template>

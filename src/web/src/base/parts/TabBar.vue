@@ -22,8 +22,8 @@ const LABEL = bilingual('小区的各个栏目', 'Community sections');
 
 <template>
   <nav class="tab-bar" :aria-label="t(LABEL)">
-    <a v-for="tab in TABS" :key="tab" :href="`${page}#/${tab}`" :aria-current="tab === current ? 'page' : undefined"
-      ><AppIcon :icon="ICONS[tab]" />{{ t(TAB_NAMES[tab]) }}</a
-    >
+    <a v-for="tab in TABS" :key="tab" :href="`${page}#/${tab}`" :aria-current="tab === current ? 'page' : undefined">
+      <AppIcon :icon="ICONS[tab]" />{{ t(TAB_NAMES[tab]) }}
+    </a>
   </nav>
 </template>

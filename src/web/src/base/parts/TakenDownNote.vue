@@ -11,11 +11,11 @@ const RETENTION_NOTE = bilingual(
 </script>
 
 <template>
-  <p v-if="mark?.put_back" class="small soft"
-    >{{ mark.undone ? t(describeTakeDown(mark)) : '' }}{{ t(describeRestoration(mark.put_back)) }}</p
-  >
+  <p v-if="mark?.put_back" class="small soft">
+    {{ mark.undone ? t(describeTakeDown(mark)) : '' }}{{ t(describeRestoration(mark.put_back)) }}
+  </p>
   <!-- Take-downs with no recorded role date from before originals were retained. -->
-  <p v-if="mark && !mark.undone" :class="mark.scope === 'replaced' ? 'small soft' : 'panel warn'"
-    >{{ t(describeTakeDown(mark)) }}{{ mark.by === 'staff' ? '' : t(RETENTION_NOTE) }}</p
-  >
+  <p v-if="mark && !mark.undone" :class="mark.scope === 'replaced' ? 'small soft' : 'panel warn'">
+    {{ t(describeTakeDown(mark)) }}{{ mark.by === 'staff' ? '' : t(RETENTION_NOTE) }}
+  </p>
 </template>

@@ -20,7 +20,10 @@ const TEXTS = {
     'Anyone can make a request for a flat, so this page does not show whether a ballot was issued.',
   ),
   slipStillValid: bilingual('换发新的以前，原来的通知单仍然能用。', 'Your old slip works until it is replaced.'),
-  slipReplaced: bilingual('新的通知单已经做好，旧的不能用了。', 'The new slip is ready, and the old one no longer works.'),
+  slipReplaced: bilingual(
+    '新的通知单已经做好，旧的不能用了。',
+    'The new slip is ready, and the old one no longer works.',
+  ),
   mustReturnPaper: bilingual(
     '这还不是投票：请填好选票，在截止前交回。',
     'To vote, return the paper ballot before the deadline.',
@@ -32,7 +35,8 @@ const words = computed(() => describeRequest(request));
 const notes = computed((): Bilingual[] => {
   if (request.state === 'ready') return [TEXTS.slipReplaced];
   if (request.state !== 'waiting') return [];
-  if (request.way === 'paper') return isPaperOnly ? [TEXTS.mustReturnPaper] : [TEXTS.mustReturnPaper, TEXTS.unlessByPhone];
+  if (request.way === 'paper')
+    return isPaperOnly ? [TEXTS.mustReturnPaper] : [TEXTS.mustReturnPaper, TEXTS.unlessByPhone];
   return request.way === 'slip' ? [TEXTS.slipStillValid] : [];
 });
 </script>
@@ -40,14 +44,13 @@ const notes = computed((): Bilingual[] => {
 <template>
   <section class="card request-card" role="status">
     <p class="request-head">
-      <b class="grow">{{ t(words.title) }}</b>{{ ' '
-      }}<span class="tag" :class="words.tone">{{ t(words.tag) }}</span>
+      <b class="grow">{{ t(words.title) }}</b>{{ ' ' }}<span class="tag" :class="words.tone">{{ t(words.tag) }}</span>
     </p>
     <p v-if="flat" class="soft small" :lang="langOf(translateFlat(flat))">{{ t(translateFlat(flat)) }}</p>
     <p><b>{{ t(words.line) }}</b></p>
     <p v-if="request.due" class="small">{{ t(TEXTS.due(short(deadline(request.due)))) }} {{ notes.map(t).join('') }}</p>
-    <p v-if="request.state === 'closed' && isForPaper(request.way) && !request.voting_over" class="small">{{
-      t(TEXTS.statusHidden)
-    }}</p>
+    <p v-if="request.state === 'closed' && isForPaper(request.way) && !request.voting_over" class="small">
+      {{ t(TEXTS.statusHidden) }}
+    </p>
   </section>
 </template>

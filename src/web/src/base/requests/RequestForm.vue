@@ -120,13 +120,17 @@ async function askAgain(): Promise<void> {
     </template>
     <p v-if="shown[0]?.request.due" class="small soft">{{ t(REQUEST_TEXTS.lookAgain) }}</p>
     <HelperPart :poll="poll" />
-    <button v-if="poll.takes_requests" type="button" class="button" @click="askAgain">{{ t(REQUEST_TEXTS.askAgain) }}</button>
+    <button v-if="poll.takes_requests" type="button" class="button" @click="askAgain">
+      {{ t(REQUEST_TEXTS.askAgain) }}
+    </button>
     <div class="foot">
       <a class="button main" :href="`/e/${poll.community}#/`">{{ t(REQUEST_TEXTS.toCommunity) }}</a>
     </div>
   </template>
   <template v-else-if="!poll.takes_requests">
-    <p class="panel warn">{{ t(poll.state === 'announced' && !poll.never_began ? REQUEST_TEXTS.tooEarly : REQUEST_TEXTS.tooLate) }}</p>
+    <p class="panel warn">
+      {{ t(poll.state === 'announced' && !poll.never_began ? REQUEST_TEXTS.tooEarly : REQUEST_TEXTS.tooLate) }}
+    </p>
     <HelperPart :poll="poll" />
   </template>
   <form v-else-if="!savedRequests.waiting" ref="form" class="task" @submit.prevent="submit">
@@ -142,9 +146,9 @@ async function askAgain(): Promise<void> {
       <ol v-if="listStepsOf(way).length > 0" class="request-steps small">
         <li v-for="step in listStepsOf(way)" :key="step">{{ step }}</li>
       </ol>
-      <p v-if="way && isForPaper(way)" class="panel warn small">{{
-        t(poll.paper_only ? PAPER_ONLY_MAY_SHOW : PAPER_MAY_SHOW)
-      }}</p>
+      <p v-if="way && isForPaper(way)" class="panel warn small">
+        {{ t(poll.paper_only ? PAPER_ONLY_MAY_SHOW : PAPER_MAY_SHOW) }}
+      </p>
     </div>
     <FlatField
       v-model="unit"
@@ -162,7 +166,9 @@ async function askAgain(): Promise<void> {
         :most="24"
         :wrong="wrong['phone']"
       />
-      <p v-if="isNotifiedBySms('request') && !phone.trim().startsWith('+')" class="small">{{ t(REQUEST_TEXTS.toldBySms) }}</p>
+      <p v-if="isNotifiedBySms('request') && !phone.trim().startsWith('+')" class="small">
+        {{ t(REQUEST_TEXTS.toldBySms) }}
+      </p>
     </template>
     <FormProblem :problem="isBuildingMissing ? undefined : problem" />
     <PrivacyNote />

@@ -14,7 +14,10 @@ export const REQUEST_TEXTS = {
   taken: bilingual('工作人员已经收到', 'Staff have received your request'),
   whoDoesWhat: bilingual('接下来怎么办', 'What comes next'),
   ifBallotCame: bilingual('如果收到了选票', 'If a ballot reaches you'),
-  lookAgain: bilingual('办到哪一步，用这部手机再打开这一页就能看到。', 'Reopen this page on this phone to check progress.'),
+  lookAgain: bilingual(
+    '办到哪一步，用这部手机再打开这一页就能看到。',
+    'Reopen this page on this phone to check progress.',
+  ),
   toldBySms: bilingual('办好以后，会发短信告诉您。', 'An SMS will tell you when it is done.'),
   askAgain: bilingual('再申请一次', 'Ask again'),
   toCommunity: bilingual('回小区首页', 'Community page'),
@@ -65,7 +68,10 @@ export function listSteps(way: Way, place: Bilingual, end: Bilingual): Bilingual
       ];
     case 'proxy':
       return [
-        bilingual('工作人员打电话核对，把空白委托书发给您。', 'Staff will call to confirm, then send you a proxy form.'),
+        bilingual(
+          '工作人员打电话核对，把空白委托书发给您。',
+          'Staff will call to confirm, then send you a proxy form.',
+        ),
         bilingual(
           '您填好、签名，交给或寄给一位满 18 周岁的亲友。',
           'Fill it in, sign it, and give or post it to an adult you trust.',

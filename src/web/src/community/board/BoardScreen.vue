@@ -40,9 +40,9 @@ const TEXTS = {
         </select>
       </div>
       <MoreRows :key="kind" :page="loadPage">
-        <template #default="{ rows }"
-          ><div class="card lines"><BoardLines :lines="rows" :community="community" /></div></template
-        >
+        <template #default="{ rows }">
+          <div class="card lines"><BoardLines :lines="rows" :community="community" /></div>
+        </template>
         <template #none><p class="card">{{ t(kind ? TEXTS.noneOfKind : TEXTS.noEntries) }}</p></template>
       </MoreRows>
     </BoardWatch>

@@ -92,17 +92,17 @@ const TEXTS = {
     :class="watchQuery.value.outcome === 'lost' ? 'warn' : 'bad'"
     role="alert"
   >
-    <p
-      ><b>{{ t(WARNINGS[watchQuery.value.outcome].verdict) }}</b>
-      {{ t(WARNINGS[watchQuery.value.outcome].advice) }}</p
-    >
+    <p>
+      <b>{{ t(WARNINGS[watchQuery.value.outcome].verdict) }}</b>
+      {{ t(WARNINGS[watchQuery.value.outcome].advice) }}
+    </p>
     <CheckpointPicture v-if="showsPicture" :note="watchQuery.value.saved" />
-    <button v-else-if="watchQuery.value.outcome !== 'lost'" type="button" class="button" @click="showsPicture = true">{{
-      t(TEXTS.save)
-    }}</button>
-    <button type="button" class="button" @click="acceptCheckpoint(watchQuery.value.head.checkpoint)">{{
-      t(TEXTS.dismiss)
-    }}</button>
+    <button v-else-if="watchQuery.value.outcome !== 'lost'" type="button" class="button" @click="showsPicture = true">
+      {{ t(TEXTS.save) }}
+    </button>
+    <button type="button" class="button" @click="acceptCheckpoint(watchQuery.value.head.checkpoint)">
+      {{ t(TEXTS.dismiss) }}
+    </button>
   </div>
   <slot />
   <FoldPart

@@ -26,12 +26,12 @@ const TEXTS = {
 
 <template>
   <AccountsTable v-if="figures.accounts && figures.period" :period="figures.period" :accounts="figures.accounts" />
-  <p v-else-if="figures.period" class="small soft"
-    >{{ t(figures.link === 'committee' ? TEXTS.displayPeriod : TEXTS.period) }}{{ t(describePeriod(figures.period)) }}</p
-  >
-  <p v-if="figures.previous_closing !== undefined" class="panel warn">{{
-    t(TEXTS.openingMismatch(money(figures.previous_closing)))
-  }}</p>
+  <p v-else-if="figures.period" class="small soft">
+    {{ t(figures.link === 'committee' ? TEXTS.displayPeriod : TEXTS.period) }}{{ t(describePeriod(figures.period)) }}
+  </p>
+  <p v-if="figures.previous_closing !== undefined" class="panel warn">
+    {{ t(TEXTS.openingMismatch(money(figures.previous_closing))) }}
+  </p>
   <template v-if="figures.settlement">
     <p lang="zh-CN"><b>{{ figures.settlement.name }}</b></p>
     <dl class="ledger">

@@ -73,17 +73,18 @@ const TEXTS = {
     <NoticeCheck :parameter="noteParameter" />
   </template>
   <AskedPart v-else v-slot="{ value: { entry, shown, matchesDigest } }" :asked="entryQuery">
-    <p class="where"
-      >{{ t(KINDS[entry.kind]) }} · {{ t(TEXTS.number(entry.number)) }} ·
-      <span class="keep">{{ t(day(entry.posted_at)) }}</span></p
-    >
+    <p class="where">
+      {{ t(KINDS[entry.kind]) }} · {{ t(TEXTS.number(entry.number)) }} ·
+      <span class="keep">{{ t(day(entry.posted_at)) }}</span>
+    </p>
     <h1 v-if="shown?.title" tabindex="-1" lang="zh-CN">{{ shown.title }}</h1>
     <h1 v-else tabindex="-1">{{ t(TAKEN_DOWN) }}</h1>
     <p v-if="!matchesDigest" class="panel bad"><b>{{ t(TEXTS.digestMismatch) }}</b></p>
     <NoticeCheck v-else-if="noteParameter" :parameter="noteParameter" :entry="entry" />
-    <p v-if="entry.corrected_by" class="panel warn"
-      >{{ t(TEXTS.correctedNote) }} <a :href="linkTo('board', entry.corrected_by)">{{ t(TEXTS.toCorrection) }}</a></p
-    >
+    <p v-if="entry.corrected_by" class="panel warn">
+      {{ t(TEXTS.correctedNote) }}
+      <a :href="linkTo('board', entry.corrected_by)">{{ t(TEXTS.toCorrection) }}</a>
+    </p>
     <TakenDownNote :mark="entry.taken_down" />
     <p v-if="entry.relayed_by" class="panel">{{ t(TEXTS.relayed(ENTERERS[entry.relayed_by])) }}</p>
     <p v-if="entry.origin === 'result'" class="small soft">{{ t(TEXTS.counted) }}</p>
@@ -92,9 +93,9 @@ const TEXTS = {
       <article v-if="entry.content || shown.text || shown.period || shown.settlement" class="card">
         <EntryFigures :figures="shown" />
         <p v-if="shown.text" class="text" lang="zh-CN">{{ shown.text }}</p>
-        <p v-if="entry.content" class="small soft" lang="zh-CN"
-          >{{ entry.content.signature }}<br />{{ entry.content.date }}</p
-        >
+        <p v-if="entry.content" class="small soft" lang="zh-CN">
+          {{ entry.content.signature }}<br />{{ entry.content.date }}
+        </p>
       </article>
       <AnnexList v-if="entry.content" :base="apiUrl(`${entryRoute}/annexes`)" :annexes="entry.content.annexes" />
       <template v-if="shown.settlement">
@@ -109,9 +110,9 @@ const TEXTS = {
     </section>
     <p v-if="entry.corrects"><a :href="linkTo('board', entry.corrects)">{{ t(TEXTS.viewCorrectedEntry) }}</a></p>
     <CodeFold :name="TEXTS.digest" :code="entry.digest" />
-    <a v-if="entry.content" class="button" :href="apiUrl(`${entryRoute}/print`)" target="_blank" rel="noopener">{{
-      t(TEXTS.printEntry)
-    }}</a>
+    <a v-if="entry.content" class="button" :href="apiUrl(`${entryRoute}/print`)" target="_blank" rel="noopener">
+      {{ t(TEXTS.printEntry) }}
+    </a>
     <a class="button" :href="verifyLink">{{ t(TEXTS.verify) }}</a>
     <a class="button" :href="apiUrl(`${entryRoute}/evidence`)" download>{{ t(TEXTS.saveEvidence) }}</a>
   </AskedPart>

@@ -73,8 +73,9 @@ const VERDICTS: Record<Finding, { tone: string; verdict: Bilingual; advice: Bili
 
 <template>
   <AskedPart v-slot="{ value: outcome }" :asked="outcomeQuery">
-    <p class="panel" :class="VERDICTS[outcome].tone" role="status"
-      ><b>{{ t(VERDICTS[outcome].verdict) }}</b> {{ t(VERDICTS[outcome].advice) }}</p
-    >
+    <p class="panel" :class="VERDICTS[outcome].tone" role="status">
+      <b>{{ t(VERDICTS[outcome].verdict) }}</b>
+      {{ t(VERDICTS[outcome].advice) }}
+    </p>
   </AskedPart>
 </template>

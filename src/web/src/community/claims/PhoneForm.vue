@@ -96,10 +96,12 @@ async function submitRequest(key: Form['key']): Promise<void> {
     is_phone_change: true,
     phone_pass: phonePass,
   };
-  const receipt = await fileClaim(community.id, body, key, session.owner?.name === body.name).catch((reason: unknown) => {
-    isEditing.value ||= reason instanceof Refused && reason.fields.length > 0;
-    throw reason;
-  });
+  const receipt = await fileClaim(community.id, body, key, session.owner?.name === body.name).catch(
+    (reason: unknown) => {
+      isEditing.value ||= reason instanceof Refused && reason.fields.length > 0;
+      throw reason;
+    },
+  );
 
   // The request is submitted even if an upload fails. The next screen reports the failure and offers a retry.
   const { unsent } = await attachPhotos(receipt, [...photos.values()]);
@@ -165,25 +167,25 @@ const fileWithoutCode = (): Promise<void> => send(() => submitRequest(key));
           </label>
         </div>
       </fieldset>
-      <p class="small"
-        >{{ t(TEXTS.checkedBy) }}<b v-if="dueDay">{{ t(TEXTS.due(dueDay)) }}</b>{{
-          t(isNotifiedBySms('claim') ? TEXTS.bySms : TEXTS.withoutSms)
-        }}</p
-      >
+      <p class="small">
+        {{ t(TEXTS.checkedBy) }}<b v-if="dueDay">{{ t(TEXTS.due(dueDay)) }}</b>{{ t(isNotifiedBySms('claim') ? TEXTS.bySms : TEXTS.withoutSms) }}
+      </p>
       <RunningVoteNote :community="community" />
-      <p v-if="!isEditing" class="claim-links small"><a :href="linkTo('register', 'find')">{{ t(CLAIM_TEXTS.mine) }}</a></p>
+      <p v-if="!isEditing" class="claim-links small">
+        <a :href="linkTo('register', 'find')">{{ t(CLAIM_TEXTS.mine) }}</a>
+      </p>
       <template v-if="hasNoCode">
-        <button type="button" class="button" :disabled="sending" @click="fileWithoutCode">{{
-          t(TEXTS.withoutCode)
-        }}</button>
+        <button type="button" class="button" :disabled="sending" @click="fileWithoutCode">
+          {{ t(TEXTS.withoutCode) }}
+        </button>
         <FormProblem :problem="problem" />
       </template>
     </template>
     <template #no-code>
       <p class="small">{{ t(TEXTS.noCode) }}</p>
-      <button type="button" class="button" :disabled="sending" @click="fileWithoutCode">{{
-        t(TEXTS.withoutCode)
-      }}</button>
+      <button type="button" class="button" :disabled="sending" @click="fileWithoutCode">
+        {{ t(TEXTS.withoutCode) }}
+      </button>
       <FormProblem :problem="problem" />
     </template>
   </IdentityForm>

@@ -49,31 +49,34 @@ const TEXTS = {
   <AskedPart v-slot="{ value: term }" :asked="termQuery">
     <p v-if="!term">{{ t(TEXTS.noCommittee) }}</p>
     <template v-else>
-      <p>{{ t(describeTerm(term)) }}<br />{{ t(describeSeats(term.seats, term.members.length)) }}</p>
-      <p v-if="term.has_ended || term.has_too_few" class="panel warn">{{
-        t(term.has_ended ? TEXTS.termEnded : TEXTS.tooFewMembers)
-      }}</p>
+      <p>
+        {{ t(describeTerm(term)) }}<br />{{ t(describeSeats(term.seats, term.members.length)) }}
+      </p>
+      <p v-if="term.has_ended || term.has_too_few" class="panel warn">
+        {{ t(term.has_ended ? TEXTS.termEnded : TEXTS.tooFewMembers) }}
+      </p>
       <p v-if="term.unconfirmed" class="panel warn">{{ t(TEXTS.unconfirmed) }}</p>
       <section class="card people">
         <div class="card-head"><h2>{{ t(TEXTS.members) }}</h2></div>
         <MemberFaces v-slot="{ member }" :members="term.members">
-          {{ t(OFFICES[member.office])
-          }}<template v-if="member.building"><br />{{ t(building(member.building)) }}</template>
+          {{ t(OFFICES[member.office]) }}<template v-if="member.building">
+            <br />{{ t(building(member.building)) }}
+          </template>
           <span v-if="member.in_doubt" class="tag warn">{{ t(TEXTS.inDoubt) }}</span>
         </MemberFaces>
       </section>
       <section v-if="term.alternates.length > 0" class="card lines">
         <div class="card-head"><h2>{{ t(TEXTS.alternates) }}</h2></div>
-        <p v-for="({ name }, index) in term.alternates" :key="index"
-          ><span class="soft">{{ t(describeAlternate(index + 1)) }}</span>{{ ' '
-          }}<span lang="zh-CN">{{ name }}</span></p
-        >
+        <p v-for="({ name }, index) in term.alternates" :key="index">
+          <span class="soft">{{ t(describeAlternate(index + 1)) }}</span>{{ ' ' }}<span lang="zh-CN">{{ name }}</span>
+        </p>
       </section>
       <section v-if="term.changes.length > 0" class="card lines">
         <div class="card-head"><h2>{{ t(TEXTS.changes) }}</h2></div>
         <a v-for="change in term.changes" :key="change.notice" class="go" :href="linkTo('board', change.notice)">
           <span class="grow">
-            <span lang="zh-CN">{{ change.name }}</span> {{ t(change.left ? TEXTS.leftSeat : TEXTS.tookSeat) }}
+            <span lang="zh-CN">{{ change.name }}</span>
+            {{ t(change.left ? TEXTS.leftSeat : TEXTS.tookSeat) }}
             <span class="soft below">{{ t(dayNamed(change.day)) }}</span>
           </span>
           <AppIcon :icon="ChevronRight" />

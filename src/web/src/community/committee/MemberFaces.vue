@@ -23,7 +23,8 @@ const missingPhotos = reactive(new Set<string>());
         @error="missingPhotos.add(member.photo)"
       />
       <span v-else class="face"><AppIcon :icon="UserRound" /></span>
-      <span lang="zh-CN">{{ member.name }}</span><br />
+      <span lang="zh-CN">{{ member.name }}</span>
+      <br />
       <span class="soft"><slot :member="member" :index="index" /></span>
     </li>
   </ul>

@@ -81,28 +81,37 @@ const TEXTS = {
     <p v-if="community.address" lang="zh-CN">{{ community.address }}</p>
     <p v-if="sizeSentence">{{ t(sizeSentence) }}</p>
   </div>
-  <component :is="toComponent(loadRestoreNote)" v-if="community.lost_periods" :community="community" about="community" />
+  <component
+    :is="toComponent(loadRestoreNote)"
+    v-if="community.lost_periods"
+    :community="community"
+    about="community"
+  />
   <component :is="toComponent(loadBoardWatch)" />
   <component :is="toComponent(loadRunning)" :community="community" is-first-screen />
   <div class="card lines">
-    <a class="go" href="#/issues/new"
-      ><AppIcon :icon="Wrench" /><span class="grow">{{ t(TEXTS.raise) }}</span><AppIcon :icon="ChevronRight" /></a
-    >
+    <a class="go" href="#/issues/new">
+      <AppIcon :icon="Wrench" />
+      <span class="grow">{{ t(TEXTS.raise) }}</span>
+      <AppIcon :icon="ChevronRight" />
+    </a>
     <component :is="toComponent(loadCommittee)" />
-    <a class="go" href="#/phone"
-      ><AppIcon :icon="Smartphone" /><span class="grow">{{ t(PAGE_TEXTS.changePhone) }}</span><AppIcon
-        :icon="ChevronRight"
-      /></a
-    >
-    <a class="go" href="#/register"
-      ><AppIcon :icon="SquarePen" /><span class="grow">{{ t(PAGE_TEXTS.register) }}</span><AppIcon :icon="ChevronRight" /></a
-    >
+    <a class="go" href="#/phone">
+      <AppIcon :icon="Smartphone" />
+      <span class="grow">{{ t(PAGE_TEXTS.changePhone) }}</span>
+      <AppIcon :icon="ChevronRight" />
+    </a>
+    <a class="go" href="#/register">
+      <AppIcon :icon="SquarePen" />
+      <span class="grow">{{ t(PAGE_TEXTS.register) }}</span>
+      <AppIcon :icon="ChevronRight" />
+    </a>
   </div>
   <section v-if="latestEntries.value?.items.length !== 0" class="card lines">
-    <div class="card-head"
-      ><h2 id="latest">{{ t(TEXTS.latestEntries) }}</h2
-      ><a class="quiet" :href="linkTo('board')" aria-describedby="latest">{{ t(PAGE_TEXTS.all) }}</a></div
-    >
+    <div class="card-head">
+      <h2 id="latest">{{ t(TEXTS.latestEntries) }}</h2>
+      <a class="quiet" :href="linkTo('board')" aria-describedby="latest">{{ t(PAGE_TEXTS.all) }}</a>
+    </div>
     <AskedPart v-slot="{ value }" :asked="latestEntries">
       <BoardLines :lines="value.items" :community="community" />
     </AskedPart>
@@ -111,13 +120,13 @@ const TEXTS = {
   <section v-if="community.last_accounts" class="card lines">
     <div class="card-head">
       <h2>{{ t(TEXTS.accounts) }}</h2>
-      <a class="quiet" :href="linkTo('board', community.last_accounts.entry)">{{
-        t(accountsTakeDown.value ? TEXTS.reason : TEXTS.details)
-      }}</a>
+      <a class="quiet" :href="linkTo('board', community.last_accounts.entry)">
+        {{ t(accountsTakeDown.value ? TEXTS.reason : TEXTS.details) }}
+      </a>
     </div>
-    <p v-if="accountsTakeDown.value" class="panel warn">{{
-      t(accountsTakeDown.value === 'files' ? TEXTS.filesTakenDown : TEXTS.textTakenDown)
-    }}</p>
+    <p v-if="accountsTakeDown.value" class="panel warn">
+      {{ t(accountsTakeDown.value === 'files' ? TEXTS.filesTakenDown : TEXTS.textTakenDown) }}
+    </p>
     <AccountsTable :period="community.last_accounts.period" :accounts="community.last_accounts.accounts" />
     <p v-if="community.last_accounts.changed" class="small soft">{{ t(TEXTS.changed) }}</p>
   </section>

@@ -59,10 +59,10 @@ const submit = (): Promise<void> =>
       :wrong="wrong['text']"
     />
     <FormProblem :problem="problem" />
-    <div class="foot"
-      ><button type="submit" class="button main" :disabled="sending">{{
-        t(withdraws ? bilingual(`以${name}的名义撤回`, `Withdraw as ${name}`) : sendAs(name))
-      }}</button></div
-    >
+    <div class="foot">
+      <button type="submit" class="button main" :disabled="sending">
+        {{ t(withdraws ? bilingual(`以${name}的名义撤回`, `Withdraw as ${name}`) : sendAs(name)) }}
+      </button>
+    </div>
   </form>
 </template>

@@ -46,7 +46,10 @@ function describeDay({ state, list, replies, due, first_due: firstDue, withdrawn
         <b v-if="issue.summary" lang="zh-CN">{{ issue.summary }}</b>
         <b v-else>{{ t(formatIssueNumber(issue.number)) }}</b>
         <p class="latest">{{ describeLatestReply(issue) }}</p>
-        <div class="row"><StateTag :issue="issue" /><span class="soft small">{{ describeDay(issue) }}</span></div>
+        <div class="row">
+          <StateTag :issue="issue" />
+          <span class="soft small">{{ describeDay(issue) }}</span>
+        </div>
       </a>
     </li>
   </ul>

@@ -99,9 +99,10 @@ async function remindOrSubmit(): Promise<void> {
   <h1 ref="heading" tabindex="-1">{{ t(words.heading) }}</h1>
   <p v-if="!list" class="panel warn small">{{ t(TEXTS.urgentHint) }}</p>
   <div v-if="createdIssue" class="card" role="status">
-    <div class="row lead"
-      ><span class="tile solid"><AppIcon :icon="Check" /></span><h2 class="grow">{{ t(OBJECTION_TEXTS.taken) }}</h2></div
-    >
+    <div class="row lead">
+      <span class="tile solid"><AppIcon :icon="Check" /></span>
+      <h2 class="grow">{{ t(OBJECTION_TEXTS.taken) }}</h2>
+    </div>
     <p>{{ t(OBJECTION_TEXTS.takenNumber) }} <b>{{ createdIssue.number }}</b></p>
     <p>{{ t(describeWhatFollows('issue', sender, statement)) }}</p>
     <p v-if="sending">{{ t(TEXTS.sendingPhotos) }}</p>
@@ -137,11 +138,11 @@ async function remindOrSubmit(): Promise<void> {
       <p v-if="isReminderShown" ref="reminder" class="panel warn" role="alert">{{ t(TEXTS.sharedDetailsReminder) }}</p>
       <PrivacyNote />
       <FormProblem :problem="problem" />
-      <div class="foot"
-        ><button type="submit" class="button main" :disabled="sending">{{
-          t(sending ? OBJECTION_TEXTS.sending : sender.owner ? sendAs(sender.owner.name) : TEXTS.sendIssue)
-        }}</button></div
-      >
+      <div class="foot">
+        <button type="submit" class="button main" :disabled="sending">
+          {{ t(sending ? OBJECTION_TEXTS.sending : sender.owner ? sendAs(sender.owner.name) : TEXTS.sendIssue) }}
+        </button>
+      </div>
     </form>
   </template>
 </template>

@@ -45,7 +45,9 @@ const openByNumber = (): void =>
       <h1 tabindex="-1">{{ t(TEXTS.tabHeading) }}</h1>
       <p v-if="counts" class="soft small">{{ t(describeIssueCounts(counts)) }}</p>
     </div>
-    <a class="button" href="#/issues/new"><AppIcon :icon="Plus" />{{ t(TEXTS.raiseIssue) }}</a>
+    <a class="button" href="#/issues/new">
+      <AppIcon :icon="Plus" />{{ t(TEXTS.raiseIssue) }}
+    </a>
   </div>
   <template v-if="myIssues.length > 0">
     <h2>{{ t(TEXTS.myIssues) }}</h2>
@@ -60,14 +62,16 @@ const openByNumber = (): void =>
     </template>
     <template #none><p v-if="myIssues.length === 0" class="card">{{ t(TEXTS.noIssues) }}</p></template>
   </MoreRows>
-  <p v-if="counts?.waiting" class="soft small">{{
-    t(
-      bilingual(
-        `全小区有 ${counts.waiting} 件等待受理，受理以后公开摘要。`,
-        `${counts.waiting} awaiting review. A summary is published once staff accept an issue.`,
-      ),
-    )
-  }}</p>
+  <p v-if="counts?.waiting" class="soft small">
+    {{
+      t(
+        bilingual(
+          `全小区有 ${counts.waiting} 件等待受理，受理以后公开摘要。`,
+          `${counts.waiting} awaiting review. A summary is published once staff accept an issue.`,
+        ),
+      )
+    }}
+  </p>
   <FoldPart :title="t(TEXTS.findByNumber)">
     <form @submit.prevent="openByNumber">
       <TextField v-model="numberInput" :label="t(TEXTS.number)" :most="9" inputmode="numeric" />

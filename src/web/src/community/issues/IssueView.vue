@@ -41,16 +41,20 @@ const linkUrl = ({ kind, id, entry = '' }: Schema<'IssueLink'>): string =>
         <p><StateTag :issue="issue" /></p>
         <p v-if="issue.state === 'new'">{{ t(TEXTS.waitingNote) }}</p>
         <dl class="facts">
-          <template v-if="issue.party"
-            ><dt>{{ t(TEXTS.responsibleParty) }}</dt><dd>{{ t(PARTIES[issue.party]) }}</dd></template
-          >
-          <dt>{{ t(TEXTS.raisedOn) }}</dt><dd>{{ t(day(issue.at)) }}</dd>
-          <template v-if="!issue.withdrawn_at"
-            ><dt>{{ t(TEXTS.answerDue) }}</dt><dd>{{ t(dayNamed(issue.due)) }}</dd></template
-          >
-          <template v-if="issue.first_due"
-            ><dt>{{ t(TEXTS.firstDue) }}</dt><dd>{{ t(dayNamed(issue.first_due)) }}</dd></template
-          >
+          <template v-if="issue.party">
+            <dt>{{ t(TEXTS.responsibleParty) }}</dt>
+            <dd>{{ t(PARTIES[issue.party]) }}</dd>
+          </template>
+          <dt>{{ t(TEXTS.raisedOn) }}</dt>
+          <dd>{{ t(day(issue.at)) }}</dd>
+          <template v-if="!issue.withdrawn_at">
+            <dt>{{ t(TEXTS.answerDue) }}</dt>
+            <dd>{{ t(dayNamed(issue.due)) }}</dd>
+          </template>
+          <template v-if="issue.first_due">
+            <dt>{{ t(TEXTS.firstDue) }}</dt>
+            <dd>{{ t(dayNamed(issue.first_due)) }}</dd>
+          </template>
         </dl>
       </section>
       <section v-if="issue.replies.length > 0" class="card">
@@ -76,23 +80,25 @@ const linkUrl = ({ kind, id, entry = '' }: Schema<'IssueLink'>): string =>
         <p class="small soft">{{ t(OWN.onlyOwners) }}</p>
       </template>
       <div v-if="issue.list || issue.links.length > 0" class="card lines">
-        <a v-if="issue.list" class="go" :href="`#/lists/${issue.list}`"
-          ><span class="grow">{{ t(TEXTS.toList) }}</span><AppIcon :icon="ChevronRight" /></a
-        >
+        <a v-if="issue.list" class="go" :href="`#/lists/${issue.list}`">
+          <span class="grow">{{ t(TEXTS.toList) }}</span>
+          <AppIcon :icon="ChevronRight" />
+        </a>
         <template v-for="link in issue.links" :key="link.id">
-          <div v-if="link.stage === 'preparing' || link.stage === 'cancelled'" class="go"
-            ><span class="grow">{{ t(LINK_LABELS[link.kind]) }}</span
-            ><span class="soft">{{ t(STAGES[link.stage]) }}</span></div
-          >
-          <a v-else class="go" :href="linkUrl(link)"
-            ><span class="grow">{{ t(LINK_LABELS[link.kind]) }}</span
-            ><span class="soft">{{ t(STAGES[link.stage]) }}</span><AppIcon :icon="ChevronRight" /></a
-          >
+          <div v-if="link.stage === 'preparing' || link.stage === 'cancelled'" class="go">
+            <span class="grow">{{ t(LINK_LABELS[link.kind]) }}</span>
+            <span class="soft">{{ t(STAGES[link.stage]) }}</span>
+          </div>
+          <a v-else class="go" :href="linkUrl(link)">
+            <span class="grow">{{ t(LINK_LABELS[link.kind]) }}</span>
+            <span class="soft">{{ t(STAGES[link.stage]) }}</span>
+            <AppIcon :icon="ChevronRight" />
+          </a>
         </template>
       </div>
-      <template v-for="{ id, stage, entry } in issue.links" :key="id"
-        ><MeetingNotice v-if="entry && stage === 'ended'" :entry="entry" /></template
-      >
+      <template v-for="{ id, stage, entry } in issue.links" :key="id">
+        <MeetingNotice v-if="entry && stage === 'ended'" :entry="entry" />
+      </template>
     </template>
   </AskedPart>
 </template>

@@ -12,11 +12,13 @@ const issuesQuery = useQuery(() => fetchJson(`communities/${community.id}/issues
 
 <template>
   <section v-if="issuesQuery.value?.items.length" class="card lines">
-    <div class="card-head"
-      ><h2>{{ t(TEXTS.heading) }}</h2><a class="quiet" href="#/issues">{{ t(TEXTS.allIssues) }}</a></div
-    >
+    <div class="card-head">
+      <h2>{{ t(TEXTS.heading) }}</h2>
+      <a class="quiet" href="#/issues">{{ t(TEXTS.allIssues) }}</a>
+    </div>
     <a v-for="issue in issuesQuery.value.items" :key="issue.number" class="go" :href="`#/issues/${issue.number}`">
-      <span class="grow" lang="zh-CN">{{ issue.summary }}</span><StateTag :issue="issue" />
+      <span class="grow" lang="zh-CN">{{ issue.summary }}</span>
+      <StateTag :issue="issue" />
     </a>
   </section>
 </template>

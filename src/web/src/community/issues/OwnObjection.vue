@@ -30,8 +30,10 @@ const objectionQuery = useQuery(
         <p><span class="tag" :class="tagObjection(objection).tone">{{ t(tagObjection(objection).words) }}</span></p>
         <p v-if="objection.answer" class="text" lang="zh-CN">{{ objection.answer }}</p>
         <dl class="facts">
-          <dt>{{ t(OBJECTION_TEXTS.aboutWhat) }}</dt><dd>{{ t(ABOUT[objection.about] ?? OBJECTION_TEXTS.aboutWhat) }}</dd>
-          <dt>{{ t(TEXTS.raisedOn) }}</dt><dd>{{ t(day(objection.at)) }}</dd>
+          <dt>{{ t(OBJECTION_TEXTS.aboutWhat) }}</dt>
+          <dd>{{ t(ABOUT[objection.about] ?? OBJECTION_TEXTS.aboutWhat) }}</dd>
+          <dt>{{ t(TEXTS.raisedOn) }}</dt>
+          <dd>{{ t(day(objection.at)) }}</dd>
         </dl>
       </section>
       <OwnWords
@@ -42,9 +44,10 @@ const objectionQuery = useQuery(
       />
     </template>
     <div class="card lines">
-      <a class="go" :href="`/p/${poll}#/objections`"
-        ><span class="grow">{{ t(OBJECTION_TEXTS.list) }}</span><AppIcon :icon="ChevronRight" /></a
-      >
+      <a class="go" :href="`/p/${poll}#/objections`">
+        <span class="grow">{{ t(OBJECTION_TEXTS.list) }}</span>
+        <AppIcon :icon="ChevronRight" />
+      </a>
     </div>
   </AskedPart>
 </template>

@@ -11,8 +11,9 @@ const sharedDetails = defineModel<PersonalDetail[]>({ required: true });
   <fieldset class="field">
     <legend>{{ t(TEXTS.sharedDetails) }}</legend>
     <p class="hint">{{ t(TEXTS.sharedDetailsHint) }}</p>
-    <label v-for="(name, detail) in PERSONAL_DETAILS" :key="detail" class="choice"
-      ><input v-model="sharedDetails" type="checkbox" :value="detail" /><span>{{ t(name) }}</span></label
-    >
+    <label v-for="(name, detail) in PERSONAL_DETAILS" :key="detail" class="choice">
+      <input v-model="sharedDetails" type="checkbox" :value="detail" />
+      <span>{{ t(name) }}</span>
+    </label>
   </fieldset>
 </template>

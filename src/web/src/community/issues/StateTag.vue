@@ -11,7 +11,7 @@ const state = computed(() => describeState(issue));
 </script>
 
 <template>
-  <span class="tag" :class="state.tone"
-    ><AppIcon :icon="issue.state === 'closed' ? Check : Clock" />{{ t(state.name) }}</span
-  >
+  <span class="tag" :class="state.tone">
+    <AppIcon :icon="issue.state === 'closed' ? Check : Clock" />{{ t(state.name) }}
+  </span>
 </template>

@@ -46,12 +46,19 @@ export function describeObjectionCounts({ open, closed, withdrawn }: Schema<'Iss
   const total = open + closed;
   if (total === 0) return TEXTS.noObjections;
   const settled =
-    withdrawn === closed ? OBJECTION_TEXTS.withdrawn : withdrawn ? bilingual('已答复或已撤回', 'answered or withdrawn') : TEXTS.answered;
+    withdrawn === closed
+      ? OBJECTION_TEXTS.withdrawn
+      : withdrawn
+        ? bilingual('已答复或已撤回', 'answered or withdrawn')
+        : TEXTS.answered;
   const status =
     open === 0
       ? settled
       : closed === 0
         ? bilingual('未解决', 'unresolved')
         : bilingual(`其中 ${open} 件未解决`, `${open} unresolved`);
-  return bilingual(`异议 ${total} 件，${status.zh}`, `${total} ${total === 1 ? 'objection' : 'objections'}, ${status.en}`);
+  return bilingual(
+    `异议 ${total} 件，${status.zh}`,
+    `${total} ${total === 1 ? 'objection' : 'objections'}, ${status.en}`,
+  );
 }

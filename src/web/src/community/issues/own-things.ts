@@ -14,7 +14,8 @@ function shorten(text: string): string {
 }
 
 const quote = (text: string): Bilingual => bilingual(`“${shorten(text)}”`, `“${shorten(text)}”`);
-const label = (name: Bilingual, value: Bilingual): Bilingual => bilingual(`${name.zh}：${value.zh}`, `${name.en}: ${value.en}`);
+const label = (name: Bilingual, value: Bilingual): Bilingual =>
+  bilingual(`${name.zh}：${value.zh}`, `${name.en}: ${value.en}`);
 const asWritten = (text: string): Bilingual => bilingual(text, text);
 
 /** Anybody can type an owner's name and number, so only a statement made after signing in is called the owner's. */

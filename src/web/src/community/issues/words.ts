@@ -81,7 +81,10 @@ export const TEXTS = {
   photosHint: bilingual('最多 3 张，不公开。', 'Add up to three photos. They are not published.'),
   photo: bilingual('照片', 'Photo'),
   removePhoto: bilingual('去掉', 'Remove'),
-  sharedDetails: bilingual('如果交给物业办，可以告诉物业哪些？', 'Which details may we share with the property company?'),
+  sharedDetails: bilingual(
+    '如果交给物业办，可以告诉物业哪些？',
+    'Which details may we share with the property company?',
+  ),
   sharedDetailsHint: bilingual(
     '不勾的不告诉物业。要上门修的，请勾上房号和联系方式。',
     'Only ticked details are shared. If you need a visit, tick flat and phone.',
@@ -111,7 +114,10 @@ export const OWN = {
     '这一条是用您的姓名和手机号填的，没有收验证码。不是您提的，请告诉工作人员。',
     'This was sent with your name and phone number, but was not confirmed by an SMS code. If it is not yours, tell staff.',
   ),
-  signIn: bilingual('是您提的？业主到“我家”看原话、补充', 'Did you raise this? Owners can read and add to it in My Home'),
+  signIn: bilingual(
+    '是您提的？业主到“我家”看原话、补充',
+    'Did you raise this? Owners can read and add to it in My Home',
+  ),
   onlyOwners: bilingual(
     '租户等不在名册上的人看不到原话。要补充，请再提一条，写上这个编号。',
     'If you are not on the roll, you cannot view your message again. To add something, raise another issue and quote this number.',

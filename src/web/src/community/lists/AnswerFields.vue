@@ -32,9 +32,10 @@ const id = useId();
       <label :for="id">{{ t(TEXTS.paragraph) }}</label>
       <select :id="id" v-model="input.paragraph">
         <option value="">{{ t(TEXTS.wholeDraft) }}</option>
-        <option v-for="(text, index) in list.paragraphs" :key="index" :value="String(index + 1)"
-          >{{ t(paragraphLabel(index + 1)) }} {{ [...text].slice(0, 12).join('') }}</option
-        >
+        <option v-for="(text, index) in list.paragraphs" :key="index" :value="String(index + 1)">
+          {{ t(paragraphLabel(index + 1)) }}
+          {{ [...text].slice(0, 12).join('') }}
+        </option>
       </select>
     </div>
     <p v-if="input.paragraph" class="card small" lang="zh-CN">{{ list.paragraphs?.[Number(input.paragraph) - 1] }}</p>

@@ -54,9 +54,9 @@ function submit(): void {
       <p v-if="complaint" class="panel bad" role="alert">{{ t(complaint) }}</p>
       <p v-else-if="isResumed" class="reminder small is-warn centre" role="alert"><b>{{ t(TEXTS.notSentYet) }}</b></p>
       <button v-if="isChange" type="button" class="button" @click="emit('cancel')">{{ t(TEXTS.cancel) }}</button>
-      <button type="submit" class="button main" :disabled="form.sending.value">{{
-        t(name ? submitLabel(list.purpose, name) : TEXTS.toIdentity)
-      }}</button>
+      <button type="submit" class="button main" :disabled="form.sending.value">
+        {{ t(name ? submitLabel(list.purpose, name) : TEXTS.toIdentity) }}
+      </button>
     </div>
   </form>
 </template>

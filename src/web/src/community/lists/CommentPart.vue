@@ -13,9 +13,9 @@ defineProps<{ comment: Comment }>();
     <p class="text" lang="zh-CN">{{ comment.text }}</p>
     <TakenDownNote :mark="comment.taken_down" />
     <p v-if="comment.answer">
-      <span class="tag" :class="{ good: comment.answer.adopted }">{{
-        t(comment.answer.adopted ? TEXTS.commentAdopted : TEXTS.commentDeclined)
-      }}</span>
+      <span class="tag" :class="{ good: comment.answer.adopted }">
+        {{ t(comment.answer.adopted ? TEXTS.commentAdopted : TEXTS.commentDeclined) }}
+      </span>
       <span class="text" lang="zh-CN">{{ comment.answer.reason }}</span>
     </p>
     <p v-else><span class="tag warn">{{ t(TEXTS.commentUnanswered) }}</span></p>

@@ -15,9 +15,8 @@ defineProps<{ list: Pick<NamedList, 'disclosure' | 'head_count'> }>();
       v-for="({ words, warns }, index) in list.disclosure.remarks"
       :key="index"
       :class="warns ? 'panel warn' : 'small'"
-      >{{
-        t(words)
-      }}</p
     >
+      {{ t(words) }}
+    </p>
   </section>
 </template>

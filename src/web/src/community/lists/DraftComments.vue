@@ -16,12 +16,15 @@ const findComments = (number?: number): Comment[] =>
 </script>
 
 <template>
-  <AskedPart v-slot="{ value }" :asked="commentsQuery"
-    ><p>{{ t(describeCommentCounts(value.received, value.items.length)) }}</p></AskedPart
-  >
+  <AskedPart v-slot="{ value }" :asked="commentsQuery">
+    <p>{{ t(describeCommentCounts(value.received, value.items.length)) }}</p>
+  </AskedPart>
   <ol class="cards">
     <li v-for="(text, index) in list.paragraphs" :key="index">
-      <p><span class="ordinal">{{ index + 1 }}</span><span lang="zh-CN">{{ text }}</span></p>
+      <p>
+        <span class="ordinal">{{ index + 1 }}</span>
+        <span lang="zh-CN">{{ text }}</span>
+      </p>
       <CommentPart v-for="comment in findComments(index + 1)" :key="comment.number" :comment="comment" />
     </li>
   </ol>

@@ -21,7 +21,9 @@ const NOT_COMPARED = bilingual(
     <p class="small">{{ t(TEXTS.checkNote) }} {{ t(TEXTS.evidenceLimits) }}</p>
     <p v-if="list.totals" class="small">{{ t(NOT_COMPARED) }}</p>
     <p v-if="provedFrom" class="small">{{ t(provedFrom) }}</p>
-    <a class="button" :href="`/verify${toQueryString({ estate: communityId, list: list.id })}`">{{ t(TEXTS.checkResult) }}</a>
+    <a class="button" :href="`/verify${toQueryString({ estate: communityId, list: list.id })}`">
+      {{ t(TEXTS.checkResult) }}
+    </a>
     <p><a class="quiet" :href="apiUrl(`lists/${list.id}/evidence.zip`)" download>{{ t(TEXTS.saveEvidence) }}</a></p>
   </section>
   <p v-else class="small soft">{{ t(list.ended_at ? TEXTS.noEvidence : TEXTS.evidenceLater) }}</p>

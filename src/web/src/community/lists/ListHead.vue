@@ -10,10 +10,10 @@ defineProps<{ list: NamedList }>();
 </script>
 
 <template>
-  <p class="list-state"
-    ><span class="tag" :class="{ lamp: list.takes_lines }">{{ t(PURPOSES[list.purpose]) }}</span>
-    {{ t(describeState(list)) }}</p
-  >
+  <p class="list-state">
+    <span class="tag" :class="{ lamp: list.takes_lines }">{{ t(PURPOSES[list.purpose]) }}</span>
+    {{ t(describeState(list)) }}
+  </p>
   <slot />
   <p v-if="list.purpose !== 'signed_vote'" class="list-fact"><b>{{ t(TEXTS.noDecision) }}</b></p>
 </template>

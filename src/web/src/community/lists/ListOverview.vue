@@ -112,14 +112,14 @@ function changeOwner(): void {
       <p class="small">{{ t(TEXTS.digestHint) }}</p>
     </FoldPart>
     <template v-if="!takesPhoneAnswers(list)">
-      <a v-if="list.state !== 'published' && (!isCancelled || list.signed_end)" class="button" :href="myResponseLink">{{
-        t(TEXTS.viewMyResponse)
-      }}</a>
+      <a v-if="list.state !== 'published' && (!isCancelled || list.signed_end)" class="button" :href="myResponseLink">
+        {{ t(TEXTS.viewMyResponse) }}
+      </a>
     </template>
     <div v-else-if="!showsQuestions" class="foot">
-      <a class="button" :class="{ main: !hasTakenPart }" :href="myResponseLink">{{
-        t(hasTakenPart ? ACTION_LABELS[list.purpose].again : TEXTS.beginComment)
-      }}</a>
+      <a class="button" :class="{ main: !hasTakenPart }" :href="myResponseLink">
+        {{ t(hasTakenPart ? ACTION_LABELS[list.purpose].again : TEXTS.beginComment) }}
+      </a>
     </div>
   </component>
 </template>

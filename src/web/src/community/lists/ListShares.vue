@@ -14,7 +14,9 @@ defineProps<{ shares: Shares; ownShare: number | undefined; isFolded: boolean }>
 
 /** Abbreviates large amounts in Chinese, as in `6 万元`, if no precision is lost with two decimals. */
 const shortMoney = (fen: number): Bilingual =>
-  fen >= 1_000_000 && fen % 10_000 === 0 ? bilingual(`${fen / 1_000_000} 万元`, `${count(fen / 100)} yuan`) : money(fen);
+  fen >= 1_000_000 && fen % 10_000 === 0
+    ? bilingual(`${fen / 1_000_000} 万元`, `${count(fen / 100)} yuan`)
+    : money(fen);
 
 function describeFloor({ floor, least, most }: Shares['floors'][number]): Bilingual {
   const name = floor === undefined ? bilingual('其他房屋', 'Other flats') : bilingual(`${floor} 楼`, `Floor ${floor}`);
@@ -50,19 +52,20 @@ const TEXTS = {
       <span>{{ t(ownShare === undefined ? TEXTS.total : shares.agreed ? TEXTS.ownAgreed : TEXTS.ownEstimated) }}</span>
       <strong>{{ t(shortMoney(ownShare ?? shares.amount)) }}</strong>
     </p>
-    <p class="small soft"
-      >{{ ownShare === undefined ? '' : t(TEXTS.describeTotal(shortMoney(shares.amount))) }}{{
-        t(TEXTS.signaturesCount)
-      }}</p
-    >
+    <p class="small soft">
+      {{ ownShare === undefined ? '' : t(TEXTS.describeTotal(shortMoney(shares.amount))) }}{{ t(TEXTS.signaturesCount) }}
+    </p>
     <details :open="!isFolded">
-      <summary class="small"><span class="grow">{{ t(TEXTS.showPlan) }}</span><AppIcon :icon="ChevronDown" /></summary>
+      <summary class="small">
+        <span class="grow">{{ t(TEXTS.showPlan) }}</span>
+        <AppIcon :icon="ChevronDown" />
+      </summary>
       <div>
         <slot />
-        <h2
-          >{{ t(shares.agreed ? TEXTS.agreedHeading : TEXTS.estimatedHeading) }}
-          <span class="small soft">{{ t(day(shares.saved_at)) }}</span></h2
-        >
+        <h2>
+          {{ t(shares.agreed ? TEXTS.agreedHeading : TEXTS.estimatedHeading) }}
+          <span class="small soft">{{ t(day(shares.saved_at)) }}</span>
+        </h2>
         <ul>
           <li v-for="share in shares.floors" :key="share.floor ?? 0">{{ t(describeFloor(share)) }}</li>
         </ul>

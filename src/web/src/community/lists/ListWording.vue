@@ -28,10 +28,9 @@ const isUndecided = computed(() => !list.totals && list.state !== 'cancelled');
 </script>
 
 <template>
-  <p v-if="list.state === 'cancelled'" class="panel warn"
-    >{{ t(list.head_count ? TEXTS.cancelledWithCountPrefix : TEXTS.cancelledPrefix)
-    }}<span lang="zh-CN">{{ list.cancel_reason }}</span></p
-  >
+  <p v-if="list.state === 'cancelled'" class="panel warn">
+    {{ t(list.head_count ? TEXTS.cancelledWithCountPrefix : TEXTS.cancelledPrefix) }}<span lang="zh-CN">{{ list.cancel_reason }}</span>
+  </p>
   <slot name="result" />
   <TakenDownNote :mark="list.taken_down" />
   <ListShares v-if="shares" :shares="shares" :own-share="ownShare" :is-folded="Boolean($slots['answers'])">
@@ -51,9 +50,8 @@ const isUndecided = computed(() => !list.totals && list.state !== 'cancelled');
   <template v-else>
     <ol v-if="isUndecided && list.purpose === 'opinion'" class="card list-questions" lang="zh-CN">
       <li v-for="({ text, multiple, options }, question) in list.questions" :key="question">
-        {{ text }}{{ multiple ? TEXTS.several.zh : '' }}<br /><span class="small soft">{{
-          t(listOptions(options))
-        }}</span>
+        {{ text }}{{ multiple ? TEXTS.several.zh : '' }}<br />
+        <span class="small soft">{{ t(listOptions(options)) }}</span>
       </li>
     </ol>
     <p v-if="list.state === 'published'" class="small">{{ t(TEXTS.noticePeriodNote) }}</p>
@@ -61,8 +59,9 @@ const isUndecided = computed(() => !list.totals && list.state !== 'cancelled');
     <ReadersNote :list="list" />
   </template>
   <p v-if="isUndecided && list.questions.length > 0" class="small soft">{{ t(TEXTS.totalsLater) }}</p>
-  <p class="small soft"
-    >{{ t(TEXTS.convenerPrefix) }}{{ t(CONVENERS[list.convener]) }} <RelayedTag :by="list.relayed_by" /></p
-  >
+  <p class="small soft">
+    {{ t(TEXTS.convenerPrefix) }}{{ t(CONVENERS[list.convener]) }}
+    <RelayedTag :by="list.relayed_by" />
+  </p>
   <p class="small soft">{{ t(describeAudience(list)) }}</p>
 </template>

@@ -27,7 +27,15 @@ import { takesPhoneAnswers, type NamedList, type MyResponse, type Shares } from 
 import ListWording from './ListWording.vue';
 import { requestMyResponse } from './own.ts';
 import ResponseCard from './ResponseCard.vue';
-import { ACTION_LABELS, describeLastDay, describeRecorded, getQuestionLabel, paragraphLabel, TEXTS, withdrawLabel } from './words.ts';
+import {
+  ACTION_LABELS,
+  describeLastDay,
+  describeRecorded,
+  getQuestionLabel,
+  paragraphLabel,
+  TEXTS,
+  withdrawLabel,
+} from './words.ts';
 
 const { list, communityName, leave } = defineProps<{
   list: NamedList;
@@ -129,12 +137,13 @@ function startEditing(): void {
   <h1 v-else tabindex="-1" lang="zh-CN">{{ getQuestionLabel(list) }}</h1>
   <AskedPart v-slot="{ value }" :asked="myResponse">
     <p v-if="value.left_out" class="panel warn" role="status">{{ t(TEXTS.leftOut) }}</p>
-    <p v-if="value.line?.withdrawn" class="panel" role="status"
-      >{{ t(TEXTS.responseWithdrawn) }} {{ value.line.way === 'phone' ? '' : t(TEXTS.enteredByStaff) }}</p
-    >
-    <p v-if="value.line?.marks.includes('kept_over_changed_number')" class="panel warn" role="status">{{
-      t(TEXTS.changeHeldBack)
-    }}</p>
+    <p v-if="value.line?.withdrawn" class="panel" role="status">
+      {{ t(TEXTS.responseWithdrawn) }}
+      {{ value.line.way === 'phone' ? '' : t(TEXTS.enteredByStaff) }}
+    </p>
+    <p v-if="value.line?.marks.includes('kept_over_changed_number')" class="panel warn" role="status">
+      {{ t(TEXTS.changeHeldBack) }}
+    </p>
     <AnswerForm
       v-if="step === 'change'"
       :list="list"
@@ -155,10 +164,11 @@ function startEditing(): void {
         <ReceiptPart :key="value.receipts.length" v-bind="receiptProps" />
       </FoldPart>
       <p class="row spread small">
-        <span
-          ><b>{{ value.units.map((unit) => t(room(unit))).join(' · ') }}</b>{{ ' '
-          }}<span class="soft keep">{{ t(area(value.area)) }}</span></span
-        >
+        <span>
+          <b>{{ value.units.map((unit) => t(room(unit))).join(' · ') }}</b>
+          {{ ' ' }}
+          <span class="soft keep">{{ t(area(value.area)) }}</span>
+        </span>
         <button type="button" class="quiet" @click="leave('other_owner')">{{ t(TEXTS.otherOwner) }}</button>
       </p>
     </AnswerForm>
@@ -192,19 +202,18 @@ function startEditing(): void {
           class="button danger"
           :disabled="form.sending.value"
           @click="saveResponse({ withdraw: true })"
-          >{{
-            t(withdrawLabel(name))
-          }}</button
         >
+          {{ t(withdrawLabel(name)) }}
+        </button>
       </div>
       <template v-else>
         <div v-if="mayAnswer" :class="{ pair: !takesComments }">
-          <button type="button" class="button" @click="startEditing">{{
-            t(takesComments ? TEXTS.addComment : TEXTS.changeResponse)
-          }}</button>
-          <button v-if="!takesComments" type="button" class="button" @click="chosenAction = 'withdraw'">{{
-            t(TEXTS.withdrawResponse)
-          }}</button>
+          <button type="button" class="button" @click="startEditing">
+            {{ t(takesComments ? TEXTS.addComment : TEXTS.changeResponse) }}
+          </button>
+          <button v-if="!takesComments" type="button" class="button" @click="chosenAction = 'withdraw'">
+            {{ t(TEXTS.withdrawResponse) }}
+          </button>
         </div>
         <template v-if="mayObject">
           <p class="small">{{ t(TEXTS.objectionIsSeparate) }}</p>
@@ -214,11 +223,13 @@ function startEditing(): void {
           <a class="quiet" :href="linkTo('lists', list.id)">{{ t(TEXTS.toList) }}</a>
           <button type="button" class="quiet" @click="leave('other_owner')">{{ t(TEXTS.otherOwner) }}</button>
         </p>
-        <div v-if="!receiptProps" class="foot"><a class="button main" :href="linkTo('me')">{{ t(TEXTS.toHome) }}</a></div>
+        <div v-if="!receiptProps" class="foot">
+          <a class="button main" :href="linkTo('me')">{{ t(TEXTS.toHome) }}</a>
+        </div>
       </template>
     </div>
   </AskedPart>
-  <button v-if="myResponse.problem" type="button" class="button" @click="leave('other_owner')">{{
-    t(TEXTS.otherOwner)
-  }}</button>
+  <button v-if="myResponse.problem" type="button" class="button" @click="leave('other_owner')">
+    {{ t(TEXTS.otherOwner) }}
+  </button>
 </template>

@@ -28,12 +28,11 @@ const ticked = computed({
 
 <template>
   <fieldset class="field">
-    <legend :class="{ unseen: isLabelHidden }"
-      >{{ label }}{{ question.multiple ? t(TEXTS.several) : ''
-      }}<span v-if="question.options.length > 3" class="hint keep"
-        >{{ ' ' }}{{ t(countOptions(question.options.length)) }}</span
-      ></legend
-    >
+    <legend :class="{ unseen: isLabelHidden }">
+      {{ label }}{{ question.multiple ? t(TEXTS.several) : '' }}<span v-if="question.options.length > 3" class="hint keep">
+        {{ ' ' }}{{ t(countOptions(question.options.length)) }}
+      </span>
+    </legend>
     <label
       v-for="({ value, name }, index) in choices"
       :key="value"

@@ -14,14 +14,15 @@ defineProps<{ list: NamedList; isBrief?: boolean }>();
 
 <template>
   <details v-if="isBrief" class="panel warn small list-readers">
-    <summary class="is-warn"
-      ><AppIcon :icon="Eye" /><b class="grow">{{ t(getReadersLabel(list)) }}</b><AppIcon
-        :icon="ChevronDown"
-      /></summary
-    >
+    <summary class="is-warn">
+      <AppIcon :icon="Eye" />
+      <b class="grow">{{ t(getReadersLabel(list)) }}</b>
+      <AppIcon :icon="ChevronDown" />
+    </summary>
     <p>{{ t(describeReaders(list)) }}</p>
   </details>
-  <p v-else class="note warn"
-    ><AppIcon :icon="Eye" /><span><b>{{ t(TEXTS.notSecret) }}</b> {{ t(describeReaders(list)) }}</span></p
-  >
+  <p v-else class="note warn">
+    <AppIcon :icon="Eye" />
+    <span><b>{{ t(TEXTS.notSecret) }}</b> {{ t(describeReaders(list)) }}</span>
+  </p>
 </template>

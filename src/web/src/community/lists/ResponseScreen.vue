@@ -47,5 +47,12 @@ function clearInput(): void {
       @outdated="$emit('outdated')"
     />
   </OwnerGate>
-  <ListOverview v-else v-model="input" :list="list" :shares="shares" :community="community" @outdated="$emit('outdated')" />
+  <ListOverview
+    v-else
+    v-model="input"
+    :list="list"
+    :shares="shares"
+    :community="community"
+    @outdated="$emit('outdated')"
+  />
 </template>

@@ -16,9 +16,9 @@ const MEASURES = [
   <div class="share-row">
     <h3 :lang="langOf(name)">{{ t(name) }}</h3>
     <div v-for="[ measure, format ] in MEASURES" :key="measure" class="small">
-      <p class="row spread"
-        ><span>{{ t(format(part[measure])) }}</span> <b>{{ shortPercent(part[measure], whole[measure]) }}</b></p
-      >
+      <p class="row spread">
+        <span>{{ t(format(part[measure])) }}</span> <b>{{ shortPercent(part[measure], whole[measure]) }}</b>
+      </p>
       <ShareMeter :part="part[measure]" :whole="whole[measure]" :pale="pale" />
     </div>
   </div>

@@ -26,12 +26,15 @@ const denominator = computed(() => (outcome.value ? totals.answered : totals.ent
 <template>
   <section v-for="({ options, skipped }, question) in totals.questions" :key="question" class="card totals">
     <template v-if="outcome">
-      <div class="row"><h2 class="grow">{{ t(TEXTS.result) }}</h2><OutcomeTag :outcome="outcome" /></div>
+      <div class="row">
+        <h2 class="grow">{{ t(TEXTS.result) }}</h2>
+        <OutcomeTag :outcome="outcome" />
+      </div>
       <p v-if="totals.verdict !== 'carried'"><b>{{ t(TEXTS.notCarriedNote) }}</b></p>
       <p v-if="list.disclosure?.remarks.some(({ warns }) => warns)" class="panel warn">{{ t(TEXTS.verdictDepends) }}</p>
-      <p v-if="objections?.open" class="panel warn"
-        >{{ t(TEXTS.objectionsPrefix) }}{{ t(describeObjectionCounts(objections)) }}</p
-      >
+      <p v-if="objections?.open" class="panel warn">
+        {{ t(TEXTS.objectionsPrefix) }}{{ t(describeObjectionCounts(objections)) }}
+      </p>
       <p v-if="explanation" class="small">{{ t(explanation) }}</p>
       <p v-if="list.subject" class="small">{{ t(describeMajority(list.subject)) }}</p>
       <p class="small soft">{{ t(TEXTS.percentOfAll) }}</p>
@@ -39,10 +42,10 @@ const denominator = computed(() => (outcome.value ? totals.answered : totals.ent
       <ShareRow :name="TEXTS.didNotTakePart" :part="totals.silent" :whole="totals.entitled" pale />
     </template>
     <h2 lang="zh-CN">{{ list.questions[question]?.text }}</h2>
-    <p class="small soft"
-      >{{ t(outcome ? TEXTS.percentOfParticipants : TEXTS.percentOfAll) }}
-      {{ list.questions[question]?.multiple ? t(TEXTS.severalNote) : '' }}</p
-    >
+    <p class="small soft">
+      {{ t(outcome ? TEXTS.percentOfParticipants : TEXTS.percentOfAll) }}
+      {{ list.questions[question]?.multiple ? t(TEXTS.severalNote) : '' }}
+    </p>
     <ShareRow
       v-for="(part, option) in options"
       :key="option"

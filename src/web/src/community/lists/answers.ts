@@ -30,7 +30,10 @@ export const createResponseInput = ({ questions }: ListQuestions, line?: Recorde
 });
 
 /** Returns the reason why the response cannot be sent yet, or `undefined` if it is valid. */
-export function validateResponseInput({ purpose }: ListQuestions, { choices, text }: ResponseInput): Bilingual | undefined {
+export function validateResponseInput(
+  { purpose }: ListQuestions,
+  { choices, text }: ResponseInput,
+): Bilingual | undefined {
   const { length } = [...text.trim()];
   if (length > MAX_COMMENT_LENGTH) return TEXTS.tooLong;
   if (purpose === 'comments') return length === 0 ? TEXTS.writeComment : undefined;

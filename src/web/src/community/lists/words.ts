@@ -95,7 +95,10 @@ export const TEXTS = {
     'You can change or withdraw your response until the deadline. Only your latest response counts.',
   ),
   surveyEndsEarly: bilingual('调查可能提前结束。', 'A survey can be closed early.'),
-  voteEndsEarly: bilingual('每户都表决了，就可能提前结束。', 'This vote can be closed early once every home has voted.'),
+  voteEndsEarly: bilingual(
+    '每户都表决了，就可能提前结束。',
+    'This vote can be closed early once every home has voted.',
+  ),
   replyNote: bilingual(
     '答复会登在这里，也会不记名地公布。',
     'The answer will appear here, and will be published without your name.',
@@ -116,7 +119,10 @@ export const TEXTS = {
     '工作人员改过您家的登记，以这一条为准。',
     'Staff corrected your flat’s response. The one shown here counts.',
   ),
-  ownLineReplaced: bilingual('这一条取代了您家用手机作的答复。', 'This entry replaced the answer that you sent by phone.'),
+  ownLineReplaced: bilingual(
+    '这一条取代了您家用手机作的答复。',
+    'This entry replaced the answer that you sent by phone.',
+  ),
   leftOut: bilingual(
     '发布以后，您被从名册上去掉了，这一次不计入。如果不对，请告诉居委会或街道。',
     'You were removed from the roll after publication, so your response does not count. If this is a mistake, tell the subdistrict office.',
@@ -248,8 +254,14 @@ export function describeReaders({ purpose, convener }: NamedList): Bilingual {
     : bilingual(`业委会或筹备组、${zh}`, `The community’s committee and ${en.toLowerCase()}`);
 
   const published = {
-    opinion: bilingual(`对外只公布总数。${TEXTS.smallGroupWarning.zh}`, `Only totals are published. ${TEXTS.smallGroupWarning.en}`),
-    comments: bilingual('意见和答复会公布，不带房号和姓名。', 'Comments and answers are published without flat or name.'),
+    opinion: bilingual(
+      `对外只公布总数。${TEXTS.smallGroupWarning.zh}`,
+      `Only totals are published. ${TEXTS.smallGroupWarning.en}`,
+    ),
+    comments: bilingual(
+      '意见和答复会公布，不带房号和姓名。',
+      'Comments and answers are published without flat or name.',
+    ),
     signed_vote: bilingual(
       '各户的选择会交给有关部门。对外只公布总数和（如有）各楼层的分摊，从中可能推算出某一户的选择。',
       'Each household’s choice is sent to the authorities. Only totals and any costs per floor are published, but these may reveal a household’s choice.',
@@ -309,4 +321,5 @@ const MAJORITIES = {
   ),
 };
 
-export const describeMajority = (subject: NonNullable<NamedList['subject']>): Bilingual => MAJORITIES[majorityOf(subject)];
+export const describeMajority = (subject: NonNullable<NamedList['subject']>): Bilingual =>
+  MAJORITIES[majorityOf(subject)];

@@ -47,14 +47,12 @@ const confirm = (): Promise<void> =>
   </template>
   <OwnerGate v-else v-slot="{ name }" :community="communityId" needs="fresh" :ways="PHONE_FALLBACKS">
     <h1 tabindex="-1">{{ t(words.question(name)) }}</h1>
-    <p v-for="effect in session.owner?.check ? words.effectsAfterCheck : words.effects" :key="effect.zh">{{
-      t(effect)
-    }}</p>
+    <p v-for="effect in session.owner?.check ? words.effectsAfterCheck : words.effects" :key="effect.zh">
+      {{ t(effect) }}
+    </p>
     <FormProblem :problem="problem" />
-    <div class="foot"
-      ><button type="button" class="button danger" :disabled="sending" @click="confirm">{{
-        t(words.title)
-      }}</button></div
-    >
+    <div class="foot">
+      <button type="button" class="button danger" :disabled="sending" @click="confirm">{{ t(words.title) }}</button>
+    </div>
   </OwnerGate>
 </template>

@@ -33,16 +33,18 @@ function changeOwner(): void {
   <h1 tabindex="-1">{{ t(bilingual(`现在是${name}`, `Signed in as ${name}`)) }}</h1>
   <div class="card lines">
     <button type="button" class="go" @click="changeOwner">
-      <AppIcon :icon="Users" /><span class="grow">{{ t(TEXTS.otherPerson) }}</span><AppIcon :icon="ChevronRight" />
+      <AppIcon :icon="Users" />
+      <span class="grow">{{ t(TEXTS.otherPerson) }}</span>
+      <AppIcon :icon="ChevronRight" />
     </button>
   </div>
   <div class="card lines">
     <button type="button" class="go" :disabled="sending" @click="signOut">
       <AppIcon :icon="LogOut" />
-      <span class="grow"
-        >{{ t(TEXTS.signOut) }}
-        <span class="soft below">{{ t(session.owner?.check ? TEXTS.signOutCheckedHint : TEXTS.signOutHint) }}</span></span
-      >
+      <span class="grow">
+        {{ t(TEXTS.signOut) }}
+        <span class="soft below">{{ t(session.owner?.check ? TEXTS.signOutCheckedHint : TEXTS.signOutHint) }}</span>
+      </span>
       <AppIcon :icon="ChevronRight" />
     </button>
     <a class="go" :href="linkTo('me', 'leave-all')">

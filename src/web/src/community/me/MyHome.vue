@@ -58,7 +58,8 @@ const describeChange = ({ zh, en }: Bilingual): Bilingual =>
   </div>
   <AskedPart v-slot="{ value: home }" :asked="homeQuery">
     <p v-for="(note, index) in home.ballot_notes" :key="index" class="panel warn">
-      <a :href="`/p/${note.poll}`" lang="zh-CN">{{ note.title }}</a><br />{{ t(note) }}
+      <a :href="`/p/${note.poll}`" lang="zh-CN">{{ note.title }}</a>
+      <br />{{ t(note) }}
     </p>
     <h2 v-if="hasPolls" class="part">{{ t(TEXTS.polls) }}</h2>
     <div v-if="hasPolls" class="card things">
@@ -74,10 +75,9 @@ const describeChange = ({ zh, en }: Bilingual): Bilingual =>
             class="button main"
             :href="`/p/${poll.id}#/vote`"
             :aria-describedby="`not-shown-${poll.id} voted-${poll.id}`"
-            >{{
-              t(PAGE_TEXTS.vote)
-            }}</a
           >
+            {{ t(PAGE_TEXTS.vote) }}
+          </a>
           <a class="button" :href="`/p/${poll.id}#/check`">{{ t(PAGE_TEXTS.checkBallot) }}</a>
         </div>
       </div>

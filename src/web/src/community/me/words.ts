@@ -41,14 +41,18 @@ export const TEXTS = {
 /** The prompt for an owner who has not responded, for each kind of consultation. */
 export const CALLS = {
   opinion: { line: bilingual('您还没有回答', 'You have not answered'), action: bilingual('去回答', 'Answer') },
-  comments: { line: bilingual('草案在征求意见', 'A draft is open for comments'), action: bilingual('提意见', 'Comment') },
+  comments: {
+    line: bilingual('草案在征求意见', 'A draft is open for comments'),
+    action: bilingual('提意见', 'Comment'),
+  },
   signed_vote: { line: bilingual('您还没有表决', 'You have not voted'), action: bilingual('去表决', 'Vote') },
 };
 
 export const ACTS = {
   'leave-all': {
     title: TEXTS.signOutAll,
-    question: (name: string): Bilingual => bilingual(`让所有手机都不再记住${name}？`, `Sign ${name} out on every phone?`),
+    question: (name: string): Bilingual =>
+      bilingual(`让所有手机都不再记住${name}？`, `Sign ${name} out on every phone?`),
     effects: [
       bilingual(
         '办过的事都还在。下次打开“我家”，要再收一次验证码。',

@@ -49,7 +49,8 @@ function describe(period: Schema<'LostPeriod'>): Bilingual {
 </script>
 
 <template>
-  <p v-for="period in periods" :key="period.from" class="panel warn"
-    ><b>{{ t(describe(period)) }}</b> {{ t(ADVICE[about]) }}</p
-  >
+  <p v-for="period in periods" :key="period.from" class="panel warn">
+    <b>{{ t(describe(period)) }}</b>
+    {{ t(ADVICE[about]) }}
+  </p>
 </template>

@@ -32,9 +32,9 @@ const goOn = (owner: ClaimedIdentity): Promise<void> =>
     <p class="panel warn small">{{ t(TEXTS.onlyThisPhone) }}</p>
     <FormProblem :problem="problem" />
     <div class="foot">
-      <button type="button" class="button main" :disabled="sending" @click="goOn({ name, unit: flat })">{{
-        t(label)
-      }}</button>
+      <button type="button" class="button main" :disabled="sending" @click="goOn({ name, unit: flat })">
+        {{ t(label) }}
+      </button>
     </div>
   </OwnerGate>
 </template>

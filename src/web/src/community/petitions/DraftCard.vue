@@ -12,9 +12,9 @@ defineEmits<{ edit: [] }>();
   <div class="card">
     <p><b>{{ t(TITLES[kind]) }}</b></p>
     <p v-if="text" class="text" lang="zh-CN">{{ text }}</p>
-    <p class="small"
-      >{{ t(TEXTS.firstSigner) }}
-      <button type="button" class="quiet" @click="$emit('edit')">{{ t(TEXTS.changeText) }}</button></p
-    >
+    <p class="small">
+      {{ t(TEXTS.firstSigner) }}
+      <button type="button" class="quiet" @click="$emit('edit')">{{ t(TEXTS.changeText) }}</button>
+    </p>
   </div>
 </template>

@@ -97,17 +97,9 @@ function confirmLeaving(event: Event): void {
 
 <template>
   <form ref="form" class="task petition-entry" @submit.prevent="send(submitSignature)">
-    <p
-      v-if="statusMessage"
-      ref="status"
-      class="panel"
-      :class="isQueued ? 'warn' : 'good'"
-      role="status"
-      tabindex="-1"
-      >{{
-        t(statusMessage)
-      }}</p
-    >
+    <p v-if="statusMessage" ref="status" class="panel" :class="isQueued ? 'warn' : 'good'" role="status" tabindex="-1">
+      {{ t(statusMessage) }}
+    </p>
     <ChoiceField
       v-model="channel"
       :label="t(TEXTS.signingMethod)"
@@ -135,15 +127,16 @@ function confirmLeaving(event: Event): void {
     <p v-else class="small">{{ t(TEXTS.keepPaper) }}</p>
     <p v-if="petition.tells_owner" class="small">{{ t(TEXTS.ownerIsTold) }}</p>
     <PrivacyNote />
-    <p v-if="problem && problem.fields.length === 0" class="panel bad" role="alert" tabindex="-1"
-      ><b>{{ t(describeFailure(lastSigner)) }}</b><br />{{ problem.message }}</p
-    >
+    <p v-if="problem && problem.fields.length === 0" class="panel bad" role="alert" tabindex="-1">
+      <b>{{ t(describeFailure(lastSigner)) }}</b>
+      <br />{{ problem.message }}
+    </p>
     <FormProblem v-else :problem="problem" />
     <div class="foot two petition-foot">
       <p v-if="asksToDiscard" class="panel warn" role="alert">{{ t(TEXTS.notEntered) }}</p>
-      <a class="button" :href="linkTo('petitions', petition.id)" @click="confirmLeaving">{{
-        t(asksToDiscard ? TEXTS.discardSignature : TEXTS.done)
-      }}</a>
+      <a class="button" :href="linkTo('petitions', petition.id)" @click="confirmLeaving">
+        {{ t(asksToDiscard ? TEXTS.discardSignature : TEXTS.done) }}
+      </a>
       <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.recordSignature) }}</button>
     </div>
   </form>

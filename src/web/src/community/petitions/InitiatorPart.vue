@@ -29,8 +29,18 @@ interface Action {
   /** The signer's name, if the action removes a signature. */
   readonly subject?: string;
 }
-const HAND_IN: Action = { question: TEXTS.handInWarning, button: TEXTS.confirmHandIn, method: 'POST', route: 'hand-in' };
-const ABANDON: Action = { question: TEXTS.abandonWarning, button: TEXTS.confirmAbandon, method: 'POST', route: 'abandon' };
+const HAND_IN: Action = {
+  question: TEXTS.handInWarning,
+  button: TEXTS.confirmHandIn,
+  method: 'POST',
+  route: 'hand-in',
+};
+const ABANDON: Action = {
+  question: TEXTS.abandonWarning,
+  button: TEXTS.confirmAbandon,
+  method: 'POST',
+  route: 'abandon',
+};
 
 const { details } = defineProps<{ details: PetitionDetails }>();
 const emit = defineEmits<{ outdated: [] }>();
@@ -85,31 +95,33 @@ async function signOut(): Promise<void> {
       class="button"
       :class="{ main: hasSms() && !details.petition.reached && details.signatures.length !== 1 }"
       :text="link"
-      >{{
-        t(TEXTS.copyLink)
-      }}</CopyButton
     >
+      {{ t(TEXTS.copyLink) }}
+    </CopyButton>
     <QrCode v-if="hasSms() && hasPublicAddress()" :text="link" :label="t(TEXTS.qrCodeLabel)" />
-    <a class="button" :href="apiUrl(`petitions/${id}/sheet`)" target="_blank" rel="noopener">{{ t(TEXTS.printSheet) }}</a>
+    <a class="button" :href="apiUrl(`petitions/${id}/sheet`)" target="_blank" rel="noopener">
+      {{ t(TEXTS.printSheet) }}
+    </a>
     <a class="button" :href="`${linkTo('petitions', id)}/enter`">{{ t(TEXTS.enterSignatures) }}</a>
     <p class="small">{{ t(TEXTS.withoutSignal) }}</p>
   </section>
   <p v-if="isOpen && !details.has_supervisor" class="panel warn small">{{ t(TEXTS.noSupervisor) }}</p>
   <div v-if="isOpen && details.doubtful_withdrawals.length > 0" class="panel warn small">
     <p>{{ t(TEXTS.doubtfulWithdrawals) }}</p>
-    <p v-for="({ unit, name }, position) in details.doubtful_withdrawals" :key="position"
-      ><b>{{ t(room(unit)) }} <span lang="zh-CN">{{ name }}</span></b></p
-    >
+    <p v-for="({ unit, name }, position) in details.doubtful_withdrawals" :key="position">
+      <b>{{ t(room(unit)) }} <span lang="zh-CN">{{ name }}</span></b>
+    </p>
   </div>
   <FoldPart :title="t(TEXTS.signersHeading)" :hint="count(details.signatures.length)">
     <p v-if="details.petition.area_is_withheld" class="small soft">{{ t(TEXTS.onlyAsTyped) }}</p>
     <ul class="history petition-names">
       <li v-for="signature in details.signatures" :key="signature.id" class="row spread">
         <span>
-          <b
-            >{{ signature.units.map((unit) => t(room(unit))).join(' · ') }}
-            <span lang="zh-CN">{{ signature.name }}</span></b
-          ><br />
+          <b>
+            {{ signature.units.map((unit) => t(room(unit))).join(' · ') }}
+            <span lang="zh-CN">{{ signature.name }}</span>
+          </b>
+          <br />
           <span class="small soft">{{ describeSignature(signature) }}</span>
         </span>
         <button
@@ -117,10 +129,9 @@ async function signOut(): Promise<void> {
           type="button"
           class="quiet keep"
           @click="pendingAction = toRemoveAction(signature)"
-          >{{
-            t(TEXTS.removeSignature)
-          }}</button
         >
+          {{ t(TEXTS.removeSignature) }}
+        </button>
       </li>
     </ul>
     <p v-for="access in details.readers" :key="access.at" class="small">{{ t(describeSupervisorAccess(access)) }}</p>
@@ -129,16 +140,17 @@ async function signOut(): Promise<void> {
   <p class="small">{{ t(TEXTS.initiatorNote) }}</p>
   <p class="row spread">
     <a class="quiet" :href="`${linkTo('petitions', id)}/own`">{{ t(TEXTS.viewMySignature) }}</a>
-    <button v-if="isOpen" type="button" class="quiet" @click="pendingAction = ABANDON">{{
-      t(TEXTS.abandonPetition)
-    }}</button>
+    <button v-if="isOpen" type="button" class="quiet" @click="pendingAction = ABANDON">
+      {{ t(TEXTS.abandonPetition) }}
+    </button>
   </p>
   <p><button type="button" class="quiet" @click="send(signOut)">{{ t(TEXTS.signOut) }}</button></p>
   <FormProblem :problem="problem" />
   <div v-if="pendingAction" class="foot two petition-foot">
-    <p class="panel warn" role="alert"
-      ><b v-if="pendingAction.subject" lang="zh-CN">{{ pendingAction.subject }}</b> {{ t(pendingAction.question) }}</p
-    >
+    <p class="panel warn" role="alert">
+      <b v-if="pendingAction.subject" lang="zh-CN">{{ pendingAction.subject }}</b>
+      {{ t(pendingAction.question) }}
+    </p>
     <button type="button" class="button" @click="pendingAction = undefined">{{ t(TEXTS.cancel) }}</button>
     <button
       type="button"
@@ -146,21 +158,14 @@ async function signOut(): Promise<void> {
       :class="pendingAction === HAND_IN ? 'main' : 'danger'"
       :disabled="sending"
       @click="runAction(pendingAction)"
-      >{{
-        t(pendingAction.button)
-      }}</button
     >
+      {{ t(pendingAction.button) }}
+    </button>
   </div>
   <div v-else-if="mayHandIn && hasUnsent" class="foot"><p class="panel warn small">{{ t(TEXTS.sendFirst) }}</p></div>
-  <div v-else-if="mayHandIn" class="foot"
-    ><button
-      type="button"
-      class="button"
-      :class="{ main: details.petition.reached }"
-      @click="pendingAction = HAND_IN"
-      >{{
-        t(TEXTS.handIn)
-      }}</button
-    ></div
-  >
+  <div v-else-if="mayHandIn" class="foot">
+    <button type="button" class="button" :class="{ main: details.petition.reached }" @click="pendingAction = HAND_IN">
+      {{ t(TEXTS.handIn) }}
+    </button>
+  </div>
 </template>

@@ -61,19 +61,24 @@ async function signOut(): Promise<void> {
     <template v-if="page">
       <h1 tabindex="-1">{{ t(TEXTS.myPetitions) }}</h1>
       <p v-if="page.items.length === 0" class="card">{{ t(TEXTS.noneOpened) }}</p>
-      <div v-else class="card lines"
-        ><PetitionLink v-for="petition in page.items" :key="petition.id" :petition="petition" /></div
-      >
+      <div v-else class="card lines">
+        <PetitionLink v-for="petition in page.items" :key="petition.id" :petition="petition" />
+      </div>
       <FormProblem :problem="problem" />
       <button type="button" class="quiet" @click="send(signOut)">{{ t(TEXTS.signOut) }}</button>
     </template>
-    <CheckedInitiator v-else-if="prefersCheck" :heading="TEXTS.myPetitions" :label="TEXTS.goToNextStep" :submit="submitCheck" />
+    <CheckedInitiator
+      v-else-if="prefersCheck"
+      :heading="TEXTS.myPetitions"
+      :label="TEXTS.goToNextStep"
+      :submit="submitCheck"
+    />
     <template v-else-if="!hasSms()">
       <h1 tabindex="-1">{{ t(TEXTS.myPetitions) }}</h1>
       <p class="card">{{ t(TEXTS.onlyThisPhone) }}</p>
-      <button v-if="hasPublicAddress()" type="button" class="button" @click="prefersCheck = true">{{
-        t(TEXTS.startedHere)
-      }}</button>
+      <button v-if="hasPublicAddress()" type="button" class="button" @click="prefersCheck = true">
+        {{ t(TEXTS.startedHere) }}
+      </button>
     </template>
     <IdentityForm
       v-else
@@ -97,9 +102,10 @@ async function signOut(): Promise<void> {
           :most="20"
           :wrong="wrong['phone']"
         />
-        <label class="choice"
-          ><input v-model="fields.signsOutOthers" type="checkbox" /><span>{{ t(TEXTS.signOutOthers) }}</span></label
-        >
+        <label class="choice">
+          <input v-model="fields.signsOutOthers" type="checkbox" />
+          <span>{{ t(TEXTS.signOutOthers) }}</span>
+        </label>
       </template>
       <template v-if="hasPublicAddress()" #alternative>
         <button type="button" class="quiet" @click="prefersCheck = true">{{ t(TEXTS.startedHere) }}</button>

@@ -75,9 +75,9 @@ async function submitCode(body: object, key: Form['key']): Promise<void> {
 
 <template>
   <template v-if="pass">
-    <p v-if="petition.state !== 'open'" class="petition-state"
-      ><span class="tag">{{ t(STATES[petition.state]) }}</span></p
-    >
+    <p v-if="petition.state !== 'open'" class="petition-state">
+      <span class="tag">{{ t(STATES[petition.state]) }}</span>
+    </p>
     <h1 tabindex="-1" class="petition-title">{{ t(TITLES[petition.kind]) }}</h1>
     <slot />
     <ReadersNote is-brief />
@@ -92,9 +92,9 @@ async function submitCode(body: object, key: Form['key']): Promise<void> {
   >
     <p class="petition-state"><b>{{ t(TITLES[petition.kind]) }}</b></p>
     <ReadersNote is-brief />
-    <p v-if="(problem ?? mySignature.problem)?.status === 401" class="panel warn" role="status">{{
-      t(TEXTS.passExpired)
-    }}</p>
+    <p v-if="(problem ?? mySignature.problem)?.status === 401" class="panel warn" role="status">
+      {{ t(TEXTS.passExpired) }}
+    </p>
   </PetitionerForm>
   <AskedPart v-else v-slot="{ value }" :asked="mySignature">
     <section v-if="value?.signed_for_other_flat" class="card" role="status">
@@ -102,9 +102,9 @@ async function submitCode(body: object, key: Form['key']): Promise<void> {
       <p><b>{{ value.line?.units.map((unit) => t(room(unit))).join(' · ') }}</b></p>
       <template v-if="petition.state === 'open'">
         <p>{{ t(TEXTS.signOnPaper) }}</p>
-        <button type="button" class="quiet" :disabled="sending" @click="changeSignature('DELETE')">{{
-          t(TEXTS.withdrawOther)
-        }}</button>
+        <button type="button" class="quiet" :disabled="sending" @click="changeSignature('DELETE')">
+          {{ t(TEXTS.withdrawOther) }}
+        </button>
       </template>
     </section>
     <section v-else-if="value" class="card" role="status">
@@ -113,21 +113,21 @@ async function submitCode(body: object, key: Form['key']): Promise<void> {
       <h2 v-else>{{ t(value.line ? TEXTS.phoneWithdrawn : TEXTS.phoneNotSigned) }}</h2>
       <p v-if="!petition.has_roll && !value.signed" class="small">{{ t(TEXTS.paperSignatureNote) }}</p>
       <template v-if="value.line">
-        <p
-          ><b>{{ value.line.units.map((unit) => t(room(unit))).join(' · ') }}</b>{{ ' '
-          }}<span class="soft keep">{{ t(area(value.line.area)) }}</span></p
-        >
-        <p class="small soft"
-          >{{ t(short(moment(value.line.at)))
-          }}<template v-if="value.signed"> · {{ t(CHANNEL_LABELS[value.line.way]) }}</template></p
-        >
+        <p>
+          <b>{{ value.line.units.map((unit) => t(room(unit))).join(' · ') }}</b>
+          {{ ' ' }}
+          <span class="soft keep">{{ t(area(value.line.area)) }}</span>
+        </p>
+        <p class="small soft">
+          {{ t(short(moment(value.line.at))) }}<template v-if="value.signed"> · {{ t(CHANNEL_LABELS[value.line.way]) }}</template>
+        </p>
         <p v-if="value.signed && value.line.way !== 'phone'" class="small">{{ t(TEXTS.enteredByInitiator) }}</p>
       </template>
       <template v-if="value.signed && petition.state === 'open'">
         <p class="small">{{ t(TEXTS.mayWithdraw) }}</p>
-        <button type="button" class="button" :disabled="sending" @click="changeSignature('DELETE')">{{
-          t(TEXTS.withdrawSignature)
-        }}</button>
+        <button type="button" class="button" :disabled="sending" @click="changeSignature('DELETE')">
+          {{ t(TEXTS.withdrawSignature) }}
+        </button>
       </template>
       <button
         v-else-if="maySign && value.receipt"
@@ -135,10 +135,9 @@ async function submitCode(body: object, key: Form['key']): Promise<void> {
         class="button"
         :disabled="sending"
         @click="changeSignature('PUT')"
-        >{{
-          t(TEXTS.signNow)
-        }}</button
       >
+        {{ t(TEXTS.signNow) }}
+      </button>
     </section>
     <FormProblem :problem="problem" />
     <p><button type="button" class="quiet" @click="pass = ''">{{ t(TEXTS.otherOwner) }}</button></p>
@@ -153,18 +152,18 @@ async function submitCode(body: object, key: Form['key']): Promise<void> {
         :kind="TEXTS.petitions"
         :is-shown="isShown"
       >
-        <a class="button" :href="linkTo('petitions', petition.id)">{{
-          t(value.signed ? TEXTS.done : TEXTS.backToPetition)
-        }}</a>
+        <a class="button" :href="linkTo('petitions', petition.id)">
+          {{ t(value.signed ? TEXTS.done : TEXTS.backToPetition) }}
+        </a>
       </ReceiptPart>
     </template>
     <div v-else class="foot">
-      <button v-if="maySign" type="button" class="button main" :disabled="sending" @click="changeSignature('PUT')">{{
-        t(TEXTS.signNow)
-      }}</button>
-      <a v-else class="button main" :href="linkTo('petitions', petition.id)">{{
-        t(value?.signed ? TEXTS.done : TEXTS.backToPetition)
-      }}</a>
+      <button v-if="maySign" type="button" class="button main" :disabled="sending" @click="changeSignature('PUT')">
+        {{ t(TEXTS.signNow) }}
+      </button>
+      <a v-else class="button main" :href="linkTo('petitions', petition.id)">
+        {{ t(value?.signed ? TEXTS.done : TEXTS.backToPetition) }}
+      </a>
     </div>
   </AskedPart>
 </template>

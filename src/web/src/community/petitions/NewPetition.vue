@@ -46,7 +46,8 @@ function goToIdentityStep(): void {
   wrong.value = {};
   if (communityTotals.value && communityTotals.value.people === undefined)
     wrong.value['/entitled/people'] = t(TEXTS.invalidCount);
-  if (communityTotals.value && communityTotals.value.area === undefined) wrong.value['/entitled/area'] = t(TEXTS.invalidArea);
+  if (communityTotals.value && communityTotals.value.area === undefined)
+    wrong.value['/entitled/area'] = t(TEXTS.invalidArea);
   fields.isWritten = Object.keys(wrong.value).length === 0;
   if (fields.isWritten) scrollTo(0, 0);
 }
@@ -107,11 +108,10 @@ async function openPetition(proof: object, key: Form['key'], passHeader: Record<
         :choices="kinds.map(({ kind }) => ({ value: kind, name: t(TITLES[kind]) }))"
       />
       <template v-if="kindRules">
-        <p class="card small"
-          >{{ t(describeThreshold(kindRules.threshold)) }}<br /><span class="soft" lang="zh-CN">{{
-            kindRules.threshold.citation.source
-          }}</span></p
-        >
+        <p class="card small">
+          {{ t(describeThreshold(kindRules.threshold)) }}<br />
+          <span class="soft" lang="zh-CN">{{ kindRules.threshold.citation.source }}</span>
+        </p>
         <TextField
           v-model="fields.text"
           :label="t(TEXT_LABELS[kindRules.kind])"

@@ -58,13 +58,14 @@ const saveCsv = (csv: string): void => saveBytes(new Blob([csv], { type: 'text/c
   <template v-else-if="details.petition.state === 'handed_in'">
     <section class="card petition-actions">
       <h2>{{ t(TEXTS.deliverTable) }}</h2>
-      <p v-if="details.street_office" lang="zh-CN"
-        ><b>{{ details.street_office.name }}</b> {{ details.street_office.address }}</p
-      >
+      <p v-if="details.street_office" lang="zh-CN">
+        <b>{{ details.street_office.name }}</b>
+        {{ details.street_office.address }}
+      </p>
       <p>{{ t(TEXTS.nextStep) }}</p>
-      <button type="button" class="button main" :disabled="sending" @click="send(showTable)">{{
-        t(TEXTS.showTable)
-      }}</button>
+      <button type="button" class="button main" :disabled="sending" @click="send(showTable)">
+        {{ t(TEXTS.showTable) }}
+      </button>
       <p v-if="!details.street_office?.address" class="small">{{ t(TEXTS.askForAddress) }}</p>
       <p v-if="details.has_supervisor" class="small">{{ t(TEXTS.notSent) }}</p>
       <p v-else class="small"><b>{{ t(TEXTS.noSupervisor) }}</b></p>
@@ -74,15 +75,17 @@ const saveCsv = (csv: string): void => saveBytes(new Blob([csv], { type: 'text/c
       <FormProblem :problem="problem" />
     </section>
     <FoldPart :title="t(TEXTS.saveAsFile)">
-      <button type="button" class="button" :disabled="sending" @click="send(saveTable)">{{ t(TEXTS.saveTable) }}</button>
-      <button v-if="details.csv" type="button" class="button" @click="saveCsv(details.csv)">{{
-        t(TEXTS.saveCsv)
-      }}</button>
+      <button type="button" class="button" :disabled="sending" @click="send(saveTable)">
+        {{ t(TEXTS.saveTable) }}
+      </button>
+      <button v-if="details.csv" type="button" class="button" @click="saveCsv(details.csv)">
+        {{ t(TEXTS.saveCsv) }}
+      </button>
       <p class="small">{{ t(DIGEST_LABEL) }} <code class="digest">{{ details.petition.digest }}</code></p>
       <template v-if="details.has_evidence">
-        <button type="button" class="button" :disabled="sending" @click="send(saveEvidence)">{{
-          t(EVIDENCE.save)
-        }}</button>
+        <button type="button" class="button" :disabled="sending" @click="send(saveEvidence)">
+          {{ t(EVIDENCE.save) }}
+        </button>
         <p class="small">{{ t(EVIDENCE.note) }} <a href="/verify">{{ t(EVIDENCE.open) }}</a></p>
       </template>
       <p v-else-if="details.petition.signed_end" class="small">{{ t(TEXTS.evidenceWithheld) }}</p>

@@ -36,17 +36,18 @@ send();
 </script>
 
 <template>
-  <p v-if="queuedCount > 0" class="panel warn" role="status"
-    ><b>{{ t(describeQueueSize(queuedCount)) }}</b><br />{{ t(initiatorPass ? TEXTS.sentLater : TEXTS.sentAfterCode) }}</p
-  >
+  <p v-if="queuedCount > 0" class="panel warn" role="status">
+    <b>{{ t(describeQueueSize(queuedCount)) }}</b>
+    <br />{{ t(initiatorPass ? TEXTS.sentLater : TEXTS.sentAfterCode) }}
+  </p>
   <p v-else-if="hasDelivered" class="panel good" role="status">{{ t(describeDelivery(lastDelivery)) }}</p>
   <template v-if="showsNames && initiatorPass">
     <RefusedSignature v-for="signature in refusedSignatures" :key="signature.key" :signature="signature" />
   </template>
-  <p v-else-if="refusedSignatures.length > 0" class="panel bad" role="status">{{
-    t(describeRefused(refusedSignatures.length))
-  }}</p>
-  <p v-if="!initiatorPass && queuedCount + refusedSignatures.length > 0"
-    ><a class="button" :href="linkTo('petitions', 'mine')">{{ t(TEXTS.getCode) }}</a></p
-  >
+  <p v-else-if="refusedSignatures.length > 0" class="panel bad" role="status">
+    {{ t(describeRefused(refusedSignatures.length)) }}
+  </p>
+  <p v-if="!initiatorPass && queuedCount + refusedSignatures.length > 0">
+    <a class="button" :href="linkTo('petitions', 'mine')">{{ t(TEXTS.getCode) }}</a>
+  </p>
 </template>

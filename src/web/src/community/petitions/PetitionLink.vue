@@ -17,12 +17,12 @@ const shorten = (text: string): string => text.replace(/^([^]{24})[^]+/u, '$1…
     <span class="grow">
       <b>{{ t(TITLES[petition.kind]) }}</b>
       <span v-if="petition.text" class="soft below" lang="zh-CN">{{ shorten(petition.text) }}</span>
-      <span class="soft below"
-        ><span class="tag" :class="{ lamp: petition.state === 'open' }">{{
-          t(petition.answering_poll ? TEXTS.pollBegun : STATES[petition.state])
-        }}</span>
-        {{ t(describeEnd(petition)) }}</span
-      >
+      <span class="soft below">
+        <span class="tag" :class="{ lamp: petition.state === 'open' }">
+          {{ t(petition.answering_poll ? TEXTS.pollBegun : STATES[petition.state]) }}
+        </span>
+        {{ t(describeEnd(petition)) }}
+      </span>
     </span>
     <AppIcon :icon="ChevronRight" />
   </a>

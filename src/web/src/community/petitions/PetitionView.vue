@@ -75,31 +75,42 @@ if (part === 'enter' && cachedDetails)
       :signs-at-once="part === 'sign' && petition.state === 'open'"
       @outdated="petitionQuery.again()"
     >
-      <RestoreNote v-if="petition.state === 'open'" :community="community" about="petition" :since="petition.opened_at" />
+      <RestoreNote
+        v-if="petition.state === 'open'"
+        :community="community"
+        about="petition"
+        :since="petition.opened_at"
+      />
     </MySignature>
     <template v-else>
       <!-- After submission, the initiator's card shows the status and the remaining steps. -->
       <p
         v-if="petition.state === 'open' ? part === '' : !(details && petition.state === 'handed_in')"
         class="petition-state"
-        ><span class="tag" :class="{ lamp: petition.state === 'open' }">{{ t(STATES[petition.state]) }}</span>
-        {{ t(describeEnd(petition)) }}</p
       >
+        <span class="tag" :class="{ lamp: petition.state === 'open' }">{{ t(STATES[petition.state]) }}</span>
+        {{ t(describeEnd(petition)) }}
+      </p>
       <h1 tabindex="-1" class="petition-title">{{ t(TITLES[petition.kind]) }}</h1>
-      <RestoreNote v-if="petition.state === 'open'" :community="community" about="petition" :since="petition.opened_at" />
+      <RestoreNote
+        v-if="petition.state === 'open'"
+        :community="community"
+        about="petition"
+        :since="petition.opened_at"
+      />
       <EnterForm
         v-if="part === 'enter' && details && petition.state === 'open'"
         :petition="petition"
         @outdated="petitionQuery.again()"
       />
       <template v-else>
-        <p v-if="details && isStale" class="panel small" role="status"
-          >{{ t(TEXTS.staleDataNote) }}
-          <button type="button" class="quiet" @click="petitionQuery.again()">{{ t(COMMON_TEXTS.again) }}</button></p
-        >
-        <a v-if="petition.answering_poll" class="button" :href="`/p/${encodeURIComponent(petition.answering_poll)}`">{{
-          t(TEXTS.answeringPoll)
-        }}</a>
+        <p v-if="details && isStale" class="panel small" role="status">
+          {{ t(TEXTS.staleDataNote) }}
+          <button type="button" class="quiet" @click="petitionQuery.again()">{{ t(COMMON_TEXTS.again) }}</button>
+        </p>
+        <a v-if="petition.answering_poll" class="button" :href="`/p/${encodeURIComponent(petition.answering_poll)}`">
+          {{ t(TEXTS.answeringPoll) }}
+        </a>
         <NextStep v-if="details" :details="details" />
         <p v-if="petition.text" class="card text" lang="zh-CN">{{ petition.text }}</p>
         <TakenDownNote :mark="petition.taken_down" />
@@ -107,16 +118,19 @@ if (part === 'enter' && cachedDetails)
         <InitiatorPart v-if="details" :details="details" @outdated="petitionQuery.again()" />
         <template v-else>
           <ReadersNote />
-          <p class="small"
-            >{{ t(TEXTS.noVote) }}
-            <template v-if="petition.state === 'open'"
-              >{{ t(TEXTS.mayWithdraw) }} {{ t(TEXTS.trustInitiator) }}</template
-            ></p
-          >
-          <p v-if="!hasSms()" class="card">{{ t(petition.state === 'open' ? TEXTS.askInitiator : TEXTS.askSupervisor) }}</p>
-          <a v-else class="button" :href="`${link}/own`">{{
-            t(petition.state === 'open' ? TEXTS.viewOrWithdraw : TEXTS.viewMySignature)
-          }}</a>
+          <p class="small">
+            {{ t(TEXTS.noVote) }}
+            <template v-if="petition.state === 'open'">
+              {{ t(TEXTS.mayWithdraw) }}
+              {{ t(TEXTS.trustInitiator) }}
+            </template>
+          </p>
+          <p v-if="!hasSms()" class="card">
+            {{ t(petition.state === 'open' ? TEXTS.askInitiator : TEXTS.askSupervisor) }}
+          </p>
+          <a v-else class="button" :href="`${link}/own`">
+            {{ t(petition.state === 'open' ? TEXTS.viewOrWithdraw : TEXTS.viewMySignature) }}
+          </a>
           <p><a class="quiet" :href="linkTo('petitions', 'mine')">{{ t(TEXTS.amInitiator) }}</a></p>
           <div v-if="hasSms() && petition.state === 'open'" class="foot">
             <a v-if="mySignature.value?.signed" class="button" :href="`${link}/own`">{{ t(TEXTS.seeSigned) }}</a>

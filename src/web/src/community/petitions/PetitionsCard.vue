@@ -19,16 +19,17 @@ const petitionsQuery = useQuery(() => fetchJson(path('petitions')));
   <section class="card lines">
     <div class="card-head"><h2>{{ t(TEXTS.petitions) }}</h2></div>
     <a v-for="id in listPetitionsWithQueue()" :key="id" class="go" :href="linkTo('petitions', id)">
-      <b class="grow is-warn">{{ t(describeQueueSize(listQueued(id).length)) }}</b><AppIcon :icon="ChevronRight" />
+      <b class="grow is-warn">{{ t(describeQueueSize(listQueued(id).length)) }}</b>
+      <AppIcon :icon="ChevronRight" />
     </a>
     <PetitionLink v-for="petition in petitionsQuery.value?.items" :key="petition.id" :petition="petition" />
     <a class="go" :href="linkTo('petitions', 'new')">
-      <span class="grow"
-        ><b>{{ t(TEXTS.startPetition) }}</b> <span class="soft below">{{ t(TEXTS.intro) }}</span></span
-      ><AppIcon :icon="ChevronRight" />
+      <span class="grow"><b>{{ t(TEXTS.startPetition) }}</b> <span class="soft below">{{ t(TEXTS.intro) }}</span></span>
+      <AppIcon :icon="ChevronRight" />
     </a>
-    <a class="go" :href="linkTo('petitions', 'mine')"
-      ><span class="grow">{{ t(TEXTS.myPetitions) }}</span><AppIcon :icon="ChevronRight" /></a
-    >
+    <a class="go" :href="linkTo('petitions', 'mine')">
+      <span class="grow">{{ t(TEXTS.myPetitions) }}</span>
+      <AppIcon :icon="ChevronRight" />
+    </a>
   </section>
 </template>

@@ -12,13 +12,19 @@ defineProps<{ isBrief?: boolean }>();
 </script>
 
 <template>
-  <p v-if="isBrief" class="small"
-    ><b>{{ t(TEXTS.notSecret) }}</b> {{ t(TEXTS.readersInBrief) }} <b>{{ t(TEXTS.hiddenInBrief) }}</b></p
-  >
-  <p v-else class="note warn"
-    ><AppIcon :icon="Eye" /><span
-      ><b>{{ t(TEXTS.hiddenFromCommittee) }}</b><br /><b>{{ t(TEXTS.notSecret) }}</b> {{ t(TEXTS.readersNote) }}
-      {{ t(TEXTS.operatorNote) }}</span
-    ></p
-  >
+  <p v-if="isBrief" class="small">
+    <b>{{ t(TEXTS.notSecret) }}</b>
+    {{ t(TEXTS.readersInBrief) }}
+    <b>{{ t(TEXTS.hiddenInBrief) }}</b>
+  </p>
+  <p v-else class="note warn">
+    <AppIcon :icon="Eye" />
+    <span>
+      <b>{{ t(TEXTS.hiddenFromCommittee) }}</b>
+      <br />
+      <b>{{ t(TEXTS.notSecret) }}</b>
+      {{ t(TEXTS.readersNote) }}
+      {{ t(TEXTS.operatorNote) }}
+    </span>
+  </p>
 </template>

@@ -24,21 +24,22 @@ function sendAgain(): void {
 
 <template>
   <form class="card petition-entry" @submit.prevent="sendAgain">
-    <p class="panel bad" role="alert"
-      ><b
-        >{{ t(TEXTS.refusedPrefix) }}{{ t(room(signature.body.unit)) }}
-        <span lang="zh-CN">{{ signature.body.name }}</span></b
-      ><br />{{ signature.refusal }}</p
-    >
+    <p class="panel bad" role="alert">
+      <b>
+        {{ t(TEXTS.refusedPrefix) }}{{ t(room(signature.body.unit)) }}
+        <span lang="zh-CN">{{ signature.body.name }}</span>
+      </b>
+      <br />{{ signature.refusal }}
+    </p>
     <p class="small">{{ t(TEXTS.correctHere) }}</p>
     <FlatField v-model="unit" :community="communityId" />
     <TextField v-model="name" :label="t(TEXTS.name)" :most="60" />
     <button type="submit" class="button main">{{ t(TEXTS.sendAgain) }}</button>
     <template v-if="asksToDiscard">
       <p class="panel warn small" role="alert">{{ t(TEXTS.discardWarning) }}</p>
-      <button type="button" class="button danger" @click="removeFromQueue(signature)">{{
-        t(TEXTS.confirmDiscard)
-      }}</button>
+      <button type="button" class="button danger" @click="removeFromQueue(signature)">
+        {{ t(TEXTS.confirmDiscard) }}
+      </button>
     </template>
     <button v-else type="button" class="quiet" @click="asksToDiscard = true">{{ t(TEXTS.discardSignature) }}</button>
   </form>

@@ -38,7 +38,10 @@ export const TEXTS = {
     '这一页不写发起人是谁，请只签您信得过的人发来的联名。',
     'This page does not name the initiator, so sign only if someone you trust sent you the link.',
   ),
-  noVote: bilingual('联名不是表决，事情还要由业主大会决定。', 'A petition is not a vote: the assembly still has to decide.'),
+  noVote: bilingual(
+    '联名不是表决，事情还要由业主大会决定。',
+    'A petition is not a vote: the assembly still has to decide.',
+  ),
   linkReaders: bilingual(
     '拿到链接的人都能看到这段话，递交以后公开。请不要写别人的隐私。',
     'Anyone with the link can read this, and it is public once submitted. Leave out private details.',
@@ -325,7 +328,8 @@ export const describeDelivery = ({ sent, repeated }: { sent: number; repeated: n
         `Signatures just sent: ${sent}. Duplicates among them: ${repeated}.`,
       );
 
-export const describeFailure = (signer: Bilingual): Bilingual => bilingual(`没有登记上：${signer.zh}`, `Not entered: ${signer.en}`);
+export const describeFailure = (signer: Bilingual): Bilingual =>
+  bilingual(`没有登记上：${signer.zh}`, `Not entered: ${signer.en}`);
 
 export function describeSupervisorAccess({ name, at }: { name: string; at: string }): Bilingual {
   const { zh, en } = short(moment(at));

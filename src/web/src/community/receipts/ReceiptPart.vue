@@ -75,21 +75,26 @@ function showPicture(): void {
       <p v-if="value.some(({ isValid }) => !isValid)" class="panel bad" role="alert">{{ t(TEXTS.unsound) }}</p>
       <div v-if="chosen" class="stub">
         <p class="top">
-          <span class="small"><span lang="zh-CN">{{ communityName }}</span> · {{ t(getReceiptTitle(kind)) }}</span><br />
+          <span class="small"><span lang="zh-CN">{{ communityName }}</span> · {{ t(getReceiptTitle(kind)) }}</span>
+          <br />
           <b :lang="langOf(bilingual(title, title))">{{ title }}</b>
         </p>
         <div class="recorded small">
           <p><span class="soft">{{ t(TEXTS.entry) }}</span> <b>{{ t(formatEntryNumber(chosen.number)) }}</b></p>
-          <p v-if="chosen.time !== undefined"
-            ><span class="soft">{{ t(TEXTS.time) }}</span> <b>{{ t(moment(chosen.time)) }}</b></p
-          >
+          <p v-if="chosen.time !== undefined">
+            <span class="soft">{{ t(TEXTS.time) }}</span> <b>{{ t(moment(chosen.time)) }}</b>
+          </p>
         </div>
         <div class="scan">
           <QrCode
             :text="chosen.link"
             :label="[getReceiptTitle(kind), getResponseLabel(chosen.number)].map(t).join(' ')"
           />
-          <p class="small"><b>{{ t(TEXTS.scanToCheck) }}</b><br /><span class="soft">{{ t(TEXTS.noName) }}</span></p>
+          <p class="small">
+            <b>{{ t(TEXTS.scanToCheck) }}</b>
+            <br />
+            <span class="soft">{{ t(TEXTS.noName) }}</span>
+          </p>
         </div>
       </div>
       <p v-if="hint" class="small soft centre">{{ t(hint) }}</p>
@@ -105,13 +110,12 @@ function showPicture(): void {
         :href="picture"
         :download="fileName"
         @click="showPicture"
-        >{{
-          t(TEXTS.save)
-        }}</a
       >
-      <p v-if="!(hasEnded && $slots['default'])"
-        ><a class="quiet" :href="chosen?.link" @click="passResponseToVerifier">{{ t(TEXTS.check) }}</a></p
-      >
+        {{ t(TEXTS.save) }}
+      </a>
+      <p v-if="!(hasEnded && $slots['default'])">
+        <a class="quiet" :href="chosen?.link" @click="passResponseToVerifier">{{ t(TEXTS.check) }}</a>
+      </p>
       <template v-if="value.length > 1">
         <p class="small soft">{{ t(TEXTS.choose) }}</p>
         <div class="numbers">
@@ -122,21 +126,20 @@ function showPicture(): void {
             class="quiet"
             :aria-pressed="number === chosen?.number"
             @click="chosenNumber = number"
-            >{{
-              t(getResponseLabel(number))
-            }}</button
           >
+            {{ t(getResponseLabel(number)) }}
+          </button>
         </div>
       </template>
     </AskedPart>
   </section>
   <div v-if="$slots['default']" class="foot" :class="{ two: hasEnded ? chosen : picture }">
     <slot />
-    <a v-if="hasEnded && chosen" class="button main" :href="chosen.link" @click="passResponseToVerifier">{{
-      t(TEXTS.check)
-    }}</a>
-    <a v-else-if="picture" class="button main" :href="picture" :download="fileName" @click="showPicture">{{
-      t(TEXTS.save)
-    }}</a>
+    <a v-if="hasEnded && chosen" class="button main" :href="chosen.link" @click="passResponseToVerifier">
+      {{ t(TEXTS.check) }}
+    </a>
+    <a v-else-if="picture" class="button main" :href="picture" :download="fileName" @click="showPicture">
+      {{ t(TEXTS.save) }}
+    </a>
   </div>
 </template>

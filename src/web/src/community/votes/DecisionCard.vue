@@ -45,12 +45,19 @@ const EVIDENCE_LINKS = [
 <template>
   <section class="card lines outcomes">
     <div class="card-head"><h2 lang="zh-CN">{{ poll.title }}</h2></div>
-    <p class="small soft"
-      >{{ t(poll.decided_nothing ? DECIDED_NOTHING : poll.state === 'published' ? TEXTS.resultNotFinal : TEXTS.resultFinal)
+    <p class="small soft">
+      {{
+        t(
+          poll.decided_nothing
+            ? DECIDED_NOTHING
+            : poll.state === 'published'
+              ? TEXTS.resultNotFinal
+              : TEXTS.resultFinal,
+        )
       }}<template v-if="poll.closes">
-        · {{ t(TEXTS.closedOn) }}{{ t(day(new Date(Date.parse(poll.closes) - 1).toISOString())) }}</template
-      ></p
-    >
+        · {{ t(TEXTS.closedOn) }}{{ t(day(new Date(Date.parse(poll.closes) - 1).toISOString())) }}
+      </template>
+    </p>
     <AskedPart v-slot="{ value }" :asked="outcomes">
       <p v-for="caveat in value.caveats" :key="caveat.en" class="panel warn small">{{ t(caveat) }}</p>
       <a
@@ -59,15 +66,20 @@ const EVIDENCE_LINKS = [
         class="go small"
         :href="`/p/${poll.id}#/result`"
       >
-        <span class="grow"
-          ><span lang="zh-CN">{{ title }}</span
-          ><span v-if="isUndecided" class="soft"><br />{{ t(TEXTS.undecided) }}</span></span
-        >{{ ' ' }}
-        <span class="tag" :class="tone"><AppIcon :icon="tone === 'good' ? Check : Minus" />{{ t(word) }}</span>
+        <span class="grow">
+          <span lang="zh-CN">{{ title }}</span>
+          <span v-if="isUndecided" class="soft">
+            <br />{{ t(TEXTS.undecided) }}
+          </span>
+        </span>{{ ' ' }}
+        <span class="tag" :class="tone">
+          <AppIcon :icon="tone === 'good' ? Check : Minus" />{{ t(word) }}
+        </span>
       </a>
     </AskedPart>
-    <a v-for="{ name, href } in EVIDENCE_LINKS" :key="href" class="go small" :href="href"
-      ><span class="grow soft">{{ t(name) }}</span><AppIcon :icon="ChevronRight" /></a
-    >
+    <a v-for="{ name, href } in EVIDENCE_LINKS" :key="href" class="go small" :href="href">
+      <span class="grow soft">{{ t(name) }}</span>
+      <AppIcon :icon="ChevronRight" />
+    </a>
   </section>
 </template>

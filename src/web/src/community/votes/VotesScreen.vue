@@ -37,13 +37,13 @@ const TEXTS = {
     type="button"
     class="button"
     @click="shownCount += DECISIONS_PER_PAGE"
-    >{{
-      t(TEXTS.showMore)
-    }}</button
   >
+    {{ t(TEXTS.showMore) }}
+  </button>
   <FoldPart v-if="cancelled.length > 0" :title="t(TEXTS.cancelled)">
-    <a v-for="{ id, title } in cancelled" :key="id" class="go" :href="`/p/${id}`"
-      ><span class="grow" lang="zh-CN">{{ title }}</span><AppIcon :icon="ChevronRight" /></a
-    >
+    <a v-for="{ id, title } in cancelled" :key="id" class="go" :href="`/p/${id}`">
+      <span class="grow" lang="zh-CN">{{ title }}</span>
+      <AppIcon :icon="ChevronRight" />
+    </a>
   </FoldPart>
 </template>

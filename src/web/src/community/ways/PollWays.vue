@@ -24,7 +24,8 @@ const pollQuery = useQuery(async () => {
       :poll="value.publicPoll"
       :ways="value.publicPoll.paper_only && ways.includes('slip') ? ['paper'] : ways"
       :own-requests="value.ownRequests"
-      ><slot /></RequestForm
     >
+      <slot />
+    </RequestForm>
   </AskedPart>
 </template>

@@ -102,19 +102,22 @@ useHead(() => ({ title: topic.title }));
     <section v-if="runningPolls.length > 0" class="card lines">
       <div class="card-head"><h2>{{ t(TEXTS.polls) }}</h2></div>
       <a v-for="{ id, title } in runningPolls" :key="id" class="go" :href="linkTo(screen, id)">
-        <span class="grow" lang="zh-CN">{{ title }}</span><AppIcon :icon="ChevronRight" />
+        <span class="grow" lang="zh-CN">{{ title }}</span>
+        <AppIcon :icon="ChevronRight" />
       </a>
     </section>
     <p v-else-if="topic === SLIP" class="card">{{ t(TEXTS.noPoll) }}</p>
     <section v-if="topic.inLists.length > 0" class="card">
       <h2>{{ t(TEXTS.lists) }}</h2>
       <p v-for="line in topic.inLists" :key="line.en">{{ t(line) }}</p>
-      <a v-if="topic === AWAY" class="go" :href="linkTo('phone')"
-        ><span class="grow">{{ t(TEXTS.changePhone) }}</span><AppIcon :icon="ChevronRight" /></a
-      >
-      <a class="go" :href="linkTo('issues', 'new')"
-        ><span class="grow">{{ t(TEXTS.requestContact) }}</span><AppIcon :icon="ChevronRight" /></a
-      >
+      <a v-if="topic === AWAY" class="go" :href="linkTo('phone')">
+        <span class="grow">{{ t(TEXTS.changePhone) }}</span>
+        <AppIcon :icon="ChevronRight" />
+      </a>
+      <a class="go" :href="linkTo('issues', 'new')">
+        <span class="grow">{{ t(TEXTS.requestContact) }}</span>
+        <AppIcon :icon="ChevronRight" />
+      </a>
     </section>
   </template>
 </template>

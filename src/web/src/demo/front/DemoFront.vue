@@ -46,7 +46,10 @@ const voting = computed((): PartState => {
   }
   if (stage === 'closed' || hasVoted.value) return { done: 1, action: { name: DEMO.toChair, take: actAsChair } };
 
-  return { done: 0, action: { name: TEXTS.startVoting, take: () => (slip.value ? openSlip(slip.value) : actAsOwner()) } };
+  return {
+    done: 0,
+    action: { name: TEXTS.startVoting, take: () => (slip.value ? openSlip(slip.value) : actAsOwner()) },
+  };
 });
 
 const suggestsCandidacy = computed(() => {

@@ -62,5 +62,8 @@ export const CANDIDACY_STEPS = [
 /** The steps that follow casting a ballot. */
 export const VOTING_STEPS = [
   { name: bilingual('开票计票', 'Count'), hint: bilingual('跳到截止那天，看谁当选', 'Close the poll and see who won') },
-  { name: bilingual('核对结果', 'Verify'), hint: bilingual('自己重算一遍，验证签名', 'Check the signed tally yourself') },
+  {
+    name: bilingual('核对结果', 'Verify'),
+    hint: bilingual('自己重算一遍，验证签名', 'Check the signed tally yourself'),
+  },
 ];

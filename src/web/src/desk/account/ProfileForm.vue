@@ -66,7 +66,9 @@ const TEXTS = {
   <form class="card" novalidate @submit.prevent="save">
     <header>
       <h2>{{ t(TEXTS.heading) }}</h2>
-      <p>{{ t(TEXTS.login) }}<span lang="zh-CN">{{ session.me?.login }}</span></p>
+      <p>
+        {{ t(TEXTS.login) }}<span lang="zh-CN">{{ session.me?.login }}</span>
+      </p>
     </header>
     <FormProblem :problem="problem" />
     <TextField

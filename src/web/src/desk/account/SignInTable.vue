@@ -67,9 +67,7 @@ const TEXTS = {
           <td>{{ t(moment(entry.at)) }}</td>
           <td v-if="withLogin">{{ entry.login ?? t(TEXTS.unknown) }}</td>
           <td>
-            <span :class="{ 'tag warn': SUSPICIOUS_EVENTS.includes(entry.event) }">{{
-              t(EVENTS[entry.event])
-            }}</span>{{ ' ' }}
+            <span :class="{ 'tag warn': SUSPICIOUS_EVENTS.includes(entry.event) }">{{ t(EVENTS[entry.event]) }}</span>{{ ' ' }}
             <span v-if="entry.current" class="tag good">{{ t(TEXTS.current) }}</span>
           </td>
           <td>{{ entry.address }} <small>{{ describeClient(entry.client) }}</small></td>

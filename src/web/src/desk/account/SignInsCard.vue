@@ -43,9 +43,9 @@ const TEXTS = {
 
 <template>
   <VerdictCard :icon="MonitorSmartphone" :heading="t(sessionSummary)">
-    <button v-if="otherSessions > 0" type="button" class="button" :disabled="sending" @click="endOtherSessions">{{
-      t(TEXTS.end)
-    }}</button>
+    <button v-if="otherSessions > 0" type="button" class="button" :disabled="sending" @click="endOtherSessions">
+      {{ t(TEXTS.end) }}
+    </button>
   </VerdictCard>
   <FormProblem :problem="problem" />
   <slot />

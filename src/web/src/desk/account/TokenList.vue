@@ -26,7 +26,8 @@ const revoke = ({ id }: Token): Promise<void> =>
     revokedCount.value += 1;
     tell(TEXTS.revoked);
   });
-const describeUse = ({ used_at: usedAt }: Token): Bilingual => (usedAt ? labelled(TEXTS.used, moment(usedAt)) : TEXTS.unused);
+const describeUse = ({ used_at: usedAt }: Token): Bilingual =>
+  usedAt ? labelled(TEXTS.used, moment(usedAt)) : TEXTS.unused;
 const describeExpiry = ({ expires_at: expiresAt }: Token): Bilingual =>
   expiresAt ? labelled(TEXTS.expires, moment(expiresAt)) : TOKEN_WORDS.unlimited;
 
@@ -65,10 +66,9 @@ const TEXTS = {
             class="small-button"
             :disabled="sending"
             @click="tokenToConfirm === token.id ? revoke(token) : (tokenToConfirm = token.id)"
-            >{{
-              t(tokenToConfirm === token.id ? TEXTS.sure : TEXTS.revoke)
-            }}</button
           >
+            {{ t(tokenToConfirm === token.id ? TEXTS.sure : TEXTS.revoke) }}
+          </button>
         </li>
       </ul>
     </template>

@@ -4,7 +4,10 @@ import { bilingual } from '../../i18n/text.ts';
 export const TOKEN_WORDS = {
   readOnly: bilingual('只能查看', 'Read-only'),
   full: bilingual('全部权限', 'Full access'),
-  signInOnly: bilingual('全部权限（旧版令牌，只能代替密码登录）', 'Full access (older token, works only as a password)'),
+  signInOnly: bilingual(
+    '全部权限（旧版令牌，只能代替密码登录）',
+    'Full access (older token, works only as a password)',
+  ),
   month: bilingual('30 天', '30 days'),
   year: bilingual('一年', 'One year'),
   unlimited: bilingual('长期有效', 'Never expires'),

@@ -108,34 +108,35 @@ const findError = (index: number): string | undefined =>
         @update:model-value="rename(annex, $event)"
       />
       <p>
-        <button type="button" class="small-button" @click="downloadAttachment(annex)"
-          >{{ t(TEXTS.look) }} · {{ size(annex.bytes) }}</button
-        >
+        <button type="button" class="small-button" @click="downloadAttachment(annex)">
+          {{ t(TEXTS.look) }} · {{ size(annex.bytes) }}
+        </button>
         <button
           type="button"
           class="small-button"
           :aria-label="`${t(TEXTS.remove)} ${annex.title}`"
           @click="remove(annex)"
-          >{{
-            t(TEXTS.remove)
-          }}</button
         >
+          {{ t(TEXTS.remove) }}
+        </button>
       </p>
     </div>
     <p v-if="annexes?.length" class="panel warn small">{{ warning || t(TEXTS.published) }}</p>
     <p>
       <!-- There is no `accept` filter, so that users who pick a Word file are told how to convert it. -->
-      <label class="small-button file"
-        >+ {{ t(TEXTS.add)
-        }}<input
+      <label class="small-button file">
+        {{ '+' }}
+        {{ t(TEXTS.add) }}<input
           ref="picker"
           type="file"
           multiple
           @click="sending && $event.preventDefault()"
           @change="attach($event.target as HTMLInputElement)"
-        /></label
-      >
-      <small class="soft" role="status">{{ ' ' }}{{ t(sending ? TEXTS.sending : TEXTS.kinds) }}</small>
+        />
+      </label>
+      <small class="soft" role="status">
+        {{ ' ' }}{{ t(sending ? TEXTS.sending : TEXTS.kinds) }}
+      </small>
     </p>
     <p v-if="wrong('annexes')" class="complaint">✗ {{ wrong('annexes') }}</p>
     <p v-for="error in errors" :key="error" class="complaint" role="alert">✗ {{ error }}</p>

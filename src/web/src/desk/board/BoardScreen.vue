@@ -53,7 +53,12 @@ const loadPage = (cursor: string | undefined): Promise<Page<BoardItem>> =>
     <RouterLink class="button main" :to="linkTo('board/new', community)">{{ t(TEXTS.writeNotice) }}</RouterLink>
   </PageActions>
   <p v-if="isRehearsal" class="panel">{{ t(TEXTS.noPage) }}</p>
-  <VerdictCard v-else-if="hasPublicAddress()" :icon="QrCode" :heading="t(TEXTS.communityPage)" :note="t(TEXTS.pageHint)">
+  <VerdictCard
+    v-else-if="hasPublicAddress()"
+    :icon="QrCode"
+    :heading="t(TEXTS.communityPage)"
+    :note="t(TEXTS.pageHint)"
+  >
     <div>
       <PrintButton :path="`/api/v1/communities/${community}/board/poster`" :name="t(TEXTS.printPoster)" />
       <a class="button" :href="communityChatMessage.path" target="_blank" rel="noopener">{{ t(TEXTS.openPage) }}</a>
@@ -71,15 +76,15 @@ const loadPage = (cursor: string | undefined): Promise<Page<BoardItem>> =>
         <ul class="list">
           <li v-for="entry in rows" :key="entry.digest">
             <div class="grow">
-              <RouterLink v-if="entry.id" :to="linkTo(`board/${entry.id}`, community)">{{
-                entry.title || t(TAKEN_DOWN)
-              }}</RouterLink>
-              <a v-else :href="pollNoticeUrl(entry)" target="_blank" rel="noopener" lang="zh-CN">{{
-                getItemTitle(entry)
-              }}</a>
-              <small class="apart">{{
-                t(entry.id ? KINDS[entry.kind] : entry.poll_result ? KINDS.decision : TEXTS.pollNotice)
-              }}</small>
+              <RouterLink v-if="entry.id" :to="linkTo(`board/${entry.id}`, community)">
+                {{ entry.title || t(TAKEN_DOWN) }}
+              </RouterLink>
+              <a v-else :href="pollNoticeUrl(entry)" target="_blank" rel="noopener" lang="zh-CN">
+                {{ getItemTitle(entry) }}
+              </a>
+              <small class="apart">
+                {{ t(entry.id ? KINDS[entry.kind] : entry.poll_result ? KINDS.decision : TEXTS.pollNotice) }}
+              </small>
               <span v-if="entry.origin === 'result'" class="tag good apart">{{ t(tagResult(entry)) }}</span>
               <span v-if="entry.relayed_by" class="apart"><RelayedTag :by="entry.relayed_by" /></span>
               <span v-if="entry.state === 'taken_down' && entry.title" class="tag apart">{{ t(TAKEN_DOWN) }}</span>

@@ -215,9 +215,15 @@ const post = (): Promise<void> =>
 
 <template>
   <form class="card entry-form" @submit.prevent="preview">
-    <p v-if="entryToCorrect" class="panel">{{
-      t(entryToCorrect.content ? TEXTS.correctionNote(entryToCorrect.number) : TEXTS.repostNote(entryToCorrect.number))
-    }}</p>
+    <p v-if="entryToCorrect" class="panel">
+      {{
+        t(
+          entryToCorrect.content
+            ? TEXTS.correctionNote(entryToCorrect.number)
+            : TEXTS.repostNote(entryToCorrect.number),
+        )
+      }}
+    </p>
     <div v-else class="field">
       <label :for="`${id}-kind`">{{ t(TEXTS.kind) }}</label>
       <select :id="`${id}-kind`" v-model="fields.kind" :aria-describedby="`${id}-hint`">
@@ -228,16 +234,16 @@ const post = (): Promise<void> =>
     <TextField v-model="fields.title" :label="t(TEXTS.title)" :wrong="wrong['title']" />
     <p v-if="news" class="panel">{{ t(news.note) }}</p>
     <p v-if="fields.text === adoptedRules?.text" class="panel">{{ t(TEXTS.rulesFilledIn) }}</p>
-    <p v-if="looksLikeContract" class="panel warn"
-      >{{ t(TEXTS.maybeContract) }}
-      <button type="button" class="small-button" @click="fields.kind = 'service_contract'">{{
-        t(TEXTS.makeContract)
-      }}</button></p
-    >
+    <p v-if="looksLikeContract" class="panel warn">
+      {{ t(TEXTS.maybeContract) }}
+      <button type="button" class="small-button" @click="fields.kind = 'service_contract'">
+        {{ t(TEXTS.makeContract) }}
+      </button>
+    </p>
 
-    <p v-if="showsPeriod && !isAccounts" class="hint">{{
-      t(fields.kind === 'service_contract' ? TEXTS.contractPeriod : TEXTS.periodOptional)
-    }}</p>
+    <p v-if="showsPeriod && !isAccounts" class="hint">
+      {{ t(fields.kind === 'service_contract' ? TEXTS.contractPeriod : TEXTS.periodOptional) }}
+    </p>
     <div v-if="showsPeriod" class="side-by-side">
       <div v-for="end in PERIOD_ENDS" :key="end" class="field" :class="{ wrong: wrong[`period/${end}`] }">
         <label :for="`${id}-${end}`">{{ t(TEXTS[end]) }}</label>
@@ -262,9 +268,9 @@ const post = (): Promise<void> =>
         <div class="field">
           <label :for="`${id}-closing`">{{ t(CLOSING_BALANCE) }}</label>
           <p class="hint">{{ t(TEXTS.closingHint) }}</p>
-          <output :id="`${id}-closing`" class="closing-balance">{{
-            closing === undefined ? '—' : t(money(closing))
-          }}</output>
+          <output :id="`${id}-closing`" class="closing-balance">
+            {{ closing === undefined ? '—' : t(money(closing)) }}
+          </output>
         </div>
       </template>
     </div>
@@ -279,9 +285,9 @@ const post = (): Promise<void> =>
         <label :for="`${id}-work`">{{ t(TEXTS.repair) }}</label>
         <select :id="`${id}-work`" v-model="fields.work">
           <option value="">{{ t(TEXTS.noRepair) }}</option>
-          <option v-for="candidate in defaults.works" :key="toRepairKey(candidate)" :value="toRepairKey(candidate)"
-            >{{ candidate.poll_title }} · {{ candidate.name }} · {{ t(money(candidate.voted_sum)) }}</option
-          >
+          <option v-for="candidate in defaults.works" :key="toRepairKey(candidate)" :value="toRepairKey(candidate)">
+            {{ candidate.poll_title }} · {{ candidate.name }} · {{ t(money(candidate.voted_sum)) }}
+          </option>
         </select>
       </div>
       <AmountField
@@ -293,9 +299,10 @@ const post = (): Promise<void> =>
       />
       <div v-if="excess" class="panel warn">
         <p>{{ t(excess) }}</p>
-        <label class="tick"
-          ><input v-model="fields.isAboveVote" type="checkbox" /><span>{{ t(TEXTS.confirmExcess) }}</span></label
-        >
+        <label class="tick">
+          <input v-model="fields.isAboveVote" type="checkbox" />
+          <span>{{ t(TEXTS.confirmExcess) }}</span>
+        </label>
       </div>
     </template>
 
@@ -315,9 +322,9 @@ const post = (): Promise<void> =>
       :wrong="(field) => wrong[field]"
       @update:model-value="fields.annexes = $event ?? []"
     />
-    <p v-if="!showsPeriod"
-      ><button type="button" class="small-button" @click="wantsPeriod = true">+ {{ t(TEXTS.addPeriod) }}</button></p
-    >
+    <p v-if="!showsPeriod">
+      <button type="button" class="small-button" @click="wantsPeriod = true">+ {{ t(TEXTS.addPeriod) }}</button>
+    </p>
     <div class="field">
       <label :for="`${id}-signer`">{{ t(TEXTS.signer) }}</label>
       <select :id="`${id}-signer`" v-model="fields.signer">

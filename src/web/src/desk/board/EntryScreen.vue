@@ -81,27 +81,25 @@ const entryQuery = useQuery(async () => {
           :href="`/e/${community}#/board/${id}`"
           target="_blank"
           rel="noopener"
-          >{{
-            t(TEXTS.onPage)
-          }}</a
         >
+          {{ t(TEXTS.onPage) }}
+        </a>
         <GroupPostButton :post="writePost(entry)" />
         <RouterLink
           v-if="canEdit && !entry.corrected_by && !isPermanent(entry) && entry.origin !== 'term'"
           class="button"
           :to="linkTo(`board/${id}/correct`, community)"
-          >{{
-            t(TEXTS.postCorrection)
-          }}</RouterLink
         >
+          {{ t(TEXTS.postCorrection) }}
+        </RouterLink>
       </div>
     </VerdictCard>
-    <p v-if="entry.corrected_by" class="panel warn"
-      ><RouterLink :to="linkTo(`board/${entry.corrected_by}`, community)">{{ t(TEXTS.toCorrection) }}</RouterLink></p
-    >
-    <p v-else-if="entry.content?.previous_closing !== undefined" class="panel warn">{{
-      t(TEXTS.openingMismatch(money(entry.content.previous_closing)))
-    }}</p>
+    <p v-if="entry.corrected_by" class="panel warn">
+      <RouterLink :to="linkTo(`board/${entry.corrected_by}`, community)">{{ t(TEXTS.toCorrection) }}</RouterLink>
+    </p>
+    <p v-else-if="entry.content?.previous_closing !== undefined" class="panel warn">
+      {{ t(TEXTS.openingMismatch(money(entry.content.previous_closing))) }}
+    </p>
     <TakenDownNote :mark="entry.taken_down" />
     <div v-if="!isPermanent(entry)" class="entry-take-down">
       <TakeDownButton

@@ -23,9 +23,9 @@ async function close(): Promise<void> {
 </script>
 
 <template>
-  <button ref="button" type="button" class="button" :class="{ main }" :disabled="sending" @click="showSheet">{{
-    name
-  }}</button>
+  <button ref="button" type="button" class="button" :class="{ main }" :disabled="sending" @click="showSheet">
+    {{ name }}
+  </button>
   <span v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</span>
   <SheetView v-if="html" :html="html" :name="name" @close="close" />
 </template>

@@ -18,8 +18,14 @@ const SIGNER_INFIXES: Readonly<Partial<Record<Convener, string>>> = {
   residents_committee: chineseOnly('所在社区'),
 };
 
-export function toSignature(signer: Convener, communityName: string, street: string, relayedBy: Enterer | undefined): string {
-  const name = signer === 'street_office' ? street : `${communityName}${SIGNER_INFIXES[signer] ?? ''}${CONVENERS[signer].zh}`;
+export function toSignature(
+  signer: Convener,
+  communityName: string,
+  street: string,
+  relayedBy: Enterer | undefined,
+): string {
+  const name =
+    signer === 'street_office' ? street : `${communityName}${SIGNER_INFIXES[signer] ?? ''}${CONVENERS[signer].zh}`;
   return withRelay(bilingual(name, name), relayedBy).zh;
 }
 

@@ -125,8 +125,10 @@ export const TEXTS = {
     'Published on the community page. Use the stamped original for the notice board. Copies printed here need no seal.',
   ),
 
-  entryIsPublic: (number: number): Bilingual => bilingual(`第 ${number} 号公告已发布`, `Notice ${number} has been posted`),
-  entryIsDown: (number: number): Bilingual => bilingual(`第 ${number} 号公告已撤下`, `Notice ${number} has been taken down`),
+  entryIsPublic: (number: number): Bilingual =>
+    bilingual(`第 ${number} 号公告已发布`, `Notice ${number} has been posted`),
+  entryIsDown: (number: number): Bilingual =>
+    bilingual(`第 ${number} 号公告已撤下`, `Notice ${number} has been taken down`),
   entryIsCorrected: (number: number): Bilingual =>
     bilingual(`第 ${number} 号公告已被更正`, `Notice ${number} has been corrected`),
   printNotice: bilingual('打印公告', 'Print the notice (in Chinese)'),

@@ -68,8 +68,12 @@ const revoke = ({ check }: Row): Promise<void> =>
           </thead>
           <tbody>
             <tr v-for="row in rows" :key="row.check.id">
-              <td>{{ t(room(row.unit)) }}<br />{{ row.name }}</td>
-              <td>{{ row.check.witness }}<br />{{ t(moment(row.check.checked_at)) }}</td>
+              <td>
+                {{ t(room(row.unit)) }}<br />{{ row.name }}
+              </td>
+              <td>
+                {{ row.check.witness }}<br />{{ t(moment(row.check.checked_at)) }}
+              </td>
               <td>
                 {{ t(describeCheckState(row.check)) }}
                 <button
@@ -77,10 +81,9 @@ const revoke = ({ check }: Row): Promise<void> =>
                   type="button"
                   class="small-button"
                   @click="choose(row)"
-                  >{{
-                    t(TEXTS.revoke)
-                  }}</button
                 >
+                  {{ t(TEXTS.revoke) }}
+                </button>
               </td>
             </tr>
           </tbody>
@@ -96,16 +99,16 @@ const revoke = ({ check }: Row): Promise<void> =>
     @close="chosen = undefined"
   >
     <p>{{ t(TEXTS.revokeEffect) }}</p>
-    <p
-      ><label class="row"
-        ><input v-model="revokesAll" type="checkbox" />{{ t(TEXTS.revokeAll(chosen.check.witness)) }}</label
-      ></p
-    >
+    <p>
+      <label class="row">
+        <input v-model="revokesAll" type="checkbox" />{{ t(TEXTS.revokeAll(chosen.check.witness)) }}
+      </label>
+    </p>
     <FormProblem :problem="problem" />
     <div class="actions">
-      <button type="button" class="button danger" :disabled="sending" @click="revoke(chosen)">{{
-        t(TEXTS.revokeCheck)
-      }}</button>
+      <button type="button" class="button danger" :disabled="sending" @click="revoke(chosen)">
+        {{ t(TEXTS.revokeCheck) }}
+      </button>
     </div>
   </DialogFrame>
 </template>

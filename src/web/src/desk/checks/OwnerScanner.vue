@@ -104,18 +104,26 @@ const decide = (decision: 'confirm' | 'decline', serial: string): Promise<void> 
       <span>{{ groupSerial(pendingOwner.serial) }}</span>
     </p>
     <p v-if="pendingOwner.owner_note" class="panel warn" role="alert">{{ t(pendingOwner.owner_note) }}</p>
-    <p class="row"><AppIcon :icon="IdCard" />{{ t(TEXTS.sameName) }}</p>
-    <p class="row"><AppIcon :icon="UserRound" />{{ t(TEXTS.sameFace) }}</p>
-    <p class="row"><AppIcon :icon="Smartphone" />{{ t(TEXTS.ownPhone) }}</p>
-    <p class="note"><AppIcon :icon="Info" />{{ t(TEXTS.doNotDeliver) }}</p>
+    <p class="row">
+      <AppIcon :icon="IdCard" />{{ t(TEXTS.sameName) }}
+    </p>
+    <p class="row">
+      <AppIcon :icon="UserRound" />{{ t(TEXTS.sameFace) }}
+    </p>
+    <p class="row">
+      <AppIcon :icon="Smartphone" />{{ t(TEXTS.ownPhone) }}
+    </p>
+    <p class="note">
+      <AppIcon :icon="Info" />{{ t(TEXTS.doNotDeliver) }}
+    </p>
     <FormProblem :problem="problem" />
     <div class="decisions">
-      <button type="button" class="button" :disabled="sending" @click="decide('decline', pendingOwner.serial)">{{
-        t(TEXTS.decline)
-      }}</button>
-      <button type="button" class="button main" :disabled="sending" @click="decide('confirm', pendingOwner.serial)">{{
-        t(TEXTS.confirm)
-      }}</button>
+      <button type="button" class="button" :disabled="sending" @click="decide('decline', pendingOwner.serial)">
+        {{ t(TEXTS.decline) }}
+      </button>
+      <button type="button" class="button main" :disabled="sending" @click="decide('confirm', pendingOwner.serial)">
+        {{ t(TEXTS.confirm) }}
+      </button>
     </div>
     <button type="button" class="quiet" @click="startOver">{{ t(TEXTS.cancel) }}</button>
   </section>
@@ -125,9 +133,9 @@ const decide = (decision: 'confirm' | 'decline', serial: string): Promise<void> 
       <p v-if="cameraProblem" class="panel warn" role="status">{{ t(cameraProblem) }}</p>
       <FormProblem :problem="problem" />
       <CameraView v-if="isScanning" :load-decoder="loadDecoder" @frame="readFrame" @failed="reportNoCamera" />
-      <button type="button" class="button" :class="{ main: !isScanning }" @click="toggleCamera"
-        ><AppIcon :icon="ScanLine" />{{ t(isScanning ? TEXTS.stopScanning : TEXTS.scan) }}</button
-      >
+      <button type="button" class="button" :class="{ main: !isScanning }" @click="toggleCamera">
+        <AppIcon :icon="ScanLine" />{{ t(isScanning ? TEXTS.stopScanning : TEXTS.scan) }}
+      </button>
       <form @submit.prevent="lookUpEnteredSerial">
         <TextField v-model="enteredSerial" :label="t(TEXTS.serial)" :most="16" inputmode="numeric" />
       </form>

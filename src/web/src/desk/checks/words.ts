@@ -51,6 +51,7 @@ export const TEXTS = {
     '业主要重新核验，才能再用那部手机投票。他会看到是您撤销的。已经投出的票仍然算数；是冒名投的，要另外作废。',
     'The owner will need a new ID check, and will see that you revoked this one. A ballot that has been cast still counts unless you void it.',
   ),
-  revokeAll: (witness: string): Bilingual => bilingual(`${witness}做的核验全部撤销`, `Revoke every check by ${witness}`),
+  revokeAll: (witness: string): Bilingual =>
+    bilingual(`${witness}做的核验全部撤销`, `Revoke every check by ${witness}`),
   revoked: (count: number): Bilingual => bilingual(`已撤销 ${count} 次核验。`, `Checks revoked: ${count}.`),
 };

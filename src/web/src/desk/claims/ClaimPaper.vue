@@ -36,20 +36,19 @@ const save = (): Promise<void> => send(async () => saveBytes(await download(path
 
 <template>
   <template v-if="!isPhoto">
-    <button type="button" class="button" :disabled="saving" @click="save"
-      >{{ t(TEXTS.downloadPdf) }} ({{ size(file.bytes) }})</button
-    >
+    <button type="button" class="button" :disabled="saving" @click="save">
+      {{ t(TEXTS.downloadPdf) }} ({{ size(file.bytes) }})</button>
     <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>
   </template>
   <AskedPart v-else v-slot="{ value }" :asked="photo">
-    <button type="button" class="photo" :aria-label="`${name}: ${t(TEXTS.enlarge)}`" @click="isEnlarged = true"
-      ><img :src="value" alt="" /></button
-    >
+    <button type="button" class="photo" :aria-label="`${name}: ${t(TEXTS.enlarge)}`" @click="isEnlarged = true">
+      <img :src="value" alt="" />
+    </button>
     <DialogFrame v-if="isEnlarged" class="large" :heading="name" @close="isEnlarged = false">
       <img :src="value" :alt="name" :class="rotationClasses" />
-      <div class="actions"
-        ><button type="button" class="button" @click="quarterTurns += 1">{{ t(TEXTS.rotate) }}</button></div
-      >
+      <div class="actions">
+        <button type="button" class="button" @click="quarterTurns += 1">{{ t(TEXTS.rotate) }}</button>
+      </div>
     </DialogFrame>
   </AskedPart>
 </template>

@@ -44,15 +44,16 @@ onMounted(() => heading.value?.focus());
 </script>
 
 <template>
-  <h1 ref="heading" tabindex="-1"
-    >{{ t(room(flatOf(claim))) }}
-    <small>{{ groupedSerial(claim.number) }} · {{ t(moment(claim.created_at)) }}</small></h1
-  >
+  <h1 ref="heading" tabindex="-1">
+    {{ t(room(flatOf(claim))) }}
+    <small>{{ groupedSerial(claim.number) }} · {{ t(moment(claim.created_at)) }}</small>
+  </h1>
   <p v-if="claim.is_phone_change">
-    <span class="tag warn">{{ t(TEXTS.phoneChange) }}</span>{{ ' '
-    }}<template v-if="claim.due_on"
-      >{{ t(TEXTS.promised) }}{{ t(dayNamed(claim.due_on)) }} · <strong>{{ t(TEXTS.checkPapers) }}</strong></template
-    >
+    <span class="tag warn">{{ t(TEXTS.phoneChange) }}</span>
+    {{ ' ' }}
+    <template v-if="claim.due_on">
+      {{ t(TEXTS.promised) }}{{ t(dayNamed(claim.due_on)) }} · <strong>{{ t(TEXTS.checkPapers) }}</strong>
+    </template>
   </p>
   <AskedPart v-slot="{ value: { value: details, version } }" :asked="claimQuery">
     <div class="review">
@@ -70,8 +71,11 @@ onMounted(() => heading.value?.focus());
               <th scope="row">{{ t(TEXTS.name) }}</th>
               <td>
                 <template v-if="details.claimant">
-                  <strong lang="zh-CN">{{ details.claimant.name }}</strong><br />
-                  <small v-if="details.on_roll">{{ isNameOnRoll ? `✓ ${t(TEXTS.sameName)}` : t(TEXTS.otherName) }}</small>
+                  <strong lang="zh-CN">{{ details.claimant.name }}</strong>
+                  <br />
+                  <small v-if="details.on_roll">
+                    {{ isNameOnRoll ? `✓ ${t(TEXTS.sameName)}` : t(TEXTS.otherName) }}
+                  </small>
                 </template>
                 <template v-else>{{ t(TEXTS.erased) }}</template>
               </td>
@@ -89,24 +93,26 @@ onMounted(() => heading.value?.focus());
             <tr v-if="details.claimant">
               <th scope="row">{{ t(TEXTS.phone) }}</th>
               <td>
-                <a :href="`tel:${details.claimant.phone}`">{{ details.claimant.phone }}</a><br />
+                <a :href="`tel:${details.claimant.phone}`">{{ details.claimant.phone }}</a>
+                <br />
                 <small v-if="details.is_phone_proven">✓ {{ t(TEXTS.phoneProven) }}</small>
                 <small v-else-if="claim.is_phone_change">{{ t(TEXTS.phoneUnproven) }}</small>
               </td>
-              <td
-                ><RouterLink v-if="details.on_roll" :to="linkToFlat(community, flatOf(claim))">{{
-                  t(TEXTS.flat)
-                }}</RouterLink></td
-              >
+              <td>
+                <RouterLink v-if="details.on_roll" :to="linkToFlat(community, flatOf(claim))">
+                  {{ t(TEXTS.flat) }}
+                </RouterLink>
+              </td>
             </tr>
             <tr>
               <th scope="row">{{ t(TEXTS.basis) }}</th>
               <td>{{ t(BASES[claim.basis] ?? TEXTS.basis) }}</td>
-              <td
-                ><template v-if="details.area_centi_m2 !== undefined"
-                  >{{ t(TEXTS.area) }} {{ t(area(details.area_centi_m2)) }}</template
-                ></td
-              >
+              <td>
+                <template v-if="details.area_centi_m2 !== undefined">
+                  {{ t(TEXTS.area) }}
+                  {{ t(area(details.area_centi_m2)) }}
+                </template>
+              </td>
             </tr>
             <tr v-if="details.claimant?.note">
               <th scope="row">{{ t(TEXTS.note) }}</th>
@@ -128,9 +134,9 @@ onMounted(() => heading.value?.focus());
         />
       </section>
       <section class="card">
-        <p v-if="wasChangedElsewhere && details.claim.state === 'open'" class="panel warn" role="alert">{{
-          t(TEXTS.changed)
-        }}</p>
+        <p v-if="wasChangedElsewhere && details.claim.state === 'open'" class="panel warn" role="alert">
+          {{ t(TEXTS.changed) }}
+        </p>
         <DecisionForm
           v-if="mayDecide && details.claim.state === 'open'"
           :community="community"
@@ -144,11 +150,14 @@ onMounted(() => heading.value?.focus());
           <p>
             <strong>{{ t(STATES[details.claim.state]) }}</strong>
             <template v-if="details.claim.reason"> · {{ t(REASONS[details.claim.reason] ?? TEXTS.state) }}</template>
-            <small v-if="details.claim.decided_at">{{ ' ' }}{{ t(moment(details.claim.decided_at)) }}</small>
+            <small v-if="details.claim.decided_at">
+              {{ ' ' }}{{ t(moment(details.claim.decided_at)) }}
+            </small>
           </p>
-          <p v-if="details.claimant?.answer"
-            >{{ t(TEXTS.answered) }} <span class="text" lang="zh-CN">{{ details.claimant.answer }}</span></p
-          >
+          <p v-if="details.claimant?.answer">
+            {{ t(TEXTS.answered) }}
+            <span class="text" lang="zh-CN">{{ details.claimant.answer }}</span>
+          </p>
           <SecondReview
             v-if="details.second_review"
             :community="community"

@@ -81,12 +81,12 @@ const position = computed(() =>
         <RouterLink :to="{ query: {} }">← {{ t(TEXTS.list) }}</RouterLink>
         <template v-if="queueIndex >= 0">
           <span>{{ t(position) }}</span>
-          <button type="button" class="small-button" :disabled="queueIndex === 0" @click="step(-1)"
-            >{{ t(TEXTS.previous) }}<KeyHint name="K" /></button
-          >
-          <button type="button" class="small-button" :disabled="queueIndex === queue.length - 1" @click="step(1)"
-            >{{ t(TEXTS.next) }}<KeyHint name="J" /></button
-          >
+          <button type="button" class="small-button" :disabled="queueIndex === 0" @click="step(-1)">
+            {{ t(TEXTS.previous) }}<KeyHint name="K" />
+          </button>
+          <button type="button" class="small-button" :disabled="queueIndex === queue.length - 1" @click="step(1)">
+            {{ t(TEXTS.next) }}<KeyHint name="J" />
+          </button>
         </template>
       </p>
       <ClaimReview
@@ -107,11 +107,10 @@ const position = computed(() =>
     <AskedPart v-else-if="selectedNumber" :asked="linkedClaimQuery"><p class="empty">{{ t(TEXTS.none) }}</p></AskedPart>
     <template v-else>
       <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
-      <PageActions
-        ><button v-if="mayDecide && queue.length > 0" type="button" class="button main" @click="startReview"
-          >{{ t(TEXTS.start) }} ({{ queue.length }})</button
-        ></PageActions
-      >
+      <PageActions>
+        <button v-if="mayDecide && queue.length > 0" type="button" class="button main" @click="startReview">
+          {{ t(TEXTS.start) }} ({{ queue.length }})</button>
+      </PageActions>
       <p class="soft">{{ t(TEXTS.logged) }}</p>
       <p v-if="mayDecide && formLink">
         <a class="button" :href="formLink" target="_blank" rel="noopener">{{ t(TEXTS.enterForOwner) }}</a>
@@ -139,18 +138,18 @@ const position = computed(() =>
               </thead>
               <tbody>
                 <tr v-for="entry in rows" :key="entry.id">
-                  <td
-                    ><RouterLink :to="linkToClaim(community, entry)" @click="isReviewing = true">{{
-                      t(room(flatOf(entry)))
-                    }}</RouterLink></td
-                  >
+                  <td>
+                    <RouterLink :to="linkToClaim(community, entry)" @click="isReviewing = true">
+                      {{ t(room(flatOf(entry))) }}
+                    </RouterLink>
+                  </td>
                   <td>{{ t(moment(entry.created_at)) }}</td>
                   <td>{{ t(entry.is_phone_change ? TEXTS.phoneChange : (BASES[entry.basis] ?? TEXTS.basis)) }}</td>
-                  <td
-                    ><span class="tag" :class="{ warn: entry.state === 'open', good: entry.state === 'confirmed' }">{{
-                      t(STATES[entry.state])
-                    }}</span></td
-                  >
+                  <td>
+                    <span class="tag" :class="{ warn: entry.state === 'open', good: entry.state === 'confirmed' }">
+                      {{ t(STATES[entry.state]) }}
+                    </span>
+                  </td>
                   <td>{{ groupedSerial(entry.number) }}</td>
                 </tr>
               </tbody>
@@ -158,9 +157,9 @@ const position = computed(() =>
           </div>
         </template>
         <template #none>
-          <p v-if="(route.query['state'] ?? 'open') === 'open' && queue.length === 0" class="empty">{{
-            t(TEXTS.allDone)
-          }}</p>
+          <p v-if="(route.query['state'] ?? 'open') === 'open' && queue.length === 0" class="empty">
+            {{ t(TEXTS.allDone) }}
+          </p>
           <p v-else class="empty">{{ t(TEXTS.none) }}</p>
         </template>
       </ListFrame>

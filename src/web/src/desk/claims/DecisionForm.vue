@@ -176,10 +176,11 @@ const decide = (): Promise<void> =>
       >
         {{ t(option.name) }}<KeyHint :name="option.key" />
       </button>
-      <small v-if="group.all === CONFIRMATIONS && details.on_roll"
-        >{{ ' '
-        }}<RouterLink :to="linkToFlat(community, flatOf(details.claim))">{{ t(DECISION_TEXTS.areaElsewhere) }}</RouterLink></small
-      >
+      <small v-if="group.all === CONFIRMATIONS && details.on_roll">
+        {{ ' ' }}<RouterLink :to="linkToFlat(community, flatOf(details.claim))">
+          {{ t(DECISION_TEXTS.areaElsewhere) }}
+        </RouterLink>
+      </small>
     </div>
     <!-- This wrapper confines the sticky bar, so that it never covers the choices above. -->
     <div v-if="chosen">
@@ -192,15 +193,21 @@ const decide = (): Promise<void> =>
         :holders="details.on_roll?.map(({ name }) => name) ?? []"
         :wrong="wrong"
       />
-      <TextField v-model="fields.answer" :label="t(DECISION_TEXTS.answer)" :lines="2" :most="500" :wrong="wrong['answer']" />
+      <TextField
+        v-model="fields.answer"
+        :label="t(DECISION_TEXTS.answer)"
+        :lines="2"
+        :most="500"
+        :wrong="wrong['answer']"
+      />
       <p v-if="!isPhoneChange" class="panel warn">{{ consequences.map(t).join(' ') }}</p>
       <PhoneChangeNote v-if="!isRejecting" :is-first-number="details.is_owner_unknown || !details.on_roll" />
       <div class="kept">
         <FormProblem :problem="problem" />
         <div class="decide">
-          <button type="submit" class="button" :class="isRejecting ? 'danger' : 'main'" :disabled="sending">{{
-            t(sendLabel)
-          }}</button>
+          <button type="submit" class="button" :class="isRejecting ? 'danger' : 'main'" :disabled="sending">
+            {{ t(sendLabel) }}
+          </button>
           <!-- The decision is preselected, so the warning must be visible next to the button. -->
           <p v-if="isPhoneChange" class="panel warn">{{ consequences.map(t).join(' ') }}</p>
         </div>

@@ -30,7 +30,11 @@ const id = useId();
           <option v-for="(name, value) in USES" :key="value" :value="value">{{ t(name) }}</option>
         </select>
       </p>
-      <TextField v-model="fields.area" :label="t(DECISION_TEXTS.area)" :wrong="wrong['unit/area_centi_m2'] && t(DECISION_TEXTS.areaWrong)" />
+      <TextField
+        v-model="fields.area"
+        :label="t(DECISION_TEXTS.area)"
+        :wrong="wrong['unit/area_centi_m2'] && t(DECISION_TEXTS.areaWrong)"
+      />
       <p class="field">
         <label :for="`${id}-basis`">{{ t(DECISION_TEXTS.areaBasis) }}</label>
         <select :id="`${id}-basis`" v-model="fields.areaBasis">
@@ -61,6 +65,12 @@ const id = useId();
       :wrong="wrong['certificate']"
     />
     <TextField v-model="fields.share" :label="t(DECISION_TEXTS.share)" :most="60" optional :wrong="wrong['share']" />
-    <TextField v-model="fields.guardian" :label="t(DECISION_TEXTS.guardian)" :most="60" optional :wrong="wrong['guardian']" />
+    <TextField
+      v-model="fields.guardian"
+      :label="t(DECISION_TEXTS.guardian)"
+      :most="60"
+      optional
+      :wrong="wrong['guardian']"
+    />
   </div>
 </template>

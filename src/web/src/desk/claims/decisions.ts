@@ -40,7 +40,10 @@ export const CONFIRMATIONS: readonly Decision[] = [
     value: 'new_unit',
     key: '4',
     name: bilingual('名册漏了这户，补上', 'Add the missing flat'),
-    answer: bilingual('已经核对，这套房补进了名册，登记在您名下。', 'The flat has been added to the roll in your name.'),
+    answer: bilingual(
+      '已经核对，这套房补进了名册，登记在您名下。',
+      'The flat has been added to the roll in your name.',
+    ),
   },
 ];
 

@@ -48,15 +48,13 @@ const TEXTS = {
 <template>
   <div role="status"><p v-if="sentTo" class="panel good">{{ t(sentTo) }}</p></div>
   <p v-if="problem" class="panel bad" role="alert">
-    <span aria-hidden="true">✗ </span>{{
-      problem.code === 'code_too_soon' ? t(TEXTS.tooSoon) : problem.fields[0]?.detail || problem.message
-    }}
+    <span aria-hidden="true">✗ </span>{{ problem.code === 'code_too_soon' ? t(TEXTS.tooSoon) : problem.fields[0]?.detail || problem.message }}
     <template v-if="problem.status === 429">{{ t(nextStep(problem)) }}</template>
   </p>
-  <p
-    ><button type="button" class="button" :disabled="sending" @click="requestCode">{{
-      t(sent ? TEXTS.again : TEXTS.first)
-    }}</button></p
-  >
+  <p>
+    <button type="button" class="button" :disabled="sending" @click="requestCode">
+      {{ t(sent ? TEXTS.again : TEXTS.first) }}
+    </button>
+  </p>
   <TextField v-model="code" :label="label" :most="10" inputmode="numeric" autocomplete="one-time-code" :wrong="wrong" />
 </template>

@@ -16,9 +16,9 @@ const SIGN_OUT = bilingual('退出', 'Sign out');
       <BrandMark :subtitle="t(DESK_TEXTS.desk)" />
       <div class="tools">
         <ReadingSwitches />
-        <button v-if="session.state === 'in'" type="button" class="tool" @click="$emit('leave')">{{
-          t(SIGN_OUT)
-        }}</button>
+        <button v-if="session.state === 'in'" type="button" class="tool" @click="$emit('leave')">
+          {{ t(SIGN_OUT) }}
+        </button>
       </div>
     </div>
     <slot />

@@ -168,7 +168,10 @@ const newLinkAdvice = computed(() => {
   const creator = link.value?.made_by;
   return creator
     ? bilingual(`请 ${creator} 重新发一个。`, `Ask ${creator} for a new link.`)
-    : adviceFor('expiredLink', bilingual('请系统管理员重新发一个。', 'Ask the operator of this service for a new link.'));
+    : adviceFor(
+        'expiredLink',
+        bilingual('请系统管理员重新发一个。', 'Ask the operator of this service for a new link.'),
+      );
 });
 </script>
 
@@ -178,9 +181,10 @@ const newLinkAdvice = computed(() => {
     <p v-else-if="!link" role="status">{{ t(COMMON_TEXTS.waiting) }}</p>
     <template v-else-if="link.state !== 'good'">
       <h1>{{ t(TEXTS.invalidLink) }}</h1>
-      <p class="panel bad" role="alert"
-        >{{ t(INVALID_LINK_MESSAGES[link.state] ?? TEXTS.invalidLink) }} {{ t(newLinkAdvice) }}</p
-      >
+      <p class="panel bad" role="alert">
+        {{ t(INVALID_LINK_MESSAGES[link.state] ?? TEXTS.invalidLink) }}
+        {{ t(newLinkAdvice) }}
+      </p>
       <p>{{ t(TEXTS.signInInstead) }}</p>
       <button type="button" class="button main" @click="$emit('done')">{{ t(TEXTS.toSignIn) }}</button>
     </template>
@@ -196,9 +200,9 @@ const newLinkAdvice = computed(() => {
       <template v-if="!isPasswordReset && session.state === 'in' && !wantsNewAccount && !isSenderSignedIn">
         <p>{{ t(signedInNote) }}</p>
         <FormProblem :problem="refused" />
-        <button type="button" class="button main" :disabled="sending" @click="join">{{
-          t(TEXTS.useCurrentAccount)
-        }}</button>
+        <button type="button" class="button main" :disabled="sending" @click="join">
+          {{ t(TEXTS.useCurrentAccount) }}
+        </button>
         <button type="button" class="quiet" @click="wantsNewAccount = true">{{ t(TEXTS.createAccount) }}</button>
       </template>
       <SignInForm v-else-if="hasAccount && session.state !== 'in'" />
@@ -243,22 +247,21 @@ const newLinkAdvice = computed(() => {
           :wrong="wrong['password']"
           autocomplete="new-password"
         />
-        <button type="submit" class="button main" :disabled="sending">{{
-          t(isPasswordReset ? TEXTS.change : TEXTS.create)
-        }}</button>
+        <button type="submit" class="button main" :disabled="sending">
+          {{ t(isPasswordReset ? TEXTS.change : TEXTS.create) }}
+        </button>
         <button
           v-if="!isPasswordReset && session.state !== 'in'"
           type="button"
           class="quiet"
           @click="hasAccount = true"
-          >{{
-            t(TEXTS.haveAccount)
-          }}</button
         >
+          {{ t(TEXTS.haveAccount) }}
+        </button>
       </form>
     </template>
   </section>
-  <p v-if="problem || (link?.state === 'good' && !savedLogin)"
-    ><button type="button" class="quiet" @click="$emit('done')">{{ t(TEXTS.leave) }}</button></p
-  >
+  <p v-if="problem || (link?.state === 'good' && !savedLogin)">
+    <button type="button" class="quiet" @click="$emit('done')">{{ t(TEXTS.leave) }}</button>
+  </p>
 </template>

@@ -29,7 +29,11 @@ const SHOW = bilingual('显示密码', 'Show the password');
       :aria-invalid="wrong ? true : undefined"
       :aria-describedby="wrong ? `${id}-wrong` : hint ? `${id}-hint` : undefined"
     />
-    <label class="tick"><input v-model="visible" type="checkbox" />{{ t(SHOW) }}</label>
-    <p v-if="wrong" :id="`${id}-wrong`" class="complaint"><span aria-hidden="true">✗ </span>{{ wrong }}</p>
+    <label class="tick">
+      <input v-model="visible" type="checkbox" />{{ t(SHOW) }}
+    </label>
+    <p v-if="wrong" :id="`${id}-wrong`" class="complaint">
+      <span aria-hidden="true">✗ </span>{{ wrong }}
+    </p>
   </div>
 </template>

@@ -133,9 +133,11 @@ const TEXTS = {
         :at-once="missing === 'code'"
         :wrong="wrong['code']"
       />
-      <div class="field"
-        ><label class="tick"><input v-model="trustsBrowser" type="checkbox" />{{ t(TEXTS.remember) }}</label></div
-      >
+      <div class="field">
+        <label class="tick">
+          <input v-model="trustsBrowser" type="checkbox" />{{ t(TEXTS.remember) }}
+        </label>
+      </div>
     </template>
     <template v-else>
       <div class="field">
@@ -154,9 +156,9 @@ const TEXTS = {
       </div>
       <PasswordField v-model="password" :label="t(TEXTS.password)" autocomplete="current-password" />
     </template>
-    <p v-if="problem && !wrong['code']" class="panel bad" role="alert"
-      ><span aria-hidden="true">✗ </span>{{ describeProblem(problem) }}</p
-    >
+    <p v-if="problem && !wrong['code']" class="panel bad" role="alert">
+      <span aria-hidden="true">✗ </span>{{ describeProblem(problem) }}
+    </p>
     <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.in) }}</button>
     <p v-if="missing === 'app'" class="hint">{{ t(adviceFor('lostAuthenticator', TEXTS.lostApp)) }}</p>
     <p v-else class="hint">{{ t(missing ? TEXTS.noCode : adviceFor('forgottenPassword', TEXTS.forgot)) }}</p>

@@ -46,10 +46,9 @@ const DEMO = bilingual(
         class="small-button"
         :aria-pressed="login === chosenLogin"
         @click="chosenLogin = login"
-        >{{
-          login
-        }}</button
       >
+        {{ login }}
+      </button>
     </p>
     <SignInForm :key="chosenLogin" :known="chosenLogin" />
     <button v-if="logins.length > 0" type="button" class="quiet" @click="forget">{{ t(FORGET) }}</button>

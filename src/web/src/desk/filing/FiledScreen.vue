@@ -25,31 +25,33 @@ const pollsQuery = useQuery(async () =>
       <h2>{{ t(TEXTS.filed) }}</h2>
       <ul class="list">
         <li v-for="poll in polls" :key="poll.id">
-          <span class="grow"
-            ><strong lang="zh-CN">{{ poll.title }}</strong
-            ><span class="tag apart" :class="{ good: poll.state !== 'cancelled' && !poll.decided_nothing }">{{
-              t(nameState(poll))
-            }}</span></span
-          >
+          <span class="grow">
+            <strong lang="zh-CN">{{ poll.title }}</strong>
+            <span class="tag apart" :class="{ good: poll.state !== 'cancelled' && !poll.decided_nothing }">
+              {{ t(nameState(poll)) }}
+            </span>
+          </span>
           <template v-if="poll.state !== 'cancelled'">
-            <RouterLink class="small-button" :to="linkTo('result', community, poll.id)">{{ t(TEXTS.result) }}</RouterLink>
-            <RouterLink v-if="poll.decided_nothing" class="small-button" :to="linkTo('', community, poll.id)">{{
-              t(TEXTS.toProgress)
-            }}</RouterLink>
-            <RouterLink v-else class="small-button" :to="linkTo('filing', community, poll.id)">{{
-              t(TEXTS.heading)
-            }}</RouterLink>
+            <RouterLink class="small-button" :to="linkTo('result', community, poll.id)">
+              {{ t(TEXTS.result) }}
+            </RouterLink>
+            <RouterLink v-if="poll.decided_nothing" class="small-button" :to="linkTo('', community, poll.id)">
+              {{ t(TEXTS.toProgress) }}
+            </RouterLink>
+            <RouterLink v-else class="small-button" :to="linkTo('filing', community, poll.id)">
+              {{ t(TEXTS.heading) }}
+            </RouterLink>
           </template>
-          <RouterLink v-else class="small-button" :to="linkTo('', community, poll.id)">{{
-            t(TEXTS.toCancelled)
-          }}</RouterLink>
+          <RouterLink v-else class="small-button" :to="linkTo('', community, poll.id)">
+            {{ t(TEXTS.toCancelled) }}
+          </RouterLink>
         </li>
       </ul>
     </section>
   </AskedPart>
-  <PageActions
-    ><RouterLink v-if="isInGroup(context.community.value)" class="button" :to="linkTo('polls/new', community)">{{
-      t(TEXTS.newPoll)
-    }}</RouterLink></PageActions
-  >
+  <PageActions>
+    <RouterLink v-if="isInGroup(context.community.value)" class="button" :to="linkTo('polls/new', community)">
+      {{ t(TEXTS.newPoll) }}
+    </RouterLink>
+  </PageActions>
 </template>

@@ -33,25 +33,24 @@ async function upload(event: Event): Promise<void> {
 
 <template>
   <div role="group" :aria-label="name">
-    <button v-if="files > 0" type="button" class="quiet filing-link" @click="isOpen = true"
-      ><AppIcon :icon="Paperclip" />{{ t(TEXTS.files(files)) }}</button
-    >
-    <label v-else-if="mayAdd" class="small-button file"
-      ><AppIcon :icon="Upload" />{{ t(TEXTS.upload)
-      }}<input
+    <button v-if="files > 0" type="button" class="quiet filing-link" @click="isOpen = true">
+      <AppIcon :icon="Paperclip" />{{ t(TEXTS.files(files)) }}
+    </button>
+    <label v-else-if="mayAdd" class="small-button file">
+      <AppIcon :icon="Upload" />{{ t(TEXTS.upload) }}<input
         type="file"
         multiple
         :accept="SCANS"
         :aria-label="`${t(TEXTS.upload)} ${name}`"
         :disabled="sending"
         @change="upload"
-      /></label
-    >
+      />
+    </label>
     <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>
     <Teleport v-if="isOpen" to="#content">
-      <DialogFrame :heading="name" @close="isOpen = false"
-        ><FolderPart v-bind="path" :name="name" @changed="$emit('changed')" /></DialogFrame
-      >
+      <DialogFrame :heading="name" @close="isOpen = false">
+        <FolderPart v-bind="path" :name="name" @changed="$emit('changed')" />
+      </DialogFrame>
     </Teleport>
   </div>
 </template>

@@ -114,30 +114,34 @@ async function onMinutesSaved(): Promise<void> {
         :class="{ main: verdict.next === 'download' }"
         :disabled="sending"
         @click="save"
-        ><AppIcon :icon="Download" />{{ t(TEXTS.download) }}</button
       >
+        <AppIcon :icon="Download" />{{ t(TEXTS.download) }}
+      </button>
       <button
         type="button"
         class="button"
         :class="{ main: verdict.next === 'print' }"
         :disabled="sending"
         @click="beginPrinting"
-        ><AppIcon :icon="Printer" />{{ t(TEXTS.printAll) }}</button
       >
+        <AppIcon :icon="Printer" />{{ t(TEXTS.printAll) }}
+      </button>
     </PageActions>
     <FormProblem :problem="problem" />
     <section class="card filing-verdict">
       <span class="tile solid minor"><AppIcon :icon="FolderCheck" /></span>
       <div class="grow" role="status">
         <h2>{{ t(verdict.heading) }}</h2>
-        <p
-          >{{ t(mayEdit || isClosed ? verdict.advice : TEXTS.readOnlyNote) }}
-          <b v-if="due && verdict.isDue">{{ t(describeDaysLeft(due, serviceNow())) }}</b></p
-        >
+        <p>
+          {{ t(mayEdit || isClosed ? verdict.advice : TEXTS.readOnlyNote) }}
+          <b v-if="due && verdict.isDue">{{ t(describeDaysLeft(due, serviceNow())) }}</b>
+        </p>
       </div>
       <FinishPart v-if="verdict.next === 'finish'" :key="filing.warnings.length" v-bind="path" @done="refresh" />
       <div v-else-if="verdict.isDue" class="progress">
-        <p class="row small">{{ t(TEXTS.ready) }}<b class="end">{{ t(TEXTS.readyOf(ready, papers.length)) }}</b></p>
+        <p class="row small">
+          {{ t(TEXTS.ready) }}<b class="end">{{ t(TEXTS.readyOf(ready, papers.length)) }}</b>
+        </p>
         <ShareMeter :part="ready" :whole="papers.length" />
       </div>
     </section>
@@ -147,9 +151,9 @@ async function onMinutesSaved(): Promise<void> {
     >
       <li v-for="gap in filing.gaps" :key="gap.key">
         <AppIcon :icon="TriangleAlert" />{{ t(gap) }}
-        <RouterLink v-if="REMEDIES[gap.key]" :to="linkTo(REMEDIES[gap.key] ?? '', community, poll)">{{
-          t(TEXTS.remedy)
-        }}</RouterLink>
+        <RouterLink v-if="REMEDIES[gap.key]" :to="linkTo(REMEDIES[gap.key] ?? '', community, poll)">
+          {{ t(TEXTS.remedy) }}
+        </RouterLink>
         <FilesButton
           v-else-if="gap.key === 'boxes' && filing.lacks_box_photos"
           v-bind="path"
@@ -201,10 +205,9 @@ async function onMinutesSaved(): Promise<void> {
               <RouterLink
                 v-if="WARNING_PLACES[warning.key] && details.state !== 'filed'"
                 :to="linkTo(WARNING_PLACES[warning.key] ?? '', community, poll)"
-                >{{
-                  t(TEXTS.remedy)
-                }}</RouterLink
               >
+                {{ t(TEXTS.remedy) }}
+              </RouterLink>
             </li>
           </ul>
         </FoldPart>

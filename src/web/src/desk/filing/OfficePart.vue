@@ -43,7 +43,10 @@ const buttons = computed((): Recording[] => {
   if (!isCounted(state)) return [{ heading: TEXTS.recordAsked, events: ['asked'] }];
   const answer: Recording = { heading: TEXTS.recordAnswer, events: ['accepted', 'returned', 'asked', 'refused'] };
   if (state === 'filed' || lastStep.value?.event === 'accepted') return [answer];
-  return [{ heading: lastStep.value ? TEXTS.recordHandedInAgain : TEXTS.recordHandedIn, events: ['handed_in'] }, answer];
+  return [
+    { heading: lastStep.value ? TEXTS.recordHandedInAgain : TEXTS.recordHandedIn, events: ['handed_in'] },
+    answer,
+  ];
 });
 
 const recording = shallowRef<Recording>();
@@ -81,14 +84,15 @@ async function remove(): Promise<void> {
             :aria-label="t(TEXTS.remove)"
             :title="t(TEXTS.remove)"
             @click="idToRemove = entry.id"
-            ><AppIcon :icon="X" /></button
           >
+            <AppIcon :icon="X" />
+          </button>
         </p>
         <p v-if="entry.before_count && state !== 'filed'" class="note warn">{{ t(TEXTS.beforeCount) }}</p>
         <p class="soft small" lang="zh-CN">{{ entry.office }}</p>
-        <p v-if="entry.text" class="text" :class="{ 'note warn': isReturnedOrRefused(entry) }" lang="zh-CN">{{
-          entry.text
-        }}</p>
+        <p v-if="entry.text" class="text" :class="{ 'note warn': isReturnedOrRefused(entry) }" lang="zh-CN">
+          {{ entry.text }}
+        </p>
       </li>
       <li v-for="step in remainingSteps" :key="step.en"><p class="soft">{{ t(step) }}</p></li>
     </ol>
@@ -110,10 +114,9 @@ async function remove(): Promise<void> {
         type="button"
         class="button"
         @click="recording = action"
-        >{{
-          t(action.heading)
-        }}</button
       >
+        {{ t(action.heading) }}
+      </button>
     </footer>
     <Teleport v-if="recording || idToRemove" to="#content">
       <DealingDialog

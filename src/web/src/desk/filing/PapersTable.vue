@@ -42,8 +42,9 @@ const highlightedKey = useRoute().query['paper'];
         >
           <td class="soft minor">{{ index + 1 }}</td>
           <th scope="row">
-            <strong>{{ t(name) }}</strong>{{ ' '
-            }}<span v-if="key === highlightedKey && files === 0" class="tag lamp">{{ t(TEXTS.uploadFirst) }}</span>
+            <strong>{{ t(name) }}</strong>
+            {{ ' ' }}
+            <span v-if="key === highlightedKey && files === 0" class="tag lamp">{{ t(TEXTS.uploadFirst) }}</span>
             <small v-if="note">{{ t(note) }}</small>
           </th>
           <td>
@@ -53,19 +54,23 @@ const highlightedKey = useRoute().query['paper'];
               class="quiet filing-link"
               :aria-label="t(TEXTS.printOne(name))"
               @click="$emit('print', sheet, t(name))"
-              ><AppIcon :icon="Printer" />{{ t(TEXTS.print) }}</button
             >
-            <small v-else-if="!sheet || !isCounted">{{ t(sheet ? TEXTS.afterCount : (source ?? TEXTS.ownPaper)) }}</small>
+              <AppIcon :icon="Printer" />{{ t(TEXTS.print) }}
+            </button>
+            <small v-else-if="!sheet || !isCounted">
+              {{ t(sheet ? TEXTS.afterCount : (source ?? TEXTS.ownPaper)) }}
+            </small>
             <button
               v-if="key === 'minutes' && mayEdit && isCounted"
               type="button"
               class="quiet filing-link"
               @click="$emit('write')"
-              ><AppIcon :icon="Pencil" />{{ t(hasMinutes ? TEXTS.change : TEXTS.minutes) }}</button
             >
+              <AppIcon :icon="Pencil" />{{ t(hasMinutes ? TEXTS.change : TEXTS.minutes) }}
+            </button>
           </td>
-          <td
-            ><FilesButton
+          <td>
+            <FilesButton
               :community="community"
               :poll="poll"
               :folder="key"
@@ -73,16 +78,19 @@ const highlightedKey = useRoute().query['paper'];
               :files="files"
               :may-add="mayEdit"
               @changed="$emit('changed')"
-            /></td
-          >
+            />
+          </td>
           <td class="number minor">
-            <span class="tag" :class="files > 0 ? 'good' : 'warn'"
-              ><AppIcon :icon="files > 0 ? Check : CircleAlert" />{{ t(files > 0 ? TEXTS.ready : TEXTS.missing) }}</span
-            >
+            <span class="tag" :class="files > 0 ? 'good' : 'warn'">
+              <AppIcon :icon="files > 0 ? Check : CircleAlert" />{{ t(files > 0 ? TEXTS.ready : TEXTS.missing) }}
+            </span>
           </td>
         </tr>
       </tbody>
     </table>
-    <p class="soft small"><AppIcon :icon="LockKeyhole" /> {{ t(isCounted ? TEXTS.privacyWarning : TEXTS.askOffice) }}</p>
+    <p class="soft small">
+      <AppIcon :icon="LockKeyhole" />
+      {{ t(isCounted ? TEXTS.privacyWarning : TEXTS.askOffice) }}
+    </p>
   </section>
 </template>

@@ -25,7 +25,10 @@ const FROM_COMPANIES = bilingual('向各家要', 'from the companies');
  * Display details for known documents. The server's names suit the printed checklist, but are too long for a table row.
  */
 const KNOWN_DOCUMENTS: Readonly<Record<string, Partial<Paper>>> = {
-  application: { name: bilingual('备案申请表', 'Application'), source: bilingual('用街道的表', 'the office’s own form') },
+  application: {
+    name: bilingual('备案申请表', 'Application'),
+    source: bilingual('用街道的表', 'the office’s own form'),
+  },
   minutes: {
     name: bilingual('会议记录和决定', 'Minutes and decisions'),
     note: bilingual('主持人、记录人签字', 'signed by the chair and the minute-taker'),

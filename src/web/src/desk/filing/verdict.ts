@@ -18,7 +18,10 @@ export const findLastStep = (dealings: readonly Schema<'DealingShown'>[]): Schem
   dealings.filter(({ event, before_count: isMisdated }) => event !== 'asked' && !isMisdated).pop();
 
 const SIGN = bilingual('打印，签字，拍照上传。', 'Print, sign and upload the documents.');
-const HAND_IN = bilingual('下载备案包，交上去以后在这里记下。', 'Download the bundle, hand it in, and record that here.');
+const HAND_IN = bilingual(
+  '下载备案包，交上去以后在这里记下。',
+  'Download the bundle, hand it in, and record that here.',
+);
 
 /** `due` is the filing deadline, such as `2027-06-22`. */
 export function judgeFiling(

@@ -18,7 +18,10 @@ export const EVENTS = {
     name: bilingual('已递交', 'Submitted'),
     text: bilingual('收件回执的编号（可以不填）', 'Receipt number (optional)'),
   },
-  returned: { name: bilingual('退回补正', 'Returned for correction'), text: bilingual('要补正什么', 'Required corrections') },
+  returned: {
+    name: bilingual('退回补正', 'Returned for correction'),
+    text: bilingual('要补正什么', 'Required corrections'),
+  },
   accepted: {
     name: bilingual('准予备案', 'Accepted'),
     text: bilingual('备案编号（可以不填）', 'Filing number (optional)'),

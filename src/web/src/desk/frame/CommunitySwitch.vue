@@ -54,7 +54,9 @@ const NEW = bilingual('新建小区', 'New community');
       </span>
       <AppIcon :icon="ChevronsUpDown" />
     </template>
-    <RouterLink v-if="work?.next" :to="linkTo('estates')"><AppIcon :icon="Search" />{{ t(FIND) }}</RouterLink>
+    <RouterLink v-if="work?.next" :to="linkTo('estates')">
+      <AppIcon :icon="Search" />{{ t(FIND) }}
+    </RouterLink>
     <button
       v-for="communityWork in communities"
       :key="communityWork.community"
@@ -67,9 +69,14 @@ const NEW = bilingual('新建小区', 'New community');
       <span v-if="communityWork.rehearsal_of" class="tag warn">{{ t(REHEARSAL) }}</span>
       <TaskBadge :count="communityWork.waiting" />
     </button>
-    <RouterLink v-if="session.me?.operator" :to="linkTo('new')"><AppIcon :icon="Plus" />{{ t(NEW) }}</RouterLink>
+    <RouterLink v-if="session.me?.operator" :to="linkTo('new')">
+      <AppIcon :icon="Plus" />{{ t(NEW) }}
+    </RouterLink>
   </DropMenu>
-  <div v-else class="estate-switch"
-    ><p><b lang="zh-CN">{{ community.name }}</b><small v-if="size">{{ t(size) }}</small></p></div
-  >
+  <div v-else class="estate-switch">
+    <p>
+      <b lang="zh-CN">{{ community.name }}</b>
+      <small v-if="size">{{ t(size) }}</small>
+    </p>
+  </div>
 </template>

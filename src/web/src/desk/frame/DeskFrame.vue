@@ -93,7 +93,8 @@ const entry = computed(() => entries.value.find(({ lit }) => lit));
 
 watch(
   () => route.params,
-  ({ community: communityId, poll: id }) => communityId && choosePlace(String(communityId), id ? String(id) : undefined),
+  ({ community: communityId, poll: id }) =>
+    communityId && choosePlace(String(communityId), id ? String(id) : undefined),
   { immediate: true },
 );
 
@@ -111,7 +112,8 @@ function announceSwitch(): void {
   const title = community.value?.polls.find(
     ({ poll: id }) => id === chosenEntry?.otherPoll && id === route.params['poll'],
   )?.title;
-  if (title) tell(bilingual(`已切换到《${title}》：待办在这次表决里`, `Switched to “${title}”, which has the pending task`));
+  if (title)
+    tell(bilingual(`已切换到《${title}》：待办在这次表决里`, `Switched to “${title}”, which has the pending task`));
   chosenEntry = undefined;
 }
 
@@ -150,21 +152,23 @@ const TEXTS = {
           :aria-expanded="isSidebarOpen"
           aria-controls="menu"
           @click="openSidebar"
-          ><AppIcon :icon="Menu" />{{ t(DESK_TEXTS.menu) }}</button
         >
-        <div v-if="committee" class="poll-switch"
-          ><b>{{ t(committee.name) }}</b
-          ><span v-if="committee.in_office" class="tag good">{{ t(TEXTS.inOffice) }}</span></div
-        >
+          <AppIcon :icon="Menu" />{{ t(DESK_TEXTS.menu) }}
+        </button>
+        <div v-if="committee" class="poll-switch">
+          <b>{{ t(committee.name) }}</b>
+          <span v-if="committee.in_office" class="tag good">{{ t(TEXTS.inOffice) }}</span>
+        </div>
         <PollSwitch v-else-if="community && poll" :community="community" :poll="poll" />
         <b v-else-if="offices" lang="zh-CN">{{ offices.map(({ name }) => name).join('、') }}</b>
         <div class="tools">
-          <a v-if="publicPage" class="tool" :href="publicPage" target="_blank" rel="noopener"
-            ><AppIcon :icon="ExternalLink" />{{ t(TEXTS.publicPage) }}</a
-          >
-          <a class="tool help-link" :href="helpLink(screen, roles[0] === 'operator')" target="_blank" rel="noopener"
-            ><AppIcon :icon="CircleQuestionMark" /><span class="label">{{ t(DESK_TEXTS.help) }}</span></a
-          >
+          <a v-if="publicPage" class="tool" :href="publicPage" target="_blank" rel="noopener">
+            <AppIcon :icon="ExternalLink" />{{ t(TEXTS.publicPage) }}
+          </a>
+          <a class="tool help-link" :href="helpLink(screen, roles[0] === 'operator')" target="_blank" rel="noopener">
+            <AppIcon :icon="CircleQuestionMark" />
+            <span class="label">{{ t(DESK_TEXTS.help) }}</span>
+          </a>
           <ReadingSwitches />
           <PersonMenu :roles="offices ? ['supervisor', ...roles] : roles" @leave="$emit('leave')" />
         </div>
@@ -178,8 +182,9 @@ const TEXTS = {
               :key="tab.to"
               :to="tab.to"
               :aria-current="tab.lit ? 'page' : undefined"
-              >{{ t(tab.name) }}<TaskBadge :count="tab.tasks" /></RouterLink
             >
+              {{ t(tab.name) }}<TaskBadge :count="tab.tasks" />
+            </RouterLink>
           </nav>
           <div id="page-actions" class="page-actions"></div>
         </div>

@@ -23,9 +23,9 @@ onBeforeUnmount(() => DISMISS_EVENTS.forEach((name) => document.removeEventListe
 
 <template>
   <div ref="root" class="drop-menu" @keydown.esc="close">
-    <button ref="button" type="button" :aria-expanded="isOpen" :aria-controls="id" @click="isOpen = !isOpen"
-      ><slot name="button" /></button
-    >
+    <button ref="button" type="button" :aria-expanded="isOpen" :aria-controls="id" @click="isOpen = !isOpen">
+      <slot name="button" />
+    </button>
     <div v-if="isOpen" :id="id" class="choices" @click="close"><slot /></div>
   </div>
 </template>

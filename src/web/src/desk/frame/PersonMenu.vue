@@ -33,13 +33,22 @@ const SIGN_OUT = bilingual('退出', 'Sign out');
     <template #button>
       <span class="initial" lang="zh-CN" aria-hidden="true">{{ [...name][0] }}</span>
       <span class="unseen">{{ t(ACCOUNT) }}</span>
-      <span class="label"
-        ><span lang="zh-CN">{{ name }}</span><template v-if="roles[0]"> · {{ t(nameRole(roles[0])) }}</template></span
-      >
+      <span class="label">
+        <span lang="zh-CN">{{ name }}</span>
+        <template v-if="roles[0]"> · {{ t(nameRole(roles[0])) }}</template>
+      </span>
       <AppIcon :icon="ChevronDown" />
     </template>
-    <p><b lang="zh-CN">{{ name }}</b><br /><small>{{ t(roleNames) }}</small></p>
-    <RouterLink :to="linkTo('account')"><AppIcon :icon="UserRound" />{{ t(MY_ACCOUNT) }}</RouterLink>
-    <button type="button" @click="$emit('leave')"><AppIcon :icon="LogOut" />{{ t(SIGN_OUT) }}</button>
+    <p>
+      <b lang="zh-CN">{{ name }}</b>
+      <br />
+      <small>{{ t(roleNames) }}</small>
+    </p>
+    <RouterLink :to="linkTo('account')">
+      <AppIcon :icon="UserRound" />{{ t(MY_ACCOUNT) }}
+    </RouterLink>
+    <button type="button" @click="$emit('leave')">
+      <AppIcon :icon="LogOut" />{{ t(SIGN_OUT) }}
+    </button>
   </DropMenu>
 </template>

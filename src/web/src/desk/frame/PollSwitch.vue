@@ -56,14 +56,14 @@ const NEW = bilingual('新建表决', 'New poll');
       >
         <AppIcon :icon="Check" class="mark" />
         <span class="grow" lang="zh-CN">{{ other.title }}</span>
-        <span v-if="community.polls.length > 1" class="tag">{{
-          t(hasLapsedIn(community, other.poll) ? NEVER_BEGAN : nameState(other))
-        }}</span>
+        <span v-if="community.polls.length > 1" class="tag">
+          {{ t(hasLapsedIn(community, other.poll) ? NEVER_BEGAN : nameState(other)) }}
+        </span>
         <TaskBadge :count="pollTasks.filter((task) => task.poll === other.poll).length" />
       </button>
-      <RouterLink v-if="isInGroup(community)" :to="linkTo('polls/new', community.community)"
-        ><AppIcon :icon="Plus" />{{ t(NEW) }}</RouterLink
-      >
+      <RouterLink v-if="isInGroup(community)" :to="linkTo('polls/new', community.community)">
+        <AppIcon :icon="Plus" />{{ t(NEW) }}
+      </RouterLink>
     </DropMenu>
     <b v-else lang="zh-CN">{{ poll.title }}</b>
     <span v-if="state" class="tag" :class="{ good: poll.state !== 'cancelled' }">{{ t(state) }}</span>

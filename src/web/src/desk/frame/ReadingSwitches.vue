@@ -14,8 +14,7 @@ const LARGE = bilingual('大字', 'Large');
     :lang="locale === 'zh' ? 'en' : 'zh-CN'"
     :aria-label="locale === 'zh' ? 'EN English' : '中文'"
     @click="switchLanguage"
-    >{{
-      locale === 'zh' ? 'EN' : '中文'
-    }}</button
   >
+    {{ locale === 'zh' ? 'EN' : '中文' }}
+  </button>
 </template>

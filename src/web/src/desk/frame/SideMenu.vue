@@ -27,12 +27,12 @@ const REHEARSAL = bilingual(
   <nav id="menu" class="side" :aria-label="t(DESK_TEXTS.menu)">
     <BrandMark :subtitle="t(DESK_TEXTS.desk)" />
     <CommunitySwitch v-if="community" :community="community" />
-    <div v-else-if="offices" class="estate-switch"
-      ><p><b v-for="{ id, name } in offices" :key="id" lang="zh-CN">{{ name }}</b></p></div
-    >
-    <p v-if="community?.rehearsal_until" class="panel warn small"
-      >{{ t(REHEARSAL) }}{{ t(moment(community.rehearsal_until)) }}</p
-    >
+    <div v-else-if="offices" class="estate-switch">
+      <p><b v-for="{ id, name } in offices" :key="id" lang="zh-CN">{{ name }}</b></p>
+    </div>
+    <p v-if="community?.rehearsal_until" class="panel warn small">
+      {{ t(REHEARSAL) }}{{ t(moment(community.rehearsal_until)) }}
+    </p>
     <div class="menu">
       <template v-for="(entry, index) in entries" :key="entry.name.en">
         <p v-if="entry.group && entry.group !== entries[index - 1]?.group">{{ t(entry.group) }}</p>

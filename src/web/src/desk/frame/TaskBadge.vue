@@ -7,5 +7,7 @@ const WAITING = bilingual('件待办', ' to do');
 </script>
 
 <template>
-  <span v-if="count > 0" class="badge">{{ count }}<span class="unseen">{{ t(WAITING) }}</span></span>
+  <span v-if="count > 0" class="badge">
+    {{ count }}<span class="unseen">{{ t(WAITING) }}</span>
+  </span>
 </template>

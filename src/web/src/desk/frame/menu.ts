@@ -52,7 +52,12 @@ export const ENTRIES: readonly Entry[] = [
     group: PREPARATION_GROUP,
     tabs: ['items', 'nominations', 'polls/new'],
   },
-  { name: bilingual('公告与异议', 'Notices'), icon: Megaphone, group: PREPARATION_GROUP, tabs: ['notices', 'objections'] },
+  {
+    name: bilingual('公告与异议', 'Notices'),
+    icon: Megaphone,
+    group: PREPARATION_GROUP,
+    tabs: ['notices', 'objections'],
+  },
   {
     name: bilingual('投票', 'Voting'),
     icon: Vote,
@@ -67,7 +72,12 @@ export const ENTRIES: readonly Entry[] = [
     tabs: ['count', 'result', 'filing'],
     opens: { tab: 'result', states: ['counted', 'published', 'final', 'filed'] },
   },
-  { name: bilingual('小区事务', 'Community'), icon: Building2, group: GENERAL_GROUP, tabs: [...COMMUNITY_TABS, 'filed'] },
+  {
+    name: bilingual('小区事务', 'Community'),
+    icon: Building2,
+    group: GENERAL_GROUP,
+    tabs: [...COMMUNITY_TABS, 'filed'],
+  },
   {
     name: bilingual('人员与设置', 'Staff and settings'),
     icon: Settings,

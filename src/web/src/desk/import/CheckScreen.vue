@@ -96,7 +96,10 @@ const describeWaiting = (rows: number) =>
     `${count(rows)} row${rows === 1 ? '' : 's'} to review before the roll can be used`,
   );
 const describeProgress = (rows: number) =>
-  bilingual(`${count(rowCount.value)} 行已收 ${count(rows)} 行`, `${count(rows)} of ${count(rowCount.value)} rows accepted`);
+  bilingual(
+    `${count(rowCount.value)} 行已收 ${count(rows)} 行`,
+    `${count(rows)} of ${count(rowCount.value)} rows accepted`,
+  );
 const describeLeftOut = (rows: number) => bilingual(`不收 ${count(rows)} 行`, `${count(rows)} left out`);
 const describeOverlaps = (pairs: number) =>
   bilingual(
@@ -115,9 +118,10 @@ const describeVersion = (version: Schema<'RollVersion'>) =>
   <AskedPart v-slot="{ value: { upload, causes } }" :asked="query">
     <template v-if="upload.preview && causes">
       <PageActions v-if="mayDecide">
-        <span v-if="fileName" class="soft import-file" lang="zh-CN"
-          ><AppIcon :icon="FileSpreadsheet" /> {{ fileName }}</span
-        >
+        <span v-if="fileName" class="soft import-file" lang="zh-CN">
+          <AppIcon :icon="FileSpreadsheet" />
+          {{ fileName }}
+        </span>
         <RouterLink class="button" :to="linkTo('roll/import', community)">{{ t(TEXTS.otherFile) }}</RouterLink>
       </PageActions>
       <section v-if="causes.waiting > 0" class="card import-verdict" aria-labelledby="verdict">
@@ -128,9 +132,9 @@ const describeVersion = (version: Schema<'RollVersion'>) =>
         <div v-if="!hasUnknownColumns" class="progress">
           <p class="row small">
             <b>{{ t(describeProgress(causes.taken)) }}</b>
-            <span v-if="upload.preview.left_out > 0" class="end">{{
-              t(describeLeftOut(upload.preview.left_out))
-            }}</span>
+            <span v-if="upload.preview.left_out > 0" class="end">
+              {{ t(describeLeftOut(upload.preview.left_out)) }}
+            </span>
           </p>
           <ShareMeter :part="causes.taken + upload.preview.left_out" :whole="rowCount" />
         </div>
@@ -169,33 +173,34 @@ const describeVersion = (version: Schema<'RollVersion'>) =>
       </div>
     </template>
     <section v-else class="card">
-      <h2>{{ upload.state === 'taken' ? '✓ ' : '' }}{{ t(upload.state === 'taken' ? TEXTS.rollInUse : TEXTS.discarded) }}</h2>
+      <h2>
+        {{ upload.state === 'taken' ? '✓ ' : '' }}{{ t(upload.state === 'taken' ? TEXTS.rollInUse : TEXTS.discarded) }}
+      </h2>
       <p v-if="appliedVersion">{{ t(describeVersion(appliedVersion)) }}</p>
       <h3>{{ t(TEXTS.nextSteps) }}</h3>
       <ul class="lines">
-        <li v-if="hasNamesakes"
-          ><RouterLink class="button main" :to="linkTo('roll/namesakes', community)">{{
-            t(TEXTS.toNamesakes)
-          }}</RouterLink></li
-        >
-        <li v-else-if="appliedVersion && overlaps > 0"
-          ><RouterLink class="button main" :to="linkTo('roll/overlaps', community)">{{
-            t(TEXTS.toOverlaps)
-          }}</RouterLink></li
-        >
-        <li v-if="upload.state === 'taken' && draftPoll"
-          ><RouterLink
+        <li v-if="hasNamesakes">
+          <RouterLink class="button main" :to="linkTo('roll/namesakes', community)">
+            {{ t(TEXTS.toNamesakes) }}
+          </RouterLink>
+        </li>
+        <li v-else-if="appliedVersion && overlaps > 0">
+          <RouterLink class="button main" :to="linkTo('roll/overlaps', community)">
+            {{ t(TEXTS.toOverlaps) }}
+          </RouterLink>
+        </li>
+        <li v-if="upload.state === 'taken' && draftPoll">
+          <RouterLink
             class="button"
             :class="{ main: overlaps === 0 && !hasNamesakes }"
             :to="linkTo('', community, draftPoll)"
-            >{{
-              t(TEXTS.backToPoll)
-            }}</RouterLink
-          ></li
-        >
-        <li v-if="upload.state === 'taken'"
-          ><RouterLink :to="linkTo('roll', community)">{{ t(TEXTS.seeRoll) }}</RouterLink></li
-        >
+          >
+            {{ t(TEXTS.backToPoll) }}
+          </RouterLink>
+        </li>
+        <li v-if="upload.state === 'taken'">
+          <RouterLink :to="linkTo('roll', community)">{{ t(TEXTS.seeRoll) }}</RouterLink>
+        </li>
         <li><RouterLink to="/">{{ t(TEXTS.toToday) }}</RouterLink></li>
         <li><RouterLink :to="linkTo('roll/import', community)">{{ t(TEXTS.uploadAnother) }}</RouterLink></li>
       </ul>

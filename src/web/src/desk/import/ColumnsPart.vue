@@ -123,9 +123,9 @@ const toggle = (event: Event): void => void (open.value = (event.target as HTMLD
           </table>
         </div>
         <div v-if="mayDecide" class="actions">
-          <button type="submit" class="button" :class="{ main: unknown }" :disabled="sending">{{
-            t(hasUnmappedColumns ? TEXTS.ignoreOtherColumns : TEXTS.useColumns)
-          }}</button>
+          <button type="submit" class="button" :class="{ main: unknown }" :disabled="sending">
+            {{ t(hasUnmappedColumns ? TEXTS.ignoreOtherColumns : TEXTS.useColumns) }}
+          </button>
           <small>{{ t(TEXTS.columnsNote) }}</small>
         </div>
         <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>

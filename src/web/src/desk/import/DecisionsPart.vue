@@ -73,42 +73,35 @@ defineExpose({ show });
     <MoreRows v-if="open" :key="JSON.stringify(draft.query.value?.causes)" v-slot="{ rows }" :page="page()">
       <ul class="lines">
         <li v-for="entry in rows" :key="entry.id">
-          <strong>{{ t(describeDecidedRows(entry)) }}</strong> {{ describeDecision(entry) }}
+          <strong>{{ t(describeDecidedRows(entry)) }}</strong>
+          {{ describeDecision(entry) }}
           <small>{{ t(moment(entry.decided_at)) }}</small>
-          <button
-            v-if="mayDecide"
-            type="button"
-            class="small-button apart"
-            :disabled="sending"
-            @click="undo(entry.id)"
-            >{{
-              t(TEXTS.undo)
-            }}</button
-          >
+          <button v-if="mayDecide" type="button" class="small-button apart" :disabled="sending" @click="undo(entry.id)">
+            {{ t(TEXTS.undo) }}
+          </button>
           <button
             v-if="entry.rows > 1"
             type="button"
             class="small-button apart"
             :aria-expanded="expandedId === entry.id"
             @click="expandedId = expandedId === entry.id ? '' : entry.id"
-            >{{
-              t(TEXTS.showRows)
-            }}</button
           >
+            {{ t(TEXTS.showRows) }}
+          </button>
           <MoreRows v-if="expandedId === entry.id" v-slot="{ rows: decidedRows }" :page="page(entry.id)">
             <ul>
               <li v-for="row in decidedRows" :key="row.id">
-                {{ t(describeDecidedRows(row)) }} <span lang="zh-CN">{{ row.names.join('、') }}</span>
+                {{ t(describeDecidedRows(row)) }}
+                <span lang="zh-CN">{{ row.names.join('、') }}</span>
                 <button
                   v-if="mayDecide"
                   type="button"
                   class="small-button apart"
                   :disabled="sending"
                   @click="undo(row.id)"
-                  >{{
-                    t(TEXTS.undo)
-                  }}</button
                 >
+                  {{ t(TEXTS.undo) }}
+                </button>
               </li>
             </ul>
           </MoreRows>

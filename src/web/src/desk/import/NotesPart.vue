@@ -68,9 +68,9 @@ const forget = (word: string): Promise<void> =>
     <ul v-if="value.length > 0" class="facts">
       <li v-for="entry in value" :key="entry.id">
         {{ t(meaningOf(entry)) }}
-        <button v-if="mayDecide" type="button" class="small-button" :disabled="sending" @click="forget(entry.id)">{{
-          t(TEXTS.askAgain)
-        }}</button>
+        <button v-if="mayDecide" type="button" class="small-button" :disabled="sending" @click="forget(entry.id)">
+          {{ t(TEXTS.askAgain) }}
+        </button>
       </li>
     </ul>
   </AskedPart>

@@ -209,14 +209,12 @@ const allRowsLabel = computed(() => bilingual(`${total.value} 行`, `${total.val
     </p>
     <p v-else-if="problem" class="complaint" role="alert">
       ✗ {{ t(problem) }}
-      <template v-for="blank in chosen?.typing?.blanks" :key="blank.column">{{
-        blank.form && t(blank.form)
-      }}</template>
+      <template v-for="blank in chosen?.typing?.blanks" :key="blank.column">{{ blank.form && t(blank.form) }}</template>
     </p>
     <p class="aside small">
-      <button v-if="visibleOptions.length < options.length" type="button" class="quiet" @click="showsRare = true">{{
-        t(TEXTS.otherAnswers)
-      }}</button>
+      <button v-if="visibleOptions.length < options.length" type="button" class="quiet" @click="showsRare = true">
+        {{ t(TEXTS.otherAnswers) }}
+      </button>
       <button type="button" class="quiet" @click="loadWholeRow">{{ t(TEXTS.showWholeRow) }}</button>
       <span class="soft">{{ t(TEXTS.namesLogged) }}</span>
     </p>
@@ -227,9 +225,9 @@ const allRowsLabel = computed(() => bilingual(`${total.value} 行`, `${total.val
       </label>
       <span class="end">
         <button type="button" class="button" @click="queue.move(1)">{{ t(TEXTS.skip) }}</button>
-        <button type="submit" class="button main" :disabled="isBusy">{{
-          t(isForAll ? saveAllLabel : TEXTS.saveAndNext)
-        }}</button>
+        <button type="submit" class="button main" :disabled="isBusy">
+          {{ t(isForAll ? saveAllLabel : TEXTS.saveAndNext) }}
+        </button>
       </span>
     </footer>
   </form>

@@ -54,9 +54,9 @@ async function uploadAnswers(event: Event): Promise<void> {
 <template>
   <div class="import-others">
     <h3>{{ t(TEXTS.askOthers) }}</h3>
-    <button type="button" class="button" :disabled="sending" @click="save"
-      ><AppIcon :icon="Download" />{{ t(TEXTS.save) }}</button
-    >
+    <button type="button" class="button" :disabled="sending" @click="save">
+      <AppIcon :icon="Download" />{{ t(TEXTS.save) }}
+    </button>
     <p v-if="isSaved" class="hint">{{ t(TEXTS.sendNote) }} {{ t(TEXTS.sendPrivacy) }}</p>
     <input :id="id" class="unseen" type="file" :accept="SHEETS" :disabled="sending" @change="uploadAnswers" />
     <label :for="id" class="quiet small">{{ t(TEXTS.uploadAnswers) }}</label>

@@ -26,7 +26,9 @@ const removalWarning = computed(() =>
     `${count(lost)} flat${lost === 1 ? '' : 's'} will be removed from the roll, and the owners will no longer be able to vote.`,
   ),
 );
-const removeLabel = computed(() => bilingual(`去掉 ${count(lost)} 套，采用`, `Remove ${count(lost)} and use this roll`));
+const removeLabel = computed(() =>
+  bilingual(`去掉 ${count(lost)} 套，采用`, `Remove ${count(lost)} and use this roll`),
+);
 </script>
 
 <template>
@@ -43,10 +45,9 @@ const removeLabel = computed(() => bilingual(`去掉 ${count(lost)} 套，采用
         :class="lost > 0 ? 'danger' : 'main'"
         :disabled="sending"
         @click="$emit('take')"
-        >{{
-          t(lost > 0 ? removeLabel : TEXTS.useRoll)
-        }}</button
       >
+        {{ t(lost > 0 ? removeLabel : TEXTS.useRoll) }}
+      </button>
       <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
     </div>
   </DialogFrame>

@@ -126,9 +126,10 @@ const describeRemoved = (diff: Schema<'ImportChanges'>) =>
     <div v-if="exclusions.value?.length" class="panel warn">
       <p><strong>{{ t(TEXTS.missing) }}</strong></p>
       <ul>
-        <li v-for="decision in exclusions.value" :key="decision.id"
-          >{{ t(describeDecidedRows(decision)) }} <span lang="zh-CN">{{ decision.reason }}</span></li
-        >
+        <li v-for="decision in exclusions.value" :key="decision.id">
+          {{ t(describeDecidedRows(decision)) }}
+          <span lang="zh-CN">{{ decision.reason }}</span>
+        </li>
       </ul>
     </div>
     <AskedPart v-slot="{ value: diff }" :asked="changes">
@@ -144,21 +145,25 @@ const describeRemoved = (diff: Schema<'ImportChanges'>) =>
               class="small-button"
               :aria-expanded="expandedKind === kind"
               @click="expandedKind = expandedKind === kind ? '' : kind"
-              >{{ t(name) }} <strong>{{ count(diff[kind]) }}</strong></button
             >
+              {{ t(name) }}
+              <strong>{{ count(diff[kind]) }}</strong>
+            </button>
           </template>
         </div>
         <MoreRows v-if="expandedKind" :key="expandedKind" v-slot="{ rows }" :page="page(expandedKind)">
           <ul class="changes">
             <li v-for="row in rows" :key="`${row.building}-${row.stair}-${row.room}`" lang="zh-CN">
               <strong>{{ t(room(row)) }}</strong>
-              <template v-if="row.before"
-                >{{ ' ' }}{{ row.before.name }} {{ t(area(row.before.area_centi_m2)) }}</template
-              >
+              <template v-if="row.before">
+                {{ ' ' }}{{ row.before.name }}
+                {{ t(area(row.before.area_centi_m2)) }}
+              </template>
               <template v-if="row.before && row.after"> →</template>
-              <template v-if="row.after"
-                >{{ ' ' }}{{ row.after.name }} {{ t(area(row.after.area_centi_m2)) }}</template
-              >
+              <template v-if="row.after">
+                {{ ' ' }}{{ row.after.name }}
+                {{ t(area(row.after.area_centi_m2)) }}
+              </template>
             </li>
           </ul>
         </MoreRows>
@@ -173,10 +178,14 @@ const describeRemoved = (diff: Schema<'ImportChanges'>) =>
         </div>
       </template>
       <EffectsNote v-if="effects" :effects="effects" />
-      <p v-if="problem" class="panel bad" role="alert" tabindex="-1"
-        >✗ {{ problem.message }} {{ wrong['most_removed'] }}</p
-      >
-      <button type="button" class="button main" :disabled="sending" @click="askToConfirm">{{ t(TEXTS.useRoll) }}</button>
+      <p v-if="problem" class="panel bad" role="alert" tabindex="-1">
+        {{ '✗' }}
+        {{ problem.message }}
+        {{ wrong['most_removed'] }}
+      </p>
+      <button type="button" class="button main" :disabled="sending" @click="askToConfirm">
+        {{ t(TEXTS.useRoll) }}
+      </button>
       <TakeDialog
         v-if="isConfirming"
         :lost="missingFlatsChoice === 'drop' ? diff.removed : 0"

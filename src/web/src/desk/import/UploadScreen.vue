@@ -46,7 +46,8 @@ const upload = (file: File): Promise<void> =>
   });
 
 const template = useForm();
-const saveTemplate = (): Promise<void> => template.send(() => saveSheet('/api/v1/roll-template', t(TEXTS.templateName)));
+const saveTemplate = (): Promise<void> =>
+  template.send(() => saveSheet('/api/v1/roll-template', t(TEXTS.templateName)));
 
 const importToDiscard = ref<RowOf<'/api/v1/communities/{community}/roll/imports'>>();
 async function onDiscarded(): Promise<void> {
@@ -58,9 +59,10 @@ async function onDiscarded(): Promise<void> {
 <template>
   <h1 class="unseen">{{ t(TEXTS.upload) }}</h1>
   <section v-if="mayDecide" class="card">
-    <header
-      ><h2>{{ t(TEXTS.uploadFile) }}</h2><p>{{ t(TEXTS.uploadNote) }}</p></header
-    >
+    <header>
+      <h2>{{ t(TEXTS.uploadFile) }}</h2>
+      <p>{{ t(TEXTS.uploadNote) }}</p>
+    </header>
     <FilePicker :label="t(TEXTS.choose)" :is-uploading="sending" @pick="upload">
       <p class="hint">{{ t(TEXTS.formats) }}</p>
       <p v-if="sending" role="status">{{ t(TEXTS.reading) }} <span lang="zh-CN">{{ name }}</span></p>
@@ -71,9 +73,9 @@ async function onDiscarded(): Promise<void> {
     </div>
     <p>
       {{ t(TEXTS.noFile) }}
-      <button type="button" class="small-button" :disabled="template.sending.value" @click="saveTemplate">{{
-        t(TEXTS.template)
-      }}</button>
+      <button type="button" class="small-button" :disabled="template.sending.value" @click="saveTemplate">
+        {{ t(TEXTS.template) }}
+      </button>
     </p>
     <p v-if="template.problem.value" class="complaint" role="alert">✗ {{ template.problem.value.message }}</p>
   </section>
@@ -84,9 +86,9 @@ async function onDiscarded(): Promise<void> {
         <li v-for="entry in unfinishedImports" :key="entry.id">
           <RouterLink :to="linkTo(`roll/import/${entry.id}`, community)">{{ t(TEXTS.continueReview) }}</RouterLink>
           <small>{{ t(moment(entry.begun_at)) }} {{ t(TEXTS.uploaded) }}</small>
-          <button v-if="mayDecide" type="button" class="small-button apart" @click="importToDiscard = entry">{{
-            t(TEXTS.discard)
-          }}</button>
+          <button v-if="mayDecide" type="button" class="small-button apart" @click="importToDiscard = entry">
+            {{ t(TEXTS.discard) }}
+          </button>
         </li>
       </ul>
     </section>

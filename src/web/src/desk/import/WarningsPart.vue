@@ -9,6 +9,7 @@ defineProps<{ warnings: readonly Schema<'ImportNote'>[] }>();
 
 <template>
   <p v-for="warning in warnings" :key="warning.zh" class="panel warn">
-    <strong>{{ t(TEXTS.toCheck) }}</strong> {{ t(warning) }}
+    <strong>{{ t(TEXTS.toCheck) }}</strong>
+    {{ t(warning) }}
   </p>
 </template>

@@ -125,7 +125,9 @@ const ASK_OWNER = questionTemplate(bilingual('{flat} 现在是谁的？', 'Who o
 const QUESTIONS: Readonly<Record<string, Question>> = {
   odd_place: {
     name: bilingual('房号不像房号', 'Unusual flat numbers'),
-    question: questionTemplate(bilingual('第 {line} 行的房号真是这样的吗？', 'Is the flat name in line {line} correct?')),
+    question: questionTemplate(
+      bilingual('第 {line} 行的房号真是这样的吗？', 'Is the flat name in line {line} correct?'),
+    ),
     means: bilingual(
       '多半是读错了列：请先看下面的“每一列是什么”',
       'The wrong column may have been read. Check “Columns” below first',
@@ -135,7 +137,10 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
   unit_missing: {
     name: bilingual('看不出是哪套房', 'Which flat is it?'),
     question: questionTemplate(bilingual('第 {line} 行是哪套房？', 'Which flat is line {line} about?')),
-    means: bilingual('房号没有写，或者被 Excel 变成了日期', 'The flat number is missing, or Excel turned it into a date'),
+    means: bilingual(
+      '房号没有写，或者被 Excel 变成了日期',
+      'The flat number is missing, or Excel turned it into a date',
+    ),
     typing: ENTER_ADDRESS,
   },
   outdated: {
@@ -156,9 +161,15 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
   one_number: {
     name: bilingual('两个人，一个证件号', 'Two people, one ID number'),
     question: questionTemplate(bilingual('第 {line} 行的证件号是谁的？', 'Whose ID number is on line {line}?')),
-    means: bilingual('不论是谁的，几位都收进名册', 'Whichever option you choose, all of these owners are added to the roll'),
+    means: bilingual(
+      '不论是谁的，几位都收进名册',
+      'Whichever option you choose, all of these owners are added to the roll',
+    ),
     typing: {
-      name: bilingual('每位的号码都有：按顺序填，用顿号分开', 'Enter all the ID numbers, in order, with 、 between them'),
+      name: bilingual(
+        '每位的号码都有：按顺序填，用顿号分开',
+        'Enter all the ID numbers, in order, with 、 between them',
+      ),
       blanks: [ID_NUMBER_FIELD],
       rare: true,
     },
@@ -184,7 +195,11 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
     ),
     typing: { ...ENTER_OWNER, alike: true },
   },
-  owner_missing: { name: bilingual('没有业主姓名', 'No owner'), question: ASK_OWNER, typing: { ...ENTER_OWNER, alike: true } },
+  owner_missing: {
+    name: bilingual('没有业主姓名', 'No owner'),
+    question: ASK_OWNER,
+    typing: { ...ENTER_OWNER, alike: true },
+  },
   owner_deceased: { name: bilingual('业主已经去世', 'Owners who have died'), question: ASK_OWNER, typing: ENTER_OWNER },
   id_lost_digits: {
     name: bilingual('证件号码少了几位', 'Truncated ID numbers'),
@@ -220,7 +235,10 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
   name_picture: {
     name: bilingual('姓名里夹着图片', 'Names with a picture'),
     question: questionTemplate(bilingual('{flat} 的业主全名是什么？', 'What is the full name of the owner of {flat}?')),
-    means: bilingual('图片读不出来，可能是一个生僻字', 'The picture cannot be read, and may stand for a rare character'),
+    means: bilingual(
+      '图片读不出来，可能是一个生僻字',
+      'The picture cannot be read, and may stand for a rare character',
+    ),
     typing: ENTER_NAMES,
   },
   two_owners_unclear: {
@@ -255,7 +273,9 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
 
 const SHARES: Question = {
   name: bilingual('份额不是一整套', 'Ownership shares that do not total 100%'),
-  question: questionTemplate(bilingual('{flat} 的份额“{found}”对吗？', 'Is “{found}” the correct ownership share for {flat}?')),
+  question: questionTemplate(
+    bilingual('{flat} 的份额“{found}”对吗？', 'Is “{found}” the correct ownership share for {flat}?'),
+  ),
   means: bilingual('可能少写了一位共有人', 'Perhaps a co-owner is missing'),
   typing: {
     name: bilingual('填份额', 'Enter the share'),

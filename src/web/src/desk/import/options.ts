@@ -164,7 +164,10 @@ function labelApplyToAll(cause: Cause, answer: Answer): Bilingual {
       `Also assign the ID number to the ${ordinalOf(answer).en} owner in the other rows (${others})`,
     );
   }
-  return bilingual(`另外 ${others} ${cause.code === 'unit_twice' ? '套' : '行'}也这样`, `Apply to the others (${others})`);
+  return bilingual(
+    `另外 ${others} ${cause.code === 'unit_twice' ? '套' : '行'}也这样`,
+    `Apply to the others (${others})`,
+  );
 }
 
 function listManualOptions(cause: Cause, question: Question): Option[] {

@@ -71,7 +71,8 @@ export function useQueue({ path, query: importQuery, change, undo }: DraftImport
 
   function showError(reason: unknown): void {
     const { code, message } = asRefused(reason);
-    problem.value = code === 'stale' ? TEXTS.staleRow : code === 'decides_nothing' ? TEXTS.stillWrong : bilingual(message, message);
+    problem.value =
+      code === 'stale' ? TEXTS.staleRow : code === 'decides_nothing' ? TEXTS.stillWrong : bilingual(message, message);
   }
 
   let latestRequestId = 0;

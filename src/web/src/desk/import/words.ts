@@ -147,7 +147,10 @@ export const TEXTS = {
   ownerKept: bilingual('业主照写的收', 'Owner accepted as written'),
   undo: bilingual('撤销', 'Undo'),
   stillWrong: bilingual('这样填还是不对，请再核对。', 'That is still not right; please check again.'),
-  wrongNumber: bilingual('这个号码不对，请再照证件核对一遍。', 'This number is invalid. Check it against the document.'),
+  wrongNumber: bilingual(
+    '这个号码不对，请再照证件核对一遍。',
+    'This number is invalid. Check it against the document.',
+  ),
   staleRow: bilingual(
     '刚刚在别处也改过，已经换成最新的。您填的还在，请再按一次。',
     'This import was just changed elsewhere. Your input is still here, so please submit it again.',

@@ -8,9 +8,10 @@ import { TEXTS } from './words.ts';
 
 <template>
   <section v-for="{ community, name } in session.me?.company_of" :key="community" class="card">
-    <header
-      ><h2>{{ t(TEXTS.companyHeading) }}</h2><p lang="zh-CN">{{ name }}</p></header
-    >
+    <header>
+      <h2>{{ t(TEXTS.companyHeading) }}</h2>
+      <p lang="zh-CN">{{ name }}</p>
+    </header>
     <IssueQueue :community="community" is-company />
   </section>
 </template>

@@ -240,12 +240,12 @@ function quoteResolution(resolution: string): void {
           <div class="field" :class="{ wrong: wrong['due'] }">
             <label for="issue-due">{{ t(PUBLIC.answerDue) }}</label>
             <input id="issue-due" v-model="fields.due" type="date" :aria-invalid="wrong['due'] ? true : undefined" />
-            <p v-if="fields.due !== (currentIssue.first_due ?? currentIssue.due)" class="hint">{{
-              t(TEXTS.firstDueStays)
-            }}</p>
-            <p v-if="details.value?.disclosure_due" class="hint">{{
-              describeDisclosure(details.value.disclosure_due)
-            }}</p>
+            <p v-if="fields.due !== (currentIssue.first_due ?? currentIssue.due)" class="hint">
+              {{ t(TEXTS.firstDueStays) }}
+            </p>
+            <p v-if="details.value?.disclosure_due" class="hint">
+              {{ describeDisclosure(details.value.disclosure_due) }}
+            </p>
             <p v-if="wrong['due']" class="complaint">✗ {{ wrong['due'] }}</p>
           </div>
         </template>
@@ -267,22 +267,23 @@ function quoteResolution(resolution: string): void {
           :hint="t(TEXTS.relayHint)"
           :choices="parties"
         />
-        <label v-if="!issue.withdrawn_at" class="tick"
-          ><input v-model="fields.closes" type="checkbox" />{{ t(issue.list ? TEXTS.markResolved : TEXTS.closeIssue) }}</label
-        >
-        <p v-if="fields.text && !fields.closes && !issue.withdrawn_at && !issue.list" class="hint">{{
-          t(TEXTS.dueRunsOn)
-        }}</p>
+        <label v-if="!issue.withdrawn_at" class="tick">
+          <input v-model="fields.closes" type="checkbox" />{{ t(issue.list ? TEXTS.markResolved : TEXTS.closeIssue) }}
+        </label>
+        <p v-if="fields.text && !fields.closes && !issue.withdrawn_at && !issue.list" class="hint">
+          {{ t(TEXTS.dueRunsOn) }}
+        </p>
         <FormProblem :problem="problem" />
-        <p class="hint"
-          >{{ t(TEXTS.publishedAtOnce) }} {{ t(isNotifiedBySms('issue') ? TEXTS.raiserIsTold : TEXTS.raiserIsNotTold) }}</p
-        >
+        <p class="hint">
+          {{ t(TEXTS.publishedAtOnce) }}
+          {{ t(isNotifiedBySms('issue') ? TEXTS.raiserIsTold : TEXTS.raiserIsNotTold) }}
+        </p>
       </form>
     </div>
     <div v-if="canHandle" class="actions">
-      <button type="submit" :form="formId" class="button main" :disabled="sending || !details.value">{{
-        t(currentIssue.state === 'new' ? TEXTS.takeUpAndPublish : TEXTS.saveAndPublish)
-      }}</button>
+      <button type="submit" :form="formId" class="button main" :disabled="sending || !details.value">
+        {{ t(currentIssue.state === 'new' ? TEXTS.takeUpAndPublish : TEXTS.saveAndPublish) }}
+      </button>
       <button type="button" class="button" @click="close">{{ t(DESK_TEXTS.cancel) }}</button>
     </div>
   </DialogFrame>

@@ -36,9 +36,7 @@ async function startFollowUp(kind: FollowUpKind): Promise<void> {
 
 <template>
   <template v-for="link in issue.links" :key="link.id">
-    <p
-      ><RouterLink :to="linkUrl(link)">{{ t(LINK_LABELS[link.kind]) }}</RouterLink> · {{ t(STAGES[link.stage]) }}</p
-    >
+    <p><RouterLink :to="linkUrl(link)">{{ t(LINK_LABELS[link.kind]) }}</RouterLink> · {{ t(STAGES[link.stage]) }}</p>
     <MeetingOutcome
       v-if="link.kind === 'meeting' && link.stage === 'ended'"
       :id="link.id"
@@ -48,9 +46,8 @@ async function startFollowUp(kind: FollowUpKind): Promise<void> {
   </template>
   <p v-if="canCreate && issue.state === 'open'">
     <span class="soft">{{ t(TEXTS.followUps) }}</span>
-    <template v-for="kind in kinds" :key="kind"
-      >{{ ' '
-      }}<button type="button" class="small-button" @click="startFollowUp(kind)">{{ t(TEXTS[kind]) }}</button></template
-    >
+    <template v-for="kind in kinds" :key="kind">
+      {{ ' ' }}<button type="button" class="small-button" @click="startFollowUp(kind)">{{ t(TEXTS[kind]) }}</button>
+    </template>
   </p>
 </template>

@@ -71,31 +71,35 @@ const describeIssue = ({ number, name, party, due, first_due: firstDue, state }:
 
 <template>
   <p v-if="!list">
-    <button type="button" class="small-button" :aria-pressed="!showsClosed" @click="showsClosed = false">{{
-      t(TEXTS.inProgress)
-    }}</button>
-    <button type="button" class="small-button" :aria-pressed="showsClosed" @click="showsClosed = true">{{
-      t(TEXTS.closedIssues)
-    }}</button>
+    <button type="button" class="small-button" :aria-pressed="!showsClosed" @click="showsClosed = false">
+      {{ t(TEXTS.inProgress) }}
+    </button>
+    <button type="button" class="small-button" :aria-pressed="showsClosed" @click="showsClosed = true">
+      {{ t(TEXTS.closedIssues) }}
+    </button>
   </p>
   <MoreRows :key="`${reloadCount} ${showsClosed}`" :page="loadPage">
     <template #default="{ rows }">
       <ul class="list issue-queue">
         <li v-for="issue in rows" :key="issue.number">
           <div class="grow">
-            <strong v-if="issue.summary" lang="zh-CN">{{ issue.summary }}</strong>{{ ' '
-            }}<span v-if="issue.list && !list" class="tag">{{ t(TEXTS.objection) }}</span>{{ ' '
-            }}<small :class="{ apart: issue.summary }">{{ describeIssue(issue) }}</small>
+            <strong v-if="issue.summary" lang="zh-CN">{{ issue.summary }}</strong>
+            {{ ' ' }}
+            <span v-if="issue.list && !list" class="tag">{{ t(TEXTS.objection) }}</span>
+            {{ ' ' }}
+            <small :class="{ apart: issue.summary }">{{ describeIssue(issue) }}</small>
           </div>
           <span v-if="hasNewAddition(issue)" class="tag warn">{{ t(OBJECTION.addedTo) }}</span>
           <StateTag :issue="issue" />
-          <button type="button" class="small-button" @click="selectedIssue = issue">{{
-            t({ new: TEXTS.readAndTakeUp, open: TEXTS.readAndAnswer, closed: TEXTS.viewIssue }[issue.state])
-          }}</button>
+          <button type="button" class="small-button" @click="selectedIssue = issue">
+            {{ t({ new: TEXTS.readAndTakeUp, open: TEXTS.readAndAnswer, closed: TEXTS.viewIssue }[issue.state]) }}
+          </button>
         </li>
       </ul>
     </template>
-    <template #none><p v-if="!list" class="empty">{{ t(showsClosed ? TEXTS.noneClosed : TEXTS.noOpenIssues) }}</p></template>
+    <template #none>
+      <p v-if="!list" class="empty">{{ t(showsClosed ? TEXTS.noneClosed : TEXTS.noOpenIssues) }}</p>
+    </template>
   </MoreRows>
   <IssueDialog
     v-if="selectedIssue"

@@ -24,11 +24,9 @@ const reloadCount = ref(0);
 <template>
   <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
   <!-- A rehearsal has no public page, and so no issues. -->
-  <PageActions v-if="!communityWork?.rehearsal_of"
-    ><button type="button" class="button" @click="showsEnterDialog = true">{{
-      t(TEXTS.enterForOwner)
-    }}</button></PageActions
-  >
+  <PageActions v-if="!communityWork?.rehearsal_of">
+    <button type="button" class="button" @click="showsEnterDialog = true">{{ t(TEXTS.enterForOwner) }}</button>
+  </PageActions>
   <VerdictCard v-if="counts" :icon="MessagesSquare" :heading="t(describeIssueCounts(counts))" :note="t(TEXTS.intro)" />
   <section class="card">
     <IssueQueue :key="reloadCount" :community="community" @counted="counts = $event" />

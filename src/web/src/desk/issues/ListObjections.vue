@@ -22,13 +22,14 @@ const reloadCount = ref(0);
 
 <template>
   <section v-if="canHandle" class="card">
-    <header v-if="counts"
-      ><h2>{{ t(describeObjectionCounts(counts)) }}</h2><p>{{ t(PUBLIC.objectionNote) }}</p></header
-    >
+    <header v-if="counts">
+      <h2>{{ t(describeObjectionCounts(counts)) }}</h2>
+      <p>{{ t(PUBLIC.objectionNote) }}</p>
+    </header>
     <IssueQueue :key="reloadCount" :community="community" :list="list" @counted="counts = $event" />
-    <button v-if="!communityWork?.rehearsal_of" type="button" class="small-button" @click="showsEnterDialog = true">{{
-      t(OBJECTION.enter)
-    }}</button>
+    <button v-if="!communityWork?.rehearsal_of" type="button" class="small-button" @click="showsEnterDialog = true">
+      {{ t(OBJECTION.enter) }}
+    </button>
     <EnterDialog
       v-if="showsEnterDialog"
       :community="community"

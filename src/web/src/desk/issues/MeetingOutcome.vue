@@ -25,10 +25,11 @@ const meetingQuery = useQuery(() => readMeeting(community, id));
       <p lang="zh-CN"><b>{{ title }}</b></p>
       <p v-if="resolutions.length === 0">{{ t(TEXTS.noVotes) }}</p>
       <p v-for="(resolution, index) in resolutions" :key="index">
-        <span lang="zh-CN">{{ resolution.text }}</span>{{ ' '
-        }}<span class="tag" :class="describeVerdict(resolution.verdict, resolution.owners_matter).tone">{{
-          t(describeVerdict(resolution.verdict, resolution.owners_matter).name)
-        }}</span>{{ ' ' }}
+        <span lang="zh-CN">{{ resolution.text }}</span>
+        {{ ' ' }}
+        <span class="tag" :class="describeVerdict(resolution.verdict, resolution.owners_matter).tone">
+          {{ t(describeVerdict(resolution.verdict, resolution.owners_matter).name) }}
+        </span>{{ ' ' }}
         <button type="button" class="small-button" @click="quote(title, resolution)">{{ t(QUOTE_LABEL) }}</button>
       </p>
     </div>

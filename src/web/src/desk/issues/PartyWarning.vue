@@ -32,10 +32,9 @@ const missingRole = computed(() => {
     <RouterLink
       v-if="grantable(rolesIn(context.community.value)).includes(missingRole)"
       :to="linkTo('people', community)"
-      >{{
-        t(TEXTS.goToInvite)
-      }}</RouterLink
     >
+      {{ t(TEXTS.goToInvite) }}
+    </RouterLink>
     <template v-else>{{ t(missingRole === 'supervisor' ? TEXTS.operatorInvites : TEXTS.chairInvites) }}</template>
   </p>
 </template>

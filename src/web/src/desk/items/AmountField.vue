@@ -30,7 +30,10 @@ const EXAMPLE = bilingual('例：12,000 或 1.2万', 'For example: 12,000');
 const ERRORS = {
   form: bilingual('看不懂这个金额。请只写一个数，例如 12,000 或 1.2万', 'Enter a single number, such as 12,000'),
   fraction: bilingual('金额最多写到分，例如 12,000.50', 'An amount has at most two decimals, such as 12,000.50'),
-  zero: bilingual('金额要大于 0；不涉及钱的，请留空', 'The amount must be more than 0; leave it empty if nothing is paid'),
+  zero: bilingual(
+    '金额要大于 0；不涉及钱的，请留空',
+    'The amount must be more than 0; leave it empty if nothing is paid',
+  ),
   large: bilingual('金额太大，请核对单位：这里填的是元', 'The amount is too large; check that it is in yuan'),
 };
 

@@ -92,9 +92,9 @@ const describeCandidate = (candidate: Schema<'Candidate'>): string =>
     <div class="ballot">
       <p lang="zh-CN"><strong>{{ pollDetails.title }}</strong></p>
       <p v-if="pollDetails.extent">{{ t(SCOPE.named(pollDetails.extent)) }}</p>
-      <p v-if="!pollDetails.meeting && pollDetails.items.some(({ type }) => type === 'choice')" class="panel">{{
-        t(OFFER_TEXTS.order)
-      }}</p>
+      <p v-if="!pollDetails.meeting && pollDetails.items.some(({ type }) => type === 'choice')" class="panel">
+        {{ t(OFFER_TEXTS.order) }}
+      </p>
       <section
         v-for="(question, index) in questions"
         :key="index"
@@ -102,17 +102,17 @@ const describeCandidate = (candidate: Schema<'Candidate'>): string =>
         :aria-labelledby="`question-${index}`"
       >
         <p class="soft">{{ t(VOTE_TEXTS.step(index + 1, questions.length)) }}</p>
-        <h2 :id="`question-${index}`"
-          ><span lang="zh-CN">{{ question.title }}</span
-          ><template v-if="question.most > 0">{{ t(describeLimit(question.most)) }}</template></h2
-        >
+        <h2 :id="`question-${index}`">
+          <span lang="zh-CN">{{ question.title }}</span>
+          <template v-if="question.most > 0">{{ t(describeLimit(question.most)) }}</template>
+        </h2>
         <details v-if="question.text">
           <summary>{{ t(ITEM.wholeText) }}</summary>
           <p class="full-text" lang="zh-CN">{{ question.text }}</p>
         </details>
-        <p v-if="question.item?.type === 'matter' && question.item.amount"
-          ><strong>{{ t(money(question.item.amount)) }}</strong></p
-        >
+        <p v-if="question.item?.type === 'matter' && question.item.amount">
+          <strong>{{ t(money(question.item.amount)) }}</strong>
+        </p>
         <AnnexLinks :community="community" :annexes="question.item?.annexes" />
         <OffersPart
           v-if="question.item?.type === 'choice'"
@@ -130,26 +130,33 @@ const describeCandidate = (candidate: Schema<'Candidate'>): string =>
             height="64"
           />
           <div>
-            <strong lang="zh-CN"
-              >{{ question.most > 0 ? `${position + 1}. ` : '' }}{{ labelOf(candidate, question.candidates) }}</strong
-            ><br />
+            <strong lang="zh-CN">
+              {{ question.most > 0 ? `${position + 1}. ` : '' }}{{ labelOf(candidate, question.candidates) }}
+            </strong>
+            <br />
             <small>{{ describeCandidate(candidate) }}</small>
             <details v-if="candidate.resume || candidate.plans">
-              <summary
-                >{{ t(ITEM.resume) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ candidate.name }}</span></summary
-              >
+              <summary>
+                {{ t(ITEM.resume) }}<span class="unseen" lang="zh-CN">
+                  {{ ' ' }}{{ candidate.name }}
+                </span>
+              </summary>
               <p class="full-text" lang="zh-CN">{{ [candidate.resume, candidate.plans].filter(Boolean).join('\n') }}</p>
             </details>
           </div>
         </div>
-        <p v-if="question.most > 0" class="ballot-answer"
-          ><span class="ballot-mark several" aria-hidden="true"></span
-          ><span>{{ t(ITEM.blank) }}<br /><small>{{ t(ITEM.blankHint) }}</small></span></p
-        >
+        <p v-if="question.most > 0" class="ballot-answer">
+          <span class="ballot-mark several" aria-hidden="true"></span>
+          <span>
+            {{ t(ITEM.blank) }}<br />
+            <small>{{ t(ITEM.blankHint) }}</small>
+          </span>
+        </p>
         <template v-else>
-          <p v-for="answer in answersOf(question)" :key="answer.zh" class="ballot-answer"
-            ><span class="ballot-mark" aria-hidden="true"></span><strong>{{ t(answer) }}</strong></p
-          >
+          <p v-for="answer in answersOf(question)" :key="answer.zh" class="ballot-answer">
+            <span class="ballot-mark" aria-hidden="true"></span>
+            <strong>{{ t(answer) }}</strong>
+          </p>
         </template>
       </section>
       <section v-if="!pollDetails.paper_only" class="card ballot-page">

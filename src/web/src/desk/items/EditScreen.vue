@@ -20,7 +20,7 @@ const pollQuery = useQuery(async () => {
 
 <template>
   <h1>{{ t(TEXTS.editHeading) }}</h1>
-  <AskedPart v-slot="{ value }" :asked="pollQuery"
-    ><EditForm :community="community" :poll="poll" :own="value.own" :rules="value.rules" /></AskedPart
-  >
+  <AskedPart v-slot="{ value }" :asked="pollQuery">
+    <EditForm :community="community" :poll="poll" :own="value.own" :rules="value.rules" />
+  </AskedPart>
 </template>

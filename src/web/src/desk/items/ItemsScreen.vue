@@ -96,20 +96,23 @@ async function onContactSaved(): Promise<void> {
 <template>
   <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
   <AskedPart v-slot="{ value: { own, rules, warnings, allPay } }" :asked="screenQuery">
-    <p class="soft">{{
-      t(
-        changeable
-          ? own.value.follows
-            ? OFFER_TEXTS.fixed
-            : TEXTS.changeable
-          : own.value.state === 'cancelled'
-            ? TEXTS.cancelled
-            : TEXTS.fixed,
-      )
-    }}</p>
-    <p v-if="hasGap(own.value)" class="panel warn"
-      >{{ t(NEXT.unfilled) }} <strong>{{ t(describeUnfilledGaps(findPollGaps(own.value))) }}</strong></p
-    >
+    <p class="soft">
+      {{
+        t(
+          changeable
+            ? own.value.follows
+              ? OFFER_TEXTS.fixed
+              : TEXTS.changeable
+            : own.value.state === 'cancelled'
+              ? TEXTS.cancelled
+              : TEXTS.fixed,
+        )
+      }}
+    </p>
+    <p v-if="hasGap(own.value)" class="panel warn">
+      {{ t(NEXT.unfilled) }}
+      <strong>{{ t(describeUnfilledGaps(findPollGaps(own.value))) }}</strong>
+    </p>
     <div v-for="warning in warnings" :key="warning.code" class="panel warn">
       <p><strong>{{ t(warning.words) }}</strong></p>
       <p v-if="warning.code === 'unreachable' && changeable">{{ t(TEXTS.unreachable) }}</p>
@@ -130,20 +133,20 @@ async function onContactSaved(): Promise<void> {
               <p v-if="item.type === 'committee'">{{ t(describeSeatCounts(item.seats, item.alternates)) }}</p>
               <p v-if="item.type === 'matter' && item.amount">{{ t(money(item.amount)) }}</p>
               <template v-if="item.type === 'choice'">
-                <p
-                  >{{ t(choiceRuleSaid(item.majority, own.value.follows !== undefined)) }}
-                  {{ t(own.value.meeting ? OFFER_TEXTS.ordered : OFFER_TEXTS.order) }}</p
-                >
-                <div v-if="item.offers.length < MIN_OFFERS && changeable" class="panel warn">{{ t(OFFER_TEXTS.tooFew) }}</div>
+                <p>
+                  {{ t(choiceRuleSaid(item.majority, own.value.follows !== undefined)) }}
+                  {{ t(own.value.meeting ? OFFER_TEXTS.ordered : OFFER_TEXTS.order) }}
+                </p>
+                <div v-if="item.offers.length < MIN_OFFERS && changeable" class="panel warn">
+                  {{ t(OFFER_TEXTS.tooFew) }}
+                </div>
                 <OffersPart v-if="item.offers.length > 0" :columns="item.columns" :offers="item.offers" />
               </template>
               <p v-else>{{ t(describeItemMajority(item)) }}</p>
               <div v-if="isTextMissing(item) && changeable" class="panel warn">{{ t(TEXTS.document) }}</div>
-              <div v-else-if="isModel(item) && changeable" class="panel warn small"
-                >{{ t(TEXTS.isModel) }}{{
-                  item.type === 'matter' && item.subject === 'rules_of_procedure' ? t(TEXTS.evidenceClause) : ''
-                }}</div
-              >
+              <div v-else-if="isModel(item) && changeable" class="panel warn small">
+                {{ t(TEXTS.isModel) }}{{ item.type === 'matter' && item.subject === 'rules_of_procedure' ? t(TEXTS.evidenceClause) : '' }}
+              </div>
               <details v-if="item.text">
                 <summary>{{ t(TEXTS.whole) }}</summary>
                 <div class="full-text" lang="zh-CN">{{ item.text }}</div>
@@ -153,29 +156,28 @@ async function onContactSaved(): Promise<void> {
           </li>
         </ol>
         <AnnexLinks :community="community" :annexes="own.value.annexes" />
-        <p v-if="canEditContact && listAnnexes(own.value).length > 0" class="panel">{{
-          t(describePrintedCopies(own.value.contact?.place))
-        }}</p>
-        <RouterLink v-if="canEdit && changeable" class="button" :to="linkTo('items/edit', community, poll)">{{
-          t(own.value.follows ? OFFER_TEXTS.editName : TEXTS.edit)
-        }}</RouterLink>
+        <p v-if="canEditContact && listAnnexes(own.value).length > 0" class="panel">
+          {{ t(describePrintedCopies(own.value.contact?.place)) }}
+        </p>
+        <RouterLink v-if="canEdit && changeable" class="button" :to="linkTo('items/edit', community, poll)">
+          {{ t(own.value.follows ? OFFER_TEXTS.editName : TEXTS.edit) }}
+        </RouterLink>
         <RouterLink class="button" :to="linkTo('items/ballot', community, poll)">{{ t(TEXTS.ballot) }}</RouterLink>
       </section>
 
       <section class="card">
         <h2>{{ t(TEXTS.contact) }}</h2>
-        <p
-          >{{ t(NEXT.convener) }}{{ t(COLON) }}{{
-            t(withRelay(CONVENERS[own.value.convener], own.value.relayed_by))
-          }}</p
-        >
+        <p>
+          {{ t(NEXT.convener) }}{{ t(COLON) }}{{ t(withRelay(CONVENERS[own.value.convener], own.value.relayed_by)) }}
+        </p>
         <p v-if="canEditContact && namesPreparatoryGroup(own.value)" class="panel warn">{{ t(NEXT.staleContact) }}</p>
         <p v-if="own.value.contact" lang="zh-CN">
-          <strong>{{ own.value.contact.name }} {{ own.value.contact.phone }}</strong><br />
+          <strong>{{ own.value.contact.name }} {{ own.value.contact.phone }}</strong>
+          <br />
           {{ [own.value.contact.place, own.value.contact.hours].filter(Boolean).join(' · ') }}
-          <template v-if="own.value.contact.boxes?.length"
-            ><br />{{ t(TEXTS.boxesSaid) }}{{ own.value.contact.boxes.join('、') }}</template
-          >
+          <template v-if="own.value.contact.boxes?.length">
+            <br />{{ t(TEXTS.boxesSaid) }}{{ own.value.contact.boxes.join('、') }}
+          </template>
         </p>
         <p v-else class="panel warn">{{ t(TEXTS.contactNone) }}</p>
         <button
@@ -184,10 +186,9 @@ async function onContactSaved(): Promise<void> {
           class="button"
           :class="{ main: !own.value.contact && !isIncomplete(own.value) }"
           @click="isContactDialogOpen = true"
-          >{{
-            t(own.value.contact ? TEXTS.change : TEXTS.contactSet)
-          }}</button
         >
+          {{ t(own.value.contact ? TEXTS.change : TEXTS.contactSet) }}
+        </button>
       </section>
 
       <section class="card">
@@ -201,14 +202,13 @@ async function onContactSaved(): Promise<void> {
               own.value.paper_only,
             )"
             :key="index"
-            >{{
-              t(sentence)
-            }}</li
           >
+            {{ t(sentence) }}
+          </li>
         </ul>
-        <RouterLink class="button" :to="linkTo('rules', community, poll)">{{
-          t(roles.includes('chair') && own.value.state === 'draft' ? TEXTS.rulesAll : TEXTS.rulesSee)
-        }}</RouterLink>
+        <RouterLink class="button" :to="linkTo('rules', community, poll)">
+          {{ t(roles.includes('chair') && own.value.state === 'draft' ? TEXTS.rulesAll : TEXTS.rulesSee) }}
+        </RouterLink>
       </section>
     </div>
 
@@ -216,12 +216,12 @@ async function onContactSaved(): Promise<void> {
     <SharesCard v-if="own.value.items.some(hasShares)" :poll="own.value" />
 
     <PageActions v-if="canEdit && changeable">
-      <RouterLink v-if="isIncomplete(own.value)" class="button main" :to="linkTo('items/edit', community, poll)">{{
-        t(TEXTS.finish)
-      }}</RouterLink>
-      <RouterLink v-else-if="own.value.contact" class="button main" :to="linkTo('', community, poll)">{{
-        t(TEXTS.next)
-      }}</RouterLink>
+      <RouterLink v-if="isIncomplete(own.value)" class="button main" :to="linkTo('items/edit', community, poll)">
+        {{ t(TEXTS.finish) }}
+      </RouterLink>
+      <RouterLink v-else-if="own.value.contact" class="button main" :to="linkTo('', community, poll)">
+        {{ t(TEXTS.next) }}
+      </RouterLink>
     </PageActions>
     <ContactDialog
       v-if="isContactDialogOpen"

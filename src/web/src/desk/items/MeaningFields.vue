@@ -28,9 +28,7 @@ const decision = defineModel<CompanyDecision>('decision', { required: true });
 const basis = defineModel<ShareBasis>('basis', { required: true });
 
 const id = useId();
-const bases = computed(() =>
-  (['area', 'agreement'] as const).map((value) => ({ value, name: t(SHARE_BASES[value]) })),
-);
+const bases = computed(() => (['area', 'agreement'] as const).map((value) => ({ value, name: t(SHARE_BASES[value]) })));
 </script>
 
 <template>

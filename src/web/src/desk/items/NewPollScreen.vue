@@ -217,8 +217,10 @@ const create = (text: PollText): Promise<void> =>
           class="button"
           :aria-expanded="isTemplateListOpen"
           @click="isTemplateListOpen = !isTemplateListOpen"
-          >+ {{ t(NEXT.another) }}</button
         >
+          {{ '+' }}
+          {{ t(NEXT.another) }}
+        </button>
       </PollForm>
       <TemplateList v-if="isTemplateListOpen" @pick="draft.fields.template = $event" />
       <section v-if="needsContact" class="card"><HelperFields v-model="draft.fields.helper" :wrong="wrong" /></section>
@@ -253,14 +255,20 @@ const create = (text: PollText): Promise<void> =>
       <section class="card">
         <ul class="list">
           <li v-if="hasMet">
-            <div class="grow"><strong>{{ t(TEXTS.again) }}</strong><p>{{ t(TEXTS.againNote) }}</p></div>
+            <div class="grow">
+              <strong>{{ t(TEXTS.again) }}</strong>
+              <p>{{ t(TEXTS.againNote) }}</p>
+            </div>
             <button type="button" class="small-button" @click="startElection">{{ t(TEXTS.againGo) }}</button>
           </li>
           <li>
-            <div class="grow"><strong>{{ t(TEXTS.other) }}</strong><p>{{ t(TEXTS.otherNote) }}</p></div>
-            <button type="button" class="small-button" @click="startDraft('preparatory_group')">{{
-              t(TEXTS.otherGo)
-            }}</button>
+            <div class="grow">
+              <strong>{{ t(TEXTS.other) }}</strong>
+              <p>{{ t(TEXTS.otherNote) }}</p>
+            </div>
+            <button type="button" class="small-button" @click="startDraft('preparatory_group')">
+              {{ t(TEXTS.otherGo) }}
+            </button>
           </li>
         </ul>
       </section>

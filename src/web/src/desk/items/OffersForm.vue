@@ -135,10 +135,9 @@ function addOffer(): void {
         type="button"
         class="small-button"
         @click="fill(transpose(lastChange.table), lastChange.before)"
-        >{{
-          t(OFFER_TEXTS.transpose)
-        }}</button
       >
+        {{ t(OFFER_TEXTS.transpose) }}
+      </button>
       <button ref="undoButton" type="button" class="small-button" @click="undo">{{ t(TEXTS.undo) }}</button>
     </p>
 
@@ -157,16 +156,15 @@ function addOffer(): void {
             class="small-button"
             :aria-label="`${t(TEXTS.remove)} ${t(columnNumber(index + 1))}`"
             @click="removeColumn(index)"
-            >{{
-              t(TEXTS.remove)
-            }}</button
           >
+            {{ t(TEXTS.remove) }}
+          </button>
         </div>
       </div>
       <p v-if="wrong('columns')" class="complaint">✗ {{ wrong('columns') }}</p>
-      <p v-if="comparison.columns.length < MAX_COLUMNS"
-        ><button type="button" class="small-button" @click="addColumn">+ {{ t(OFFER_TEXTS.addColumn) }}</button></p
-      >
+      <p v-if="comparison.columns.length < MAX_COLUMNS">
+        <button type="button" class="small-button" @click="addColumn">+ {{ t(OFFER_TEXTS.addColumn) }}</button>
+      </p>
 
       <div class="offer-forms">
         <fieldset v-for="(offer, index) in comparison.offers" :key="offer.key" class="offer-form">
@@ -205,17 +203,22 @@ function addOffer(): void {
             type="button"
             class="small-button"
             @click="removeOffer(index)"
-            >{{ t(TEXTS.remove) }} {{ t(offerNumber(index + 1)) }}</button
           >
+            {{ t(TEXTS.remove) }}
+            {{ t(offerNumber(index + 1)) }}
+          </button>
         </fieldset>
       </div>
     </div>
     <p v-if="wrong('offers')" class="complaint">✗ {{ wrong('offers') }}</p>
     <p>
-      <button v-if="comparison.offers.length < MAX_OFFERS" type="button" class="button" @click="addOffer"
-        >+ {{ t(OFFER_TEXTS.addOffer) }}</button
-      >
-      <small v-if="comparison.offers.length > MIN_OFFERS" class="soft">{{ ' ' }}{{ t(OFFER_TEXTS.scatter) }}</small>
+      <button v-if="comparison.offers.length < MAX_OFFERS" type="button" class="button" @click="addOffer">
+        {{ '+' }}
+        {{ t(OFFER_TEXTS.addOffer) }}
+      </button>
+      <small v-if="comparison.offers.length > MIN_OFFERS" class="soft">
+        {{ ' ' }}{{ t(OFFER_TEXTS.scatter) }}
+      </small>
     </p>
 
     <section v-if="filledCount > 0" class="offers-preview">

@@ -11,8 +11,8 @@ const { community } = usePlace();
 
 <template>
   <OfferTable :columns="columns" :offers="offers">
-    <template #annexes="{ offer }"
-      ><AnnexLinks :community="community?.community ?? ''" :annexes="offer.annexes" /></template
-    >
+    <template #annexes="{ offer }">
+      <AnnexLinks :community="community?.community ?? ''" :annexes="offer.annexes" />
+    </template>
   </OfferTable>
 </template>

@@ -132,10 +132,10 @@ function add(subject: string, create = newQuestion): void {
       <p v-if="wrong['items']" class="complaint">✗ {{ wrong['items'] }}</p>
       <div v-if="!isRunOff" ref="list">
         <template v-for="(question, index) in fields.questions" :key="question.key">
-          <p v-if="removed?.at === index" class="panel" role="status"
-            >{{ t(TEXTS.removed) }}{{ removed.question.title }}
-            <button type="button" class="small-button" @click="undoRemoval">{{ t(TEXTS.undo) }}</button></p
-          >
+          <p v-if="removed?.at === index" class="panel" role="status">
+            {{ t(TEXTS.removed) }}{{ removed.question.title }}
+            <button type="button" class="small-button" @click="undoRemoval">{{ t(TEXTS.undo) }}</button>
+          </p>
           <QuestionCard
             v-model="fields.questions[index]!"
             :number="index + 1"
@@ -144,28 +144,32 @@ function add(subject: string, create = newQuestion): void {
             :wrong="(field) => wrong[`items/${index}/${field}`]"
           >
             <p v-if="wrong[`items/${index}`]" class="complaint">✗ {{ wrong[`items/${index}`] }}</p>
-            <button v-if="index > 0" type="button" class="small-button" @click="move(index, index - 1)"
-              >↑ {{ t(TEXTS.up) }}</button
-            >
+            <button v-if="index > 0" type="button" class="small-button" @click="move(index, index - 1)">
+              {{ '↑' }}
+              {{ t(TEXTS.up) }}
+            </button>
             <button
               v-if="index + 1 < fields.questions.length"
               type="button"
               class="small-button"
               @click="move(index, index + 1)"
-              >↓ {{ t(TEXTS.down) }}</button
             >
+              {{ '↓' }}
+              {{ t(TEXTS.down) }}
+            </button>
             <button type="button" class="small-button" @click="remove(index)">{{ t(TEXTS.removeQuestion) }}</button>
           </QuestionCard>
         </template>
-        <p v-if="removed && removed.at >= fields.questions.length" class="panel" role="status"
-          >{{ t(TEXTS.removed) }}{{ removed.question.title }}
-          <button type="button" class="small-button" @click="undoRemoval">{{ t(TEXTS.undo) }}</button></p
-        >
+        <p v-if="removed && removed.at >= fields.questions.length" class="panel" role="status">
+          {{ t(TEXTS.removed) }}{{ removed.question.title }}
+          <button type="button" class="small-button" @click="undoRemoval">{{ t(TEXTS.undo) }}</button>
+        </p>
       </div>
 
-      <button v-if="!isRunOff" type="button" class="button" :aria-expanded="adding" @click="adding = !adding"
-        >+ {{ t(TEXTS.add) }}</button
-      >
+      <button v-if="!isRunOff" type="button" class="button" :aria-expanded="adding" @click="adding = !adding">
+        {{ '+' }}
+        {{ t(TEXTS.add) }}
+      </button>
       <section v-if="adding" class="card">
         <h3>{{ t(TEXTS.addWhat) }}</h3>
         <p class="soft">{{ t(TEXTS.whichSubjectHint) }}</p>

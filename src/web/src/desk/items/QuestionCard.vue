@@ -89,9 +89,9 @@ const alternateChoices = computed(() =>
   <fieldset class="card question">
     <legend>{{ number }}. {{ isRecall ? t(RECALL_NAME) : subject ? t(subject.name) : question.title }}</legend>
     <p v-if="isElection || isRecall" class="soft">{{ t(majorityOf(question.subject)) }}</p>
-    <SubjectField v-else v-model="question.subject" :subjects="PROPOSAL_SUBJECTS">{{
-      t(isChoice ? choiceRuleSaid(predictMajority(question.subject), false) : majorityOf(question.subject))
-    }}</SubjectField>
+    <SubjectField v-else v-model="question.subject" :subjects="PROPOSAL_SUBJECTS">
+      {{ t(isChoice ? choiceRuleSaid(predictMajority(question.subject), false) : majorityOf(question.subject)) }}
+    </SubjectField>
     <ChoiceField
       v-if="!isElection && !isRecall && (isChoice || !subject?.document)"
       v-model="question.kind"
@@ -133,9 +133,9 @@ const alternateChoices = computed(() =>
         >
           <option v-for="count in seatChoices" :key="count" :value="count">{{ count }}</option>
         </select>
-        <p :id="`${id}-seats-hint`" :class="wrong('seats') ? 'complaint' : 'hint'">{{
-          wrong('seats') ?? t(TEXTS.seatsHint)
-        }}</p>
+        <p :id="`${id}-seats-hint`" :class="wrong('seats') ? 'complaint' : 'hint'">
+          {{ wrong('seats') ?? t(TEXTS.seatsHint) }}
+        </p>
       </div>
       <div class="field" :class="{ wrong: wrong('alternates') }">
         <label :for="`${id}-alternates`">{{ t(TEXTS.alternates) }}</label>
@@ -169,14 +169,12 @@ const alternateChoices = computed(() =>
     />
     <p v-if="gaps.length > 0" class="panel warn">{{ t(describeUnfilledGaps(gaps)) }}</p>
     <p v-if="model">
-      <button v-if="!question.text.trim()" type="button" class="small-button" @click="question.text = model">{{
-        t(TEXTS.useModel)
-      }}</button>
-      <small class="soft"
-        >{{ ' ' }}{{ t(TEXTS.modelNote) }}{{
-          question.subject === 'rules_of_procedure' ? t(TEXTS.evidenceClause) : ''
-        }}</small
-      >
+      <button v-if="!question.text.trim()" type="button" class="small-button" @click="question.text = model">
+        {{ t(TEXTS.useModel) }}
+      </button>
+      <small class="soft">
+        {{ ' ' }}{{ t(TEXTS.modelNote) }}{{ question.subject === 'rules_of_procedure' ? t(TEXTS.evidenceClause) : '' }}
+      </small>
     </p>
     <FoldPart v-if="subject?.document" :title="t(TEXTS.itemAnnexes)" :open="question.annexes.length > 0">
       <AnnexField v-model="question.annexes" :wrong="wrong" />

@@ -88,27 +88,31 @@ const bases = computed(() => [
     <form @submit.prevent="save">
       <FormProblem :problem="form.problem.value" />
       <p v-if="errorMessage" class="complaint">✗ {{ errorMessage }}</p>
-      <p>{{ t(TEXTS.now) }}<strong>{{ t(describeRuleValue(key, value)) }}</strong></p>
-      <p v-if="legalLeeway" class="panel"
-        >{{ t(legalLeeway) }}{{ t(COLON) }}<span lang="zh-CN">{{ t(sourceSaid(rule)) }}</span></p
-      >
-      <p v-else-if="localPractice" class="soft">{{ t(TEXTS.known) }}{{ t(localPractice) }}</p>
+      <p>
+        {{ t(TEXTS.now) }}<strong>{{ t(describeRuleValue(key, value)) }}</strong>
+      </p>
+      <p v-if="legalLeeway" class="panel">
+        {{ t(legalLeeway) }}{{ t(COLON) }}<span lang="zh-CN">{{ t(sourceSaid(rule)) }}</span>
+      </p>
+      <p v-else-if="localPractice" class="soft">
+        {{ t(TEXTS.known) }}{{ t(localPractice) }}
+      </p>
 
       <fieldset v-if="choices" class="field">
         <legend class="unseen">{{ t(KEYS[key] ?? bilingual(key, key)) }}</legend>
         <label v-for="(explanation, option) in choices" :key="option" class="choice explained">
           <input v-model="chosen" type="radio" :name="`${id}-choice`" :value="option" />
-          <span
-            >{{ t(describeRuleValue(key, option === 'true' ? true : option === 'false' ? false : option))
-            }}<br /><small>{{ t(explanation) }}</small></span
-          >
+          <span>
+            {{ t(describeRuleValue(key, option === 'true' ? true : option === 'false' ? false : option)) }}<br />
+            <small>{{ t(explanation) }}</small>
+          </span>
         </label>
       </fieldset>
       <fieldset v-else-if="Array.isArray(value)" class="field" :class="{ wrong: isMethodMissing }">
         <legend>{{ t(TEXTS.proofs) }}</legend>
-        <label v-for="proof in ID_METHODS" :key="proof" class="tick"
-          ><input v-model="proofs" type="checkbox" :value="proof" />{{ t(describeRuleValue(key, proof)) }}</label
-        >
+        <label v-for="proof in ID_METHODS" :key="proof" class="tick">
+          <input v-model="proofs" type="checkbox" :value="proof" />{{ t(describeRuleValue(key, proof)) }}
+        </label>
         <p v-if="isMethodMissing" class="complaint">✗ {{ t(TEXTS.oneProof) }}</p>
       </fieldset>
       <div v-else-if="typeof value === 'number'" class="field">
@@ -142,9 +146,9 @@ const bases = computed(() => [
             <option value="working_days">{{ t(TEXTS.working) }}</option>
           </select>
         </div>
-        <label v-if="'elections' in parts" class="tick"
-          ><input v-model="parts['elections']" type="checkbox" />{{ t(TEXTS.elections) }}</label
-        >
+        <label v-if="'elections' in parts" class="tick">
+          <input v-model="parts['elections']" type="checkbox" />{{ t(TEXTS.elections) }}
+        </label>
       </div>
 
       <ChoiceField v-model="basis" :label="t(TEXTS.basis)" :choices="bases" />

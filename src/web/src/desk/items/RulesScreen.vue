@@ -121,7 +121,9 @@ const assumptionNote = computed(() => {
 <template>
   <h1>{{ t(TEXTS.heading) }}</h1>
   <AskedPart v-slot="{ value: { state, extent, name, rules, seats } }" :asked="rulesQuery">
-    <p>{{ t(TEXTS.place) }}<strong lang="zh-CN">{{ name }}</strong></p>
+    <p>
+      {{ t(TEXTS.place) }}<strong lang="zh-CN">{{ name }}</strong>
+    </p>
     <section class="card">
       <h2>{{ t(TEXTS.enough) }}</h2>
       <ul class="lines">
@@ -141,16 +143,17 @@ const assumptionNote = computed(() => {
       <component :is="index === 0 ? 'h2' : 'summary'">{{ t(index === 0 ? TEXTS.often : TEXTS.rest) }}</component>
       <ul class="rules">
         <li v-for="rule in part" :key="rule.key">
-          <button v-if="mayChange(rule)" type="button" class="small-button" @click="editedRule = rule"
-            >{{ t(TEXTS.change)
-            }}<span class="unseen">{{ ' ' }}{{ t(KEYS[rule.key] ?? bilingual(rule.key, rule.key)) }}</span></button
-          >
-          {{ t(KEYS[rule.key] ?? bilingual(rule.key, rule.key)) }}{{ t(COLON)
-          }}<strong>{{ t(describeRuleValue(rule.key, rule.value)) }}</strong>
-          <br /><span class="tag basis">{{ t(basisOf(rule)) }}</span>
-          <small :lang="sourceSaid(rule).en === sourceSaid(rule).zh ? 'zh-CN' : undefined">{{
-            t(sourceSaid(rule))
-          }}</small>
+          <button v-if="mayChange(rule)" type="button" class="small-button" @click="editedRule = rule">
+            {{ t(TEXTS.change) }}<span class="unseen">
+              {{ ' ' }}{{ t(KEYS[rule.key] ?? bilingual(rule.key, rule.key)) }}
+            </span>
+          </button>
+          {{ t(KEYS[rule.key] ?? bilingual(rule.key, rule.key)) }}{{ t(COLON) }}<strong>{{ t(describeRuleValue(rule.key, rule.value)) }}</strong>
+          <br />
+          <span class="tag basis">{{ t(basisOf(rule)) }}</span>
+          <small :lang="sourceSaid(rule).en === sourceSaid(rule).zh ? 'zh-CN' : undefined">
+            {{ t(sourceSaid(rule)) }}
+          </small>
         </li>
       </ul>
     </component>

@@ -38,9 +38,9 @@ const switchMethod = (): Promise<void> =>
     <p v-for="line in lines" :key="line.en">{{ t(line) }}</p>
     <FormProblem :problem="problem" />
     <template v-if="canSwitch">
-      <button type="button" class="button" :disabled="sending" @click="switchMethod">{{
-        t(isPaperOnly ? METHOD.toPhones : METHOD.toPaper)
-      }}</button>
+      <button type="button" class="button" :disabled="sending" @click="switchMethod">
+        {{ t(isPaperOnly ? METHOD.toPhones : METHOD.toPaper) }}
+      </button>
       <span class="hint">{{ t(METHOD.fixed) }}</span>
     </template>
   </section>

@@ -42,5 +42,7 @@ export const isMistypedMobile = (text: string): boolean =>
 /** Throws a `phone` field error for a mistyped mobile number, which would otherwise appear on every notice and slip. */
 export function checkMobile(phone: string): void {
   if (isMistypedMobile(phone))
-    throw new Refused('fields', t(TEXTS.mobileDigits), 422, 0, '', [{ pointer: '/phone', detail: t(TEXTS.mobileDigits) }]);
+    throw new Refused('fields', t(TEXTS.mobileDigits), 422, 0, '', [
+      { pointer: '/phone', detail: t(TEXTS.mobileDigits) },
+    ]);
 }

@@ -78,4 +78,8 @@ export const describePastedOffers = (names: readonly string[]): Bilingual =>
 
 /** Returns the hint for the amount field, which depends on the question's subject. */
 export const amountHint = (subject: string): Bilingual =>
-  isShared(subject) ? OFFER_TEXTS.amountShared : subject === 'property_company' ? OFFER_TEXTS.amountCompany : bilingual('', '');
+  isShared(subject)
+    ? OFFER_TEXTS.amountShared
+    : subject === 'property_company'
+      ? OFFER_TEXTS.amountCompany
+      : bilingual('', '');

@@ -47,7 +47,10 @@ export const SUBJECTS: Readonly<Record<string, Subject>> = {
   rules_of_procedure: {
     name: bilingual('业主大会议事规则（怎么开会、怎么表决）', 'Rules of procedure: how the assembly meets and decides'),
     title: chineseOnly('是否通过《业主大会议事规则》'),
-    example: bilingual('例：是否把委员的任期改为三年', 'For example: whether to change the committee’s term to three years'),
+    example: bilingual(
+      '例：是否把委员的任期改为三年',
+      'For example: whether to change the committee’s term to three years',
+    ),
     document: true,
   },
   property_company: {

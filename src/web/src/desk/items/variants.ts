@@ -15,7 +15,10 @@ export const CHOICES: Readonly<Record<string, Readonly<Record<string, Bilingual>
   },
   alternates: {
     none: bilingual('委员中途离任，就要补选。', 'If a member leaves, there has to be another election.'),
-    half_of_seats: bilingual('委员中途离任，候补的按名次顶上。', 'If a member leaves, the next alternate takes the seat.'),
+    half_of_seats: bilingual(
+      '委员中途离任，候补的按名次顶上。',
+      'If a member leaves, the next alternate takes the seat.',
+    ),
     as_many_as_seats: bilingual(
       '委员中途离任，候补的按名次顶上。',
       'If a member leaves, the next alternate takes the seat.',
@@ -68,7 +71,10 @@ export const CHOICES: Readonly<Record<string, Readonly<Record<string, Bilingual>
   },
   conflict: {
     first_valid: bilingual('先收到哪一张，就算哪一张。', 'The first ballot received counts.'),
-    paper: bilingual('交了纸质选票，手机上投的就不算。', 'If there is a paper ballot, the electronic one does not count.'),
+    paper: bilingual(
+      '交了纸质选票，手机上投的就不算。',
+      'If there is a paper ballot, the electronic one does not count.',
+    ),
   },
   revote: {
     no: bilingual('投出就定了，最简单。', 'The simplest option: a cast ballot is final.'),

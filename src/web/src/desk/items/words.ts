@@ -22,7 +22,10 @@ export const TEXTS = {
   created: bilingual('已经新建。请看一遍下面的内容。', 'The poll has been created. Please check it below.'),
 
   heading: bilingual('表决事项与规则', 'Questions and rules'),
-  changeable: bilingual('发布会议公告以前，事项都可以改。', 'The questions can be changed until the meeting is announced.'),
+  changeable: bilingual(
+    '发布会议公告以前，事项都可以改。',
+    'The questions can be changed until the meeting is announced.',
+  ),
   fixed: bilingual(
     '会议公告已经发布，事项和规则不能再改。',
     'The meeting has been announced, so the questions and rules can no longer be changed.',
@@ -129,7 +132,10 @@ export const TEXTS = {
     '手机上一次显示一项，顺序和文字就是这样。纸质选票的内容相同。',
     'Phones show one question at a time, in this order but with a different layout. The paper ballot has the same content.',
   ),
-  candidatesLater: bilingual('候选人公布以后，会排在这里。', 'The candidates will appear here once they are published.'),
+  candidatesLater: bilingual(
+    '候选人公布以后，会排在这里。',
+    'The candidates will appear here once they are published.',
+  ),
   back: bilingual('返回表决事项', 'Back to the questions'),
 
   name: bilingual('姓名', 'Name'),
@@ -139,7 +145,10 @@ export const TEXTS = {
     '手机号是 11 位，这个号码位数不对，请核对。',
     'A mobile number has 11 digits, and this one does not. Please check it.',
   ),
-  phoneHint: bilingual('只写数字、空格和“-”，例：0431-88880000', 'Digits, spaces and “-” only, for example 0431-88880000'),
+  phoneHint: bilingual(
+    '只写数字、空格和“-”，例：0431-88880000',
+    'Digits, spaces and “-” only, for example 0431-88880000',
+  ),
   place: bilingual('在哪里（也可以领纸质选票）', 'Location (also for collecting paper ballots)'),
   placeHint: bilingual('例：社区服务站', 'For example: the community office'),
   hours: bilingual('什么时间（可以不写）', 'Opening hours (optional)'),

@@ -80,11 +80,11 @@ const DECISIONS = Object.entries({ adopted: TEXTS.commentAdopted, declined: TEXT
           <div class="grow">
             <p>{{ t(TEXTS.paragraph(comment.paragraph)) }} · {{ t(moment(comment.at)) }}</p>
             <div class="text" lang="zh-CN">{{ comment.text }}</div>
-            <div v-if="comment.answer" class="text"
-              ><span class="tag" :class="{ good: comment.answer.adopted }">{{
-                t(comment.answer.adopted ? TEXTS.commentAdopted : TEXTS.commentDeclined)
-              }}</span>{{ ' ' }}<span lang="zh-CN">{{ comment.answer.reason }}</span></div
-            >
+            <div v-if="comment.answer" class="text">
+              <span class="tag" :class="{ good: comment.answer.adopted }">
+                {{ t(comment.answer.adopted ? TEXTS.commentAdopted : TEXTS.commentDeclined) }}
+              </span>{{ ' ' }}<span lang="zh-CN">{{ comment.answer.reason }}</span>
+            </div>
             <TakenDownNote :mark="comment.taken_down" />
           </div>
           <TakeDownButton
@@ -96,9 +96,9 @@ const DECISIONS = Object.entries({ adopted: TEXTS.commentAdopted, declined: TEXT
             :mark="comment.taken_down"
             @done="commentsQuery.again()"
           />
-          <button v-if="mayAct" type="button" class="small-button" @click="openReplyDialog(comment)">{{
-            t(comment.answer ? TEXTS.editButton : TEXTS.reply)
-          }}</button>
+          <button v-if="mayAct" type="button" class="small-button" @click="openReplyDialog(comment)">
+            {{ t(comment.answer ? TEXTS.editButton : TEXTS.reply) }}
+          </button>
         </li>
       </ul>
     </AskedPart>

@@ -62,21 +62,20 @@ async function remove(): Promise<void> {
     :is-warning="hasPlaceholders"
   >
     <div v-if="mayAct">
-      <button type="button" class="button main" :disabled="sending || hasPlaceholders" @click="publish">{{
-        t(TEXTS.publishList)
-      }}</button>
-      <RouterLink class="button" :to="linkTo(`lists/${list.id}/edit`, path.community)">{{
-        t(TEXTS.editButton)
-      }}</RouterLink>
+      <button type="button" class="button main" :disabled="sending || hasPlaceholders" @click="publish">
+        {{ t(TEXTS.publishList) }}
+      </button>
+      <RouterLink class="button" :to="linkTo(`lists/${list.id}/edit`, path.community)">
+        {{ t(TEXTS.editButton) }}
+      </RouterLink>
       <button type="button" class="button" @click="isRemoving = true">{{ t(TEXTS.removeDraft) }}</button>
     </div>
   </VerdictCard>
   <template v-if="mayAct">
     <FormProblem :problem="problem" />
-    <p v-for="vote in overlappingVotes" :key="vote.id" class="panel warn"
-      >{{ t(TEXTS.alreadyVoting)
-      }}<RouterLink :to="linkTo(`lists/${vote.id}`, path.community)" lang="zh-CN">{{ vote.title }}</RouterLink></p
-    >
+    <p v-for="vote in overlappingVotes" :key="vote.id" class="panel warn">
+      {{ t(TEXTS.alreadyVoting) }}<RouterLink :to="linkTo(`lists/${vote.id}`, path.community)" lang="zh-CN">{{ vote.title }}</RouterLink>
+    </p>
     <p class="panel warn">{{ t(TEXTS.publishWarning) }}</p>
   </template>
   <section class="card">

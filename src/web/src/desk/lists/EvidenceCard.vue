@@ -22,23 +22,23 @@ const saveFullEvidence = (): Promise<void> =>
 <template>
   <section v-if="list.signed_end" class="card">
     <h2>{{ t(TEXTS.evidenceFile) }}</h2>
-    <p
-      >{{ t(TEXTS.evidenceNote) }} {{ t(PUBLIC.evidenceLimits) }}
-      {{ evidenceStartNote ? t(evidenceStartNote) : '' }}</p
-    >
+    <p>
+      {{ t(TEXTS.evidenceNote) }}
+      {{ t(PUBLIC.evidenceLimits) }}
+      {{ evidenceStartNote ? t(evidenceStartNote) : '' }}
+    </p>
     <div class="actions">
       <a
         class="button"
         :href="`/verify${toQueryString({ estate: path.community, list: path.list })}`"
         target="_blank"
         rel="noopener"
-        >{{
-          t(PUBLIC.checkResult)
-        }}</a
       >
-      <button type="button" class="button" :disabled="sending" @click="saveFullEvidence">{{
-        t(TEXTS.saveFullEvidence)
-      }}</button>
+        {{ t(PUBLIC.checkResult) }}
+      </a>
+      <button type="button" class="button" :disabled="sending" @click="saveFullEvidence">
+        {{ t(TEXTS.saveFullEvidence) }}
+      </button>
       <small>{{ t(TEXTS.fullEvidenceHint) }} {{ t(TEXTS.ownLineHint) }}</small>
     </div>
     <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>

@@ -156,7 +156,8 @@ async function leaveForm(): Promise<void> {
         />
         <SubjectField v-if="isVote" v-model="fields.subject" :subjects="subjects">
           <template v-if="fields.subject && subjectName">
-            <b>{{ t(subjectName) }}</b> {{ t(describeMajority(fields.subject)) }}
+            <b>{{ t(subjectName) }}</b>
+            {{ t(describeMajority(fields.subject)) }}
           </template>
         </SubjectField>
       </section>
@@ -176,10 +177,9 @@ async function leaveForm(): Promise<void> {
               class="small-button"
               lang="zh-CN"
               @click="Object.assign(question, example)"
-              >{{
-                example.text
-              }}</button
             >
+              {{ example.text }}
+            </button>
           </p>
           <TextField
             v-model="question.options"
@@ -198,29 +198,29 @@ async function leaveForm(): Promise<void> {
               class="small-button"
               lang="zh-CN"
               @click="question.options = options.join('\n')"
-              >{{
-                options.join(' / ')
-              }}</button
             >
+              {{ options.join(' / ') }}
+            </button>
           </p>
-          <label class="tick"
-            ><input v-model="question.multiple" type="checkbox" /><span>{{ t(TEXTS.allowSeveral) }}</span></label
-          >
+          <label class="tick">
+            <input v-model="question.multiple" type="checkbox" />
+            <span>{{ t(TEXTS.allowSeveral) }}</span>
+          </label>
           <button
             v-if="fields.questions.length > 1"
             type="button"
             class="small-button"
             @click="fields.questions.splice(index, 1)"
-            >{{
-              t(TEXTS.removeQuestion(index + 1))
-            }}</button
           >
+            {{ t(TEXTS.removeQuestion(index + 1)) }}
+          </button>
         </section>
-        <p v-if="fields.questions.length < MAX_QUESTIONS"
-          ><button type="button" class="button" @click="fields.questions.push(newQuestion())"
-            >+ {{ t(TEXTS.addQuestion) }}</button
-          ></p
-        >
+        <p v-if="fields.questions.length < MAX_QUESTIONS">
+          <button type="button" class="button" @click="fields.questions.push(newQuestion())">
+            {{ '+' }}
+            {{ t(TEXTS.addQuestion) }}
+          </button>
+        </p>
       </template>
       <section class="card">
         <ScopePicker

@@ -40,22 +40,28 @@ const STATES = Object.entries({ all: TEXTS.everybody, silent: TEXTS.didNotAnswer
     <div class="scroll" tabindex="0">
       <table class="list">
         <thead>
-          <tr
-            ><th>{{ t(TEXTS.flat) }}</th><th>{{ t(TEXTS.name) }}</th><th class="number minor">{{ t(TEXTS.area) }}</th
-            ><th>{{ t(TEXTS.state) }}</th></tr
-          >
+          <tr>
+            <th>{{ t(TEXTS.flat) }}</th>
+            <th>{{ t(TEXTS.name) }}</th>
+            <th class="number minor">{{ t(TEXTS.area) }}</th>
+            <th>{{ t(TEXTS.state) }}</th>
+          </tr>
         </thead>
         <tbody>
           <tr v-for="household in rows" :key="household.voter">
             <td>{{ t(formatUnits(household.units)) }}</td>
             <td lang="zh-CN">{{ household.name }}</td>
             <td class="number minor">{{ t(area(household.area)) }}</td>
-            <td v-if="household.answered && household.way && household.at"
-              ><span class="tag good">{{ t(TEXTS.answeredLabel) }}</span>{{ ' '
-              }}<small>{{ t(describeSigning(household.way, household.at)) }}</small></td
-            >
+            <td v-if="household.answered && household.way && household.at">
+              <span class="tag good">{{ t(TEXTS.answeredLabel) }}</span>
+              {{ ' ' }}
+              <small>{{ t(describeSigning(household.way, household.at)) }}</small>
+            </td>
             <td v-else-if="household.withdrawn"><span class="tag">{{ t(TEXTS.withdrawnLabel) }}</span></td>
-            <td v-else>{{ t(TEXTS.didNotAnswer) }} <small v-if="!household.has_phone">{{ t(TEXTS.noPhone) }}</small></td>
+            <td v-else>
+              {{ t(TEXTS.didNotAnswer) }}
+              <small v-if="!household.has_phone">{{ t(TEXTS.noPhone) }}</small>
+            </td>
           </tr>
         </tbody>
       </table>

@@ -36,11 +36,11 @@ const input = ref(createResponseInput(previewList.value));
       <div>
         <ListHead :list="previewList"><h2 lang="zh-CN">{{ list.title }}</h2></ListHead>
         <ListWording :list="previewList">
-          <template #draft
-            ><ol class="card" lang="zh-CN"
-              ><li v-for="(paragraph, index) in list.paragraphs" :key="index">{{ paragraph }}</li></ol
-            ></template
-          >
+          <template #draft>
+            <ol class="card" lang="zh-CN">
+              <li v-for="(paragraph, index) in list.paragraphs" :key="index">{{ paragraph }}</li>
+            </ol>
+          </template>
           <template #annexes><AnnexLinks :community="community" :annexes="list.annexes" /></template>
           <template v-if="showsAnswerFields" #answers><AnswerFields v-model="input" :list="previewList" /></template>
         </ListWording>

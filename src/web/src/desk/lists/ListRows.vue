@@ -12,15 +12,15 @@ defineProps<{ community: string; lists: readonly NamedList[] }>();
   <ul class="list">
     <li v-for="list in lists" :key="list.id">
       <div class="grow">
-        <RouterLink :to="linkTo(`lists/${list.id}`, community)" lang="zh-CN"
-          ><strong>{{ list.title }}</strong></RouterLink
-        >
+        <RouterLink :to="linkTo(`lists/${list.id}`, community)" lang="zh-CN">
+          <strong>{{ list.title }}</strong>
+        </RouterLink>
         <small class="apart">{{ t(PURPOSES[list.purpose]) }} · {{ t(scopeLabel(list.extent)) }}</small>
       </div>
       <small v-if="list.state !== 'draft'" class="apart minor">{{ t(periodLabel(list)) }}</small>
-      <span class="tag apart" :class="list.state === 'open' && (list.takes_lines ? 'good' : 'warn')">{{
-        t(stateLabel(list))
-      }}</span>
+      <span class="tag apart" :class="list.state === 'open' && (list.takes_lines ? 'good' : 'warn')">
+        {{ t(stateLabel(list)) }}
+      </span>
     </li>
   </ul>
 </template>

@@ -43,10 +43,9 @@ async function reload(): Promise<void> {
         v-if="list.state !== 'draft'"
         class="tag"
         :class="list.state === 'open' && (list.takes_lines ? 'good' : 'warn')"
-        >{{
-          t(stateLabel(list))
-        }}</span
       >
+        {{ t(stateLabel(list)) }}
+      </span>
       {{ t(PURPOSES[list.purpose]) }} · {{ t(scopeLabel(list.extent)) }} · {{ t(periodLabel(list)) }}
     </p>
     <p v-if="list.place_warning" class="panel warn">{{ t(list.place_warning) }}</p>
@@ -64,27 +63,28 @@ async function reload(): Promise<void> {
         <VoteParts :path="path" :list="list" />
         <AnnounceCard :path="path" :list="list" />
       </template>
-      <RunningPart v-else :path="path" :list="list" :may-act="mayAct" :on-changed="reload"
-        ><VoteParts :path="path" :list="list" /></RunningPart
-      >
+      <RunningPart v-else :path="path" :list="list" :may-act="mayAct" :on-changed="reload">
+        <VoteParts :path="path" :list="list" />
+      </RunningPart>
       <EvidenceCard v-if="list.ended_at" :path="path" :list="list" />
       <FoldPart :title="t(TEXTS.content)"><ListContent :community="community" :list="list" /></FoldPart>
       <FoldPart
         :title="t(TEXTS.responses)"
         :hint="t(TEXTS.responsesHint)"
         @toggle="showsResponses = ($event.target as HTMLDetailsElement).open"
-        ><ResponsesPart v-if="showsResponses" :path="path" :list="list" /></FoldPart
       >
-      <p
-        ><TakeDownButton
+        <ResponsesPart v-if="showsResponses" :path="path" :list="list" />
+      </FoldPart>
+      <p>
+        <TakeDownButton
           :id="list.id"
           subject="list"
           :name="list.title"
           :has-files="list.annexes.length > 0"
           :mark="list.taken_down"
           @done="reload"
-        /></p
-      >
+        />
+      </p>
     </template>
   </AskedPart>
 </template>

@@ -50,18 +50,18 @@ function startFromTemplate(fields: ListFields): void {
   <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
   <AskedPart :asked="listsQuery">
     <VerdictCard :icon="ClipboardList" :heading="t(TEXTS.running(running.length - pastDeadlineCount))" :note="note" />
-    <section v-if="running.length + drafts.length > 0" class="card"
-      ><ListRows :community="community" :lists="[...running, ...drafts]" /></section
-    >
+    <section v-if="running.length + drafts.length > 0" class="card">
+      <ListRows :community="community" :lists="[...running, ...drafts]" />
+    </section>
     <TemplateButtons v-if="isInGroup(context.community.value)" @pick="startFromTemplate" />
     <section v-if="ended.length > 0" class="card">
       <h2>{{ t(TEXTS.endedLists) }}</h2>
       <ListRows :community="community" :lists="ended" />
     </section>
   </AskedPart>
-  <PageActions
-    ><RouterLink v-if="isInGroup(context.community.value)" class="button" :to="linkTo('polls/new', community)">{{
-      t(TEXTS.newPoll)
-    }}</RouterLink></PageActions
-  >
+  <PageActions>
+    <RouterLink v-if="isInGroup(context.community.value)" class="button" :to="linkTo('polls/new', community)">
+      {{ t(TEXTS.newPoll) }}
+    </RouterLink>
+  </PageActions>
 </template>

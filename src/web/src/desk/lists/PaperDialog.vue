@@ -210,11 +210,11 @@ function close(): void {
 <template>
   <DialogFrame :heading="t(TEXTS.enterPaperForms)" :hint="t(TEXTS.enterHint)" @close="close">
     <form ref="form" @submit.prevent="submitForm">
-      <div role="status"
-        ><p v-if="statusMessages.length > 0" class="panel" :class="isSuperseded ? 'bad' : 'good'">{{
-          statusMessages.map(t).join(' ')
-        }}</p></div
-      >
+      <div role="status">
+        <p v-if="statusMessages.length > 0" class="panel" :class="isSuperseded ? 'bad' : 'good'">
+          {{ statusMessages.map(t).join(' ') }}
+        </p>
+      </div>
       <TextField
         v-model="fields.flat"
         :label="t(TEXTS.flat)"
@@ -226,9 +226,7 @@ function close(): void {
         v-if="matches && !flatError"
         v-model="fields.voter"
         :label="t(TEXTS.chooseHousehold)"
-        :choices="
-          matches.map(({ voter, units, name }) => ({ value: voter, name: `${t(formatUnits(units))} ${name}` }))
-        "
+        :choices="matches.map(({ voter, units, name }) => ({ value: voter, name: `${t(formatUnits(units))} ${name}` }))"
       />
       <div
         v-if="household && (household.answered || household.withdrawn) && list.purpose !== 'comments'"
@@ -236,12 +234,14 @@ function close(): void {
       >
         <p v-if="household.withdrawn">{{ t(TEXTS.alreadyWithdrawn) }}</p>
         <p v-else>{{ t(household.way === 'phone' ? TEXTS.replacesOwnAnswer : TEXTS.alreadyAnswered) }}</p>
-        <label v-if="mayCorrect" class="tick"
-          ><input v-model="fields.corrects" type="checkbox" /><span>{{ t(TEXTS.paperCorrects) }}</span></label
-        >
-        <label v-if="household.answered" class="tick"
-          ><input v-model="fields.withdraws" type="checkbox" /><span>{{ t(TEXTS.paperWithdraws) }}</span></label
-        >
+        <label v-if="mayCorrect" class="tick">
+          <input v-model="fields.corrects" type="checkbox" />
+          <span>{{ t(TEXTS.paperCorrects) }}</span>
+        </label>
+        <label v-if="household.answered" class="tick">
+          <input v-model="fields.withdraws" type="checkbox" />
+          <span>{{ t(TEXTS.paperWithdraws) }}</span>
+        </label>
       </div>
       <template v-if="!fields.withdraws">
         <QuestionField
@@ -258,9 +258,10 @@ function close(): void {
           <label :for="`${id}-paragraph`">{{ t(TEXTS.chooseParagraph) }}</label>
           <select :id="`${id}-paragraph`" v-model="fields.paragraph">
             <option :value="0">{{ t(TEXTS.paragraph(undefined)) }}</option>
-            <option v-for="(text, index) in list.paragraphs" :key="index" :value="index + 1"
-              >{{ t(TEXTS.paragraph(index + 1)) }} {{ [...text].slice(0, 20).join('') }}</option
-            >
+            <option v-for="(text, index) in list.paragraphs" :key="index" :value="index + 1">
+              {{ t(TEXTS.paragraph(index + 1)) }}
+              {{ [...text].slice(0, 20).join('') }}
+            </option>
           </select>
         </div>
         <TextField
@@ -292,12 +293,12 @@ function close(): void {
       />
       <FormProblem :problem="problem" />
       <div class="actions">
-        <button type="submit" class="button main" :disabled="sending || flatError !== ''">{{
-          t(TEXTS.enterNext)
-        }}</button>
-        <button type="button" class="button" @click="close">{{
-          t(showsDiscardPrompt ? TEXTS.discardPaper : DESK_TEXTS.close)
-        }}</button>
+        <button type="submit" class="button main" :disabled="sending || flatError !== ''">
+          {{ t(TEXTS.enterNext) }}
+        </button>
+        <button type="button" class="button" @click="close">
+          {{ t(showsDiscardPrompt ? TEXTS.discardPaper : DESK_TEXTS.close) }}
+        </button>
         <span v-if="showsDiscardPrompt" class="complaint" role="alert">{{ t(TEXTS.notEntered) }}</span>
       </div>
     </form>

@@ -32,9 +32,9 @@ async function close(): Promise<void> {
 </script>
 
 <template>
-  <button ref="button" type="button" class="button" :class="{ main }" :disabled="sending" @click="showSheet">{{
-    label
-  }}</button>
+  <button ref="button" type="button" class="button" :class="{ main }" :disabled="sending" @click="showSheet">
+    {{ label }}
+  </button>
   <span v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</span>
   <SheetView v-if="html" :html="html" :name="title" @close="close" />
 </template>

@@ -37,10 +37,10 @@ function copyToNewDraft(): void {
     <VerdictLine :path="path" :verdict="totals.verdict" :note="t(describeMajority(list.subject))">
       <PrintButton :path="path" sheet="notice" :label="t(TEXTS.printResult)" :title="list.title" main />
     </VerdictLine>
-    <p v-if="list.disclosure?.remarks.some(({ warns }) => warns)" class="panel warn">{{
-      t(PUBLIC.verdictDepends)
-    }}</p>
-    <p v-if="totals.verdict === 'carried' && list.subject === 'rebuilding'" class="panel warn">{{ t(TEXTS.noPermit) }}</p>
+    <p v-if="list.disclosure?.remarks.some(({ warns }) => warns)" class="panel warn">{{ t(PUBLIC.verdictDepends) }}</p>
+    <p v-if="totals.verdict === 'carried' && list.subject === 'rebuilding'" class="panel warn">
+      {{ t(TEXTS.noPermit) }}
+    </p>
     <div v-else-if="totals.verdict !== 'carried' && mayAct" class="panel">
       <p>{{ t(TEXTS.afterFailure) }}</p>
       <button type="button" class="button" @click="copyToNewDraft">{{ t(TEXTS.voteAgain) }}</button>
@@ -63,10 +63,10 @@ function copyToNewDraft(): void {
       <small>{{ t(TEXTS.tableHint) }}</small>
     </div>
     <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>
-    <p class="soft small list-digest"
-      >{{ t(TEXTS.digest) }}{{ t(COLON) }}<code>{{ list.digest?.slice(0, 32).replace(/.{8}(?!$)/g, '$& ') }}</code>{{
-        ' '
-      }}<button type="button" class="small-button" :disabled="sending" @click="saveCsv">{{ t(TEXTS.saveCsv) }}</button></p
-    >
+    <p class="soft small list-digest">
+      {{ t(TEXTS.digest) }}{{ t(COLON) }}<code>{{ list.digest?.slice(0, 32).replace(/.{8}(?!$)/g, '$& ') }}</code>
+      {{ ' ' }}
+      <button type="button" class="small-button" :disabled="sending" @click="saveCsv">{{ t(TEXTS.saveCsv) }}</button>
+    </p>
   </section>
 </template>

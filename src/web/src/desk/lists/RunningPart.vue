@@ -80,23 +80,21 @@ async function close(_: string, headers: Readonly<Record<string, string>>): Prom
           class="button"
           :class="{ main: isInLateEntry || (hasAnswers && !isOver) }"
           @click="dialog = 'paper'"
-          >{{
-            t(TEXTS.enterPaperForms)
-          }}</button
         >
+          {{ t(TEXTS.enterPaperForms) }}
+        </button>
         <button
           v-if="mayAct && (isOver || list.purpose === 'opinion')"
           type="button"
           class="button"
           :class="{ main: isOver && !isInLateEntry }"
           @click="dialog = 'close'"
-          >{{
-            t(TEXTS.closeList)
-          }}</button
         >
-        <button type="button" class="button" :disabled="progressQuery.waiting" @click="refresh">{{
-          t(DESK_TEXTS.refresh)
-        }}</button>
+          {{ t(TEXTS.closeList) }}
+        </button>
+        <button type="button" class="button" :disabled="progressQuery.waiting" @click="refresh">
+          {{ t(DESK_TEXTS.refresh) }}
+        </button>
       </div>
     </VerdictCard>
     <p v-if="isInLateEntry && list.entry_ends_at" class="panel warn">{{ t(TEXTS.entryEnds(list.entry_ends_at)) }}</p>

@@ -83,16 +83,17 @@ const save = (): Promise<void> =>
 </script>
 
 <template>
-  <p class="back"
-    ><RouterLink :to="linkTo(`lists/${id}`, community)" lang="zh-CN"
-      >← {{ sharesQuery.value?.list.title ?? t(TEXTS.heading) }}</RouterLink
-    ></p
-  >
+  <p class="back">
+    <RouterLink :to="linkTo(`lists/${id}`, community)" lang="zh-CN">
+      {{ '←' }}
+      {{ sharesQuery.value?.list.title ?? t(TEXTS.heading) }}
+    </RouterLink>
+  </p>
   <h1>{{ t(TEXTS.shares) }}</h1>
   <AskedPart v-slot="{ value: { list, isAgreed } }" :asked="sharesQuery">
-    <p v-if="list.state === 'cancelled' || (list.totals && list.totals.verdict !== 'carried')" class="panel">{{
-      t(TEXTS.notCarried)
-    }}</p>
+    <p v-if="list.state === 'cancelled' || (list.totals && list.totals.verdict !== 'carried')" class="panel">
+      {{ t(TEXTS.notCarried) }}
+    </p>
     <form v-else @submit.prevent="save">
       <VerdictCard
         :icon="Coins"
@@ -107,40 +108,41 @@ const save = (): Promise<void> =>
           <legend>{{ t(TEXTS.byFloor) }}</legend>
           <p class="hint">{{ t(TEXTS.byFloorHint) }}</p>
           <div class="list-floors">
-            <label v-for="floor in floors" :key="floor"
-              >{{ t(TEXTS.floor(floor))
-              }}<input
+            <label v-for="floor in floors" :key="floor">
+              {{ t(TEXTS.floor(floor)) }}<input
                 type="number"
                 min="0"
                 max="10000"
                 step="0.01"
                 :value="findFloorWeight(floor)"
                 @change="setFloorWeight(floor, $event.target as HTMLInputElement)"
-              /></label
-            >
+              />
+            </label>
           </div>
         </fieldset>
       </section>
       <div class="scroll">
         <table class="list">
           <thead>
-            <tr
-              ><th>{{ t(TEXTS.paysColumn) }}</th><th>{{ t(TEXTS.weight) }}</th
-              ><th class="number">{{ t(TEXTS.share) }}</th></tr
-            >
+            <tr>
+              <th>{{ t(TEXTS.paysColumn) }}</th>
+              <th>{{ t(TEXTS.weight) }}</th>
+              <th class="number">{{ t(TEXTS.share) }}</th>
+            </tr>
           </thead>
           <tbody>
             <tr v-for="(flat, index) in flats" :key="index">
-              <td
-                ><label class="tick"
-                  ><input v-model="flat.pays" type="checkbox" /><span
-                    >{{ t(room(flat.unit)) }}
-                    <small v-if="flat.in_favour === false">{{ t(TEXTS.notInFavour) }}</small></span
-                  ></label
-                ></td
-              >
-              <td
-                ><input
+              <td>
+                <label class="tick">
+                  <input v-model="flat.pays" type="checkbox" />
+                  <span>
+                    {{ t(room(flat.unit)) }}
+                    <small v-if="flat.in_favour === false">{{ t(TEXTS.notInFavour) }}</small>
+                  </span>
+                </label>
+              </td>
+              <td>
+                <input
                   v-if="flat.pays"
                   v-model.number="flat.typedWeight"
                   class="list-weight"
@@ -150,14 +152,14 @@ const save = (): Promise<void> =>
                   step="0.01"
                   required
                   :aria-label="`${t(room(flat.unit))} ${t(TEXTS.weight)}`"
-                /></td
-              >
+                />
+              </td>
               <td class="number">{{ t(money(amounts[index] ?? 0)) }}</td>
             </tr>
-            <tr class="sum"
-              ><td colspan="2">{{ t(TEXTS.sum) }}</td
-              ><td class="number">{{ t(money(amounts.reduce((sum, share) => sum + share, 0))) }}</td></tr
-            >
+            <tr class="sum">
+              <td colspan="2">{{ t(TEXTS.sum) }}</td>
+              <td class="number">{{ t(money(amounts.reduce((sum, share) => sum + share, 0))) }}</td>
+            </tr>
           </tbody>
         </table>
       </div>

@@ -41,8 +41,9 @@ function convertToRecordedVote(matter: Question | undefined): void {
       class="button"
       @click="convertToRecordedVote(matter)"
     >
-      {{ t(TEXTS.toSignedVote)
-      }}<template v-if="matters.length > 1">{{ t(COLON) }}<span lang="zh-CN">{{ matter?.title }}</span></template>
+      {{ t(TEXTS.toSignedVote) }}<template v-if="matters.length > 1">
+        {{ t(COLON) }}<span lang="zh-CN">{{ matter?.title }}</span>
+      </template>
     </button>
   </template>
 </template>

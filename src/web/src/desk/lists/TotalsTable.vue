@@ -62,16 +62,17 @@ const MEASURES = [
         <tr>
           <td v-if="!heading"></td>
           <th v-else lang="zh-CN">{{ heading }}</th>
-          <th v-for="{ key, name, format } in MEASURES" :key="key"
-            >{{ t(name) }} · {{ t(describeWhole(format(whole[key]))) }}</th
-          >
+          <th v-for="{ key, name, format } in MEASURES" :key="key">
+            {{ t(name) }} · {{ t(describeWhole(format(whole[key]))) }}
+          </th>
         </tr>
       </thead>
       <tbody>
         <tr v-for="({ name, weight, isPale }, row) in rows" :key="row">
           <th scope="row" :class="{ soft: isPale }">{{ name }}</th>
           <td v-for="{ key, format } in MEASURES" :key="key">
-            {{ t(format(weight[key])) }} <small>{{ shortPercent(weight[key], whole[key]) }}</small>
+            {{ t(format(weight[key])) }}
+            <small>{{ shortPercent(weight[key], whole[key]) }}</small>
             <ShareMeter
               :part="weight[key]"
               :whole="whole[key]"
@@ -83,9 +84,9 @@ const MEASURES = [
       </tbody>
     </table>
   </div>
-  <p class="soft small"
-    >{{ t(PUBLIC.roundingNote) }}
-    {{ list.questions.some(({ multiple }) => multiple) ? t(PUBLIC.severalNote) : '' }}</p
-  >
+  <p class="soft small">
+    {{ t(PUBLIC.roundingNote) }}
+    {{ list.questions.some(({ multiple }) => multiple) ? t(PUBLIC.severalNote) : '' }}
+  </p>
   <p v-if="totals.lapsed > 0" class="soft small">{{ t(TEXTS.lapsedCount(totals.lapsed)) }}</p>
 </template>

@@ -43,8 +43,8 @@ const sentence = computed(() => {
 
 <template>
   <AskedPart :asked="objectionsQuery">
-    <VerdictCard :icon="Gavel" :heading="t(sentence)" :note="note" :is-warning="verdict !== 'carried'"
-      ><slot /></VerdictCard
-    >
+    <VerdictCard :icon="Gavel" :heading="t(sentence)" :note="note" :is-warning="verdict !== 'carried'">
+      <slot />
+    </VerdictCard>
   </AskedPart>
 </template>

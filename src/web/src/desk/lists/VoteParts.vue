@@ -15,9 +15,9 @@ defineProps<{ path: ListPath; list: NamedList }>();
     <section v-if="!list.totals || list.totals.verdict === 'carried'" class="card">
       <h2>{{ t(TEXTS.shares) }}</h2>
       <p>{{ t(TEXTS.sharesHint) }}</p>
-      <RouterLink class="button" :to="linkTo(`lists/${path.list}/shares`, path.community)">{{
-        t(TEXTS.toShares)
-      }}</RouterLink>
+      <RouterLink class="button" :to="linkTo(`lists/${path.list}/shares`, path.community)">
+        {{ t(TEXTS.toShares) }}
+      </RouterLink>
     </section>
   </template>
 </template>

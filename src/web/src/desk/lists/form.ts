@@ -80,7 +80,10 @@ interface Template {
 export const TEMPLATES = {
   opinion: {
     name: bilingual('意见调查', 'Survey'),
-    use: bilingual('先问问大家怎么想。不是表决，不产生决定', 'Ask what owners think. It is not a vote and decides nothing'),
+    use: bilingual(
+      '先问问大家怎么想。不是表决，不产生决定',
+      'Ask what owners think. It is not a vote and decides nothing',
+    ),
     fill: () => ({
       purpose: 'opinion',
       text: chineseOnly('为了把小区的事办好，想先听听您的想法。请花一分钟回答下面的问题。'),
@@ -97,7 +100,10 @@ export const TEMPLATES = {
   },
   lift: {
     name: bilingual('加装电梯', 'Adding a lift'),
-    use: bilingual('一个单元的业主逐户记名表决，不用全小区投票', 'A recorded vote for the owners in one stairwell only'),
+    use: bilingual(
+      '一个单元的业主逐户记名表决，不用全小区投票',
+      'A recorded vote for the owners in one stairwell only',
+    ),
     fill: () => ({
       purpose: 'signed_vote',
       subject: 'rebuilding',

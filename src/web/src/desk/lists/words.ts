@@ -46,7 +46,12 @@ export const scopeLabel = (scope: readonly Part[]): Bilingual =>
   scope.length > 0 ? extentSaid(scope) : bilingual('全小区', 'The whole community');
 
 /** The period ends at the actual closing time if the list was closed before its deadline. */
-export function periodLabel({ opens_at: from, closes_at: closes, ended_at: ended = closes, state }: NamedList): Bilingual {
+export function periodLabel({
+  opens_at: from,
+  closes_at: closes,
+  ended_at: ended = closes,
+  state,
+}: NamedList): Bilingual {
   const until = deadline(state === 'closed' && Date.parse(ended) < Date.parse(closes) ? ended : closes);
   return bilingual(`${moment(from).zh} 至 ${until.zh}`, `${moment(from).en} to ${until.en}`);
 }
@@ -137,7 +142,10 @@ export const TEXTS = {
   ),
   editButton: bilingual('修改', 'Edit'),
   removeDraft: bilingual('删除', 'Delete'),
-  removeNote: bilingual('这份还没有发布。删除以后不能恢复。', 'This has not been published. Deleting it cannot be undone.'),
+  removeNote: bilingual(
+    '这份还没有发布。删除以后不能恢复。',
+    'This has not been published. Deleting it cannot be undone.',
+  ),
 
   announceHeading: bilingual('通知业主', 'Tell the owners'),
   announceHint: bilingual(
@@ -180,7 +188,10 @@ export const TEXTS = {
   answeredOf: (answered: number, entitled: number): Bilingual =>
     bilingual(`${entitled} 户中 ${answered} 户已填写`, `${answered} of ${entitled} homes have answered`),
   onNotice: bilingual('正在公示', 'In the notice period'),
-  everybodyAnswered: bilingual('每户都填写了，可以结束。', 'Every home has answered, so you can close the consultation.'),
+  everybodyAnswered: bilingual(
+    '每户都填写了，可以结束。',
+    'Every home has answered, so you can close the consultation.',
+  ),
   timeIsUp: bilingual(
     '已经截止。请录完纸质签名表，等它自动结束。现在就结束，业主会看到“工作人员没有等满两天就结束了”。',
     'The deadline has passed. Enter the paper forms and wait for the consultation to close automatically. If you close it now, the result will say that staff did not wait the full two days for late entries.',
@@ -204,7 +215,8 @@ export const TEXTS = {
   didNotAnswer: bilingual('没有填写', 'No response'),
   skippedQuestion: bilingual('这一题没答', 'Skipped this one'),
   ofAll: (whole: Bilingual): Bilingual => bilingual(`占全体 ${whole.zh}`, `of all ${whole.en}`),
-  ofTakingPart: (whole: Bilingual): Bilingual => bilingual(`占已填写的 ${whole.zh}`, `of the ${whole.en} that took part`),
+  ofTakingPart: (whole: Bilingual): Bilingual =>
+    bilingual(`占已填写的 ${whole.zh}`, `of the ${whole.en} that took part`),
   lapsedCount: (lines: number): Bilingual =>
     bilingual(
       `另有 ${lines} 条因房屋过户或名册更正而失效。`,
@@ -271,7 +283,9 @@ export const TEXTS = {
   agent: bilingual('代理人', 'Proxy'),
   enteredBy: bilingual('录入人', 'Entered by'),
   paragraph: (number: number | undefined): Bilingual =>
-    number === undefined ? bilingual('整份草案', 'The whole draft') : bilingual(`第 ${number} 段`, `Paragraph ${number}`),
+    number === undefined
+      ? bilingual('整份草案', 'The whole draft')
+      : bilingual(`第 ${number} 段`, `Paragraph ${number}`),
 
   enterPaperForms: bilingual('录入纸质签名表', 'Enter paper forms'),
   enterHint: bilingual(
@@ -297,7 +311,10 @@ export const TEXTS = {
   chooseParagraph: bilingual('针对哪一段', 'Paragraph'),
   signedOn: bilingual('签字日期', 'Signed on'),
   agentField: bilingual('代理人姓名（本人签的不用填）', 'Proxy’s name (leave empty if the owner signed)'),
-  agentHint: bilingual('代签的，扫描件里要有委托书。', 'If a proxy signed, the scan must include the proxy authorisation.'),
+  agentHint: bilingual(
+    '代签的，扫描件里要有委托书。',
+    'If a proxy signed, the scan must include the proxy authorisation.',
+  ),
   scanField: bilingual('照片或扫描件', 'Photo or scan'),
   scanHint: bilingual(
     '要看得清签名。许多张扫成一个 PDF 的，选一次就行。',
@@ -366,7 +383,10 @@ export const TEXTS = {
   ),
   notCarried: bilingual('表决没有通过，不用分摊。', 'The vote did not pass, so there is no cost to split.'),
   amount: bilingual('要分摊的金额（元）', 'Amount to share, in yuan'),
-  amountHint: bilingual('请核对：要的是总费用，有补贴的先减去补贴。', 'Check that it is the whole cost, less any subsidy.'),
+  amountHint: bilingual(
+    '请核对：要的是总费用，有补贴的先减去补贴。',
+    'Check that it is the whole cost, less any subsidy.',
+  ),
   byFloor: bilingual('每层的份数', 'Weight of each floor'),
   byFloorHint: bilingual(
     '先按一楼不出、每高一层多一份填好了，请按业主的约定修改。车位、储藏室和看不出楼层的房屋没有勾选。',

@@ -115,7 +115,12 @@ const record = (number: number): Promise<void> =>
         <template v-if="kind === 'help'">
           <div class="fields-row">
             <TextField v-model="fields.first" :label="`${t(TEXTS.witness)} 1`" :most="40" />
-            <TextField v-model="fields.second" :label="`${t(TEXTS.witness)} 2`" :most="40" :wrong="wrong['witnesses']" />
+            <TextField
+              v-model="fields.second"
+              :label="`${t(TEXTS.witness)} 2`"
+              :most="40"
+              :wrong="wrong['witnesses']"
+            />
           </div>
         </template>
         <template v-else>
@@ -140,11 +145,10 @@ const record = (number: number): Promise<void> =>
         <template v-if="kind === 'proxy'">
           <fieldset class="field" :class="{ wrong: wrong['items'] }">
             <legend>{{ t(TEXTS.items) }}</legend>
-            <label v-for="(item, index) in own.items" :key="index" class="choice"
-              ><input v-model="fields.items" type="checkbox" :value="index" /><span lang="zh-CN">{{
-                item.title
-              }}</span></label
-            >
+            <label v-for="(item, index) in own.items" :key="index" class="choice">
+              <input v-model="fields.items" type="checkbox" :value="index" />
+              <span lang="zh-CN">{{ item.title }}</span>
+            </label>
             <p v-if="wrong['items']" class="complaint">✗ {{ wrong['items'] }}</p>
             <p v-else-if="fields.items.length < own.items.length" class="panel warn">{{ t(TEXTS.partly) }}</p>
           </fieldset>

@@ -55,9 +55,9 @@ async function withdraw(): Promise<void> {
       <ul v-if="canRecord && ['announced', 'open'].includes(pollDetails.state)" class="list">
         <li v-for="({ record, means }, kind) in KINDS" :key="kind">
           <span class="grow">{{ t(means) }}</span>
-          <button type="button" class="button" :class="{ main: kind === 'proxy' }" @click="kindToRecord = kind">{{
-            t(record)
-          }}</button>
+          <button type="button" class="button" :class="{ main: kind === 'proxy' }" @click="kindToRecord = kind">
+            {{ t(record) }}
+          </button>
         </li>
       </ul>
       <p v-else>{{ t(TEXTS.when) }}</p>
@@ -76,14 +76,17 @@ async function withdraw(): Promise<void> {
         <ul class="list">
           <li v-for="row in rows" :key="row.id">
             <div class="grow">
-              <strong lang="zh-CN">{{ t(room(row.address)) }} {{ row.owner }}</strong>{{ ' '
-              }}<small>{{ t(area(row.area)) }}</small>
+              <strong lang="zh-CN">{{ t(room(row.address)) }} {{ row.owner }}</strong>
+              {{ ' ' }}
+              <small>{{ t(area(row.area)) }}</small>
               <span class="tag apart" :class="{ bad: row.state === 'scan_missing' }">{{ t(STATES[row.state]) }}</span>
               <p>{{ t(KINDS[row.kind as Kind].name) }} · <span lang="zh-CN">{{ row.names }}</span></p>
               <p v-if="row.authority">
-                {{ t(TEXTS.items) }} {{ row.authority.items.map((item) => item + 1).join(', ') }} ·
+                {{ t(TEXTS.items) }}
+                {{ row.authority.items.map((item) => item + 1).join(', ') }} ·
                 {{ t(row.authority.instructed ? TEXTS.instructed : TEXTS.free) }} ·
-                {{ t(TEXTS.until) }} {{ t(deadline(row.authority.until)) }}
+                {{ t(TEXTS.until) }}
+                {{ t(deadline(row.authority.until)) }}
               </p>
             </div>
             <button type="button" class="small-button" @click="viewedMandate = row">{{ t(TEXTS.scans) }}</button>
@@ -92,10 +95,9 @@ async function withdraw(): Promise<void> {
               type="button"
               class="small-button"
               @click="idToWithdraw = row.id"
-              >{{
-                t(TEXTS.withdraw)
-              }}</button
             >
+              {{ t(TEXTS.withdraw) }}
+            </button>
           </li>
         </ul>
       </template>

@@ -53,7 +53,10 @@ export const TEXTS = {
   room: bilingual('业主的房号', 'Owner’s flat'),
   roomHint: bilingual('例如 3-2-501', 'For example 3-2-501'),
   find: bilingual('找这一户', 'Find the flat'),
-  noVoter: bilingual('本次表决的投票人里没有这一户，请核对房号。', 'This flat is not among the voters; check its number.'),
+  noVoter: bilingual(
+    '本次表决的投票人里没有这一户，请核对房号。',
+    'This flat is not among the voters; check its number.',
+  ),
   agent: bilingual('代投的人的姓名', 'Name of the person voting'),
   idNumber: bilingual('代投的人的证件号码', 'Their ID number'),
   idHint: bilingual(

@@ -21,7 +21,16 @@ import MinutesCard from './MinutesCard.vue';
 import QuorumNote from './QuorumNote.vue';
 import ScanButton from './ScanButton.vue';
 import StepDialog, { type Step } from './StepDialog.vue';
-import { DEADLINES, describeAttendance, describeLateMeeting, describeOverdueMeeting, formatAgendaReminder, STATES, summarizeMeeting, TEXTS } from './words.ts';
+import {
+  DEADLINES,
+  describeAttendance,
+  describeLateMeeting,
+  describeOverdueMeeting,
+  formatAgendaReminder,
+  STATES,
+  summarizeMeeting,
+  TEXTS,
+} from './words.ts';
 
 const { community, id } = defineProps<{ community: string; id: string }>();
 const context = usePlace();
@@ -89,10 +98,11 @@ const showsQuorum = computed(() => {
 
 <template>
   <AskedPart v-slot="{ value: meeting }" :asked="meetingQuery">
-    <h1
-      ><span lang="zh-CN">{{ meeting.title }}</span>{{ ' '
-      }}<span class="tag" :class="{ good: meeting.state === 'posted' }">{{ t(STATES[meeting.state]) }}</span></h1
-    >
+    <h1>
+      <span lang="zh-CN">{{ meeting.title }}</span>
+      {{ ' ' }}
+      <span class="tag" :class="{ good: meeting.state === 'posted' }">{{ t(STATES[meeting.state]) }}</span>
+    </h1>
     <p v-if="requestedMeetingWarning" class="panel warn">
       {{ t(requestedMeetingWarning) }}
       <RouterLink class="small-button" :to="planLink">{{ t(TEXTS.changePlan) }}</RouterLink>
@@ -105,30 +115,32 @@ const showsQuorum = computed(() => {
       >
         <p>{{ t(TEXTS.readFirst) }}</p>
         <p v-if="residentsReminder"><b>{{ t(residentsReminder) }}</b></p>
-        <template #buttons
-          ><button type="button" class="button main" @click="stepToConfirm = nextStep">{{
-            t(nextStep === 'agenda' ? TEXTS.postAgenda : TEXTS.postResolutions)
-          }}</button></template
-        >
+        <template #buttons>
+          <button type="button" class="button main" @click="stepToConfirm = nextStep">
+            {{ t(nextStep === 'agenda' ? TEXTS.postAgenda : TEXTS.postResolutions) }}
+          </button>
+        </template>
       </NextFrame>
       <NextFrame v-else-if="nextStep === 'wait'" :heading="t(TEXTS.waitForDay)" is-wait>
         <p>{{ t(TEXTS.waitForDayHint) }}</p>
-        <template #buttons
-          ><PrintButton
+        <template #buttons>
+          <PrintButton
             :path="`${communityApiPath}/board/${meeting.agenda_entry}/print`"
             :name="t(TEXTS.printAgenda)"
             main
-          /></template
-        >
+          />
+        </template>
       </NextFrame>
       <NextFrame v-else-if="nextStep === 'record'" :heading="t(TEXTS.recordMinutes)" :when="deadlineText">
         <p>{{ t(TEXTS.recordHint) }}</p>
         <template #buttons>
           <RouterLink class="button main" :to="minutesLink">{{ t(TEXTS.recordMinutes) }}</RouterLink>
-          <RouterLink v-if="meeting.state === 'draft'" class="button" :to="`${planLink}?later`">{{
-            t(TEXTS.notHeld)
-          }}</RouterLink>
-          <button v-else type="button" class="button" @click="stepToConfirm = 'postpone'">{{ t(TEXTS.notHeld) }}</button>
+          <RouterLink v-if="meeting.state === 'draft'" class="button" :to="`${planLink}?later`">
+            {{ t(TEXTS.notHeld) }}
+          </RouterLink>
+          <button v-else type="button" class="button" @click="stepToConfirm = 'postpone'">
+            {{ t(TEXTS.notHeld) }}
+          </button>
         </template>
       </NextFrame>
       <NextFrame v-else :heading="t(TEXTS.signMinutes)" :when="deadlineText">
@@ -142,9 +154,9 @@ const showsQuorum = computed(() => {
     <section v-if="sideTasks.length > 0" class="card"><TaskLines :tasks="sideTasks" /></section>
     <VerdictCard v-if="meeting.state === 'cancelled'" :icon="CalendarX" :heading="t(TEXTS.cancelled)" is-warning>
       <PrintButton :path="`${communityApiPath}/board/${meeting.notice_entry}/print`" :name="t(TEXTS.printNotice)" />
-      <RouterLink v-if="canEdit" class="button main" :to="`${linkTo('meetings/new', community)}?like=${id}`">{{
-        t(TEXTS.planAgain)
-      }}</RouterLink>
+      <RouterLink v-if="canEdit" class="button main" :to="`${linkTo('meetings/new', community)}?like=${id}`">
+        {{ t(TEXTS.planAgain) }}
+      </RouterLink>
     </VerdictCard>
     <VerdictCard
       v-else-if="meeting.state === 'posted'"
@@ -152,7 +164,11 @@ const showsQuorum = computed(() => {
       :heading="t(summarizeMeeting(meeting))"
       :note="t(describeAttendance(meeting.members.filter(({ present }) => present).length, meeting.needed.present))"
     >
-      <PrintButton :path="`${communityApiPath}/board/${meeting.notice_entry}/print`" :name="t(TEXTS.printNotice)" main />
+      <PrintButton
+        :path="`${communityApiPath}/board/${meeting.notice_entry}/print`"
+        :name="t(TEXTS.printNotice)"
+        main
+      />
     </VerdictCard>
 
     <MinutesCard
@@ -166,9 +182,9 @@ const showsQuorum = computed(() => {
     <section class="card">
       <h2>{{ t(TEXTS.agenda) }}</h2>
       <p>{{ t(dayNamed(meeting.day)) }} {{ meeting.time }} · {{ meeting.place }}</p>
-      <ol lang="zh-CN"
-        ><li v-for="(item, index) in meeting.agenda" :key="index">{{ item }}</li></ol
-      >
+      <ol lang="zh-CN">
+        <li v-for="(item, index) in meeting.agenda" :key="index">{{ item }}</li>
+      </ol>
       <QuorumNote v-if="showsQuorum" :meeting="meeting" />
       <div class="actions">
         <PrintButton
@@ -177,32 +193,30 @@ const showsQuorum = computed(() => {
           :name="t(TEXTS.printAgenda)"
         />
         <template v-if="canEdit">
-          <RouterLink v-if="meeting.state === 'draft'" class="button" :to="planLink">{{
-            t(TEXTS.changePlan)
-          }}</RouterLink>
+          <RouterLink v-if="meeting.state === 'draft'" class="button" :to="planLink">
+            {{ t(TEXTS.changePlan) }}
+          </RouterLink>
           <RouterLink
             v-if="meeting.state === 'draft' && meeting.day === meeting.today"
             class="button"
             :to="minutesLink"
-            >{{
-              t(TEXTS.recordMinutes)
-            }}</RouterLink
           >
-          <button v-if="nextStep === 'wait'" type="button" class="button" @click="stepToConfirm = 'postpone'">{{
-            t(TEXTS.postpone)
-          }}</button>
-          <button v-if="meeting.state === 'called'" type="button" class="button" @click="stepToConfirm = 'cancel'">{{
-            t(TEXTS.callOff)
-          }}</button>
+            {{ t(TEXTS.recordMinutes) }}
+          </RouterLink>
+          <button v-if="nextStep === 'wait'" type="button" class="button" @click="stepToConfirm = 'postpone'">
+            {{ t(TEXTS.postpone) }}
+          </button>
+          <button v-if="meeting.state === 'called'" type="button" class="button" @click="stepToConfirm = 'cancel'">
+            {{ t(TEXTS.callOff) }}
+          </button>
           <button
             v-if="!meeting.called_on && !meeting.notice_entry && meeting.scans.length === 0"
             type="button"
             class="button"
             @click="stepToConfirm = 'discard'"
-            >{{
-              t(TEXTS.discardMeeting)
-            }}</button
           >
+            {{ t(TEXTS.discardMeeting) }}
+          </button>
         </template>
       </div>
     </section>
@@ -210,9 +224,9 @@ const showsQuorum = computed(() => {
       <QuorumNote v-if="!showsQuorum" :meeting="meeting" />
       <ul class="list">
         <li v-for="{ duty, due, law } in meeting.deadlines" :key="duty">
-          <div class="grow"
-            ><b>{{ t(DEADLINES[duty] ?? TEXTS.meeting) }}</b> <span class="soft small">{{ t(citeLaw(law)) }}</span></div
-          >
+          <div class="grow">
+            <b>{{ t(DEADLINES[duty] ?? TEXTS.meeting) }}</b> <span class="soft small">{{ t(citeLaw(law)) }}</span>
+          </div>
           <span class="tag">{{ t(byDay(due)) }}</span>
         </li>
       </ul>

@@ -19,7 +19,14 @@ import { isInGroup, usePlace } from '../work.ts';
 import { findToday } from './meeting.ts';
 import './meetings.css';
 import { readAttendance } from './requests.ts';
-import { countAbsentees, describeFirstMeeting, describeLastMeeting, describeNextMeeting, STATES, TEXTS } from './words.ts';
+import {
+  countAbsentees,
+  describeFirstMeeting,
+  describeLastMeeting,
+  describeNextMeeting,
+  STATES,
+  TEXTS,
+} from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const context = usePlace();
@@ -51,7 +58,8 @@ const verdict = computed(() => {
   const next = meetings
     .filter(({ state, day }) => (state === 'draft' || state === 'called') && day >= findToday())
     .pop();
-  if (next) return { heading: describeNextMeeting(dayNamed(next.day), next.time), note: labelled(TEXTS.place, next.place) };
+  if (next)
+    return { heading: describeNextMeeting(dayNamed(next.day), next.time), note: labelled(TEXTS.place, next.place) };
 
   const due = attendance.value?.first_meeting_due;
   const last = meetings.find(({ state }) => state === 'held' || state === 'posted');
@@ -64,17 +72,16 @@ const verdict = computed(() => {
   <h1 class="unseen">{{ t(TEXTS.meetings) }}</h1>
   <AskedPart v-slot="{ value: [{ term_has_ended: hasEnded, law }, meetings] }" :asked="screenQuery">
     <VerdictCard :icon="CalendarDays" :heading="t(verdict.heading)" :note="verdict.note && t(verdict.note)">
-      <RouterLink v-if="hasEnded !== false" class="button" :to="linkTo('term', community)">{{
-        t(TEXTS.toTerm)
-      }}</RouterLink>
+      <RouterLink v-if="hasEnded !== false" class="button" :to="linkTo('term', community)">
+        {{ t(TEXTS.toTerm) }}
+      </RouterLink>
       <RouterLink
         v-else-if="isInGroup(context.community.value)"
         class="button main"
         :to="linkTo('meetings/new', community)"
-        >{{
-          t(TEXTS.planMeeting)
-        }}</RouterLink
       >
+        {{ t(TEXTS.planMeeting) }}
+      </RouterLink>
     </VerdictCard>
     <section v-if="tasks.length > 0" class="card">
       <h2>{{ t(TEXTS.nextSteps) }}</h2>
@@ -87,9 +94,9 @@ const verdict = computed(() => {
           <li v-for="{ id, day, time, agenda, state } in rows" :key="id">
             <RouterLink :to="linkTo(`meetings/${id}`, community)">{{ t(dayNamed(day)) }} {{ time }}</RouterLink>
             <span class="grow soft" lang="zh-CN">{{ agenda.join(' · ') }}</span>
-            <span class="tag" :class="{ good: state === 'posted', warn: state === 'held' }">{{
-              t(STATES[state])
-            }}</span>
+            <span class="tag" :class="{ good: state === 'posted', warn: state === 'held' }">
+              {{ t(STATES[state]) }}
+            </span>
           </li>
         </ul>
       </MoreRows>
@@ -100,25 +107,28 @@ const verdict = computed(() => {
       :hint="absenteeCount > 0 ? t(countAbsentees(absenteeCount)) : undefined"
     >
       <table class="list">
-        <thead
-          ><tr
-            ><th scope="col">{{ t(TEXTS.member) }}</th><th scope="col" class="number">{{ t(TEXTS.meetingsHeld) }}</th
-            ><th scope="col" class="number">{{ t(TEXTS.meetingsMissed) }}</th></tr
-          ></thead
-        >
+        <thead>
+          <tr>
+            <th scope="col">{{ t(TEXTS.member) }}</th>
+            <th scope="col" class="number">{{ t(TEXTS.meetingsHeld) }}</th>
+            <th scope="col" class="number">{{ t(TEXTS.meetingsMissed) }}</th>
+          </tr>
+        </thead>
         <tbody>
           <tr v-for="member in membersWithMeetings" :key="member.id">
-            <th scope="row"
-              >{{ member.name }} <span v-if="isAbsentee(member)" class="tag warn">{{ t(TEXTS.missedHalf) }}</span></th
-            >
+            <th scope="row">
+              {{ member.name }}
+              <span v-if="isAbsentee(member)" class="tag warn">{{ t(TEXTS.missedHalf) }}</span>
+            </th>
             <td class="number">{{ member.meetings }}</td>
             <td class="number">{{ member.missed }}</td>
           </tr>
         </tbody>
       </table>
-      <p v-if="absenteeCount > 0" class="panel warn"
-        >{{ t(law.basis === 'A' ? TEXTS.missedHalfByDefault : TEXTS.missedHalfByLaw) }} {{ t(citeLaw(law)) }}</p
-      >
+      <p v-if="absenteeCount > 0" class="panel warn">
+        {{ t(law.basis === 'A' ? TEXTS.missedHalfByDefault : TEXTS.missedHalfByLaw) }}
+        {{ t(citeLaw(law)) }}
+      </p>
     </FoldPart>
   </AskedPart>
 </template>

@@ -84,44 +84,45 @@ const removeScan = (file: string): Promise<void> =>
     <p>
       {{ t(TEXTS.attendedLabel) }}{{ t(COLON) }}{{ listNames(({ present }) => present) }}<br />
       {{ t(TEXTS.absentLabel) }}{{ t(COLON) }}{{ listNames(({ present, left_on: leftOn }) => !present && !leftOn) }}
-      <template v-if="meeting.members.some(hasLeft)"
-        ><br />{{ t(TEXTS.leaversLabel) }}{{ t(COLON) }}{{ listNames(hasLeft) }}</template
-      >
-      <template v-if="meeting.guests"><br />{{ t(TEXTS.guestList) }}{{ t(COLON) }}{{ meeting.guests }}</template>
+      <template v-if="meeting.members.some(hasLeft)">
+        <br />{{ t(TEXTS.leaversLabel) }}{{ t(COLON) }}{{ listNames(hasLeft) }}
+      </template>
+      <template v-if="meeting.guests">
+        <br />{{ t(TEXTS.guestList) }}{{ t(COLON) }}{{ meeting.guests }}
+      </template>
     </p>
-    <p v-if="meeting.discussion" class="text"
-      >{{ t(TEXTS.discussion) }}{{ t(COLON) }}<span lang="zh-CN">{{ meeting.discussion }}</span></p
-    >
+    <p v-if="meeting.discussion" class="text">
+      {{ t(TEXTS.discussion) }}{{ t(COLON) }}<span lang="zh-CN">{{ meeting.discussion }}</span>
+    </p>
     <p v-if="meeting.resolutions.length === 0" class="soft">{{ t(TEXTS.noVotes) }}</p>
     <ol v-else class="list">
       <li v-for="(resolution, index) in meeting.resolutions" :key="index">
         <div class="grow">
           <b class="text" lang="zh-CN">{{ resolution.text }}</b>
-          <p
-            >{{ t(describeVoteCount(resolution.agreed.length, meeting.needed.agreed)) }}<br />{{
-              listVotes(resolution)
-            }}</p
-          >
+          <p>
+            {{ t(describeVoteCount(resolution.agreed.length, meeting.needed.agreed)) }}<br />{{ listVotes(resolution) }}
+          </p>
           <button
             v-if="canEdit && resolution.owners_matter && hasPassed(resolution.verdict)"
             type="button"
             class="small-button"
             @click="startAssemblyPoll(resolution.text)"
-            >{{
-              t(TEXTS.startAssemblyPoll)
-            }}</button
           >
+            {{ t(TEXTS.startAssemblyPoll) }}
+          </button>
         </div>
-        <span class="tag" :class="describeVerdict(resolution.verdict, resolution.owners_matter).tone">{{
-          t(describeVerdict(resolution.verdict, resolution.owners_matter).name)
-        }}</span>
+        <span class="tag" :class="describeVerdict(resolution.verdict, resolution.owners_matter).tone">
+          {{ t(describeVerdict(resolution.verdict, resolution.owners_matter).name) }}
+        </span>
       </li>
     </ol>
     <p v-if="meeting.scans.length > 0">
       <span v-for="(scan, index) in meeting.scans" :key="scan.id">
-        <button type="button" class="small-button" :disabled="sending" @click="downloadScan(scan)"
-          >✓ {{ t(TEXTS.signedMinutes) }} {{ index + 1 }}</button
-        >
+        <button type="button" class="small-button" :disabled="sending" @click="downloadScan(scan)">
+          {{ '✓' }}
+          {{ t(TEXTS.signedMinutes) }}
+          {{ index + 1 }}
+        </button>
         <button
           v-if="canEdit && meeting.state === 'held'"
           type="button"
@@ -129,10 +130,9 @@ const removeScan = (file: string): Promise<void> =>
           :aria-label="`${t(TEXTS.removeScan)} ${index + 1}`"
           :disabled="sending"
           @click="removeScan(scan.id)"
-          >{{
-            t(TEXTS.removeScan)
-          }}</button
         >
+          {{ t(TEXTS.removeScan) }}
+        </button>
       </span>
     </p>
     <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>
@@ -144,22 +144,20 @@ const removeScan = (file: string): Promise<void> =>
         class="button"
         :disabled="sending"
         @click="downloadEvidence"
-        >{{
-          t(TEXTS.saveEvidence)
-        }}</button
       >
+        {{ t(TEXTS.saveEvidence) }}
+      </button>
       <ScanButton v-if="canEdit && !awaitsSigning" :path="path" :refresh="refresh" />
       <RouterLink
         v-if="canEdit && meeting.state === 'held' && meeting.scans.length === 0"
         class="button"
         :to="linkTo(`meetings/${meeting.id}/minutes`, community)"
-        >{{
-          t(TEXTS.changeMinutes)
-        }}</RouterLink
       >
+        {{ t(TEXTS.changeMinutes) }}
+      </RouterLink>
     </div>
-    <p v-if="canEdit && meeting.state === 'held' && meeting.scans.length > 0" class="hint">{{
-      t(TEXTS.signedMinutesNote)
-    }}</p>
+    <p v-if="canEdit && meeting.state === 'held' && meeting.scans.length > 0" class="hint">
+      {{ t(TEXTS.signedMinutesNote) }}
+    </p>
   </section>
 </template>

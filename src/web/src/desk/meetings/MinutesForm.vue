@@ -17,7 +17,17 @@ import { computeVerdict, suggestsOwnersMatter, type Answer, type Meeting } from 
 import { toUpdateParams } from './requests.ts';
 import './meetings.css';
 import QuorumNote from './QuorumNote.vue';
-import { addVoteLabel, ANSWERS, describeAttendance, describeDepartedMember, describeVerdict, describeVoteCount, resolutionLabel, TEXTS, type VerdictTag } from './words.ts';
+import {
+  addVoteLabel,
+  ANSWERS,
+  describeAttendance,
+  describeDepartedMember,
+  describeVerdict,
+  describeVoteCount,
+  resolutionLabel,
+  TEXTS,
+  type VerdictTag,
+} from './words.ts';
 
 interface Vote {
   /** The agenda item that the vote was created from. */
@@ -116,23 +126,23 @@ const save = (): Promise<void> =>
     <QuorumNote :meeting="meeting" />
     <fieldset class="field inline">
       <legend>{{ t(TEXTS.membersPresent) }}</legend>
-      <p v-if="meeting.needed.absent_votes" class="hint"
-        >{{ t(TEXTS.absentMayVote) }}<br />{{ t(citeLaw(meeting.needed.absent_votes)) }}</p
-      >
+      <p v-if="meeting.needed.absent_votes" class="hint">
+        {{ t(TEXTS.absentMayVote) }}<br />{{ t(citeLaw(meeting.needed.absent_votes)) }}
+      </p>
       <p v-else class="hint">{{ t(TEXTS.noProxy) }}</p>
       <p v-for="{ id, name } in formerMembers" :key="id" class="panel warn">{{ t(describeDepartedMember(name)) }}</p>
-      <label v-for="{ id, name } in eligibleMembers" :key="id" class="choice"
-        ><input v-model="fields.present" type="checkbox" :value="id" /><span>{{ name }}</span></label
-      >
+      <label v-for="{ id, name } in eligibleMembers" :key="id" class="choice">
+        <input v-model="fields.present" type="checkbox" :value="id" />
+        <span>{{ name }}</span>
+      </label>
       <p>
         <button
           type="button"
           class="small-button"
           @click="fields.present = toIds(meeting.members.filter((member) => !formerMembers.includes(member)))"
-          >{{
-            t(TEXTS.allCame)
-          }}</button
         >
+          {{ t(TEXTS.allCame) }}
+        </button>
         <b role="status">{{ t(describeAttendance(presentMembers.length, meeting.needed.present)) }}</b>
       </p>
     </fieldset>
@@ -156,7 +166,9 @@ const save = (): Promise<void> =>
     <h2>{{ t(TEXTS.votes) }}</h2>
     <FoldPart :title="t(TEXTS.powers)"><p>{{ t(TEXTS.powersNote) }}</p></FoldPart>
     <div v-for="(resolution, index) in fields.resolutions" :key="index" class="resolution">
-      <p v-if="meeting.agenda.includes(resolution.item)" class="soft">{{ t(labelled(TEXTS.agenda, resolution.item)) }}</p>
+      <p v-if="meeting.agenda.includes(resolution.item)" class="soft">
+        {{ t(labelled(TEXTS.agenda, resolution.item)) }}
+      </p>
       <TextField
         v-model="resolution.text"
         :label="t(resolutionLabel(index + 1))"
@@ -167,18 +179,19 @@ const save = (): Promise<void> =>
       />
       <fieldset class="field inline">
         <legend>{{ t(TEXTS.whoDecides) }}</legend>
-        <label v-for="answer in [false, true]" :key="String(answer)" class="choice"
-          ><input
+        <label v-for="answer in [false, true]" :key="String(answer)" class="choice">
+          <input
             type="radio"
             :name="`decides-${index}`"
             :checked="isForOwners(resolution) === answer"
             @change="resolution.isOwnersMatter = answer"
-          /><span>{{ t(answer ? TEXTS.ownersDecide : TEXTS.committeeDecides) }}</span></label
-        >
+          />
+          <span>{{ t(answer ? TEXTS.ownersDecide : TEXTS.committeeDecides) }}</span>
+        </label>
       </fieldset>
-      <p v-if="isSuggested(resolution)" class="panel" :class="{ warn: !isForOwners(resolution) }">{{
-        t(isForOwners(resolution) ? TEXTS.ownersSuggested : TEXTS.suggestionOverruled)
-      }}</p>
+      <p v-if="isSuggested(resolution)" class="panel" :class="{ warn: !isForOwners(resolution) }">
+        {{ t(isForOwners(resolution) ? TEXTS.ownersSuggested : TEXTS.suggestionOverruled) }}
+      </p>
       <fieldset class="field">
         <legend>{{ t(TEXTS.howEachVoted) }}</legend>
         <p class="hint">{{ t(presentMembers.length === 0 ? TEXTS.tickPresentFirst : TEXTS.noAnswerAbstains) }}</p>
@@ -186,34 +199,35 @@ const save = (): Promise<void> =>
           type="button"
           class="small-button"
           @click="Object.assign(resolution.answers, assignAnswerToMembers(toIds(presentMembers), 'agreed'))"
-          >{{
-            t(TEXTS.allAgreed)
-          }}</button
         >
+          {{ t(TEXTS.allAgreed) }}
+        </button>
         <div v-for="{ id, name } in voters" :key="id" class="inline member-votes" role="radiogroup" :aria-label="name">
-          <b>{{ name }}{{ fields.present.includes(id) ? '' : t(TEXTS.votesInAbsence) }}</b>
-          <label v-for="answer in ANSWER_ORDER" :key="answer" class="choice"
-            ><input v-model="resolution.answers[id]" type="radio" :name="`vote-${index}-${id}`" :value="answer" /><span
-              >{{
-                t(answer === 'abstained' && !fields.present.includes(id) ? TEXTS.noVoteInAbsence : ANSWERS[answer])
-              }}</span
-            ></label
-          >
+          <b>
+            {{ name }}{{ fields.present.includes(id) ? '' : t(TEXTS.votesInAbsence) }}
+          </b>
+          <label v-for="answer in ANSWER_ORDER" :key="answer" class="choice">
+            <input v-model="resolution.answers[id]" type="radio" :name="`vote-${index}-${id}`" :value="answer" />
+            <span>
+              {{ t(answer === 'abstained' && !fields.present.includes(id) ? TEXTS.noVoteInAbsence : ANSWERS[answer]) }}
+            </span>
+          </label>
         </div>
       </fieldset>
       <p role="status">
         <span class="tag" :class="previewVerdict(resolution).tone">{{ t(previewVerdict(resolution).name) }}</span>
         {{ t(describeVoteCount(listVoters(resolution, 'agreed').length, meeting.needed.agreed)) }}
       </p>
-      <button type="button" class="small-button" @click="fields.resolutions.splice(index, 1)">{{
-        t(TEXTS.removeVote)
-      }}</button>
+      <button type="button" class="small-button" @click="fields.resolutions.splice(index, 1)">
+        {{ t(TEXTS.removeVote) }}
+      </button>
     </div>
     <p class="hint">{{ t(TEXTS.votesHint) }}</p>
     <p>
-      <button v-for="item in itemsWithoutVote" :key="item" type="button" class="small-button" @click="addVote(item)"
-        >+ {{ t(addVoteLabel(item)) }}</button
-      >
+      <button v-for="item in itemsWithoutVote" :key="item" type="button" class="small-button" @click="addVote(item)">
+        {{ '+' }}
+        {{ t(addVoteLabel(item)) }}
+      </button>
       <button type="button" class="small-button" @click="addVote('')">+ {{ t(TEXTS.otherVote) }}</button>
     </p>
     <FormProblem :problem="problem" />

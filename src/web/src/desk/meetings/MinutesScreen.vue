@@ -13,7 +13,7 @@ const meetingQuery = useQuery(() => readMeeting(community, id));
 
 <template>
   <h1>{{ t(TEXTS.recordMinutes) }}</h1>
-  <AskedPart v-slot="{ value }" :asked="meetingQuery"
-    ><MinutesForm :community="community" :meeting="value" /></AskedPart
-  >
+  <AskedPart v-slot="{ value }" :asked="meetingQuery">
+    <MinutesForm :community="community" :meeting="value" />
+  </AskedPart>
 </template>

@@ -90,21 +90,22 @@ const save = (): Promise<void> =>
 
 <template>
   <form class="card meeting-form" @submit.prevent="save">
-    <p v-if="firstMeetingDue" class="panel">{{
-      t(describeFirstMeeting(dayNamed(firstMeetingDue), firstMeetingDue < today))
-    }}</p>
+    <p v-if="firstMeetingDue" class="panel">
+      {{ t(describeFirstMeeting(dayNamed(firstMeetingDue), firstMeetingDue < today)) }}
+    </p>
     <div class="field moment" :class="{ wrong: wrong['day'] }">
       <label :for="`${id}-day`">{{ t(TEXTS.day) }}</label>
-      <p :id="`${id}-hint`" class="hint">{{
-        t(isRequestedByMembers || firstMeetingDue ? TEXTS.postSoon : noticeHint(noticeDays))
-      }}</p>
+      <p :id="`${id}-hint`" class="hint">
+        {{ t(isRequestedByMembers || firstMeetingDue ? TEXTS.postSoon : noticeHint(noticeDays)) }}
+      </p>
       <input :id="`${id}-day`" v-model="fields.day" type="date" required :aria-describedby="`${id}-hint`" />
       <input v-model="fields.time" type="time" required :aria-label="t(TEXTS.time)" />
       <p v-if="wrong['day']" class="complaint">✗ {{ wrong['day'] }}</p>
     </div>
-    <label class="choice"
-      ><input v-model="isRequestedByMembers" type="checkbox" /><span>{{ t(TEXTS.demanded) }}</span></label
-    >
+    <label class="choice">
+      <input v-model="isRequestedByMembers" type="checkbox" />
+      <span>{{ t(TEXTS.demanded) }}</span>
+    </label>
     <div v-if="isRequestedByMembers" class="field moment" :class="{ wrong: wrong['demanded_on'] }">
       <label :for="`${id}-demand`">{{ t(TEXTS.demandedOn) }}</label>
       <p :id="`${id}-demand-hint`" class="hint">{{ t(requestedMeetingHint(demandDays)) }}</p>
@@ -131,9 +132,9 @@ const save = (): Promise<void> =>
     <FormProblem :problem="problem" />
     <div class="actions">
       <button class="button main" :disabled="sending">{{ t(TEXTS.saveAndContinue) }}</button>
-      <RouterLink class="button" :to="linkTo(draft ? `meetings/${draft.id}` : 'meetings', community)" @click="clear">{{
-        t(DESK_TEXTS.cancel)
-      }}</RouterLink>
+      <RouterLink class="button" :to="linkTo(draft ? `meetings/${draft.id}` : 'meetings', community)" @click="clear">
+        {{ t(DESK_TEXTS.cancel) }}
+      </RouterLink>
     </div>
   </form>
 </template>

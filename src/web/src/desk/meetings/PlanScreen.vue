@@ -24,10 +24,10 @@ const formQuery = useQuery(() =>
   <h1>{{ t(id ? TEXTS.changePlan : TEXTS.planMeeting) }}</h1>
   <AskedPart v-slot="{ value: [attendance, meeting] }" :asked="formQuery">
     <!-- Issues link to this screen even if the community has no committee. -->
-    <p v-if="!id && attendance.term_has_ended !== false" class="panel"
-      >{{ t(attendance.term_has_ended ? TEXTS.termEnded : TEXTS.noTermHint) }}
-      <RouterLink :to="linkTo('term', community)">{{ t(TEXTS.toTerm) }}</RouterLink></p
-    >
+    <p v-if="!id && attendance.term_has_ended !== false" class="panel">
+      {{ t(attendance.term_has_ended ? TEXTS.termEnded : TEXTS.noTermHint) }}
+      <RouterLink :to="linkTo('term', community)">{{ t(TEXTS.toTerm) }}</RouterLink>
+    </p>
     <PlanForm
       v-else
       :community="community"

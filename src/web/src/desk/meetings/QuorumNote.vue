@@ -21,14 +21,13 @@ const laws = computed(() => {
 </script>
 
 <template>
-  <p
-    >{{ t(describeQuorum(meeting))
-    }}<small v-for="{ law, label } in laws" :key="law.source"
-      ><br />{{ label && t(label) }}{{ t(citeLaw(law)) }}</small
-    ></p
-  >
+  <p>
+    {{ t(describeQuorum(meeting)) }}<small v-for="{ law, label } in laws" :key="law.source">
+      <br />{{ label && t(label) }}{{ t(citeLaw(law)) }}
+    </small>
+  </p>
   <p v-if="meeting.has_too_few" class="panel bad">{{ t(TOO_FEW) }}</p>
-  <p v-else-if="meeting.needed.agreed < meeting.needed.agreed_of_seats" class="panel warn">{{
-    t(describeEmptySeats(meeting))
-  }}</p>
+  <p v-else-if="meeting.needed.agreed < meeting.needed.agreed_of_seats" class="panel warn">
+    {{ t(describeEmptySeats(meeting)) }}
+  </p>
 </template>

@@ -20,9 +20,8 @@ async function upload(event: Event): Promise<void> {
 </script>
 
 <template>
-  <label class="button file"
-    >{{ t(TEXTS.uploadMinutes)
-    }}<input type="file" multiple :accept="SCANS" :disabled="sending" @change="upload" /></label
-  >
+  <label class="button file">
+    {{ t(TEXTS.uploadMinutes) }}<input type="file" multiple :accept="SCANS" :disabled="sending" @change="upload" />
+  </label>
   <span v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</span>
 </template>

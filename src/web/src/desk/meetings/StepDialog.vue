@@ -81,9 +81,9 @@ async function confirm(key: Form['key']): Promise<void> {
     @close="$emit('close')"
   >
     <p><strong>{{ t(WORDS[step].description) }}</strong></p>
-    <p v-if="missedDeadline" class="panel warn">{{
-      t(meeting.demanded_on ? TEXTS.shortNoticeOnDemand : describeShortNotice(dayNamed(missedDeadline.due)))
-    }}</p>
+    <p v-if="missedDeadline" class="panel warn">
+      {{ t(meeting.demanded_on ? TEXTS.shortNoticeOnDemand : describeShortNotice(dayNamed(missedDeadline.due))) }}
+    </p>
     <TextField
       v-if="needsReason"
       v-model="reason"

@@ -230,7 +230,8 @@ const VERDICTS: Readonly<Record<Verdict, VerdictTag>> = {
 /** If a matter is reserved for the owners, a committee majority only refers it to them. */
 export const describeVerdict = (verdict: Verdict, isOwnersMatter: boolean): VerdictTag =>
   isOwnersMatter && hasPassed(verdict) ? { ...VERDICTS[verdict], name: TEXTS.putToOwners } : VERDICTS[verdict];
-export const resolutionLabel = (number: number): Bilingual => bilingual(`第 ${number} 项决定的内容`, `Resolution ${number}`);
+export const resolutionLabel = (number: number): Bilingual =>
+  bilingual(`第 ${number} 项决定的内容`, `Resolution ${number}`);
 export const addVoteLabel = (item: string): Bilingual => bilingual(`表决：${item}`, `Vote: ${item}`);
 export const describeVoteCount = (agreed: number, needed: number): Bilingual =>
   bilingual(`${agreed} 人同意，须有 ${needed} 人`, `${agreed} agreed; ${needed} needed`);
@@ -259,15 +260,20 @@ export const formatAgendaReminder = (by: Bilingual): Bilingual =>
   bilingual(`还要把议程告知居委会，${by.zh}。`, `Also send the agenda to the residents’ committee ${by.en}.`);
 export const describeNextMeeting = (day: Bilingual, time: string): Bilingual =>
   bilingual(`下一次会议：${day.zh} ${time}`, `Next meeting: ${day.en}, ${time}`);
-export const describeLastMeeting = (day: Bilingual): Bilingual => bilingual(`上一次是 ${day.zh}。`, `The last one was on ${day.en}.`);
-export const countAbsentees = (count: number): Bilingual => bilingual(`${count} 人缺席达到一半`, `${count} missed half`);
+export const describeLastMeeting = (day: Bilingual): Bilingual =>
+  bilingual(`上一次是 ${day.zh}。`, `The last one was on ${day.en}.`);
+export const countAbsentees = (count: number): Bilingual =>
+  bilingual(`${count} 人缺席达到一半`, `${count} missed half`);
 export const describeFirstMeeting = (due: Bilingual, isOverdue: boolean): Bilingual =>
   isOverdue
     ? bilingual(
         `推选主任的会议应在 ${due.zh}以前召开。已经开过的，按实际的日期补记；还没有开的，请尽快开。`,
         `The meeting to elect the committee director was due by ${due.en}. If it was held, record it with its actual date. Otherwise, hold it soon.`,
       )
-    : bilingual(`推选主任的会议最晚 ${due.zh}召开。`, `The meeting to elect the committee director is due by ${due.en}.`);
+    : bilingual(
+        `推选主任的会议最晚 ${due.zh}召开。`,
+        `The meeting to elect the committee director is due by ${due.en}.`,
+      );
 export function summarizeMeeting({ resolutions }: Meeting): Bilingual {
   const all = resolutions.length;
   const passed = resolutions.filter(({ verdict }) => hasPassed(verdict)).length;

@@ -36,10 +36,9 @@ const joinNames = (names: readonly string[]): string => [...new Set(names)].join
               path: linkTo(`roll/versions/${handover.roll.version}`, community),
               query: { since: handover.roll.since },
             }"
-            >{{
-              t(TEXTS.seeChanges)
-            }}</RouterLink
           >
+            {{ t(TEXTS.seeChanges) }}
+          </RouterLink>
         </dd>
         <dd v-else>{{ t(handover.roll.since ? TEXTS.rollSame : TEXTS.rollPresent) }}</dd>
       </template>
@@ -63,14 +62,15 @@ const joinNames = (names: readonly string[]): string => [...new Set(names)].join
       </template>
       <template v-if="handover.trustees">
         <dt>{{ t(TEXTS.trustees) }}</dt>
-        <dd
-          ><span lang="zh-CN">{{ joinNames(handover.trustees.names) }}</span>{{ ' '
-          }}<small>{{ t(TEXTS.trusteesNote) }}</small></dd
-        >
+        <dd>
+          <span lang="zh-CN">{{ joinNames(handover.trustees.names) }}</span>
+          {{ ' ' }}
+          <small>{{ t(TEXTS.trusteesNote) }}</small>
+        </dd>
       </template>
     </dl>
-    <p v-if="convener && namesPreparatoryGroup({ convener, contact: handover.contact })" class="panel warn">{{
-      t(TEXTS.staleHandover)
-    }}</p>
+    <p v-if="convener && namesPreparatoryGroup({ convener, contact: handover.contact })" class="panel warn">
+      {{ t(TEXTS.staleHandover) }}
+    </p>
   </section>
 </template>

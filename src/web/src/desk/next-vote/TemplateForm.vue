@@ -55,9 +55,9 @@ function submit(): void {
             optional
             @update:model-value="values[name.zh] = $event"
           />
-          <p v-if="isStart && isPast(values[name.zh] ?? '', today)" class="panel warn" role="status">{{
-            t(TEXTS.pastDay)
-          }}</p>
+          <p v-if="isStart && isPast(values[name.zh] ?? '', today)" class="panel warn" role="status">
+            {{ t(TEXTS.pastDay) }}
+          </p>
         </template>
         <p v-if="template.needs === 'offers'">{{ t(TEXTS.offersNext) }}</p>
       </section>

@@ -17,7 +17,10 @@ export const TEXTS = {
     '这一天已经过去了。请核对：业主表决通过以后才能执行。',
     'That date has passed. Please check it, because nothing can take effect before the owners vote.',
   ),
-  offersNext: bilingual('各家公司和报价，在下一步填。', 'You will enter the companies and their offers in the next step.'),
+  offersNext: bilingual(
+    '各家公司和报价，在下一步填。',
+    'You will enter the companies and their offers in the next step.',
+  ),
   preview: bilingual('业主会看到', 'What owners will see'),
   noAdvice: bilingual(
     '范本不是法律意见。下一步可以改任何一个字。',

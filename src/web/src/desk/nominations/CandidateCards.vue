@@ -21,18 +21,20 @@ const { candidates } = defineProps<{
       <PhotoView v-if="candidate.photo" :path="candidate.photo" :alt="t(CANDIDATE_TEXTS.photoOf) + candidate.name" />
       <div v-else class="portrait none">{{ t(CANDIDATE_TEXTS.noPhoto) }}</div>
       <div>
-        <p class="who"
-          ><strong>{{ index + 1 }} <span lang="zh-CN">{{ candidate.name }}</span></strong></p
-        >
+        <p class="who">
+          <strong>{{ index + 1 }} <span lang="zh-CN">{{ candidate.name }}</span></strong>
+        </p>
         <p>{{ aboutCandidate(candidate) }}</p>
         <details v-if="candidate.resume || candidate.plans" open>
           <summary>{{ t(CANDIDATE_TEXTS.details) }}</summary>
-          <template v-if="candidate.resume"
-            ><h4>{{ t(CANDIDATE_TEXTS.resume) }}</h4><p class="text" lang="zh-CN">{{ candidate.resume }}</p></template
-          >
-          <template v-if="candidate.plans"
-            ><h4>{{ t(CANDIDATE_TEXTS.plans) }}</h4><p class="text" lang="zh-CN">{{ candidate.plans }}</p></template
-          >
+          <template v-if="candidate.resume">
+            <h4>{{ t(CANDIDATE_TEXTS.resume) }}</h4>
+            <p class="text" lang="zh-CN">{{ candidate.resume }}</p>
+          </template>
+          <template v-if="candidate.plans">
+            <h4>{{ t(CANDIDATE_TEXTS.plans) }}</h4>
+            <p class="text" lang="zh-CN">{{ candidate.plans }}</p>
+          </template>
         </details>
       </div>
     </li>

@@ -61,7 +61,8 @@ const uploadPhoto = (photo: File): Promise<void> =>
 
 const openDialog = ref<'reopen' | 'withdraw'>();
 async function onActionDone(): Promise<void> {
-  const withdrawal = nominee.is_sent_without_code && !nominee.withdrawal_seen_by ? TEXTS.withdrawalWaits : TEXTS.withdrawn;
+  const withdrawal =
+    nominee.is_sent_without_code && !nominee.withdrawal_seen_by ? TEXTS.withdrawalWaits : TEXTS.withdrawn;
   const message = openDialog.value === 'reopen' ? TEXTS.reopened : withdrawal;
 
   openDialog.value = undefined;
@@ -85,10 +86,12 @@ async function onActionDone(): Promise<void> {
     </template>
     <p v-if="nominee.identified_by_code && nominationStatus !== 'withdrawn'" class="hint">{{ t(TEXTS.onlyNominee) }}</p>
     <div class="actions">
-      <button v-if="canReopen" type="button" class="button" @click="openDialog = 'reopen'">{{ t(TEXTS.reopen) }}</button>
-      <button v-if="canWithdraw" type="button" class="button danger" @click="openDialog = 'withdraw'">{{
-        t(TEXTS.withdraw)
-      }}</button>
+      <button v-if="canReopen" type="button" class="button" @click="openDialog = 'reopen'">
+        {{ t(TEXTS.reopen) }}
+      </button>
+      <button v-if="canWithdraw" type="button" class="button danger" @click="openDialog = 'withdraw'">
+        {{ t(TEXTS.withdraw) }}
+      </button>
       <RemoveButton
         v-if="canRecordDeath"
         :path="path"

@@ -45,9 +45,9 @@ const save = (): Promise<void> =>
   <section class="card">
     <h2>{{ t(TEXTS.consent) }}</h2>
     <p>{{ t(hasSms() ? TEXTS.consentHow : TEXTS.consentOnlyOnPaper) }}</p>
-    <button v-if="canEdit && !isFormOpen" type="button" class="button main" @click="isFormOpen = true">{{
-      t(TEXTS.consentPaper)
-    }}</button>
+    <button v-if="canEdit && !isFormOpen" type="button" class="button main" @click="isFormOpen = true">
+      {{ t(TEXTS.consentPaper) }}
+    </button>
     <form v-else-if="canEdit" novalidate @submit.prevent="save">
       <FormPart :model-value="fields" :wrong="wrong" signed />
       <ChangeProblem :problem="problem" @stale="$emit('done')" />

@@ -12,8 +12,8 @@ defineProps<{ community: string; poll: string; doubts: readonly Schema<'DoubtedC
 <template>
   <p v-for="{ nomination, name, doubt } in doubts" :key="nomination" class="panel warn">
     <strong lang="zh-CN">{{ name }}</strong>{{ t(COLON) }}{{ t(DOUBTS[doubt]) }}
-    <RouterLink class="small-button" :to="linkToNomination({ community, poll }, nomination)">{{
-      t(TEXTS.check)
-    }}</RouterLink>
+    <RouterLink class="small-button" :to="linkToNomination({ community, poll }, nomination)">
+      {{ t(TEXTS.check) }}
+    </RouterLink>
   </p>
 </template>

@@ -42,12 +42,12 @@ async function confirm(): Promise<void> {
   >
     <p>{{ t(act === 'reopen' ? TEXTS.reopenMeans : TEXTS.withdrawMeans) }}</p>
     <p v-if="state === 'candidates_published'" class="panel warn">{{ t(TEXTS.reopenList) }}</p>
-    <p v-if="act === 'withdraw' && ['roll_published', 'nominating'].includes(state)" class="panel warn">{{
-      t(TEXTS.withdrawErases)
-    }}</p>
-    <p v-if="act === 'withdraw' && (state === 'announced' || state === 'open')" class="panel warn">{{
-      t(TEXTS.withdrawBallot)
-    }}</p>
+    <p v-if="act === 'withdraw' && ['roll_published', 'nominating'].includes(state)" class="panel warn">
+      {{ t(TEXTS.withdrawErases) }}
+    </p>
+    <p v-if="act === 'withdraw' && (state === 'announced' || state === 'open')" class="panel warn">
+      {{ t(TEXTS.withdrawBallot) }}
+    </p>
     <ChangeProblem :problem="problem" @stale="$emit('stale')" />
   </FormDialog>
 </template>

@@ -33,7 +33,13 @@ function answerNoToAll(): void {
 
 <template>
   <h2>{{ t(TEXTS.form) }}</h2>
-  <ChoiceField v-model="form.sex" class="inline" :label="t(NOMINATION_TEXTS.sex)" :choices="sexes" :wrong="wrong['sex']" />
+  <ChoiceField
+    v-model="form.sex"
+    class="inline"
+    :label="t(NOMINATION_TEXTS.sex)"
+    :choices="sexes"
+    :wrong="wrong['sex']"
+  />
   <div class="short-fields">
     <TextField
       v-model="form.year"
@@ -42,7 +48,13 @@ function answerNoToAll(): void {
       inputmode="numeric"
       :wrong="wrong['birth'] ?? wrong['birth/year']"
     />
-    <TextField v-model="form.month" :label="t(TEXTS.month)" :most="2" inputmode="numeric" :wrong="wrong['birth/month']" />
+    <TextField
+      v-model="form.month"
+      :label="t(TEXTS.month)"
+      :most="2"
+      inputmode="numeric"
+      :wrong="wrong['birth/month']"
+    />
   </div>
   <div class="short-fields">
     <TextField
@@ -89,10 +101,11 @@ function answerNoToAll(): void {
   />
   <template v-if="signed">
     <h2>{{ t(TEXTS.statements) }}</h2>
-    <p
-      ><button type="button" class="small-button" @click="answerNoToAll">{{ t(TEXTS.allNo) }}</button>{{ ' '
-      }}<small>{{ t(TEXTS.yesNote) }}</small></p
-    >
+    <p>
+      <button type="button" class="small-button" @click="answerNoToAll">{{ t(TEXTS.allNo) }}</button>
+      {{ ' ' }}
+      <small>{{ t(TEXTS.yesNote) }}</small>
+    </p>
     <ChoiceField
       v-for="name in statements"
       :key="name"

@@ -65,9 +65,9 @@ const facts = computed(
   >
     <template v-if="remarks.length > 0">
       <h2>{{ t(TEXTS.check) }}</h2>
-      <ul
-        ><li v-for="remark in remarks" :key="remark">{{ remark }}</li></ul
-      >
+      <ul>
+        <li v-for="remark in remarks" :key="remark">{{ remark }}</li>
+      </ul>
     </template>
     <p v-else>✓ {{ t(TEXTS.nothing) }}</p>
   </section>
@@ -78,12 +78,14 @@ const facts = computed(
       <div v-else class="portrait none">{{ t(TEXTS.noPhoto) }}</div>
       <div>
         <p lang="zh-CN">{{ [form.political_status, form.occupation].filter(Boolean).join(' · ') }}</p>
-        <template v-if="form.resume"
-          ><h3>{{ t(PUBLIC.resume) }}</h3><p class="text" lang="zh-CN">{{ form.resume }}</p></template
-        >
-        <template v-if="form.plans"
-          ><h3>{{ t(PUBLIC.plans) }}</h3><p class="text" lang="zh-CN">{{ form.plans }}</p></template
-        >
+        <template v-if="form.resume">
+          <h3>{{ t(PUBLIC.resume) }}</h3>
+          <p class="text" lang="zh-CN">{{ form.resume }}</p>
+        </template>
+        <template v-if="form.plans">
+          <h3>{{ t(PUBLIC.plans) }}</h3>
+          <p class="text" lang="zh-CN">{{ form.plans }}</p>
+        </template>
       </div>
     </div>
   </section>
@@ -92,16 +94,17 @@ const facts = computed(
     <p class="hint">{{ t(TEXTS.namesakesFlat) }}</p>
     <table class="list">
       <tbody>
-        <tr v-for="[ name, value ] in facts" v-show="value" :key="name.zh"
-          ><th scope="row">{{ t(name) }}</th><td>{{ value }}</td></tr
-        >
+        <tr v-for="[ name, value ] in facts" v-show="value" :key="name.zh">
+          <th scope="row">{{ t(name) }}</th>
+          <td>{{ value }}</td>
+        </tr>
         <tr v-for="name in statements" :key="name">
           <th scope="row">{{ t(STATEMENTS[name]) }}</th>
-          <td
-            ><strong v-if="form.statements[name]">{{ t(NOMINATION_TEXTS.yes) }}</strong
-            ><template v-else-if="form.statements[name] === false">{{ t(NOMINATION_TEXTS.no) }}</template
-            ><template v-else>–</template></td
-          >
+          <td>
+            <strong v-if="form.statements[name]">{{ t(NOMINATION_TEXTS.yes) }}</strong>
+            <template v-else-if="form.statements[name] === false">{{ t(NOMINATION_TEXTS.no) }}</template>
+            <template v-else>–</template>
+          </td>
         </tr>
       </tbody>
     </table>

@@ -31,11 +31,13 @@ function describePhoneChange(at: string): Bilingual {
     <p v-else-if="nominee.identified_by_code">{{ t(TEXTS.byCode) }}</p>
     <template v-else>
       <p v-if="!isVerified">{{ t(TEXTS.byDocument) }}</p>
-      <p v-if="!isVerified && nominee.is_sent_without_code"
-        >{{ t(TEXTS.compareReceipt) }}<strong class="keep">{{ groupedSerial(number) }}</strong></p
-      >
+      <p v-if="!isVerified && nominee.is_sent_without_code">
+        {{ t(TEXTS.compareReceipt) }}<strong class="keep">{{ groupedSerial(number) }}</strong>
+      </p>
       <p>
-        <template v-if="verifierNames">{{ t(TEXTS.sawIt) }}<span lang="zh-CN">{{ verifierNames }}</span></template>
+        <template v-if="verifierNames">
+          {{ t(TEXTS.sawIt) }}<span lang="zh-CN">{{ verifierNames }}</span>
+        </template>
         <template v-else>{{ t(TEXTS.nobodySaw) }}</template>
       </p>
     </template>

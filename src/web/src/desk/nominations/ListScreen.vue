@@ -105,24 +105,24 @@ async function onPublished(): Promise<void> {
   <AskedPart v-slot="{ value: { version, proposal: currentProposal } }" :asked="listQuery">
     <DoubtList :community="community" :poll="poll" :doubts="currentProposal.doubts" />
     <section v-if="isPublished" class="card">
-      <p
-        ><strong class="is-good">✓ {{ t(TEXTS.published) }}</strong>{{ ' '
-        }}<template v-if="displayEndsAt">{{ t(TEXTS.until) }} {{ t(deadline(displayEndsAt)) }}</template></p
-      >
-      <ol class="standing"
-        ><li v-for="(candidate, index) in publishedCandidates" :key="index" lang="zh-CN"
-          ><span>{{ candidate.name }}</span> <small>{{ t(translateFlat(buildingOf(candidate))) }}</small></li
-        ></ol
-      >
+      <p>
+        <strong class="is-good">✓ {{ t(TEXTS.published) }}</strong>
+        {{ ' ' }}
+        <template v-if="displayEndsAt">{{ t(TEXTS.until) }} {{ t(deadline(displayEndsAt)) }}</template>
+      </p>
+      <ol class="standing">
+        <li v-for="(candidate, index) in publishedCandidates" :key="index" lang="zh-CN">
+          <span>{{ candidate.name }}</span> <small>{{ t(translateFlat(buildingOf(candidate))) }}</small>
+        </li>
+      </ol>
       <p v-if="state === 'candidates_published'">{{ t(TEXTS.hang) }}</p>
       <RouterLink
         v-if="state === 'candidates_published'"
         class="button main"
         :to="linkTo('notices/write/candidates', community, poll)"
-        >{{
-          t(TEXTS.toNotices)
-        }}</RouterLink
       >
+        {{ t(TEXTS.toNotices) }}
+      </RouterLink>
       <a class="button" :href="`/p/${poll}#/candidates`" target="_blank" rel="noopener">{{ t(TEXTS.publicPage) }}</a>
     </section>
     <p v-else-if="candidates.length === 0" class="empty">{{ t(TEXTS.nobody) }}</p>

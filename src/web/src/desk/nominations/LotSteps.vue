@@ -54,43 +54,47 @@ function onDialogDone(): void {
   <template v-if="!includesEveryone">
     <p v-if="latestLot" class="panel warn">{{ t(TEXTS.more) }}</p>
     <p v-if="!decided">{{ t(TEXTS.announceWhen) }}</p>
-    <button v-else-if="canDraw" type="button" class="button main" @click="openDialog = 'announce'">{{
-      t(TEXTS.announce)
-    }}</button>
+    <button v-else-if="canDraw" type="button" class="button main" @click="openDialog = 'announce'">
+      {{ t(TEXTS.announce) }}
+    </button>
   </template>
   <section v-else-if="latestLot" class="panel">
     <table class="list">
       <tbody>
-        <tr
-          ><th scope="row">{{ t(TEXTS.which) }}</th><td lang="zh-CN">{{ latestLot.source }}</td></tr
-        >
-        <tr
-          ><th scope="row">{{ t(TEXTS.announcedAt) }}</th><td>{{ t(moment(latestLot.announced_at)) }}</td></tr
-        >
-        <tr
-          ><th scope="row">{{ t(TEXTS.knownFrom) }}</th><td>{{ t(moment(latestLot.seed_from)) }}</td></tr
-        >
-        <tr v-if="latestLot.seed"
-          ><th scope="row">{{ t(TEXTS.number) }}</th><td><strong>{{ latestLot.seed }}</strong></td></tr
-        >
+        <tr>
+          <th scope="row">{{ t(TEXTS.which) }}</th>
+          <td lang="zh-CN">{{ latestLot.source }}</td>
+        </tr>
+        <tr>
+          <th scope="row">{{ t(TEXTS.announcedAt) }}</th>
+          <td>{{ t(moment(latestLot.announced_at)) }}</td>
+        </tr>
+        <tr>
+          <th scope="row">{{ t(TEXTS.knownFrom) }}</th>
+          <td>{{ t(moment(latestLot.seed_from)) }}</td>
+        </tr>
+        <tr v-if="latestLot.seed">
+          <th scope="row">{{ t(TEXTS.number) }}</th>
+          <td><strong>{{ latestLot.seed }}</strong></td>
+        </tr>
       </tbody>
     </table>
     <p v-if="isOrderVerified === true" class="is-good">✓ {{ t(PUBLIC.recomputed) }}</p>
     <p v-else-if="isOrderVerified === false" class="panel bad" role="alert">✗ {{ t(PUBLIC.differs) }}</p>
     <template v-if="latestLot.seed === undefined">
-      <button v-if="canDraw && isSeedKnown" type="button" class="button main" @click="openDialog = 'seed'">{{
-        t(TEXTS.enter)
-      }}</button>
+      <button v-if="canDraw && isSeedKnown" type="button" class="button main" @click="openDialog = 'seed'">
+        {{ t(TEXTS.enter) }}
+      </button>
       <p v-else>{{ t(TEXTS.waits) }}</p>
     </template>
   </section>
   <template v-if="order.length > 0">
     <h2>{{ t(TEXTS.order) }}</h2>
-    <ol class="standing"
-      ><li v-for="candidate in order" :key="candidate.number" lang="zh-CN"
-        ><span>{{ candidate.name }}</span> <small>{{ t(translateFlat(buildingOf(candidate))) }}</small></li
-      ></ol
-    >
+    <ol class="standing">
+      <li v-for="candidate in order" :key="candidate.number" lang="zh-CN">
+        <span>{{ candidate.name }}</span> <small>{{ t(translateFlat(buildingOf(candidate))) }}</small>
+      </li>
+    </ol>
   </template>
   <LotDialog
     v-if="openDialog"

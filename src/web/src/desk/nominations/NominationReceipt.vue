@@ -51,22 +51,35 @@ const print = (): void => window.print();
 
 <template>
   <div class="made">
-    <h1>✓ {{ t(TEXTS.made) }}{{ t(COLON) }}<span lang="zh-CN">{{ made.name }}</span></h1>
-    <p>{{ t(TEXTS.onPaper) }}{{ t(COLON) }}<strong class="large-number">{{ made.number }}</strong></p>
-    <p v-if="made.consentProblem" class="panel bad" role="alert">{{ t(TEXTS.signFailed) }}{{ made.consentProblem }}</p>
+    <h1>
+      {{ '✓' }}
+      {{ t(TEXTS.made) }}{{ t(COLON) }}<span lang="zh-CN">{{ made.name }}</span>
+    </h1>
+    <p>
+      {{ t(TEXTS.onPaper) }}{{ t(COLON) }}<strong class="large-number">{{ made.number }}</strong>
+    </p>
+    <p v-if="made.consentProblem" class="panel bad" role="alert">
+      {{ t(TEXTS.signFailed) }}{{ made.consentProblem }}
+    </p>
     <div v-if="problem" class="panel bad" role="alert">
-      <p>{{ t(TEXTS.photoFailed) }}{{ problem }}</p>
+      <p>
+        {{ t(TEXTS.photoFailed) }}{{ problem }}
+      </p>
       <PhotoPick camera="environment" :busy="isUploading" @picked="retryPhotoUpload" />
     </div>
     <p>{{ t(needsConsent ? TEXTS.thenAsk : TEXTS.then) }}</p>
     <section class="card nominee-note">
       <SheetHead class="brief" :issuer="currentCommunity?.name ?? ''" />
-      <h2>{{ t(TEXTS.note) }}{{ t(COLON) }}<span lang="zh-CN">{{ made.name }}</span></h2>
+      <h2>
+        {{ t(TEXTS.note) }}{{ t(COLON) }}<span lang="zh-CN">{{ made.name }}</span>
+      </h2>
       <div class="person">
         <QrCode v-if="hasPublicAddress()" :text="link" :label="t(TEXTS.note)" />
         <div>
           <p>{{ t(instructions) }}</p>
-          <p>{{ t(TEXTS.noteNumber) }}{{ t(COLON) }}<strong>{{ made.number }}</strong></p>
+          <p>
+            {{ t(TEXTS.noteNumber) }}{{ t(COLON) }}<strong>{{ made.number }}</strong>
+          </p>
         </div>
       </div>
     </section>

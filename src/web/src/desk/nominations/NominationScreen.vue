@@ -33,9 +33,9 @@ useKeys({ j: () => next.value && router.push(linkToNomination(props, next.value.
 <template>
   <p>
     <RouterLink class="small-button" :to="nominationsPath(props)">← {{ t(TEXTS.back) }}</RouterLink>{{ ' ' }}
-    <RouterLink v-if="next" class="small-button" :to="linkToNomination(props, next.id)"
-      >{{ t(TEXTS.next) }}<KeyHint name="J" /></RouterLink
-    >
+    <RouterLink v-if="next" class="small-button" :to="linkToNomination(props, next.id)">
+      {{ t(TEXTS.next) }}<KeyHint name="J" />
+    </RouterLink>
   </p>
   <!-- Wait for the queue to load, so that the next form is known even if the review is very quick. -->
   <OpenNomination

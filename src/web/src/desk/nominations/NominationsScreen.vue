@@ -122,36 +122,37 @@ useKeys({
         <template v-else-if="isReviewPeriod">
           <p v-if="isEmpty">{{ t(hasPublicAddress() ? TEXTS.nobody : TEXTS.nobodyOnPaper) }}</p>
           <h2 v-if="inReviewCount > 0">{{ t(inReviewSummary) }}</h2>
-          <component :is="inReviewCount > 0 ? 'p' : 'h2'" v-if="accepted.length > 0"
-            >{{ t(acceptedSummary) }} {{ isPublished ? t(TEXTS.published) : '' }}</component
-          >
+          <component :is="inReviewCount > 0 ? 'p' : 'h2'" v-if="accepted.length > 0">
+            {{ t(acceptedSummary) }}
+            {{ isPublished ? t(TEXTS.published) : '' }}
+          </component>
           <p v-if="value.proposal.differs" class="panel warn">{{ t(TEXTS.differs) }}</p>
-          <RouterLink v-if="toReview" class="button main" :to="linkToNomination(props, toReview.id)">{{
-            t(TEXTS.review)
-          }}</RouterLink>
+          <RouterLink v-if="toReview" class="button main" :to="linkToNomination(props, toReview.id)">
+            {{ t(TEXTS.review) }}
+          </RouterLink>
           <RouterLink
             v-if="accepted.length > 0"
             class="button"
             :class="{ main: inReviewCount === 0 && !toReview && !isPublished }"
             :to="nominationsPath(props, 'list')"
-            >{{
-              t(isPublished ? TEXTS.seeList : TEXTS.toList)
-            }}</RouterLink
           >
+            {{ t(isPublished ? TEXTS.seeList : TEXTS.toList) }}
+          </RouterLink>
         </template>
         <p v-else>{{ t(state === 'cancelled' ? TEXTS.cancelled : TEXTS.fixed) }}</p>
         <template v-if="canEnterForms">
-          <RouterLink class="button" :class="{ main: isEmpty }" :to="nominationsPath(props, 'new')">{{
-            t(TEXTS.paper)
-          }}</RouterLink>
+          <RouterLink class="button" :class="{ main: isEmpty }" :to="nominationsPath(props, 'new')">
+            {{ t(TEXTS.paper) }}
+          </RouterLink>
           <SheetButton :community="community" :poll="poll" sheet="nomination_form" :name="t(TEXTS.blankForm)" />
         </template>
       </section>
 
       <section v-if="nominations.length > 0" class="card">
-        <header
-          ><h2>{{ t(TEXTS.all) }}</h2><p>{{ t(TEXTS.listLooks) }}</p></header
-        >
+        <header>
+          <h2>{{ t(TEXTS.all) }}</h2>
+          <p>{{ t(TEXTS.listLooks) }}</p>
+        </header>
         <div class="scroll">
           <table class="list">
             <thead>
@@ -174,24 +175,20 @@ useKeys({
                 <td v-if="nameOf(row)" lang="zh-CN">{{ nameOf(row) }}</td>
                 <td v-else class="soft">{{ t(TEXTS.unseen) }}</td>
                 <td>
-                  <span
-                    class="tag"
-                    :class="{ good: row.standing === 'accepted', warn: row.standing === 'in_review' }"
-                    >{{
-                      t(formatNominationStatus(row))
-                    }}</span
-                  >
-                  <small v-if="row.standing === 'in_review' && isReviewedByMe(row)"
-                    >{{ ' ' }}{{ t(TEXTS.mineDone) }}</small
-                  >
+                  <span class="tag" :class="{ good: row.standing === 'accepted', warn: row.standing === 'in_review' }">
+                    {{ t(formatNominationStatus(row)) }}
+                  </span>
+                  <small v-if="row.standing === 'in_review' && isReviewedByMe(row)">
+                    {{ ' ' }}{{ t(TEXTS.mineDone) }}
+                  </small>
                 </td>
                 <td class="minor">{{ t(ORIGINS[row.origin]) }}</td>
                 <td class="minor">{{ t(day(row.created_at)) }}</td>
-                <td
-                  ><RouterLink class="small-button" :to="linkToNomination(props, row.id)">{{
-                    t(TEXTS.look)
-                  }}</RouterLink></td
-                >
+                <td>
+                  <RouterLink class="small-button" :to="linkToNomination(props, row.id)">
+                    {{ t(TEXTS.look) }}
+                  </RouterLink>
+                </td>
               </tr>
             </tbody>
           </table>

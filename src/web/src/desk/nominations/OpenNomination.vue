@@ -69,10 +69,11 @@ async function reload(): Promise<void> {
 <template>
   <AskedPart v-slot="{ value: { value, version } }" :asked="nominationQuery">
     <h1>
-      <span lang="zh-CN">{{ value.nominee?.form.name ?? value.nomination.number }}</span>{{ ' '
-      }}<span class="tag">{{
-        t(value.form_state ? FORM_STATES[value.form_state] : formatNominationStatus(value.nomination))
-      }}</span>
+      <span lang="zh-CN">{{ value.nominee?.form.name ?? value.nomination.number }}</span>
+      {{ ' ' }}
+      <span class="tag">
+        {{ t(value.form_state ? FORM_STATES[value.form_state] : formatNominationStatus(value.nomination)) }}
+      </span>
     </h1>
     <p class="soft">{{ groupedSerial(value.nomination.number) }} · {{ t(ORIGINS[value.nomination.origin]) }}</p>
     <DoubtPart
@@ -86,10 +87,12 @@ async function reload(): Promise<void> {
       @done="reload"
     />
     <p v-if="value.nominee?.removal" class="panel">{{ t(REMOVALS[value.nominee.removal]) }}</p>
-    <p v-if="value.nominee?.dismissal" class="panel">{{ t(TEXTS.dismissed) }}{{ value.nominee.dismissal }}</p>
-    <p v-if="value.nominee?.withdrawal_seen_by && value.nomination.standing !== 'withdrawn'" class="panel warn">{{
-      t(TEXTS.withdrawalWaits)
-    }}</p>
+    <p v-if="value.nominee?.dismissal" class="panel">
+      {{ t(TEXTS.dismissed) }}{{ value.nominee.dismissal }}
+    </p>
+    <p v-if="value.nominee?.withdrawal_seen_by && value.nomination.standing !== 'withdrawn'" class="panel warn">
+      {{ t(TEXTS.withdrawalWaits) }}
+    </p>
     <p v-if="!value.nominee" class="panel">{{ t(TEXTS.erased) }}</p>
     <div v-else class="grid halves">
       <div>

@@ -227,7 +227,12 @@ const save = (): Promise<void> =>
           :wrong="wrong['unit/building']"
         />
         <TextField v-model="fields.stair" :label="t(TEXTS.stair)" :most="40" optional :wrong="wrong['unit/stair']" />
-        <TextField v-model="fields.room" :label="t(TEXTS.room)" :most="40" :wrong="wrong['unit/room'] ?? wrong['unit']" />
+        <TextField
+          v-model="fields.room"
+          :label="t(TEXTS.room)"
+          :most="40"
+          :wrong="wrong['unit/room'] ?? wrong['unit']"
+        />
       </div>
       <FoldPart :title="t(TEXTS.rare)">
         <TextField
@@ -272,7 +277,9 @@ const save = (): Promise<void> =>
     </section>
     <div class="actions kept">
       <FormProblem :problem="problem" />
-      <button type="submit" class="button main" :disabled="sending">{{ t(sending ? TEXTS.saving : TEXTS.save) }}</button>
+      <button type="submit" class="button main" :disabled="sending">
+        {{ t(sending ? TEXTS.saving : TEXTS.save) }}
+      </button>
     </div>
   </form>
 </template>

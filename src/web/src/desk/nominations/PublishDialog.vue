@@ -100,9 +100,9 @@ const publish = (): Promise<void> =>
       <p v-if="value.formsLeftOut" class="panel warn">{{ t(describeOmittedForms(value.formsLeftOut)) }}</p>
       <h3>{{ t(TEXTS.ownersSee) }}</h3>
       <CandidateCards :candidates="value.shown" />
-      <p v-if="publication.reason"
-        >{{ t(TEXTS.reason) }}{{ t(COLON) }}<span lang="zh-CN">{{ publication.reason }}</span></p
-      >
+      <p v-if="publication.reason">
+        {{ t(TEXTS.reason) }}{{ t(COLON) }}<span lang="zh-CN">{{ publication.reason }}</span>
+      </p>
       <template v-if="words">
         <h3>{{ t(TIMELINE.fixes) }}</h3>
         <p class="panel warn">{{ t(words.fixes) }}</p>
@@ -110,9 +110,9 @@ const publish = (): Promise<void> =>
       <p v-if="problem?.code === 'stale'" class="panel warn" role="alert" tabindex="-1">{{ t(TEXTS.stale) }}</p>
       <FormProblem v-else :problem="problem" />
       <div class="actions">
-        <button type="button" class="button main" :disabled="sending || !areWarningsAccepted" @click="publish">{{
-          t(TEXTS.publish)
-        }}</button>
+        <button type="button" class="button main" :disabled="sending || !areWarningsAccepted" @click="publish">
+          {{ t(TEXTS.publish) }}
+        </button>
         <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
         <WarningsTick :against="relevantWarnings" @settled="areWarningsAccepted = $event" />
       </div>

@@ -123,56 +123,55 @@ const accept = ({ detail: clicks }: MouseEvent): Promise<void> | undefined =>
 
 <template>
   <section class="card">
-    <h2
-      >{{ t(TEXTS.reviews) }}
-      <span v-if="!inReview" class="is-good"
-        >{{ t(TEXTS.conclusion) }}{{ t(STANDINGS[details.nomination.standing] ?? TEXTS.standing) }}</span
-      ></h2
-    >
+    <h2>
+      {{ t(TEXTS.reviews) }}
+      <span v-if="!inReview" class="is-good">
+        {{ t(TEXTS.conclusion) }}{{ t(STANDINGS[details.nomination.standing] ?? TEXTS.standing) }}
+      </span>
+    </h2>
     <p v-if="inReview" class="hint">{{ t(TEXTS.rule) }}</p>
     <p v-if="needsMyReview && nominee.reviews.length > 0" class="panel">{{ t(TEXTS.hidden) }}</p>
     <ul v-else-if="nominee.reviews.length > 0">
       <li v-for="review in nominee.reviews" :key="review.by">
-        <span lang="zh-CN">{{ names?.get(review.by) ?? '…' }}</span>{{ t(COLON)
-        }}<strong>{{ t(review.accepts ? TEXTS.passes : TEXTS.fails) }}</strong>{{ ' '
-        }}<small>{{ t(moment(review.at)) }}</small>
-        <template v-if="review.reasons.length > 0"
-          ><br />{{ review.reasons.map((reason) => t(REASONS[reason] ?? TEXTS.reasons)).join('、') }}</template
-        >
-        <template v-if="review.note"><br /><span class="text" lang="zh-CN">{{ review.note }}</span></template>
+        <span lang="zh-CN">{{ names?.get(review.by) ?? '…' }}</span>{{ t(COLON) }}<strong>{{ t(review.accepts ? TEXTS.passes : TEXTS.fails) }}</strong>
+        {{ ' ' }}
+        <small>{{ t(moment(review.at)) }}</small>
+        <template v-if="review.reasons.length > 0">
+          <br />{{ review.reasons.map((reason) => t(REASONS[reason] ?? TEXTS.reasons)).join('、') }}
+        </template>
+        <template v-if="review.note">
+          <br />
+          <span class="text" lang="zh-CN">{{ review.note }}</span>
+        </template>
       </li>
     </ul>
     <p v-else-if="inReview && !canEdit">{{ t(TEXTS.noReview) }}</p>
     <p v-if="canEdit && inReview && hasReviewed">{{ t(TEXTS.waits) }}</p>
     <template v-if="canEdit && (hasReviewed || !inReview)">
-      <RouterLink v-if="next" class="button main" :to="linkToNomination(path, next.id)"
-        >{{ t(TEXTS.next) }}<KeyHint name="J" /></RouterLink
-      >
+      <RouterLink v-if="next" class="button main" :to="linkToNomination(path, next.id)">
+        {{ t(TEXTS.next) }}<KeyHint name="J" />
+      </RouterLink>
       <RouterLink v-else class="button" :to="nominationsPath(path)">{{ t(TEXTS.back) }}</RouterLink>
     </template>
 
     <form v-if="needsMyReview" novalidate @submit.prevent="submitReview('reject')">
       <p><strong>{{ t(TEXTS.verdict) }}</strong></p>
       <p>
-        <button type="button" class="button" :class="{ main: !fields.rejects }" :disabled="sending" @click="accept">{{
-          t(identified ? TEXTS.accept : TEXTS.acceptInPerson)
-        }}</button>
-        <button
-          type="button"
-          class="button"
-          :aria-expanded="fields.rejects"
-          @click="fields.rejects = !fields.rejects"
-          >{{
-            t(TEXTS.reject)
-          }}</button
-        >
+        <button type="button" class="button" :class="{ main: !fields.rejects }" :disabled="sending" @click="accept">
+          {{ t(identified ? TEXTS.accept : TEXTS.acceptInPerson) }}
+        </button>
+        <button type="button" class="button" :aria-expanded="fields.rejects" @click="fields.rejects = !fields.rejects">
+          {{ t(TEXTS.reject) }}
+        </button>
       </p>
       <fieldset v-if="fields.rejects" class="field reasons" :class="{ wrong: wrong['reasons'] }">
         <legend>{{ t(TEXTS.reasons) }}</legend>
-        <label v-for="(name, reason) in REASONS" :key="reason" class="tick"
-          ><input v-model="fields.reasons" type="checkbox" :value="reason" />{{ t(name) }}</label
-        >
-        <p v-if="wrong['reasons']" class="complaint"><span aria-hidden="true">✗ </span>{{ wrong['reasons'] }}</p>
+        <label v-for="(name, reason) in REASONS" :key="reason" class="tick">
+          <input v-model="fields.reasons" type="checkbox" :value="reason" />{{ t(name) }}
+        </label>
+        <p v-if="wrong['reasons']" class="complaint">
+          <span aria-hidden="true">✗ </span>{{ wrong['reasons'] }}
+        </p>
       </fieldset>
       <FoldPart :title="t(TEXTS.addNote)" :open="fields.rejects">
         <TextField
@@ -186,9 +185,9 @@ const accept = ({ detail: clicks }: MouseEvent): Promise<void> | undefined =>
         />
       </FoldPart>
       <ChangeProblem :problem="problem" @stale="$emit('done')" />
-      <button v-if="fields.rejects" type="submit" class="button main" :disabled="sending">{{
-        t(isUncheckedForm ? TEXTS.rejectInPerson : TEXTS.give)
-      }}</button>
+      <button v-if="fields.rejects" type="submit" class="button main" :disabled="sending">
+        {{ t(isUncheckedForm ? TEXTS.rejectInPerson : TEXTS.give) }}
+      </button>
     </form>
   </section>
 </template>

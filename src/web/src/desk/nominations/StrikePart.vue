@@ -80,9 +80,11 @@ async function strike(key: Form['key']): Promise<void> {
       <li v-for="(name, index) in labels" :key="name">
         <span class="grow" lang="zh-CN">{{ name }}</span>
         <strong v-if="findStrike(index)">{{ t(struckSaid(findStrike(index)!)) }}</strong>
-        <button v-else-if="isChair" type="button" class="small-button" @click="selectedIndex = index"
-          >{{ t(TEXTS.strike) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ name }}</span></button
-        >
+        <button v-else-if="isChair" type="button" class="small-button" @click="selectedIndex = index">
+          {{ t(TEXTS.strike) }}<span class="unseen" lang="zh-CN">
+            {{ ' ' }}{{ name }}
+          </span>
+        </button>
       </li>
     </ul>
     <FormDialog

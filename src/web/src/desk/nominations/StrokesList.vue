@@ -40,23 +40,27 @@ function moveUp(index: number): void {
 <template>
   <p>{{ t(TEXTS.strokesHow) }}</p>
   <div v-for="group in ambiguousGroups" :key="group.members[0]?.number" class="panel warn">
-    <p>{{ t(TEXTS.doubt) }}<strong lang="zh-CN">{{ group.members.map(({ name }) => name).join('、') }}</strong></p>
+    <p>
+      {{ t(TEXTS.doubt) }}<strong lang="zh-CN">{{ group.members.map(({ name }) => name).join('、') }}</strong>
+    </p>
     <p>{{ t(DOUBTS[group.doubt ?? '']?.(group.character ?? '') ?? TEXTS.doubt) }} {{ t(TEXTS.decide) }}</p>
   </div>
   <h2>{{ t(TEXTS.order) }}</h2>
   <ol class="standing">
     <li v-for="(candidate, index) in candidates" :key="candidate.number">
-      <span lang="zh-CN"
-        ><span>{{ candidate.name }}</span> <small>{{ t(translateFlat(buildingOf(candidate))) }}</small></span
-      >
+      <span lang="zh-CN">
+        <span>{{ candidate.name }}</span> <small>{{ t(translateFlat(buildingOf(candidate))) }}</small>
+      </span>
       <button
         v-if="canMoveUp(index)"
         type="button"
         class="small-button"
         :aria-label="`${t(TEXTS.up)} ${candidate.name}`"
         @click="moveUp(index)"
-        >↑ {{ t(TEXTS.up) }}</button
       >
+        {{ '↑' }}
+        {{ t(TEXTS.up) }}
+      </button>
     </li>
   </ol>
   <TextField

@@ -75,18 +75,18 @@ async function loadMore(): Promise<void> {
             <td class="minor">{{ t(formatAddress(address)) }}</td>
             <td><span class="tag" :class="{ warn: state === 'ready' }">{{ t(FORM_STATES[state]) }}</span></td>
             <td class="minor">{{ t(day(nomination.created_at)) }}</td>
-            <td
-              ><RouterLink class="small-button" :to="linkToNomination(place, nomination.id)">{{
-                t(NOMINATION_TEXTS.look)
-              }}</RouterLink></td
-            >
+            <td>
+              <RouterLink class="small-button" :to="linkToNomination(place, nomination.id)">
+                {{ t(NOMINATION_TEXTS.look) }}
+              </RouterLink>
+            </td>
           </tr>
         </tbody>
       </table>
     </div>
     <FormProblem :problem="problem" />
-    <button v-if="page.next" type="button" class="button" :disabled="sending" @click="send(loadMore)">{{
-      t(TEXTS.more)
-    }}</button>
+    <button v-if="page.next" type="button" class="button" :disabled="sending" @click="send(loadMore)">
+      {{ t(TEXTS.more) }}
+    </button>
   </section>
 </template>

@@ -27,7 +27,10 @@ export const TEXTS = {
   ),
   rare: bilingual('同一户有同名的人，或者姓氏少见', 'Two people of the same name, or an unusual surname'),
   idNumber: bilingual('证件号码', 'ID number'),
-  idHint: bilingual('只用来分清同名的人，不保存。', 'Used only to distinguish people with the same name. It is not stored.'),
+  idHint: bilingual(
+    '只用来分清同名的人，不保存。',
+    'Used only to distinguish people with the same name. It is not stored.',
+  ),
   surname: bilingual('姓有几个字', 'Characters in the surname'),
   surnameHint: bilingual(
     '按姓氏笔画排顺序时要用。常见的姓不用填。',

@@ -121,6 +121,9 @@ export const DOUBTS: Readonly<Record<string, (character: string) => Bilingual>> 
       `Only the number of strokes of ${character} is known, not their order.`,
     ),
   same_strokes: (character) =>
-    bilingual(`“${character}”和另一个字的笔画、笔形都一样。`, `${character} and another character have the same strokes.`),
+    bilingual(
+      `“${character}”和另一个字的笔画、笔形都一样。`,
+      `${character} and another character have the same strokes.`,
+    ),
   same_name: () => bilingual('姓名一样。', 'They have the same name.'),
 };

@@ -42,7 +42,10 @@ export const TEXTS = {
     '会议已经公告，候选人名单不能再改。本人书面退出的，仍然要在这里记下。',
     'The meeting is announced, so the list of candidates is fixed. Withdrawals on paper are still recorded here.',
   ),
-  cancelled: bilingual('这次表决已经取消，报名不再审查。', 'This poll was cancelled; nominations are no longer reviewed.'),
+  cancelled: bilingual(
+    '这次表决已经取消，报名不再审查。',
+    'This poll was cancelled; nominations are no longer reviewed.',
+  ),
   review: bilingual('审查下一份', 'Review the next one'),
   toList: bilingual('候选人名单：排顺序、公布', 'Order and publish the candidates'),
   seeList: bilingual('候选人名单', 'List of candidates'),
@@ -117,7 +120,10 @@ export const TEXTS = {
   ),
 
   identity: bilingual('1 核对本人', '1 Identity'),
-  byCode: bilingual('本人手机收到过验证码，不用再看证件。', 'Identity was confirmed by SMS code, so no document is needed.'),
+  byCode: bilingual(
+    '本人手机收到过验证码，不用再看证件。',
+    'Identity was confirmed by SMS code, so no document is needed.',
+  ),
   byDocument: bilingual(
     '要有两位同事看过本人和证件原件，才能通过。录入报名表时看过的也算。',
     'Two staff members must see the person and their original ID before acceptance. A check made when entering the form counts.',

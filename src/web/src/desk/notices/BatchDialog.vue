@@ -64,10 +64,12 @@ const sendAll = (): Promise<void> =>
     </ul>
     <FormProblem :problem="problem" />
     <div class="actions">
-      <button type="button" class="button main" :disabled="sending || pendingPhotos.length === 0" @click="sendAll">{{
-        t(sending ? TEXTS.sending : sendPhotos(pendingPhotos.length))
-      }}</button>
-      <button type="button" class="button" :disabled="sending" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
+      <button type="button" class="button main" :disabled="sending || pendingPhotos.length === 0" @click="sendAll">
+        {{ t(sending ? TEXTS.sending : sendPhotos(pendingPhotos.length)) }}
+      </button>
+      <button type="button" class="button" :disabled="sending" @click="$emit('close')">
+        {{ t(DESK_TEXTS.cancel) }}
+      </button>
     </div>
   </DialogFrame>
 </template>

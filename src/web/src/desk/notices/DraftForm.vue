@@ -267,15 +267,15 @@ const discard = (): Promise<void> =>
         @take="take"
       />
       <FormProblem v-if="problem?.code !== 'stale'" :problem="problem" />
-      <p v-for="fault in generalErrors" :key="fault.code" class="panel bad">{{
-        locale === 'zh' ? fault.text : fault.english
-      }}</p>
+      <p v-for="fault in generalErrors" :key="fault.code" class="panel bad">
+        {{ locale === 'zh' ? fault.text : fault.english }}
+      </p>
       <p v-if="isVoting && datesError" class="panel bad">{{ t(TEXTS.redo) }}</p>
       <p v-for="warning in listWarnings(saved.value)" :key="warning" class="panel warn">{{ warning }}</p>
-      <p v-if="findPart(parts, 'date') !== today" class="panel"
-        >{{ t(TEXTS.oldDate) }}
-        <button type="button" class="small-button" @click="setDateToToday">{{ t(TEXTS.today) }}</button></p
-      >
+      <p v-if="findPart(parts, 'date') !== today" class="panel">
+        {{ t(TEXTS.oldDate) }}
+        <button type="button" class="small-button" @click="setDateToToday">{{ t(TEXTS.today) }}</button>
+      </p>
 
       <GapFields v-model="localDraft.fields.values" :gaps="gaps" :marks-empty="isIncomplete" />
       <p v-for="doubt in doubts" :key="doubt.en" class="panel warn">{{ t(doubt) }}</p>
@@ -318,14 +318,17 @@ const discard = (): Promise<void> =>
       </FoldPart>
 
       <div class="actions kept">
-        <p v-if="canFinalise" class="small"><strong>{{ t(TEXTS.freezeForever) }}</strong> {{ t(TEXTS.freezePublic) }}</p>
+        <p v-if="canFinalise" class="small">
+          <strong>{{ t(TEXTS.freezeForever) }}</strong>
+          {{ t(TEXTS.freezePublic) }}
+        </p>
         <p v-else class="soft">{{ t(TEXTS.chairOnly) }}</p>
-        <button v-if="canFinalise" type="button" class="button main" :disabled="sending" @click="finalise">{{
-          t(TEXTS.check)
-        }}</button>
-        <button type="submit" class="button" :class="{ main: !canFinalise }" :disabled="sending">{{
-          t(TEXTS.save)
-        }}</button>
+        <button v-if="canFinalise" type="button" class="button main" :disabled="sending" @click="finalise">
+          {{ t(TEXTS.check) }}
+        </button>
+        <button type="submit" class="button" :class="{ main: !canFinalise }" :disabled="sending">
+          {{ t(TEXTS.save) }}
+        </button>
         <button type="button" class="small-button" @click="discarding = true">{{ t(TEXTS.discard) }}</button>
         <span role="status"><template v-if="isSaved">✓ {{ t(TEXTS.saved) }}</template></span>
       </div>

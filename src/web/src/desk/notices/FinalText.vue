@@ -27,9 +27,9 @@ const draftCorrection = (): Promise<void> =>
   <FoldPart :title="t(TEXTS.text)">
     <NoticeText :kind="notice.kind" :parts="notice.parts" :relayed-by="notice.relayed_by" />
   </FoldPart>
-  <p v-if="!canEdit"
-    ><a :href="`/api/v1/public/notices/${notice.digest}/print`" target="_blank" rel="noopener">{{ t(TEXTS.print) }}</a></p
-  >
+  <p v-if="!canEdit">
+    <a :href="`/api/v1/public/notices/${notice.digest}/print`" target="_blank" rel="noopener">{{ t(TEXTS.print) }}</a>
+  </p>
   <FoldPart v-else :title="t(TEXTS.mistake)">
     <p>{{ t(TEXTS.mistakeNote) }}</p>
     <FormProblem :problem="problem" />

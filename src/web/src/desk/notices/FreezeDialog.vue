@@ -39,9 +39,9 @@ async function confirm(): Promise<void> {
     <p v-for="warning in listWarnings(own.value)" :key="warning" class="panel warn">{{ warning }}</p>
     <p v-for="doubt in listLikelyMistakes(own.value.parts)" :key="doubt.en" class="panel warn">{{ t(doubt) }}</p>
     <p v-if="own.value.kind === 'group_formed'" class="panel">{{ t(TEXTS.checkGroup) }}</p>
-    <p v-else-if="namesPreparatoryGroup({ convener, contact: own.value.parts })" class="panel warn">{{
-      t(TEXTS.staleContact)
-    }}</p>
+    <p v-else-if="namesPreparatoryGroup({ convener, contact: own.value.parts })" class="panel warn">
+      {{ t(TEXTS.staleContact) }}
+    </p>
     <p>{{ t(TEXTS.freezeRead) }}</p>
     <NoticeText :kind="own.value.kind" :parts="own.value.parts" :relayed-by="own.value.relayed_by" />
   </FormDialog>

@@ -173,9 +173,9 @@ const createDraft = (kind: string): Promise<void> =>
       <p v-else-if="pendingRows.length === 0">{{ cancelled ? t(TEXTS.cancelled) : `✓ ${t(TEXTS.nothing)}` }}</p>
       <template v-if="isRound">
         <p>{{ t(TEXTS.togetherNote) }}</p>
-        <RouterLink class="button main" :to="linkTo(`notices/write/${dueKinds.join(',')}`, community, poll)">{{
-          t(TEXTS.together)
-        }}</RouterLink>
+        <RouterLink class="button main" :to="linkTo(`notices/write/${dueKinds.join(',')}`, community, poll)">
+          {{ t(TEXTS.together) }}
+        </RouterLink>
       </template>
       <ul class="list">
         <li v-for="(row, index) in pendingRows" :key="row.notice?.id ?? row.kind?.kind">
@@ -183,19 +183,18 @@ const createDraft = (kind: string): Promise<void> =>
           <div class="grow">
             <strong>{{ t(row.name) }}</strong>
             <p>{{ row.notice ? t(describeStatus(row.notice)) : row.kind && t(row.kind.why) }}</p>
-            <strong v-if="row.kind?.kind === 'meeting' && due" class="is-warn small">{{
-              t(describePostingDeadline(dayNamed(due.day)))
-            }}</strong>
+            <strong v-if="row.kind?.kind === 'meeting' && due" class="is-warn small">
+              {{ t(describePostingDeadline(dayNamed(due.day))) }}
+            </strong>
           </div>
           <RouterLink
             v-if="row.notice"
             class="button"
             :class="{ main: index === 0 && !isRound }"
             :to="linkOf(row.notice)"
-            >{{
-              t(row.notice.digest ? TEXTS.hang : TEXTS.goOn)
-            }}</RouterLink
           >
+            {{ t(row.notice.digest ? TEXTS.hang : TEXTS.goOn) }}
+          </RouterLink>
           <button
             v-else-if="canEdit"
             type="button"
@@ -203,10 +202,9 @@ const createDraft = (kind: string): Promise<void> =>
             :class="{ main: index === 0 && !isRound }"
             :disabled="sending"
             @click="createDraft(row.kind!.kind)"
-            >{{
-              t(row.time === 'past' ? TEXTS.late : TEXTS.write)
-            }}</button
           >
+            {{ t(row.time === 'past' ? TEXTS.late : TEXTS.write) }}
+          </button>
         </li>
       </ul>
       <p v-if="!canEdit" class="soft">{{ t(TEXTS.onlyStaff) }}</p>
@@ -217,9 +215,11 @@ const createDraft = (kind: string): Promise<void> =>
       <div class="scroll" tabindex="0" role="region" :aria-label="t(TEXTS.all)">
         <table class="list">
           <thead>
-            <tr
-              ><th>{{ t(TEXTS.notice) }}</th><th>{{ t(TEXTS.state) }}</th><td></td></tr
-            >
+            <tr>
+              <th>{{ t(TEXTS.notice) }}</th>
+              <th>{{ t(TEXTS.state) }}</th>
+              <td></td>
+            </tr>
           </thead>
           <tbody>
             <tr v-for="{ notice, kind, name, time } in written" :key="notice.id">
@@ -233,7 +233,9 @@ const createDraft = (kind: string): Promise<void> =>
                   :disabled="sending"
                   @click="createDraft(kind.kind)"
                 >
-                  {{ t(TEXTS.another) }}<span class="unseen">{{ ' ' }}{{ t(name) }}</span>
+                  {{ t(TEXTS.another) }}<span class="unseen">
+                    {{ ' ' }}{{ t(name) }}
+                  </span>
                 </button>
               </td>
             </tr>
@@ -250,7 +252,9 @@ const createDraft = (kind: string): Promise<void> =>
             <p v-if="kind">{{ t(kind.whyOptional ?? kind.why) }}</p>
           </div>
           <button v-if="kind" type="button" class="small-button" :disabled="sending" @click="createDraft(kind.kind)">
-            {{ t(TEXTS.write) }}<span class="unseen">{{ ' ' }}{{ t(name) }}</span>
+            {{ t(TEXTS.write) }}<span class="unseen">
+              {{ ' ' }}{{ t(name) }}
+            </span>
           </button>
         </li>
       </ul>

@@ -84,9 +84,11 @@ onBeforeUnmount(closePhoto);
     <span v-if="sending" role="status">{{ t(pendingPhoto ? TEXTS.sending : COMMON_TEXTS.waiting) }}</span>
     <span v-else-if="canPost" class="picks">
       <template v-if="last?.seen === 'hangs'">
-        <button type="button" class="small-button" @click="viewPhoto"
-          >{{ t(TEXTS.see) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></button
-        >
+        <button type="button" class="small-button" @click="viewPhoto">
+          {{ t(TEXTS.see) }}<span class="unseen" lang="zh-CN">
+            {{ ' ' }}{{ place }}
+          </span>
+        </button>
         <input
           v-if="!isRound"
           :id="`${id}-gone`"
@@ -96,9 +98,11 @@ onBeforeUnmount(closePhoto);
           capture="environment"
           @change="onPhotoPicked($event, 'gone')"
         />
-        <label v-if="!isRound" :for="`${id}-gone`" class="small-button"
-          >{{ t(TEXTS.gone) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></label
-        >
+        <label v-if="!isRound" :for="`${id}-gone`" class="small-button">
+          {{ t(TEXTS.gone) }}<span class="unseen" lang="zh-CN">
+            {{ ' ' }}{{ place }}
+          </span>
+        </label>
       </template>
       <template v-else>
         <input
@@ -109,9 +113,11 @@ onBeforeUnmount(closePhoto);
           capture="environment"
           @change="onPhotoPicked($event, 'hangs')"
         />
-        <label :for="`${id}-take`" class="button"
-          >{{ t(TEXTS.photo) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></label
-        >
+        <label :for="`${id}-take`" class="button">
+          {{ t(TEXTS.photo) }}<span class="unseen" lang="zh-CN">
+            {{ ' ' }}{{ place }}
+          </span>
+        </label>
         <input
           :id="`${id}-choose`"
           class="unseen"
@@ -119,20 +125,22 @@ onBeforeUnmount(closePhoto);
           accept="image/*"
           @change="onPhotoPicked($event, 'hangs')"
         />
-        <label :for="`${id}-choose`" class="small-button"
-          >{{ t(TEXTS.album) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></label
-        >
+        <label :for="`${id}-choose`" class="small-button">
+          {{ t(TEXTS.album) }}<span class="unseen" lang="zh-CN">
+            {{ ' ' }}{{ place }}
+          </span>
+        </label>
       </template>
     </span>
     <p v-if="problem && !sending" class="complaint" role="alert">
       ✗ {{ problem.message }}
-      <template v-if="pendingPhoto"
-        >{{ t(TEXTS.kept) }}
-        <button type="button" class="small-button" @click="sendPhoto">{{ t(TEXTS.again) }}</button></template
-      >
+      <template v-if="pendingPhoto">
+        {{ t(TEXTS.kept) }}
+        <button type="button" class="small-button" @click="sendPhoto">{{ t(TEXTS.again) }}</button>
+      </template>
     </p>
-    <DialogFrame v-if="photoUrl" :heading="place" @close="closePhoto"
-      ><img class="seen" :src="photoUrl" :alt="t(TEXTS.photoOfNotice)" tabindex="0" /></DialogFrame
-    >
+    <DialogFrame v-if="photoUrl" :heading="place" @close="closePhoto">
+      <img class="seen" :src="photoUrl" :alt="t(TEXTS.photoOfNotice)" tabindex="0" />
+    </DialogFrame>
   </li>
 </template>

@@ -86,9 +86,9 @@ async function closeBatch(): Promise<void> {
   <section v-if="isPosted" class="card">
     <h2 class="is-good">✓ {{ t(TEXTS.allHang) }}</h2>
     <p v-if="postedSince">{{ t(postedAt(moment(postedSince))) }}</p>
-    <RouterLink v-if="canEdit" class="button main" :to="linkTo('', community, poll.id)">{{
-      t(TEXTS.toNextStep)
-    }}</RouterLink>
+    <RouterLink v-if="canEdit" class="button main" :to="linkTo('', community, poll.id)">
+      {{ t(TEXTS.toNextStep) }}
+    </RouterLink>
   </section>
 
   <section v-if="canEdit" class="card">

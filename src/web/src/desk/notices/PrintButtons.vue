@@ -37,21 +37,21 @@ if (printsAtOnce) void show(hasAnnexes.value);
 </script>
 
 <template>
-  <p
-    >{{ t(TEXTS.printNote) }}
-    <template v-if="hasAnnexes">{{
-      t(notices.some(({ kind }) => kind === 'roll') ? TEXTS.rollNote : TEXTS.annexNote)
-    }}</template></p
-  >
+  <p>
+    {{ t(TEXTS.printNote) }}
+    <template v-if="hasAnnexes">
+      {{ t(notices.some(({ kind }) => kind === 'roll') ? TEXTS.rollNote : TEXTS.annexNote) }}
+    </template>
+  </p>
   <FormProblem :problem="problem" />
   <template v-if="hasAnnexes">
-    <button type="button" class="button" :class="{ main }" :disabled="sending" @click="show(true)">{{
-      t(TEXTS.printAll)
-    }}</button>
+    <button type="button" class="button" :class="{ main }" :disabled="sending" @click="show(true)">
+      {{ t(TEXTS.printAll) }}
+    </button>
     <button type="button" class="button" :disabled="sending" @click="show(false)">{{ t(TEXTS.printAlone) }}</button>
   </template>
-  <button v-else type="button" class="button" :class="{ main }" :disabled="sending" @click="show(false)">{{
-    t(TEXTS.print)
-  }}</button>
+  <button v-else type="button" class="button" :class="{ main }" :disabled="sending" @click="show(false)">
+    {{ t(TEXTS.print) }}
+  </button>
   <SheetView v-if="html" :html="html" :name="title" prints-at-once @close="html = undefined" />
 </template>

@@ -140,20 +140,20 @@ async function finalise(): Promise<void> {
       <GapFields v-model="fields.values" :gaps="listOwnGaps(notice, index)" :marks-empty="highlightsEmptyFields" />
       <p v-for="caution in listNoticeWarnings(notice)" :key="caution" class="panel warn">{{ caution }}</p>
       <NoticeText :kind="notice.kind" :parts="fillInParts(notice)" :relayed-by="notice.relayed_by" />
-      <RouterLink :to="linkTo(`notices/${notice.id}`, poll.community, poll.id)">{{
-        t(drafts.length > 1 ? TEXTS.editAlone : TEXTS.editOne)
-      }}</RouterLink>
+      <RouterLink :to="linkTo(`notices/${notice.id}`, poll.community, poll.id)">
+        {{ t(drafts.length > 1 ? TEXTS.editAlone : TEXTS.editOne) }}
+      </RouterLink>
     </section>
 
     <div class="card">
       <p v-if="canFinalise"><strong>{{ t(TEXTS.freezeForever) }}</strong> {{ t(TEXTS.freezePublic) }}</p>
       <p v-else>{{ t(TEXTS.chairOnly) }}</p>
-      <button v-if="canFinalise" type="button" class="button main" :disabled="sending" @click="finalise">{{
-        t(drafts.length > 1 ? TEXTS.freezeAll : TEXTS.freezeOne)
-      }}</button>
-      <button type="button" class="button" :class="{ main: !canFinalise }" :disabled="sending" @click="save">{{
-        t(TEXTS.save)
-      }}</button>
+      <button v-if="canFinalise" type="button" class="button main" :disabled="sending" @click="finalise">
+        {{ t(drafts.length > 1 ? TEXTS.freezeAll : TEXTS.freezeOne) }}
+      </button>
+      <button type="button" class="button" :class="{ main: !canFinalise }" :disabled="sending" @click="save">
+        {{ t(TEXTS.save) }}
+      </button>
     </div>
   </form>
 </template>

@@ -15,13 +15,20 @@ function findPastDeadline(text: string): Bilingual[] {
   if (Number.isNaN(Date.parse(date)) || date >= toLocal(new Date(serviceNow()).toISOString()).day) return [];
 
   const { zh, en } = dayNamed(date);
-  return [bilingual(`写的期限 ${zh} 已经过了，请核对年月日。`, `The deadline, ${en}, has passed. Please check the date.`)];
+  return [
+    bilingual(`写的期限 ${zh} 已经过了，请核对年月日。`, `The deadline, ${en}, has passed. Please check the date.`),
+  ];
 }
 
 function findMistypedMobile(text: string): Bilingual[] {
   const phone = text.match(/电话[：\s]*(\+?\d[\d -]*)/)?.[1]?.trim() ?? '';
   return isMistypedMobile(phone)
-    ? [bilingual(`手机号是 11 位，${phone} 位数不对，请核对。`, `A mobile number has 11 digits, and ${phone} does not.`)]
+    ? [
+        bilingual(
+          `手机号是 11 位，${phone} 位数不对，请核对。`,
+          `A mobile number has 11 digits, and ${phone} does not.`,
+        ),
+      ]
     : [];
 }
 

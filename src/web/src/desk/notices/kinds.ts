@@ -83,7 +83,10 @@ export const KINDS: readonly Kind[] = [
   {
     kind: 'candidates',
     from: 'candidates_published',
-    why: bilingual('候选人名单；要一直贴到公示期满', 'Lists the candidates. Keep it posted until the display period ends.'),
+    why: bilingual(
+      '候选人名单；要一直贴到公示期满',
+      'Lists the candidates. Keep it posted until the display period ends.',
+    ),
     election: true,
   },
   {

@@ -19,7 +19,10 @@ const CANDIDATE_LIST_PROBLEMS: Readonly<Record<string, Detour>> = {
     path: 'nominations',
   },
   candidates_changed: {
-    reason: bilingual('名单有了变化，《候选人公示》先不要贴。', 'The candidates have changed. Do not post the list yet.'),
+    reason: bilingual(
+      '名单有了变化，《候选人公示》先不要贴。',
+      'The candidates have changed. Do not post the list yet.',
+    ),
     action: bilingual('先重新公布候选人', 'Publish the candidates again first'),
     path: 'nominations/list',
   },

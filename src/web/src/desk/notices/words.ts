@@ -55,7 +55,10 @@ export const TEXTS = {
   save: bilingual('保存草稿', 'Save the draft'),
   saved: bilingual('草稿已经保存', 'Draft saved'),
   discard: bilingual('删掉草稿', 'Discard the draft'),
-  discardAsk: bilingual('删掉以后找不回来。公告可以重新起草。', 'This cannot be undone, but you can start a new draft.'),
+  discardAsk: bilingual(
+    '删掉以后找不回来。公告可以重新起草。',
+    'This cannot be undone, but you can start a new draft.',
+  ),
   discarded: bilingual('草稿已经删掉', 'Draft discarded'),
   check: bilingual('写好了，定稿', 'Finalise the notice'),
   chairOnly: withTitles(({ chair }) =>
@@ -190,7 +193,8 @@ export const missingParts = (count: number): Bilingual =>
   bilingual(`草稿，还差 ${count} 处`, `a draft, ${count} thing${count === 1 ? '' : 's'} missing`);
 export const describePostingDeadline = (day: Bilingual): Bilingual =>
   bilingual(`最晚 ${day.zh}，要全部贴好、拍好照。`, `Post and photograph it at every location by ${day.en}.`);
-export const postedAt = (time: Bilingual): Bilingual => bilingual(`${time.zh} 已全部贴出`, `Posted at all locations on ${time.en}`);
+export const postedAt = (time: Bilingual): Bilingual =>
+  bilingual(`${time.zh} 已全部贴出`, `Posted at all locations on ${time.en}`);
 export const sendPhotos = (count: number): Bilingual => bilingual(`上传 ${count} 张`, `Upload ${count}`);
 export const photosCount = (done: number, all: number): Bilingual =>
   bilingual(`${all} 个位置，${done} 个已拍照`, `${done} of ${all} locations photographed`);

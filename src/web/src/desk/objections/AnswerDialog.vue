@@ -132,14 +132,16 @@ const publish = (): Promise<void> =>
   <DialogFrame :heading="heading" @close="$emit('close')">
     <AskedPart v-slot="{ value }" :asked="detailsQuery">
       <StatementPart :statement="value" :at="objection.at" />
-      <p v-if="value.flat">{{ t(FLAT) }}<b>{{ t(room(value.flat)) }}</b></p>
+      <p v-if="value.flat">
+        {{ t(FLAT) }}<b>{{ t(room(value.flat)) }}</b>
+      </p>
       <template v-if="objection.about === 'ballot'">
         <CastDetails v-if="isSupervisor" :community="community" :poll="poll" :objection="objection.number" />
         <p v-else class="hint">{{ t(ASK_SUPERVISOR) }}</p>
       </template>
-      <p v-if="canAnswer && objection.about === 'roll'"
-        ><RouterLink :to="linkTo(`roll/${encodeURIComponent(value.room)}`, community)">{{ t(TEXTS.flat) }}</RouterLink></p
-      >
+      <p v-if="canAnswer && objection.about === 'roll'">
+        <RouterLink :to="linkTo(`roll/${encodeURIComponent(value.room)}`, community)">{{ t(TEXTS.flat) }}</RouterLink>
+      </p>
     </AskedPart>
     <div v-if="wasChangedElsewhere && current.answer" class="panel warn" role="status">
       <p>{{ t(TEXTS.nowShown) }}</p>
@@ -154,9 +156,9 @@ const publish = (): Promise<void> =>
         :choices="choices"
         :wrong="wrong['decision']"
       />
-      <p v-if="FOLLOW_UP_HINTS[objection.about] && !objection.late && upholds(fields.decision)" class="panel warn">{{
-        t(FOLLOW_UP_HINTS[objection.about]!)
-      }}</p>
+      <p v-if="FOLLOW_UP_HINTS[objection.about] && !objection.late && upholds(fields.decision)" class="panel warn">
+        {{ t(FOLLOW_UP_HINTS[objection.about]!) }}
+      </p>
       <FindingFields
         v-if="objection.late && upholds(fields.decision)"
         v-model:finding="fields.finding"
@@ -195,9 +197,9 @@ const publish = (): Promise<void> =>
       <FormProblem :problem="problem" />
       <p class="hint">{{ t(TEXTS.atOnce) }}</p>
       <div class="actions">
-        <button type="submit" class="button main" :disabled="sending || !detailsQuery.value">{{
-          t(current.answer ? TEXTS.replace : TEXTS.publish)
-        }}</button>
+        <button type="submit" class="button main" :disabled="sending || !detailsQuery.value">
+          {{ t(current.answer ? TEXTS.replace : TEXTS.publish) }}
+        </button>
         <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
       </div>
     </form>

@@ -77,9 +77,13 @@ const saveExtract = (extract: string): void => saveBytes(new Blob([extract]), `$
       <table v-else class="list">
         <thead>
           <tr>
-            <th v-for="column in [TEXTS.time, TEXTS.channel, TEXTS.level, TEXTS.witness, TEXTS.state]" :key="column.en" scope="col">{{
-              t(column)
-            }}</th>
+            <th
+              v-for="column in [TEXTS.time, TEXTS.channel, TEXTS.level, TEXTS.witness, TEXTS.state]"
+              :key="column.en"
+              scope="col"
+            >
+              {{ t(column) }}
+            </th>
           </tr>
         </thead>
         <tbody>

@@ -56,24 +56,24 @@ const hasSeveralRows = computed(() => rows.length > 1);
           <td lang="zh-CN">{{ row.name }}</td>
           <td>{{ t(day(row.at)) }}</td>
           <td v-if="row.answer">
-            <span class="tag">{{ t(DECISIONS[row.answer.decision] ?? TEXTS.answer) }}</span>{{ ' '
-            }}<span lang="zh-CN">{{ row.answer.summary }}</span>
+            <span class="tag">{{ t(DECISIONS[row.answer.decision] ?? TEXTS.answer) }}</span>
+            {{ ' ' }}
+            <span lang="zh-CN">{{ row.answer.summary }}</span>
           </td>
           <td v-else-if="row.withdrawn_at"><span class="tag">{{ t(OBJECTION_TEXTS.withdrawn) }}</span></td>
           <td v-else>{{ t(until) }} <span v-if="row.added_to" class="tag warn">{{ t(TEXTS.addedTo) }}</span></td>
-          <td
-            ><button
+          <td>
+            <button
               type="button"
               class="small-button"
               @click="
                 selectedIndex = index;
                 emit('open', row);
               "
-              >{{
-                actionLabel(row)
-              }}</button
-            ></td
-          >
+            >
+              {{ actionLabel(row) }}
+            </button>
+          </td>
         </tr>
       </tbody>
     </table>

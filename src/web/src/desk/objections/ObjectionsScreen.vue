@@ -68,13 +68,13 @@ async function showEntered(number: number): Promise<void> {
     <button type="button" class="button" @click="isPaperDialogOpen = true">{{ t(TEXTS.enter) }}</button>
   </PageActions>
   <p class="soft">{{ t(TEXTS.intro) }}</p>
-  <p v-if="task" class="panel warn"><b>{{ t(task.title) }}</b>{{ t(COLON) }}{{ t(task.hint) }}</p>
-  <p v-if="rulingTask" class="panel warn"
-    ><b>{{ t(rulingTask.title) }}</b
-    ><RouterLink class="small-button apart" :to="linkTo('result', community, poll)">{{
-      t(TEXTS.toRuling)
-    }}</RouterLink></p
-  >
+  <p v-if="task" class="panel warn">
+    <b>{{ t(task.title) }}</b>{{ t(COLON) }}{{ t(task.hint) }}
+  </p>
+  <p v-if="rulingTask" class="panel warn">
+    <b>{{ t(rulingTask.title) }}</b>
+    <RouterLink class="small-button apart" :to="linkTo('result', community, poll)">{{ t(TEXTS.toRuling) }}</RouterLink>
+  </p>
   <ListFrame
     :key="refreshCount"
     :page="loadPage"

@@ -14,13 +14,16 @@ defineProps<{ statement: Statement & { signed_in: boolean }; at: string }>();
     <template
       v-for="(detail, index) in [statement.name, t(translateFlat(statement.room))].filter(Boolean)"
       :key="index"
-      ><span lang="zh-CN">{{ detail }}</span> ·
+    >
+      <span lang="zh-CN">{{ detail }}</span> ·
     </template>
-    <template v-if="statement.contact"
-      >{{ t(TEXTS.reach) }} <span lang="zh-CN">{{ statement.contact }}</span> ·
+    <template v-if="statement.contact">
+      {{ t(TEXTS.reach) }}
+      <span lang="zh-CN">{{ statement.contact }}</span> ·
     </template>
-    <span class="soft">{{ t(day(at)) }}</span>{{ ' '
-    }}<span v-if="statement.signed_in" class="tag good">{{ t(TEXTS.signedIn) }}</span>
+    <span class="soft">{{ t(day(at)) }}</span>
+    {{ ' ' }}
+    <span v-if="statement.signed_in" class="tag good">{{ t(TEXTS.signedIn) }}</span>
   </p>
   <h3>{{ t(TEXTS.text) }}</h3>
   <p class="panel text" lang="zh-CN">{{ statement.text }}</p>

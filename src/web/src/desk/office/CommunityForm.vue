@@ -38,8 +38,8 @@ const legalSources = computed(() => describeLegalSources(fields.value.rules));
       :aria-describedby="`${id}-hint`"
       :aria-invalid="wrong['group_formed_on'] ? true : undefined"
     />
-    <p v-if="wrong['group_formed_on']" class="complaint"
-      ><span aria-hidden="true">✗ </span>{{ wrong['group_formed_on'] }}</p
-    >
+    <p v-if="wrong['group_formed_on']" class="complaint">
+      <span aria-hidden="true">✗ </span>{{ wrong['group_formed_on'] }}
+    </p>
   </div>
 </template>

@@ -68,10 +68,10 @@ function listFlats({ details }: RowOf<'/api/v1/communities/{community}/audit'>):
                 {{ t(entry.words) }}
                 <small v-if="describePurpose(entry)">{{ t(TEXTS.why) }} {{ describePurpose(entry) }}</small>
               </td>
-              <td lang="zh-CN"
-                >{{ entry.address ? t(room(entry.address)) : (entry.room ?? listFlats(entry)) }}
-                {{ entry.nominee }}</td
-              >
+              <td lang="zh-CN">
+                {{ entry.address ? t(room(entry.address)) : (entry.room ?? listFlats(entry)) }}
+                {{ entry.nominee }}
+              </td>
             </tr>
           </tbody>
         </table>

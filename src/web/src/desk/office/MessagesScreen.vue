@@ -34,19 +34,20 @@ const sendTestMessage = (): Promise<void> =>
 
 <template>
   <h1 class="unseen">{{ t(TEXTS.messages) }}</h1>
-  <PageActions
-    ><button
+  <PageActions>
+    <button
       v-if="maySendTest && sendsNotices()"
       type="button"
       class="button"
       :disabled="sending"
       @click="sendTestMessage"
-      ><AppIcon :icon="Send" />{{ t(TEXTS.sendTest) }}</button
-    ></PageActions
-  >
-  <OutageNote :when="['voting_codes_out', 'nomination_codes_out', 'estate_codes_out']">{{
-    t(TEXTS.smsOutage)
-  }}</OutageNote>
+    >
+      <AppIcon :icon="Send" />{{ t(TEXTS.sendTest) }}
+    </button>
+  </PageActions>
+  <OutageNote :when="['voting_codes_out', 'nomination_codes_out', 'estate_codes_out']">
+    {{ t(TEXTS.smsOutage) }}
+  </OutageNote>
   <OutageNote :when="['signature_unfiled']">{{ t(TEXTS.signatureUnfiled) }}</OutageNote>
   <p v-if="!hasSms()" class="panel">{{ t(TEXTS.noSms) }}</p>
   <CodesOnlyNote :instead="TEXTS.lostMessages" />
@@ -83,9 +84,9 @@ const sendTestMessage = (): Promise<void> =>
               <td>{{ t(moment(message.created_at)) }}</td>
               <td>{{ t(MESSAGES[message.template]) }}</td>
               <td>
-                <span class="tag" :class="{ bad: message.state === 'failed', good: message.state === 'delivered' }">{{
-                  t(SENT[message.state])
-                }}</span>
+                <span class="tag" :class="{ bad: message.state === 'failed', good: message.state === 'delivered' }">
+                  {{ t(SENT[message.state]) }}
+                </span>
                 <small v-if="message.because" class="apart">{{ t(FAILURES[message.because]) }}</small>
               </td>
             </tr>

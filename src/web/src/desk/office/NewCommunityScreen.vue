@@ -98,9 +98,9 @@ const create = (): Promise<void> =>
     <CommunityForm v-model="draft.fields" :wrong="wrong" />
     <p v-if="namesake" class="panel warn" role="alert">
       {{ t(TEXTS.namesake) }}
-      <RouterLink :to="linkTo('people', namesake.id)" lang="zh-CN" @click="draft.clear()"
-        >{{ namesake.name }} · {{ namesake.address }}</RouterLink
-      >
+      <RouterLink :to="linkTo('people', namesake.id)" lang="zh-CN" @click="draft.clear()">
+        {{ namesake.name }} · {{ namesake.address }}
+      </RouterLink>
     </p>
     <div class="row">
       <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.create) }}</button>

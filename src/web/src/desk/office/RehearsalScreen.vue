@@ -16,7 +16,9 @@ const router = useRouter();
 const path = { community };
 const context = usePlace();
 const isRehearsal = computed(() => context.community.value?.rehearsal_until !== undefined);
-const runningRehearsal = computed(() => work.value?.communities.find((communityWork) => communityWork.rehearsal_of === community));
+const runningRehearsal = computed(() =>
+  work.value?.communities.find((communityWork) => communityWork.rehearsal_of === community),
+);
 
 const { sending, problem, key, send } = useForm();
 const startRehearsal = (): Promise<void> =>
@@ -43,20 +45,20 @@ const endRehearsal = (): Promise<void> =>
   <FormProblem :problem="problem" />
   <section v-if="isRehearsal" class="card">
     <p>{{ t(TEXTS.inRehearsal) }} {{ t(TEXTS.rehearsalFacts) }}</p>
-    <button type="button" class="button danger" :disabled="sending" @click="endRehearsal">{{
-      t(TEXTS.endRehearsal)
-    }}</button>
+    <button type="button" class="button danger" :disabled="sending" @click="endRehearsal">
+      {{ t(TEXTS.endRehearsal) }}
+    </button>
   </section>
   <section v-else class="card">
     <h2>{{ t(TEXTS.rehearsalHeading) }}</h2>
     <p>{{ t(TEXTS.rehearsalIntro) }}</p>
     <p class="soft">{{ t(TEXTS.rehearsalFacts) }}</p>
-    <p v-if="runningRehearsal" class="panel"
-      >{{ t(TEXTS.rehearsalRunning) }}
-      <RouterLink :to="linkTo('rehearsal', runningRehearsal.community)">{{ t(TEXTS.openRehearsal) }}</RouterLink></p
-    >
-    <button v-else type="button" class="button main" :disabled="sending" @click="startRehearsal">{{
-      t(TEXTS.startRehearsal)
-    }}</button>
+    <p v-if="runningRehearsal" class="panel">
+      {{ t(TEXTS.rehearsalRunning) }}
+      <RouterLink :to="linkTo('rehearsal', runningRehearsal.community)">{{ t(TEXTS.openRehearsal) }}</RouterLink>
+    </p>
+    <button v-else type="button" class="button main" :disabled="sending" @click="startRehearsal">
+      {{ t(TEXTS.startRehearsal) }}
+    </button>
   </section>
 </template>

@@ -89,7 +89,8 @@ function describeErasure({ kind, title = '', count, of_petitions }: Schema<'Upco
       `${count} 份联名的名单（业委会看不到这一条）`,
       `Signers of petitions (the committee does not see this row): ${count}`,
     );
-  if (kind === 'poll') return bilingual(`“${title}”的选举档案和材料`, `The election record and documents for “${title}”`);
+  if (kind === 'poll')
+    return bilingual(`“${title}”的选举档案和材料`, `The election record and documents for “${title}”`);
   if (kind === 'list')
     return bilingual(`${count} 份意见征集、记名表决里的姓名和签名`, `Names and signatures in consultations: ${count}`);
   if (kind === 'roll') return bilingual(`${count} 份旧版名册`, `Older versions of the roll: ${count}`);
@@ -139,10 +140,9 @@ const liftHold = (): Promise<void> =>
           class="button"
           :disabled="sending"
           @click="placeHold(value.hold.reason)"
-          >{{
-            t(TEXTS.takeOver)
-          }}</button
         >
+          {{ t(TEXTS.takeOver) }}
+        </button>
         <button type="button" class="button" :disabled="sending" @click="liftHold">{{ t(TEXTS.lift) }}</button>
       </div>
     </section>
@@ -157,12 +157,12 @@ const liftHold = (): Promise<void> =>
           >
             <b class="grow">{{ t(describeErasure(erasure)) }}</b>
             <span class="tag warn">{{ t(day(erasure.due)) }}</span>
-            <RouterLink v-if="erasure.poll" class="small-button" :to="linkTo('filing', community, erasure.poll)">{{
-              t(TEXTS.filing)
-            }}</RouterLink>
-            <RouterLink v-else-if="erasure.of_petitions" class="small-button" :to="linkTo('petitions', community)">{{
-              t(TEXTS.toPetitions)
-            }}</RouterLink>
+            <RouterLink v-if="erasure.poll" class="small-button" :to="linkTo('filing', community, erasure.poll)">
+              {{ t(TEXTS.filing) }}
+            </RouterLink>
+            <RouterLink v-else-if="erasure.of_petitions" class="small-button" :to="linkTo('petitions', community)">
+              {{ t(TEXTS.toPetitions) }}
+            </RouterLink>
           </li>
         </ul>
       </section>
@@ -185,9 +185,9 @@ const liftHold = (): Promise<void> =>
         <li v-for="kind in value.kinds" :key="kind.what.en">
           <div class="grow">
             <b>{{ t(kind.what) }}</b>
-            <p v-for="part in ['why', 'who', 'until'] as const" :key="part" class="soft"
-              >{{ t(TEXTS[part]) }}{{ t(kind[part]) }}</p
-            >
+            <p v-for="part in ['why', 'who', 'until'] as const" :key="part" class="soft">
+              {{ t(TEXTS[part]) }}{{ t(kind[part]) }}
+            </p>
           </div>
         </li>
       </ul>

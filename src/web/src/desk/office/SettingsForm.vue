@@ -46,9 +46,9 @@ const submit = (): Promise<void> =>
 
 <template>
   <form class="card" novalidate @submit.prevent="submit">
-    <StaleNote v-if="theirs" @take="take"
-      ><p lang="zh-CN">{{ theirs.name }} {{ theirs.address }} {{ theirs.formed }}</p></StaleNote
-    >
+    <StaleNote v-if="theirs" @take="take">
+      <p lang="zh-CN">{{ theirs.name }} {{ theirs.address }} {{ theirs.formed }}</p>
+    </StaleNote>
     <FormProblem v-if="problem?.code !== 'stale'" :problem="problem" />
     <CommunityForm v-model="draft.fields" :wrong="wrong" />
     <button type="submit" class="button main" :disabled="sending">{{ t(DESK_TEXTS.save) }}</button>

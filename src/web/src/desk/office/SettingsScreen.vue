@@ -10,14 +10,17 @@ import SettingsForm from './SettingsForm.vue';
 import { TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
-const query = useQuery(() => readVersion(api.GET('/api/v1/communities/{community}', { params: { path: { community } } })));
+const query = useQuery(() =>
+  readVersion(api.GET('/api/v1/communities/{community}', { params: { path: { community } } })),
+);
 const context = usePlace();
 </script>
 
 <template>
   <h1 class="unseen">{{ t(TEXTS.settings) }}</h1>
-  <p v-if="context.community.value?.group_until" class="panel"
-    >{{ t(TEXTS.until) }} <strong>{{ t(dayNamed(context.community.value.group_until)) }}</strong></p
-  >
+  <p v-if="context.community.value?.group_until" class="panel">
+    {{ t(TEXTS.until) }}
+    <strong>{{ t(dayNamed(context.community.value.group_until)) }}</strong>
+  </p>
   <AskedPart v-slot="{ value }" :asked="query"><SettingsForm :community="community" :own="value" /></AskedPart>
 </template>

@@ -23,7 +23,12 @@ const realNameVotingNote = (articles: Bilingual): Bilingual =>
     `Local law requires real-name voting (${articles.en}). A secret ballot records who voted but not how, so ask the subdistrict office whether it will accept one. For matters other than elections, you can use a recorded vote.`,
   );
 
-const unsupported = (value: UnsupportedPlace, name: Bilingual, address: readonly string[], why: Bilingual): Jurisdiction => ({
+const unsupported = (
+  value: UnsupportedPlace,
+  name: Bilingual,
+  address: readonly string[],
+  why: Bilingual,
+): Jurisdiction => ({
   value,
   name: bilingual(`${name.zh}（暂不支持表决）`, `${name.en} (voting not supported yet)`),
   address,

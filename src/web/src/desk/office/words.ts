@@ -132,7 +132,10 @@ export const TEXTS = {
   openRehearsal: bilingual('去彩排的小区', 'Go to the rehearsal'),
   inRehearsal: bilingual('这里是彩排。做错了也没关系。', 'This is a rehearsal. Mistakes do no harm.'),
   endRehearsal: bilingual('结束彩排，全部删除', 'End the rehearsal and delete it'),
-  rehearsalEnded: bilingual('彩排结束了，里面的东西已经全部删除', 'The rehearsal has ended and its data has been deleted'),
+  rehearsalEnded: bilingual(
+    '彩排结束了，里面的东西已经全部删除',
+    'The rehearsal has ended and its data has been deleted',
+  ),
 
   settings: bilingual('小区资料', 'Community details'),
   newCommunity: bilingual('新建小区', 'New community'),

@@ -37,14 +37,14 @@ const WORDS = {
     <p class="hint">{{ t(TEXTS.makerHint) }}</p>
     <select :id="id" v-model="choice" required>
       <option value="" disabled>{{ t(WORDS.choose) }}</option>
-      <option v-for="reason in REASONS" :key="reason.zh" :value="reason.zh">{{
-        t(WORDS.service) + t(reason)
-      }}</option>
+      <option v-for="reason in REASONS" :key="reason.zh" :value="reason.zh">{{ t(WORDS.service) + t(reason) }}</option>
       <option :value="LATER">{{ t(WORDS.later) }}</option>
     </select>
-    <p v-if="choice !== LATER" class="hint"
-      >{{ t(TEXTS.votersFix) }} {{ t(WORDS.keyLocks) }} {{ t(WORDS.extension) }}</p
-    >
+    <p v-if="choice !== LATER" class="hint">
+      {{ t(TEXTS.votersFix) }}
+      {{ t(WORDS.keyLocks) }}
+      {{ t(WORDS.extension) }}
+    </p>
   </div>
   <SecrecyNote :community="community" :poll="poll" stage="before" />
 </template>

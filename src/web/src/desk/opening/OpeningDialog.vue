@@ -21,7 +21,9 @@ const emit = defineEmits<{ close: []; done: [] }>();
 const extendUntil = ref('');
 const timeline = useQuery(async () => {
   const preparation = await readPreparation(community, poll.id);
-  const ends = (preparation.timeline.extension_ends ?? []).map((until, index) => ({ until, days: index + 1 })).reverse();
+  const ends = (preparation.timeline.extension_ends ?? [])
+    .map((until, index) => ({ until, days: index + 1 }))
+    .reverse();
   extendUntil.value = proposeExtension(preparation);
   return { preparation, ends };
 });
@@ -63,9 +65,9 @@ async function prepare(key: Form['key']): Promise<void> {
         <label for="extension">{{ t(TEXTS.extend) }}</label>
         <p class="hint">{{ t(TEXTS.extendHint) }}</p>
         <select id="extension" v-model="extendUntil">
-          <option v-for="{ until, days } in ends" :key="until" :value="until">{{
-            t(describeExtension(days, until))
-          }}</option>
+          <option v-for="{ until, days } in ends" :key="until" :value="until">
+            {{ t(describeExtension(days, until)) }}
+          </option>
           <option value="">{{ t(TEXTS.noExtension) }}</option>
         </select>
       </div>

@@ -39,7 +39,9 @@ const isBeforeVoting = computed(() =>
   ),
 );
 const hasLapsed = computed(() => hasLapsedIn(context.community.value, poll));
-const tellers = useQuery(async () => (await readAppointedStaff(community, poll)).filter(({ role }) => role === 'teller'));
+const tellers = useQuery(async () =>
+  (await readAppointedStaff(community, poll)).filter(({ role }) => role === 'teller'),
+);
 const needsTellers = computed(() => tellers.value !== undefined && tellers.value.length < 2);
 
 const openDialog = ref<StepName>();
@@ -88,25 +90,36 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], getCount: (stair: Schema
   <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
   <AskedPart v-slot="{ value }" :asked="preparation">
     <p v-if="!isBeforeVoting" class="panel">{{ t(value.poll.paper_only ? PAPER_ONLY.past : TEXTS.past) }}</p>
-    <p v-else-if="hasLapsed" class="panel warn"
-      >{{ t(TEXTS.lapsed) }} <RouterLink :to="linkTo('', community, poll)">{{ t(TEXTS.timeline) }}</RouterLink></p
-    >
-    <p v-else-if="!value.poll.meeting" class="panel">{{ t(value.poll.paper_only ? PAPER_ONLY.notYet : TEXTS.notYet) }}</p>
+    <p v-else-if="hasLapsed" class="panel warn">
+      {{ t(TEXTS.lapsed) }}
+      <RouterLink :to="linkTo('', community, poll)">{{ t(TEXTS.timeline) }}</RouterLink>
+    </p>
+    <p v-else-if="!value.poll.meeting" class="panel">
+      {{ t(value.poll.paper_only ? PAPER_ONLY.notYet : TEXTS.notYet) }}
+    </p>
     <template v-else>
-      <p v-if="!value.opening"
-        >{{ t(value.isDelayed ? TEXTS.planned : TEXTS.begins) }}<strong>{{ t(moment(value.poll.meeting.opens)) }}</strong>
+      <p v-if="!value.opening">
+        {{ t(value.isDelayed ? TEXTS.planned : TEXTS.begins) }}<strong>{{ t(moment(value.poll.meeting.opens)) }}</strong>
         {{
-          t(Date.parse(value.poll.meeting.opens) > serviceNow() ? (value.isDelayed ? TEXTS.delayed : TEXTS.before) : TEXTS.late)
-        }}</p
-      >
-      <p v-else-if="value.blockers.length === 0 && !value.isDelayed" class="panel good"
-        >✓ {{ t(TEXTS.ready) }} <strong>{{ t(moment(value.poll.meeting.opens)) }}</strong></p
-      >
+          t(
+            Date.parse(value.poll.meeting.opens) > serviceNow()
+              ? value.isDelayed
+                ? TEXTS.delayed
+                : TEXTS.before
+              : TEXTS.late,
+          )
+        }}
+      </p>
+      <p v-else-if="value.blockers.length === 0 && !value.isDelayed" class="panel good">
+        {{ '✓' }}
+        {{ t(TEXTS.ready) }}
+        <strong>{{ t(moment(value.poll.meeting.opens)) }}</strong>
+      </p>
       <div v-else class="panel warn">
         <p>{{ t(TEXTS.blocked) }}</p>
-        <ul class="lines"
-          ><li v-for="blocker in value.blockers" :key="blocker.code">{{ t(blocker.words) }}</li></ul
-        >
+        <ul class="lines">
+          <li v-for="blocker in value.blockers" :key="blocker.code">{{ t(blocker.words) }}</li>
+        </ul>
         <RouterLink :to="linkTo('', community, poll)">{{ t(TEXTS.timeline) }}</RouterLink>
       </div>
     </template>
@@ -120,31 +133,30 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], getCount: (stair: Schema
         :aria-current="name === next ? 'step' : undefined"
       >
         <h2>
-          <span class="sign" aria-hidden="true"
-            ><AppIcon v-if="status === 'done'" :icon="Check" /><template v-else>{{ index + 1 }}</template></span
-          >{{ t(STEPS[name].name) }}
+          <span class="sign" aria-hidden="true">
+            <AppIcon v-if="status === 'done'" :icon="Check" />
+            <template v-else>{{ index + 1 }}</template>
+          </span>{{ t(STEPS[name].name) }}
           <span
             v-if="status !== 'now' || name === next"
             class="tag"
             :class="{ good: status === 'done', lamp: name === next }"
-            >{{
-              t(name === 'keys' && status === 'waits' && needsLinks ? TEXTS.needsLinks : STATUS_LABELS[status])
-            }}</span
           >
+            {{ t(name === 'keys' && status === 'waits' && needsLinks ? TEXTS.needsLinks : STATUS_LABELS[status]) }}
+          </span>
         </h2>
-        <p v-if="status === 'now' || status === 'waits'">{{
-          t((value.poll.paper_only ? PAPER_ONLY_REASONS[name] : undefined) ?? STEPS[name].why)
-        }}</p>
+        <p v-if="status === 'now' || status === 'waits'">
+          {{ t((value.poll.paper_only ? PAPER_ONLY_REASONS[name] : undefined) ?? STEPS[name].why) }}
+        </p>
 
         <template v-if="name === 'voters' && value.voters">
           <p v-if="value.poll.paper_only">{{ t(COUNT_TEXTS.voters(value.voters.voters)) }}</p>
-          <p v-else
-            >{{ t(COUNT_TEXTS.voters(value.voters.voters)) }} ·
-            {{ t(value.voters.made_by === 'service' ? TEXTS.byService : TEXTS.byAuthority)
-            }}<template v-if="value.voters.because"
-              >{{ t(COLON) }}<span lang="zh-CN">{{ value.voters.because }}</span></template
-            ></p
-          >
+          <p v-else>
+            {{ t(COUNT_TEXTS.voters(value.voters.voters)) }} ·
+            {{ t(value.voters.made_by === 'service' ? TEXTS.byService : TEXTS.byAuthority) }}<template v-if="value.voters.because">
+              {{ t(COLON) }}<span lang="zh-CN">{{ value.voters.because }}</span>
+            </template>
+          </p>
         </template>
         <PointsPart
           v-else-if="name === 'points' && value.voters && isChair"
@@ -166,14 +178,16 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], getCount: (stair: Schema
         />
         <template v-else-if="name === 'slips' && value.stairs.length > 0">
           <p v-if="value.voters?.made_by === 'authority'">{{ t(TEXTS.authorityPrints) }}</p>
-          <p>{{
-            t(
-              COUNT_TEXTS.slips(
-                sum(value.stairs, countPaperSlips),
-                sum(value.stairs, (stair) => countPaperSlips(stair) - stair.waiting),
-              ),
-            )
-          }}</p>
+          <p>
+            {{
+              t(
+                COUNT_TEXTS.slips(
+                  sum(value.stairs, countPaperSlips),
+                  sum(value.stairs, (stair) => countPaperSlips(stair) - stair.waiting),
+                ),
+              )
+            }}
+          </p>
         </template>
 
         <template v-if="isChair">
@@ -183,35 +197,33 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], getCount: (stair: Schema
             class="button"
             :class="{ main: name === next }"
             @click="startStep(name)"
-            >{{
-              t(STEPS[name].act)
-            }}</button
           >
+            {{ t(STEPS[name].act) }}
+          </button>
           <button
             v-else-if="name === 'trustees' && isBeforeVoting && !value.opening"
             type="button"
             class="small-button"
             @click="startStep(name)"
-            >{{
-              t(TEXTS.anew)
-            }}</button
           >
+            {{ t(TEXTS.anew) }}
+          </button>
           <button
             v-else-if="name === 'slips' && status === 'done' && value.voters?.made_by === 'service'"
             type="button"
             class="small-button"
             @click="startStep(name)"
-            >{{
-              t(STEPS[name].act)
-            }}</button
           >
+            {{ t(STEPS[name].act) }}
+          </button>
         </template>
       </li>
     </ol>
     <SecrecyNote v-if="isChair && isBeforeVoting && value.opening" :community="community" :poll="poll" stage="before" />
-    <p v-if="needsTellers && !hasLapsed && ['announced', 'open'].includes(value.poll.state)" class="panel warn"
-      >{{ t(TEXTS.fewTellers) }} <RouterLink :to="linkTo('staff', community, poll)">{{ t(TEXTS.toTellers) }}</RouterLink></p
-    >
+    <p v-if="needsTellers && !hasLapsed && ['announced', 'open'].includes(value.poll.state)" class="panel warn">
+      {{ t(TEXTS.fewTellers) }}
+      <RouterLink :to="linkTo('staff', community, poll)">{{ t(TEXTS.toTellers) }}</RouterLink>
+    </p>
 
     <TrusteesDialog
       v-if="openDialog === 'trustees'"

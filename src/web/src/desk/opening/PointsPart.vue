@@ -57,30 +57,28 @@ const uploadPoints = (input: HTMLInputElement): Promise<void> =>
   <ul v-if="Object.keys(wrong).length > 0" class="complaint">
     <li v-for="(message, pointer) in wrong" :key="pointer">{{ message }} <code>{{ pointer }}</code></li>
   </ul>
-  <p v-if="isLocked"
-    ><button type="button" class="small-button" :disabled="sending" @click="exportVoters">{{
-      t(TEXTS.export)
-    }}</button></p
-  >
+  <p v-if="isLocked">
+    <button type="button" class="small-button" :disabled="sending" @click="exportVoters">{{ t(TEXTS.export) }}</button>
+  </p>
   <ol v-else>
-    <li
-      >{{ t(TEXTS.export1) }}
-      <button type="button" class="small-button" :disabled="sending" @click="exportVoters">{{
-        t(TEXTS.export)
-      }}</button></li
-    >
+    <li>
+      {{ t(TEXTS.export1) }}
+      <button type="button" class="small-button" :disabled="sending" @click="exportVoters">
+        {{ t(TEXTS.export) }}
+      </button>
+    </li>
     <li>{{ t(TEXTS.export2) }} <OfflinePage name="yepiao-credentials.html" /></li>
-    <li
-      >{{ t(TEXTS.export3) }}
-      <label class="small-button file"
-        ><input
+    <li>
+      {{ t(TEXTS.export3) }}
+      <label class="small-button file">
+        <input
           type="file"
           accept=".json"
           :disabled="sending"
           @change="uploadPoints($event.target as HTMLInputElement)"
-        />{{ t(TEXTS.import) }}</label
-      ></li
-    >
+        />{{ t(TEXTS.import) }}
+      </label>
+    </li>
   </ol>
   <p v-if="voters.waiting > 0" role="status">{{ t(COUNT_TEXTS.lacking(voters.waiting)) }}</p>
   <p class="hint">{{ t(TEXTS.again) }}</p>

@@ -30,16 +30,15 @@ const numbers = ref<number[]>([]);
   <DialogFrame :heading="t(labelled(SLIP_TEXTS.reprint, nameStair(place)))" @close="$emit('close')">
     <p>{{ t(SLIP_TEXTS.reprintHow) }}</p>
     <AskedPart v-slot="{ value }" :asked="undeliveredDoors">
-      <label v-for="door in value" :key="door.number" class="choice"
-        ><input v-model="numbers" type="checkbox" :value="door.number" /><span lang="zh-CN"
-          >{{ door.room }} {{ door.name }}</span
-        ></label
-      >
+      <label v-for="door in value" :key="door.number" class="choice">
+        <input v-model="numbers" type="checkbox" :value="door.number" />
+        <span lang="zh-CN">{{ door.room }} {{ door.name }}</span>
+      </label>
     </AskedPart>
     <div class="actions">
-      <button type="button" class="button main" :disabled="numbers.length === 0" @click="$emit('picked', numbers)">{{
-        t(SLIP_TEXTS.print)
-      }}</button>
+      <button type="button" class="button main" :disabled="numbers.length === 0" @click="$emit('picked', numbers)">
+        {{ t(SLIP_TEXTS.print) }}
+      </button>
       <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
     </div>
   </DialogFrame>

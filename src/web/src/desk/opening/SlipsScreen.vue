@@ -75,15 +75,16 @@ function reprint(numbers: number[]): Promise<void> {
     <p v-else-if="!hasPublicAddress()" class="panel warn">{{ t(SLIP_TEXTS.noAddress) }}</p>
     <template v-else>
       <p class="panel warn">{{ t(SLIP_TEXTS.secret) }}</p>
-      <p v-if="!contact" class="panel bad"
-        >{{ t(SLIP_TEXTS.contact) }} <RouterLink :to="linkTo('items', community, poll)">{{ t(SLIP_TEXTS.fill) }}</RouterLink></p
-      >
+      <p v-if="!contact" class="panel bad">
+        {{ t(SLIP_TEXTS.contact) }}
+        <RouterLink :to="linkTo('items', community, poll)">{{ t(SLIP_TEXTS.fill) }}</RouterLink>
+      </p>
       <FormProblem :problem="problem" />
       <section class="card">
         <p>{{ t(savesPaper ? SLIP_TEXTS.pages : SLIP_TEXTS.wholePages) }}</p>
-        <p
-          ><label class="choice"><input v-model="savesPaper" type="checkbox" /> {{ t(SLIP_TEXTS.savesPaper) }}</label></p
-        >
+        <p>
+          <label class="choice"><input v-model="savesPaper" type="checkbox" /> {{ t(SLIP_TEXTS.savesPaper) }}</label>
+        </p>
         <TestPage :poll="poll" />
         <p>
           <button
@@ -92,19 +93,20 @@ function reprint(numbers: number[]): Promise<void> {
             :class="{ main: printed.size === 0 }"
             :disabled="sending"
             @click="showSheet({ number: 1 }, t(SLIP_TEXTS.trial), [])"
-            >{{
-              t(SLIP_TEXTS.trial)
-            }}</button
           >
+            {{ t(SLIP_TEXTS.trial) }}
+          </button>
           <span class="hint">{{ t(SLIP_TEXTS.trialHint) }}</span>
         </p>
         <div class="scroll">
           <table class="list">
             <thead>
-              <tr
-                ><th>{{ t(SLIP_TEXTS.place) }}</th><th class="number">{{ t(SLIP_TEXTS.count) }}</th
-                ><th class="number">{{ t(SLIP_TEXTS.state) }}</th><td></td></tr
-              >
+              <tr>
+                <th>{{ t(SLIP_TEXTS.place) }}</th>
+                <th class="number">{{ t(SLIP_TEXTS.count) }}</th>
+                <th class="number">{{ t(SLIP_TEXTS.state) }}</th>
+                <td></td>
+              </tr>
             </thead>
             <tbody>
               <tr v-for="stair in stairs" :key="nameOf(stair)">
@@ -118,38 +120,34 @@ function reprint(numbers: number[]): Promise<void> {
                     :disabled="sending"
                     :aria-label="`${t(SLIP_TEXTS.print)} ${t(nameStair(stair))}`"
                     @click="showSheet({ building: stair.building, stair: stair.stair }, nameOf(stair), [nameOf(stair)])"
-                    >{{
-                      t(SLIP_TEXTS.print)
-                    }}</button
                   >
-                  {{ ' '
-                  }}<button
+                    {{ t(SLIP_TEXTS.print) }}
+                  </button>
+                  {{ ' ' }}<button
                     v-if="stair.waiting > 0"
                     type="button"
                     class="small-button"
                     :aria-label="`${t(SLIP_TEXTS.reprint)} ${t(nameStair(stair))}`"
                     @click="stairToReprint = stair"
-                    >{{
-                      t(SLIP_TEXTS.reprint)
-                    }}</button
                   >
+                    {{ t(SLIP_TEXTS.reprint) }}
+                  </button>
                   <small v-if="printed.has(nameOf(stair))" class="is-good"> ✓ {{ t(SLIP_TEXTS.opened) }}</small>
                 </td>
               </tr>
             </tbody>
           </table>
         </div>
-        <p class="actions"
-          ><button
+        <p class="actions">
+          <button
             type="button"
             class="button"
             :disabled="sending"
             @click="showSheet({}, t(SLIP_TEXTS.all), stairs.map(nameOf))"
-            >{{
-              t(SLIP_TEXTS.all)
-            }}</button
-          ></p
-        >
+          >
+            {{ t(SLIP_TEXTS.all) }}
+          </button>
+        </p>
       </section>
     </template>
     <ReprintDialog

@@ -128,10 +128,9 @@ const describeThreshold = (count: number) => bilingual(`${count} 位`, `${count}
           tabindex="-1"
           :aria-label="`${t(TEXTS.drop)} ${index + 1}`"
           @click="fields.names.splice(index, 1)"
-          >{{
-            t(TEXTS.drop)
-          }}</button
         >
+          {{ t(TEXTS.drop) }}
+        </button>
       </p>
       <p v-if="wrong['singles'] ?? wrong['members']" class="complaint">✗ {{ wrong['singles'] ?? wrong['members'] }}</p>
       <button
@@ -139,25 +138,25 @@ const describeThreshold = (count: number) => bilingual(`${count} 位`, `${count}
         type="button"
         class="small-button"
         @click="fields.names.push('')"
-        >{{
-          t(TEXTS.more)
-        }}</button
       >
+        {{ t(TEXTS.more) }}
+      </button>
     </fieldset>
     <p v-if="namesakes.length > 0" class="panel warn" role="alert">{{ t(formatCandidateWarning(namesakes)) }}</p>
-    <p v-if="enteredNames.length === 1 || enteredNames.length === 2" class="panel warn">{{
-      t(enteredNames.length === 1 ? TEXTS.oneNote : TEXTS.twoNote)
-    }}</p>
+    <p v-if="enteredNames.length === 1 || enteredNames.length === 2" class="panel warn">
+      {{ t(enteredNames.length === 1 ? TEXTS.oneNote : TEXTS.twoNote) }}
+    </p>
     <fieldset v-if="thresholds.length > 0" class="field">
       <legend>{{ t(TEXTS.threshold) }}</legend>
       <p class="hint">{{ t(TEXTS.thresholdHint) }}</p>
       <div>
         <label v-for="count in thresholds" :key="count" class="choice">
           <input v-model="needed" type="radio" :name="id" :value="count" />
-          <span
-            >{{ t(describeThreshold(count)) }} <small v-if="count === thresholds[0]">{{ t(TEXTS.advised) }}</small
-            ><small v-else-if="count === enteredNames.length">{{ t(TEXTS.allHint) }}</small></span
-          >
+          <span>
+            {{ t(describeThreshold(count)) }}
+            <small v-if="count === thresholds[0]">{{ t(TEXTS.advised) }}</small>
+            <small v-else-if="count === enteredNames.length">{{ t(TEXTS.allHint) }}</small>
+          </span>
         </label>
       </div>
     </fieldset>

@@ -88,7 +88,10 @@ const reminder = computed(() => {
 const thresholdSummary = computed(() => {
   const total = rows.value.length;
   const required = board.value.threshold + rows.value.filter(({ member }) => !member).length;
-  return bilingual(`一共 ${total} 位，开票要 ${required} 位到场。`, `Trustees: ${total}. Needed at the count: ${required}.`);
+  return bilingual(
+    `一共 ${total} 位，开票要 ${required} 位到场。`,
+    `Trustees: ${total}. Needed at the count: ${required}.`,
+  );
 });
 
 // Poll for updates, because the trustees work on their own devices while the chair watches.
@@ -150,9 +153,9 @@ const saveRoundLabel = computed(() =>
 
 <template>
   <p>{{ t(thresholdSummary) }}</p>
-  <p v-if="pendingNames.length > 0" class="panel warn"
-    >{{ t(reminder) }}<strong lang="zh-CN">{{ pendingNames.join('、') }}</strong></p
-  >
+  <p v-if="pendingNames.length > 0" class="panel warn">
+    {{ t(reminder) }}<strong lang="zh-CN">{{ pendingNames.join('、') }}</strong>
+  </p>
   <p v-else-if="table.list && !count" class="is-good">✓ {{ t(TEXTS.allDid) }}</p>
   <FormProblem :problem="problem" />
   <p v-for="(message, field) in wrong" :key="field" class="complaint">✗ {{ message }}</p>
@@ -164,26 +167,24 @@ const saveRoundLabel = computed(() =>
         v-if="trustee.task && trustee.place === ownTrusteeNumber"
         class="small-button"
         :to="linkTo('team/key', community, poll)"
-        >{{
-          t(TEAM.myKey)
-        }}</RouterLink
       >
+        {{ t(TEAM.myKey) }}
+      </RouterLink>
       <template v-if="mayManage && trustee.task && !isTeam">
         <button
           type="button"
           class="small-button"
           :aria-expanded="expandedTrusteeNumber === trustee.place"
           @click="expandedTrusteeNumber = expandedTrusteeNumber === trustee.place ? 0 : trustee.place"
-          >{{
-            t(expandedTrusteeNumber === trustee.place ? TEXTS.hide : TEXTS.words)
-          }}</button
         >
+          {{ t(expandedTrusteeNumber === trustee.place ? TEXTS.hide : TEXTS.words) }}
+        </button>
         <div v-if="expandedTrusteeNumber === trustee.place" class="panel">
           <p v-if="!trustee.hasLink" class="panel warn">{{ t(TEXTS.linkMissing) }}</p>
           <p class="words">{{ trustee.words }}</p>
-          <CopyButton class="button" :class="{ main: trustee.hasLink || trustee.task !== 1 }" :text="trustee.words">{{
-            t(TEXTS.copy)
-          }}</CopyButton>
+          <CopyButton class="button" :class="{ main: trustee.hasLink || trustee.task !== 1 }" :text="trustee.words">
+            {{ t(TEXTS.copy) }}
+          </CopyButton>
           <button
             v-if="!trustee.hasLink"
             type="button"
@@ -191,10 +192,9 @@ const saveRoundLabel = computed(() =>
             :class="{ main: trustee.task === 1 }"
             :disabled="sending"
             @click="renewLink(trustee)"
-            >{{
-              t(TEXTS.noLink)
-            }}</button
           >
+            {{ t(TEXTS.noLink) }}
+          </button>
         </div>
       </template>
     </li>
@@ -203,42 +203,33 @@ const saveRoundLabel = computed(() =>
     <FoldPart :title="t(TEXTS.byFiles)">
       <p>{{ t(TEXTS.byFilesHow) }} <template v-if="completedRound > 0 && !count">{{ t(TEXTS.lastRound) }}</template></p>
       <OfflinePage name="yepiao-trustee.html" />
-      <p v-if="count"
-        ><a :href="`/api/v1/public/polls/${poll}/record`" download="record.zip">{{ t(TEXTS.sendRecord) }}</a></p
-      >
+      <p v-if="count">
+        <a :href="`/api/v1/public/polls/${poll}/record`" download="record.zip">{{ t(TEXTS.sendRecord) }}</a>
+      </p>
       <ul class="lines trustees files">
         <li v-for="trustee in rows" :key="trustee.place">
           <strong lang="zh-CN">{{ trustee.name }}</strong>
           <button type="button" class="small-button" @click="saveBoard(trustee)">{{ t(TEXTS.saveBoard) }}</button>
-          <label v-if="trustee.task" class="small-button file"
-            ><input
-              type="file"
-              :disabled="sending"
-              @change="uploadFile(trustee, $event.target as HTMLInputElement)"
-            />{{ t(TEXTS.takeFile) }}</label
-          >
+          <label v-if="trustee.task" class="small-button file">
+            <input type="file" :disabled="sending" @change="uploadFile(trustee, $event.target as HTMLInputElement)" />{{ t(TEXTS.takeFile) }}
+          </label>
         </li>
       </ul>
-      <p v-if="completedRound > 0 && !count"
-        ><button type="button" class="small-button" @click="saveRound">{{ t(saveRoundLabel) }}</button></p
-      >
+      <p v-if="completedRound > 0 && !count">
+        <button type="button" class="small-button" @click="saveRound">{{ t(saveRoundLabel) }}</button>
+      </p>
     </FoldPart>
     <FoldPart :title="t(TEXTS.link)">
       <p>{{ t(TEXTS.linkNote) }}</p>
       <ul class="lines trustees">
         <li v-for="trustee in rows" :key="trustee.place">
           <strong lang="zh-CN">{{ trustee.name }}</strong>
-          <CopyButton
-            v-if="linkOf(poll, trustee.place)"
-            class="small-button"
-            :text="linkOf(poll, trustee.place) ?? ''"
-            >{{
-              t(TEXTS.copyLink)
-            }}</CopyButton
-          >
-          <button type="button" class="small-button" :disabled="sending" @click="renewLink(trustee)">{{
-            t(TEXTS.makeLink)
-          }}</button>
+          <CopyButton v-if="linkOf(poll, trustee.place)" class="small-button" :text="linkOf(poll, trustee.place) ?? ''">
+            {{ t(TEXTS.copyLink) }}
+          </CopyButton>
+          <button type="button" class="small-button" :disabled="sending" @click="renewLink(trustee)">
+            {{ t(TEXTS.makeLink) }}
+          </button>
         </li>
       </ul>
     </FoldPart>

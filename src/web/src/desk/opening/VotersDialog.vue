@@ -56,17 +56,18 @@ async function submit(key: Form['key']): Promise<void> {
         <legend>{{ t(TEXTS.maker) }}</legend>
         <p class="hint">{{ t(TEXTS.makerHint) }}</p>
         <div>
-          <label class="choice"
-            ><input v-model="issuer" type="radio" name="maker" value="service" required /><span
-              ><strong>{{ t(TEXTS.service) }}</strong> <span class="tag good">{{ t(TEXTS.serviceAdvised) }}</span>{{ ' '
-              }}<small>{{ t(TEXTS.serviceWhy) }}</small></span
-            ></label
-          >
-          <label class="choice"
-            ><input v-model="issuer" type="radio" name="maker" value="authority" required /><span
-              ><strong>{{ t(TEXTS.authority) }}</strong> <small>{{ t(TEXTS.authorityWhy) }}</small></span
-            ></label
-          >
+          <label class="choice">
+            <input v-model="issuer" type="radio" name="maker" value="service" required />
+            <span>
+              <strong>{{ t(TEXTS.service) }}</strong> <span class="tag good">{{ t(TEXTS.serviceAdvised) }}</span>
+              {{ ' ' }}
+              <small>{{ t(TEXTS.serviceWhy) }}</small>
+            </span>
+          </label>
+          <label class="choice">
+            <input v-model="issuer" type="radio" name="maker" value="authority" required />
+            <span><strong>{{ t(TEXTS.authority) }}</strong> <small>{{ t(TEXTS.authorityWhy) }}</small></span>
+          </label>
         </div>
       </fieldset>
       <ChoiceField

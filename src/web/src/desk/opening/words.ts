@@ -5,7 +5,9 @@ import { bilingual, chineseOnly, type Bilingual } from '../../i18n/text.ts';
 import type { StepName } from './steps.ts';
 
 /** The name, explanation and button label of each step. */
-export const STEPS: Readonly<Record<StepName, { readonly name: Bilingual; readonly why: Bilingual; readonly act: Bilingual }>> = {
+export const STEPS: Readonly<
+  Record<StepName, { readonly name: Bilingual; readonly why: Bilingual; readonly act: Bilingual }>
+> = {
   trustees: {
     name: bilingual('指定钥匙保管人', 'Name the trustees'),
     why: bilingual(
@@ -16,7 +18,10 @@ export const STEPS: Readonly<Record<StepName, { readonly name: Bilingual; readon
   },
   voters: {
     name: bilingual('锁定名册', 'Lock the voter list'),
-    why: bilingual('定下谁能投票，每户得到一张投票通知单。', 'This finalises who can vote and gives each voter a slip.'),
+    why: bilingual(
+      '定下谁能投票，每户得到一张投票通知单。',
+      'This finalises who can vote and gives each voter a slip.',
+    ),
     act: bilingual('锁定名册', 'Lock the voter list'),
   },
   points: {
@@ -29,7 +34,10 @@ export const STEPS: Readonly<Record<StepName, { readonly name: Bilingual; readon
   },
   keys: {
     name: bilingual('保管人做钥匙', 'The trustees create their keys'),
-    why: bilingual('请大家聚在一起，各用自己的手机或电脑来做。', 'Meet in one room, each with your own phone or computer.'),
+    why: bilingual(
+      '请大家聚在一起，各用自己的手机或电脑来做。',
+      'Meet in one room, each with your own phone or computer.',
+    ),
     act: bilingual('看谁还没做', 'See who is missing'),
   },
   opening: {
@@ -54,7 +62,10 @@ export const STEPS: Readonly<Record<StepName, { readonly name: Bilingual; readon
 export const REASONS = {
   nobody: bilingual('小区没有合适的独立制作方', 'The community has no suitable independent credential authority'),
   time: bilingual('时间紧，来不及另请制作方', 'There is no time to find a credential authority'),
-  simple: bilingual('为了省事，通知单由工作人员统一打印、补发', 'It is simpler for staff to print and replace all slips'),
+  simple: bilingual(
+    '为了省事，通知单由工作人员统一打印、补发',
+    'It is simpler for staff to print and replace all slips',
+  ),
 };
 
 /** Alternative text for paper-only polls. */
@@ -80,7 +91,10 @@ export const PAPER_ONLY = {
 };
 
 export const PAPER_ONLY_REASONS: Readonly<Partial<Record<StepName, Bilingual>>> = {
-  voters: bilingual('定下谁能投票，每户一张纸质选票。', 'This finalises who can vote. Each home gets one paper ballot.'),
+  voters: bilingual(
+    '定下谁能投票，每户一张纸质选票。',
+    'This finalises who can vote. Each home gets one paper ballot.',
+  ),
   keys: bilingual(
     '请收好钥匙文件和口令，丢了就出不了结果。',
     'Keep the key file and its passphrase safe. The result cannot be produced without them.',

@@ -73,14 +73,15 @@ async function showEntry(): Promise<void> {
         :review="change.review"
         :may-decide="mayDecide"
         @reviewed="showDecision(change, $event)"
-        >{{ t(room(change.unit)) }} · {{ t(TEXTS.enteredBy(change.entered_by)) }}</SecondReview
       >
-      <RouterLink v-if="change.review.state === 'approved'" class="button" :to="linkToFlat(community, change.unit)">{{
-        t(TEXTS.toFlat)
-      }}</RouterLink>
-      <RouterLink v-else-if="change.claim_number" :to="linkTo(`claims?claim=${change.claim_number}`, community)">{{
-        t(TEXTS.documents)
-      }}</RouterLink>
+        {{ t(room(change.unit)) }} · {{ t(TEXTS.enteredBy(change.entered_by)) }}
+      </SecondReview>
+      <RouterLink v-if="change.review.state === 'approved'" class="button" :to="linkToFlat(community, change.unit)">
+        {{ t(TEXTS.toFlat) }}
+      </RouterLink>
+      <RouterLink v-else-if="change.claim_number" :to="linkTo(`claims?claim=${change.claim_number}`, community)">
+        {{ t(TEXTS.documents) }}
+      </RouterLink>
     </section>
   </AskedPart>
   <section v-if="mayDecide" class="card">

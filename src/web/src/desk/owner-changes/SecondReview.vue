@@ -50,15 +50,15 @@ const decide = (verdict: Verdict): Promise<void> =>
     <p>{{ t(TEXTS.how) }}</p>
     <FormProblem :problem="problem" />
     <div class="actions">
-      <button type="button" class="button main" :disabled="sending" @click="decide('approve')">{{
-        t(TEXTS.approve)
-      }}</button>
-      <button type="button" class="button danger" :disabled="sending" @click="decide('decline')">{{
-        t(TEXTS.decline)
-      }}</button>
+      <button type="button" class="button main" :disabled="sending" @click="decide('approve')">
+        {{ t(TEXTS.approve) }}
+      </button>
+      <button type="button" class="button danger" :disabled="sending" @click="decide('decline')">
+        {{ t(TEXTS.decline) }}
+      </button>
     </div>
   </template>
-  <p v-else class="panel" :class="review.state === 'approved' ? 'good' : 'warn'" role="status">{{
-    t(TEXTS[review.state])
-  }}</p>
+  <p v-else class="panel" :class="review.state === 'approved' ? 'good' : 'warn'" role="status">
+    {{ t(TEXTS[review.state]) }}
+  </p>
 </template>

@@ -24,7 +24,10 @@ export const TEXTS = {
   flat: bilingual('房号', 'Flat'),
   flatHint: bilingual('例如 3-2-501', 'For example, 3-2-501'),
   find: bilingual('找到这一户', 'Find the flat'),
-  noSuchFlat: bilingual('没有找到。请写全楼栋、单元和房号。', 'Not found. Enter the building, stairwell and flat number.'),
+  noSuchFlat: bilingual(
+    '没有找到。请写全楼栋、单元和房号。',
+    'Not found. Enter the building, stairwell and flat number.',
+  ),
   enteredBy: (name: string): Bilingual => bilingual(`${name}登记`, `Entered by ${name}`),
   documents: bilingual('看业主交的证明', 'See the owner’s documents'),
   toFlat: bilingual('去给这一户发选票', 'Give this flat a ballot'),

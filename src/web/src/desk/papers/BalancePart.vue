@@ -22,6 +22,8 @@ const describeCount = (kind: keyof typeof BALANCE): string => `${t(BALANCE[kind]
         <strong>{{ describeCount(total) }}</strong> = {{ parts.map(describeCount).join(' + ') }}
       </li>
     </ul>
-    <details><summary>{{ t(TEXTS.explain) }}</summary>{{ t(TEXTS.countsSerials) }}</details>
+    <details>
+      <summary>{{ t(TEXTS.explain) }}</summary>{{ t(TEXTS.countsSerials) }}
+    </details>
   </section>
 </template>

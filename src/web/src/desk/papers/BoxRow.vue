@@ -68,18 +68,17 @@ function toggleCorrection({ sealed_at, envelopes }: Statement): void {
         class="small-button"
         :aria-expanded="isCorrecting"
         @click="toggleCorrection(latest)"
-        >{{
-          t(SEALS.correct)
-        }}</button
       >
+        {{ t(SEALS.correct) }}
+      </button>
     </div>
     <p v-if="box?.proposal && !isCorrecting" class="panel" :class="{ warn: box.proposal.late }">
       <span lang="zh-CN">{{ box.proposal.tellers.join('、') }}</span> · <b>{{ t(describeSeal(box.proposal)) }}</b>
       <span lang="zh-CN">{{ box.proposal.reason }}</span>
       <span v-if="box.proposal.mine" class="apart">{{ t(SEALS.waiting) }}</span>
-      <button v-else type="button" class="button main apart" :disabled="sending" @click="confirm(box.proposal)">{{
-        t(SEALS.confirm)
-      }}</button>
+      <button v-else type="button" class="button main apart" :disabled="sending" @click="confirm(box.proposal)">
+        {{ t(SEALS.confirm) }}
+      </button>
     </p>
     <form v-if="isCorrecting || !latest" @submit.prevent="propose">
       <div class="grid halves">

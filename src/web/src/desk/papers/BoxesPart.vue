@@ -78,9 +78,9 @@ const record = (): Promise<void> =>
     >
       <h3>{{ t(BOXES.photos) }}</h3>
       <FolderPart v-bind="path" folder="boxes" :name="t(BOXES.photos)" @changed="$emit('changed')" />
-      <span v-if="boxes.photos === 0 && poll.state !== 'filed'" class="small">{{
-        t(boxes.openings.length > 0 ? BOXES.photosNeeded : BOXES.takePhotos)
-      }}</span>
+      <span v-if="boxes.photos === 0 && poll.state !== 'filed'" class="small">
+        {{ t(boxes.openings.length > 0 ? BOXES.photosNeeded : BOXES.takePhotos) }}
+      </span>
     </div>
     <form v-if="canRecord && (isAddingAnother || boxes.openings.length === 0)" @submit.prevent="record">
       <p class="hint">{{ t(BOXES.asFound) }}</p>
@@ -110,9 +110,9 @@ const record = (): Promise<void> =>
     <p v-else-if="boxes.openings.length === 0">{{ t(BOXES.none) }}</p>
     <p v-else>
       <SheetButton v-bind="path" sheet="boxes" :name="t(BOXES.heading)" />
-      <button v-if="canRecord && poll.state !== 'filed'" type="button" class="quiet" @click="isAddingAnother = true">{{
-        t(BOXES.further)
-      }}</button>
+      <button v-if="canRecord && poll.state !== 'filed'" type="button" class="quiet" @click="isAddingAnother = true">
+        {{ t(BOXES.further) }}
+      </button>
     </p>
   </section>
 </template>

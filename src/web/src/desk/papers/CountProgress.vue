@@ -27,9 +27,10 @@ const OTHER_TASKS = [
 <template>
   <div class="grid halves">
     <section class="card">
-      <header
-        ><h2>{{ t(PROGRESS.heading) }}</h2><p>{{ t(PROGRESS.how) }}</p></header
-      >
+      <header>
+        <h2>{{ t(PROGRESS.heading) }}</h2>
+        <p>{{ t(PROGRESS.how) }}</p>
+      </header>
       <TellerNames :community="community" :poll="poll" />
       <StageList :stages="stages" />
     </section>
@@ -40,9 +41,9 @@ const OTHER_TASKS = [
         <li v-if="overview.boxes.takes_entries">
           <RouterLink :to="linkTo('envelopes', community, poll)">{{ t(PROGRESS.standIn) }}</RouterLink>
         </li>
-        <li v-for="[ path, name ] in OTHER_TASKS" :key="path"
-          ><RouterLink :to="linkTo(path, community, poll)">{{ t(name) }}</RouterLink></li
-        >
+        <li v-for="[ path, name ] in OTHER_TASKS" :key="path">
+          <RouterLink :to="linkTo(path, community, poll)">{{ t(name) }}</RouterLink>
+        </li>
       </ul>
     </section>
   </div>

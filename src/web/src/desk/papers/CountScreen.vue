@@ -67,9 +67,9 @@ async function refresh(): Promise<void> {
   <AskedPart v-slot="{ value: { details, papers, boxes } }" :asked="asked">
     <p v-if="isRecount" class="panel warn">{{ t(TEXTS.recountHow) }}</p>
     <FormProblem :problem="rulings.problem" />
-    <p v-if="papers.set_aside && !papers.agreed" class="panel warn"
-      >{{ t(TEXTS.setAside) }}<b>{{ papers.set_aside.join('、') }}</b></p
-    >
+    <p v-if="papers.set_aside && !papers.agreed" class="panel warn">
+      {{ t(TEXTS.setAside) }}<b>{{ papers.set_aside.join('、') }}</b>
+    </p>
     <p v-if="stage === 'voting'" class="empty">{{ t(TEXTS.countWhen) }}</p>
     <EnvelopeDesk
       v-else-if="stage === 'boxes' && isTeller"
@@ -86,7 +86,8 @@ async function refresh(): Promise<void> {
     />
     <template v-else>
       <p v-if="stage === 'no_papers'" class="panel">
-        {{ t(TEXTS.noPapers) }} <RouterLink :to="linkTo('result', community, poll)">{{ t(TEXTS.toResult) }}</RouterLink>
+        {{ t(TEXTS.noPapers) }}
+        <RouterLink :to="linkTo('result', community, poll)">{{ t(TEXTS.toResult) }}</RouterLink>
       </p>
       <CountProgress v-else-if="!isTeller && !isRecount && stage !== 'sealed'" :overview="{ details, papers, boxes }" />
       <p v-if="stage === 'counting' && rulings.value?.can_count === false" class="card">{{ t(TEXTS.cannotRecount) }}</p>

@@ -42,8 +42,7 @@ const canScan = computed(() => (isEmptyingBoxes.value ? confirmedBoxes.value.len
     <RouterLink :to="linkTo('papers', path.community, path.poll)">{{ t(TEXTS.print) }}</RouterLink>
   </p>
   <p v-else class="panel">
-    {{ t(overview.boxes.emptied_afterwards ? SEALS.sealBefore : TEXTS.recordBefore)
-    }}<strong>{{ t(deadline(closeOf(overview.details) ?? '')) }}</strong>
+    {{ t(overview.boxes.emptied_afterwards ? SEALS.sealBefore : TEXTS.recordBefore) }}<strong>{{ t(deadline(closeOf(overview.details) ?? '')) }}</strong>
   </p>
   <UnfinishedEntries v-if="isEmptyingBoxes && isTeller" :path="path" @changed="$emit('changed')" />
   <p v-if="canScan && !isBalanced && overview.papers.own_outstanding" class="panel warn">

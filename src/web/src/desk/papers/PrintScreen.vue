@@ -97,7 +97,9 @@ const loadPage = ({ q, cursor }: ListQuery) =>
         <h2>{{ t(TEXTS.printHeading) }}</h2>
         <p>{{ t(TEXTS.printHow) }}</p>
         <p v-if="details.state === 'announced'">{{ t(TEXTS.tooEarly) }}</p>
-        <p v-if="namedBoxes.length > 0">{{ t(TEXTS.namedBoxes) }}<b lang="zh-CN">{{ namedBoxes.join('、') }}</b></p>
+        <p v-if="namedBoxes.length > 0">
+          {{ t(TEXTS.namedBoxes) }}<b lang="zh-CN">{{ namedBoxes.join('、') }}</b>
+        </p>
         <TextField
           :model-value="typedBoxes ?? (namedBoxes.length > 0 ? '' : suggestedBoxes.join('、'))"
           :label="t(namedBoxes.length > 0 ? TEXTS.moreBoxes : TEXTS.boxNames)"
@@ -110,10 +112,11 @@ const loadPage = ({ q, cursor }: ListQuery) =>
         <TestPage :poll="poll" />
         <table class="list">
           <thead>
-            <tr
-              ><th scope="col">{{ t(TEXTS.building) }}</th><th scope="col" class="number">{{ t(TEXTS.voters) }}</th
-              ><td></td></tr
-            >
+            <tr>
+              <th scope="col">{{ t(TEXTS.building) }}</th>
+              <th scope="col" class="number">{{ t(TEXTS.voters) }}</th>
+              <td></td>
+            </tr>
           </thead>
           <tbody>
             <tr v-for="[ building, voters ] in buildings" :key="building">
@@ -126,10 +129,9 @@ const loadPage = ({ q, cursor }: ListQuery) =>
                   :disabled="sending || boxNames.length === 0"
                   :aria-label="`${t(TEXTS.printBuilding)} ${t(nameBuilding(building))}`"
                   @click="printBuilding(building)"
-                  >{{
-                    t(TEXTS.printBuilding)
-                  }}</button
                 >
+                  {{ t(TEXTS.printBuilding) }}
+                </button>
                 <span v-if="printedBuildings.includes(building)" class="soft apart">{{ t(TEXTS.hasPapers) }}</span>
               </td>
             </tr>
@@ -163,10 +165,12 @@ const loadPage = ({ q, cursor }: ListQuery) =>
         <div class="scroll" tabindex="0" role="region" :aria-label="t(TEXTS.all)">
           <table class="list">
             <thead>
-              <tr
-                ><th scope="col">{{ t(TEXTS.serial) }}</th><th scope="col">{{ t(TEXTS.room) }}</th
-                ><th scope="col">{{ t(TEXTS.state) }}</th><td></td></tr
-              >
+              <tr>
+                <th scope="col">{{ t(TEXTS.serial) }}</th>
+                <th scope="col">{{ t(TEXTS.room) }}</th>
+                <th scope="col">{{ t(TEXTS.state) }}</th>
+                <td></td>
+              </tr>
             </thead>
             <tbody>
               <tr v-for="{ serial, address, state, number } in rows" :key="serial">
@@ -180,10 +184,9 @@ const loadPage = ({ q, cursor }: ListQuery) =>
                     class="small-button"
                     :disabled="sending"
                     @click="send(() => showBallots({ number }))"
-                    >{{
-                      t(TEXTS.again)
-                    }}</button
                   >
+                    {{ t(TEXTS.again) }}
+                  </button>
                 </td>
               </tr>
             </tbody>

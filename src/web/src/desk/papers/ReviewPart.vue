@@ -60,14 +60,16 @@ const settle = (serial: string): Promise<void> =>
       :key="number"
       class="paper-row"
     >
-      <h3
-        >{{ t(room(address)) }}
-        <span class="tag">{{ t(settled_by.length > 0 ? REVIEW.settled : REVIEW.unsettled) }}</span></h3
-      >
+      <h3>
+        {{ t(room(address)) }}
+        <span class="tag">{{ t(settled_by.length > 0 ? REVIEW.settled : REVIEW.unsettled) }}</span>
+      </h3>
       <ul class="lines">
         <li v-for="{ serial, issued_by, issued_at, replacement, counts } in envelopes" :key="serial">
-          <b>{{ serial }}</b> {{ t(replacement ? REVIEW.replacement : REVIEW.original) }} ·
-          <span lang="zh-CN">{{ issued_by }}</span> {{ t(moment(issued_at)) }}
+          <b>{{ serial }}</b>
+          {{ t(replacement ? REVIEW.replacement : REVIEW.original) }} ·
+          <span lang="zh-CN">{{ issued_by }}</span>
+          {{ t(moment(issued_at)) }}
           <b v-if="settled_by.length > 0" class="apart">{{ t(counts ? REVIEW.counts : REVIEW.staysSealed) }}</b>
           <b v-if="proposal?.serial === serial" class="apart">{{ t(REVIEW.proposed(proposal.by)) }}</b>
           <button
@@ -76,10 +78,9 @@ const settle = (serial: string): Promise<void> =>
             class="small-button apart"
             :disabled="sending"
             @click="settle(serial)"
-            >{{
-              t(REVIEW.choose)
-            }}</button
           >
+            {{ t(REVIEW.choose) }}
+          </button>
         </li>
       </ul>
     </div>
@@ -89,7 +90,8 @@ const settle = (serial: string): Promise<void> =>
     <p>{{ t(REVIEW.rejectedHow) }}</p>
     <ul class="lines">
       <li v-for="{ serial, address, because, by, mine, reversible } in review.value.rejected" :key="serial">
-        <b>{{ serial }}</b> {{ t(room(address)) }} · {{ t(REJECTIONS[because] ?? STATES.void) }} ·
+        <b>{{ serial }}</b>
+        {{ t(room(address)) }} · {{ t(REJECTIONS[because] ?? STATES.void) }} ·
         <span lang="zh-CN">{{ by }}</span>
         <template v-if="reversible">
           <span v-if="mine" class="soft apart">{{ t(REVIEW.own) }}</span>
@@ -102,14 +104,13 @@ const settle = (serial: string): Promise<void> =>
               class="button"
               :disabled="sending"
               @click="reverse(serial, condition)"
-              >{{
-                t(ENVELOPES[condition])
-              }}</button
             >
+              {{ t(ENVELOPES[condition]) }}
+            </button>
           </p>
-          <button v-else type="button" class="small-button apart" @click="reversing.add(serial)">{{
-            t(REVIEW.reverse)
-          }}</button>
+          <button v-else type="button" class="small-button apart" @click="reversing.add(serial)">
+            {{ t(REVIEW.reverse) }}
+          </button>
         </template>
       </li>
     </ul>

@@ -69,9 +69,9 @@ function recordTyped(): void {
           <div v-if="boxes.length > 0" class="field">
             <label :for="`${id}-box`">{{ t(SEALS.from) }}</label>
             <select :id="`${id}-box`" v-model="box" lang="zh-CN">
-              <option v-for="option in boxes" :key="option.box" :value="option.box"
-                >{{ option.box }}{{ option.seal?.late ? t(SEALS.lateMark) : '' }}</option
-              >
+              <option v-for="option in boxes" :key="option.box" :value="option.box">
+                {{ option.box }}{{ option.seal?.late ? t(SEALS.lateMark) : '' }}
+              </option>
             </select>
           </div>
           <div class="field">
@@ -96,9 +96,9 @@ function recordTyped(): void {
         </div>
         <p class="actions">
           <button type="submit" class="button">{{ t(TEXTS.record) }}</button>
-          <button type="button" class="button" @click="camera = camera === 'on' ? 'off' : 'on'">{{
-            t(camera === 'on' ? TEXTS.stopCamera : TEXTS.startCamera)
-          }}</button>
+          <button type="button" class="button" @click="camera = camera === 'on' ? 'off' : 'on'">
+            {{ t(camera === 'on' ? TEXTS.stopCamera : TEXTS.startCamera) }}
+          </button>
         </p>
       </form>
       <div>
@@ -112,7 +112,9 @@ function recordTyped(): void {
         <p v-if="camera === 'failed'" class="panel warn" role="status">{{ t(TEXTS.noCamera) }}</p>
         <p v-if="unsent.length > 0" class="panel bad" role="alert">
           {{ t(isClockDoubted ? TEXTS.awaitsClock : TEXTS.unsent) }}{{ unsent.join(', ') }}
-          <button type="button" class="small-button" @click="sendQueuedScans().then(focus)">{{ t(TEXTS.retry) }}</button>
+          <button type="button" class="small-button" @click="sendQueuedScans().then(focus)">
+            {{ t(TEXTS.retry) }}
+          </button>
         </p>
         <VerdictLine :verdict="unsent.length === 0 ? verdicts[0] : undefined" />
       </div>
@@ -120,7 +122,9 @@ function recordTyped(): void {
     <FoldPart v-if="verdicts.length > 1" :title="t(TEXTS.before)" :open="verdicts.slice(1).some(({ good }) => !good)">
       <ul class="lines scan-history" tabindex="0">
         <li v-for="scan in verdicts.slice(1)" :key="scan.key" :class="{ complaint: !scan.good }">
-          {{ scan.serial }} {{ scan.flat && t(scan.flat) }} {{ t((!scan.good && scan.advice) || scan.word) }}
+          {{ scan.serial }}
+          {{ scan.flat && t(scan.flat) }}
+          {{ t((!scan.good && scan.advice) || scan.word) }}
         </li>
       </ul>
     </FoldPart>

@@ -86,37 +86,37 @@ const restartCount = (): Promise<void> =>
 </script>
 
 <template>
-  <p class="panel good" role="status"
-    >✓ {{ papers.sealed_at ? t(TEXTS.sealed) + t(moment(papers.sealed_at)) : t(TEXTS.agreed) }}</p
-  >
+  <p class="panel good" role="status">
+    {{ '✓' }}
+    {{ papers.sealed_at ? t(TEXTS.sealed) + t(moment(papers.sealed_at)) : t(TEXTS.agreed) }}
+  </p>
   <FormProblem :problem="problem" />
   <p v-if="papers.sealed_at || !isTeller" class="actions">
-    <RouterLink v-if="papers.sealed_at" class="button main" :to="linkTo('result', community, poll)">{{
-      t(TEXTS.toResult)
-    }}</RouterLink>
+    <RouterLink v-if="papers.sealed_at" class="button main" :to="linkTo('result', community, poll)">
+      {{ t(TEXTS.toResult) }}
+    </RouterLink>
     <button type="button" class="button" :disabled="sending" @click="print">{{ t(TEXTS.printSheet) }}</button>
-    <button v-if="papers.scan" type="button" class="button" :disabled="sending" @click="downloadScan">{{
-      t(TEXTS.lookAtScan)
-    }}</button>
+    <button v-if="papers.scan" type="button" class="button" :disabled="sending" @click="downloadScan">
+      {{ t(TEXTS.lookAtScan) }}
+    </button>
   </p>
   <template v-else>
     <ol class="card sealing">
-      <li
-        ><button type="button" class="button" :class="{ main: !papers.scan }" :disabled="sending" @click="print">{{
-          t(TEXTS.printSheet)
-        }}</button>
-        {{ t(TEXTS.sign) }}</li
-      >
       <li>
-        <label class="button file"
-          >{{ t(TEXTS.upload)
-          }}<input
+        <button type="button" class="button" :class="{ main: !papers.scan }" :disabled="sending" @click="print">
+          {{ t(TEXTS.printSheet) }}
+        </button>
+        {{ t(TEXTS.sign) }}
+      </li>
+      <li>
+        <label class="button file">
+          {{ t(TEXTS.upload) }}<input
             type="file"
             accept="image/jpeg,image/png,image/webp,application/pdf"
             :disabled="sending"
             @change="upload"
-          /></label
-        >
+          />
+        </label>
         <span v-if="papers.scan" class="is-good"> ✓ {{ t(TEXTS.uploaded) }}</span>
       </li>
       <li>
@@ -134,20 +134,18 @@ const restartCount = (): Promise<void> =>
             :class="{ main: reviewedDigest !== papers.scan && papers.own_step === 'entered' }"
             :disabled="sending"
             @click="downloadScan"
-            >{{
-              t(TEXTS.lookAtScan)
-            }}</button
           >
+            {{ t(TEXTS.lookAtScan) }}
+          </button>
           <button
             v-if="reviewedDigest === papers.scan && papers.own_step === 'entered'"
             type="button"
             class="button main"
             :disabled="sending || (needsPhotos && !sealsWithoutPhotos)"
             @click="seal(papers.scan)"
-            >{{
-              t(TEXTS.seal)
-            }}</button
           >
+            {{ t(TEXTS.seal) }}
+          </button>
         </p>
       </li>
     </ol>

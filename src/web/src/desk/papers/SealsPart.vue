@@ -20,9 +20,9 @@ function finishAdding(): void {
   <section class="card">
     <h2>{{ t(SEALS.heading) }}</h2>
     <p v-if="boxes.every(({ seal }) => !seal)">{{ t(SEALS.how) }}</p>
-    <p v-else-if="boxes.every(({ state }) => state === 'balanced')" class="panel good" role="status">{{
-      t(SEALS.next)
-    }}</p>
+    <p v-else-if="boxes.every(({ state }) => state === 'balanced')" class="panel good" role="status">
+      {{ t(SEALS.next) }}
+    </p>
     <BoxRow v-for="box in boxes" :key="box.box" :poll="poll" :box="box" @changed="$emit('changed')" />
     <BoxRow v-if="isAdding || boxes.length === 0" :poll="poll" @changed="finishAdding" />
     <button v-else type="button" class="quiet" @click="isAdding = true">{{ t(SEALS.further) }}</button>

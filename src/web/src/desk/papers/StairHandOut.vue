@@ -56,7 +56,9 @@ async function recordWithPhotos(event: Event): Promise<void> {
   <div class="paper-row" role="group" :aria-label="t(nameStair(stairwell))">
     <h3>
       {{ t(nameStair(stairwell)) }}
-      <span class="tag">{{ t(HAND_OUT.progress(stairwell.flats.length - pending.length, stairwell.flats.length)) }}</span>
+      <span class="tag">
+        {{ t(HAND_OUT.progress(stairwell.flats.length - pending.length, stairwell.flats.length)) }}
+      </span>
     </h3>
     <div v-for="{ number, folder } in stairwell.lists" :key="number" class="side-by-side">
       <span>{{ t(HAND_OUT.list(number)) }}</span>
@@ -65,15 +67,17 @@ async function recordWithPhotos(event: Event): Promise<void> {
     <template v-if="pending.length > 0">
       <div class="side-by-side flat-ticks">
         <label v-for="{ number, room } in pending" :key="number">
-          <input type="checkbox" :checked="!unticked.has(number)" @change="toggle(number)" /> {{ room }}
+          <input type="checkbox" :checked="!unticked.has(number)" @change="toggle(number)" />
+          {{ room }}
         </label>
       </div>
       <p v-if="tickedCount > 0" class="actions">
-        <label class="button file"
-          >{{ t(HAND_OUT.record(tickedCount))
-          }}<input type="file" multiple :accept="SCANS" :disabled="sending" @change="recordWithPhotos" /></label
-        >
-        <button type="button" class="quiet" :disabled="sending" @click="record([])">{{ t(HAND_OUT.withoutPhoto) }}</button>
+        <label class="button file">
+          {{ t(HAND_OUT.record(tickedCount)) }}<input type="file" multiple :accept="SCANS" :disabled="sending" @change="recordWithPhotos" />
+        </label>
+        <button type="button" class="quiet" :disabled="sending" @click="record([])">
+          {{ t(HAND_OUT.withoutPhoto) }}
+        </button>
       </p>
     </template>
     <FormProblem :problem="problem" />

@@ -19,6 +19,8 @@ const TOO_FEW = withTitles(({ chair }) =>
 </script>
 
 <template>
-  <p v-if="names.value?.length">{{ t(TELLERS) }}<b lang="zh-CN">{{ names.value.join('、') }}</b></p>
+  <p v-if="names.value?.length">
+    {{ t(TELLERS) }}<b lang="zh-CN">{{ names.value.join('、') }}</b>
+  </p>
   <p v-if="names.value && names.value.length < 2"><b>{{ t(TOO_FEW) }}</b></p>
 </template>

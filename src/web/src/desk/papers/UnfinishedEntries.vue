@@ -19,7 +19,9 @@ const TEXTS = {
 };
 
 const params = { path };
-const entries = useQuery(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/offline', { params })));
+const entries = useQuery(() =>
+  read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/offline', { params })),
+);
 const { sending, problem, send } = useForm();
 
 const discard = (serial: string): Promise<void> =>
@@ -35,9 +37,9 @@ const discard = (serial: string): Promise<void> =>
     <p>{{ t(TEXTS.how) }}</p>
     <p v-for="{ serial } in entries.value.waiting" :key="serial">
       {{ serial }}
-      <button type="button" class="small-button" :disabled="sending" @click="discard(serial)">{{
-        t(TEXTS.discard)
-      }}</button>
+      <button type="button" class="small-button" :disabled="sending" @click="discard(serial)">
+        {{ t(TEXTS.discard) }}
+      </button>
     </p>
     <FormProblem :problem="problem" />
   </div>

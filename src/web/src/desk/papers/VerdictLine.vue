@@ -20,7 +20,9 @@ watch(
   <div ref="line" role="status">
     <p v-if="verdict" class="panel verdict" :class="verdict.good ? 'good' : 'bad'">
       <strong>{{ verdict.good ? '✓' : '✗' }} {{ t(verdict.word) }}</strong>
-      {{ verdict.flat && t(verdict.flat) }} {{ verdict.serial }} {{ verdict.advice && t(verdict.advice) }}
+      {{ verdict.flat && t(verdict.flat) }}
+      {{ verdict.serial }}
+      {{ verdict.advice && t(verdict.advice) }}
     </p>
     <p v-if="verdict?.ownerNote" class="panel warn">{{ t(verdict.ownerNote) }}</p>
   </div>

@@ -45,7 +45,10 @@ export const ANSWERS = [bilingual('同意', 'for'), bilingual('反对', 'against
 
 export const TEXTS = {
   balance: bilingual('纸质选票的张数', 'Paper ballot totals'),
-  explain: bilingual('“发出”含还没交到手的。这些数怎么算', 'How these are counted (“issued” includes undelivered ballots)'),
+  explain: bilingual(
+    '“发出”含还没交到手的。这些数怎么算',
+    'How these are counted (“issued” includes undelivered ballots)',
+  ),
   countsSerials: bilingual(
     '“印制”数的是编号，重印不另算。印发给某一户就算“发出”，没交到手里也算；“未用”是还没分给哪一户的备用票。',
     '“Printed” counts serial numbers, so reprints are not added. A ballot is “issued” once it is assigned to a voter, even before delivery. “Unused” ballots are spares.',
@@ -116,7 +119,10 @@ export const TEXTS = {
     '投票已经截止。请先由两人确认票箱，选好是哪一箱，再扫一次。',
     'Voting has ended. Have two people confirm the box, select it, and scan this again.',
   ),
-  scannedTwice: bilingual('多扫一次没有关系，以第一次的结果为准。', 'Scanning twice does no harm. The first result stands.'),
+  scannedTwice: bilingual(
+    '多扫一次没有关系，以第一次的结果为准。',
+    'Scanning twice does no harm. The first result stands.',
+  ),
   sortFirst: bilingual(
     '先挑出没有签名、有破损的信封，最后选好情况再扫。信封都不要拆。',
     'Set unsigned and damaged envelopes aside, and scan them last with their condition selected. Do not open any envelope.',
@@ -262,7 +268,9 @@ export const SEALS = {
 export function describeSeal({ sealed_at, envelopes, late }: Schema<'BoxStatement'>): Bilingual {
   const time = moment(sealed_at);
   const seal = bilingual(`${time.zh} 封箱，${envelopes} 个信封。`, `Sealed ${time.en}. Envelopes: ${envelopes}. `);
-  return late ? bilingual(`${seal.zh}封箱晚了，不能计入。`, `${seal.en}It was sealed too late for them to count. `) : seal;
+  return late
+    ? bilingual(`${seal.zh}封箱晚了，不能计入。`, `${seal.en}It was sealed too late for them to count. `)
+    : seal;
 }
 
 export const REVIEW = {
@@ -279,7 +287,8 @@ export const REVIEW = {
   replacement: bilingual('补发的', 'Replacement'),
   counts: bilingual('计入，和有效的放在一起', 'Put it with the valid envelopes'),
   staysSealed: bilingual('不计入，不要拆', 'Keep it sealed and do not count it'),
-  proposed: (name: string): Bilingual => bilingual(`${name}选了这个，等第二个人`, `Chosen by ${name}, awaiting a second person`),
+  proposed: (name: string): Bilingual =>
+    bilingual(`${name}选了这个，等第二个人`, `Chosen by ${name}, awaiting a second person`),
   choose: bilingual('这个是业主交的', 'This one is the owner’s'),
   rejected: bilingual('作废的信封', 'Rejected envelopes'),
   rejectedHow: bilingual(

@@ -8,5 +8,7 @@ const CODES_ONLY = bilingual('本网站的短信只能发验证码。', 'This si
 </script>
 
 <template>
-  <p v-if="service.sms?.codes_only" class="panel warn">{{ t(CODES_ONLY) }}{{ t(instead) }}</p>
+  <p v-if="service.sms?.codes_only" class="panel warn">
+    {{ t(CODES_ONLY) }}{{ t(instead) }}
+  </p>
 </template>

@@ -41,8 +41,9 @@ const FAILED = bilingual(
 </script>
 
 <template>
-  <button v-bind="$attrs" type="button" @click="copy"
-    ><span v-if="state === 'copied'">✓ {{ t(COPIED) }}</span><slot v-else /></button
-  >
+  <button v-bind="$attrs" type="button" @click="copy">
+    <span v-if="state === 'copied'">✓ {{ t(COPIED) }}</span>
+    <slot v-else />
+  </button>
   <span v-if="state === 'failed'" class="complaint" role="alert">{{ t(FAILED) }}</span>
 </template>

@@ -52,8 +52,9 @@ function cancel(event: Event): void {
         :aria-label="t(DESK_TEXTS.close)"
         :title="t(DESK_TEXTS.close)"
         @click="$emit('close')"
-        ><AppIcon :icon="X" /></button
       >
+        <AppIcon :icon="X" />
+      </button>
     </div>
     <div class="dialog-body"><slot /></div>
     <WaitLine />

@@ -20,9 +20,9 @@ const describeChangedPhones = (owners: number) =>
 
 <template>
   <div v-if="effects.lapsing_lines > 0 || effects.changed_phones > 0">
-    <p v-if="effects.lapsing_lines > 0" class="panel warn"
-      ><strong>{{ t(describeLapsedResponses(effects.lapsing_lines)) }}</strong></p
-    >
+    <p v-if="effects.lapsing_lines > 0" class="panel warn">
+      <strong>{{ t(describeLapsedResponses(effects.lapsing_lines)) }}</strong>
+    </p>
     <template v-if="effects.changed_phones > 0">
       <p><strong>{{ t(describeChangedPhones(effects.changed_phones)) }}</strong></p>
       <PhoneChangeNote :owners="effects.changed_phones" />

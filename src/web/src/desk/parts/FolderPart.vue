@@ -59,22 +59,23 @@ const remove = (file: string): Promise<void> =>
 <template>
   <AskedPart v-slot="{ value }" :asked="folderQuery">
     <div class="folder" role="group" :aria-label="name">
-      <label v-if="value.may_add" class="small-button file"
-        >{{ t(TEXTS.upload)
-        }}<input
+      <label v-if="value.may_add" class="small-button file">
+        {{ t(TEXTS.upload) }}<input
           type="file"
           multiple
           :accept="SCANS"
           :aria-label="`${t(TEXTS.upload)} ${name}`"
           :disabled="sending"
           @change="upload"
-        /></label
-      >
+        />
+      </label>
       <span v-if="value.documents.length === 0" class="soft">{{ t(TEXTS.none) }}</span>
       <span v-for="(scan, index) in value.documents" :key="scan.id">
-        <button type="button" class="small-button" :disabled="sending" @click="saveDocument(scan)"
-          >✓ {{ t(TEXTS.file) }} {{ index + 1 }}</button
-        >
+        <button type="button" class="small-button" :disabled="sending" @click="saveDocument(scan)">
+          {{ '✓' }}
+          {{ t(TEXTS.file) }}
+          {{ index + 1 }}
+        </button>
         <button
           v-if="value.may_remove"
           type="button"
@@ -82,10 +83,9 @@ const remove = (file: string): Promise<void> =>
           :aria-label="`${t(TEXTS.remove)} ${index + 1}`"
           :disabled="sending"
           @click="remove(scan.id)"
-          >{{
-            t(TEXTS.remove)
-          }}</button
         >
+          {{ t(TEXTS.remove) }}
+        </button>
       </span>
     </div>
   </AskedPart>

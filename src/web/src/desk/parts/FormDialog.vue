@@ -50,9 +50,9 @@ const submitForm = (): Promise<void> =>
       <slot :wrong="wrong" :problem="problem" :sending="sending" />
       <FormProblem v-if="problemBelow" :problem="problem" />
       <div class="actions">
-        <button type="submit" class="button" :class="danger ? 'danger' : 'main'" :disabled="sending || disabled">{{
-          button
-        }}</button>
+        <button type="submit" class="button" :class="danger ? 'danger' : 'main'" :disabled="sending || disabled">
+          {{ button }}
+        </button>
         <button type="button" class="button" @click="$emit('close')">{{ closeLabel ?? t(DESK_TEXTS.cancel) }}</button>
         <slot name="actions" />
       </div>

@@ -19,7 +19,10 @@ const TEXTS = {
   savePicture: bilingual('保存图片', 'Save the picture'),
   copyPicture: bilingual('复制图片', 'Copy the picture'),
   copied: bilingual('图片已复制，到微信群里粘贴。', 'Picture copied. Paste it into the group.'),
-  notCopied: bilingual('这个浏览器不让复制图片，请点“保存图片”。', 'This browser cannot copy pictures. Save it instead.'),
+  notCopied: bilingual(
+    '这个浏览器不让复制图片，请点“保存图片”。',
+    'This browser cannot copy pictures. Save it instead.',
+  ),
   openPage: bilingual('打开业主的页面', 'Open the owners’ page'),
 };
 

@@ -28,9 +28,9 @@ const HINT = bilingualIf(
   <template v-if="post && !community?.rehearsal_of">
     <button type="button" class="button" @click="isOpen = true">{{ t(NAME) }}</button>
     <div v-if="isOpen" class="group-post-frame">
-      <DialogFrame :heading="t(NAME)" :hint="t(HINT)" wide @close="isOpen = false"
-        ><GroupPost :post="post" is-next-step /></DialogFrame
-      >
+      <DialogFrame :heading="t(NAME)" :hint="t(HINT)" wide @close="isOpen = false">
+        <GroupPost :post="post" is-next-step />
+      </DialogFrame>
     </div>
   </template>
 </template>

@@ -8,5 +8,7 @@ const PRESS = bilingual('或按 ', 'or press ');
 </script>
 
 <template>
-  <kbd v-if="usesKeyboard" class="minor">{{ t(PRESS) }}{{ name }}</kbd>
+  <kbd v-if="usesKeyboard" class="minor">
+    {{ t(PRESS) }}{{ name }}
+  </kbd>
 </template>

@@ -39,7 +39,10 @@ const TEXTS = {
   copy: bilingual('复制要发的话', 'Copy the message'),
   onlyLink: bilingual('只复制链接', 'Copy only the link'),
   done: bilingual('发好了', 'Done'),
-  scan: bilingual('本人就在旁边？可以直接用微信扫这个码。', 'Is the person next to you? They can scan this with WeChat.'),
+  scan: bilingual(
+    '本人就在旁边？可以直接用微信扫这个码。',
+    'Is the person next to you? They can scan this with WeChat.',
+  ),
   code: bilingual('邀请链接的二维码', 'QR code for the link'),
 } satisfies Record<string, Bilingual>;
 </script>
@@ -47,9 +50,12 @@ const TEXTS = {
 <template>
   <div class="once">
     <div class="field">
-      <p class="panel warn"
-        >{{ t(TEXTS.once) }}<template v-if="until">{{ ' ' }}{{ t(TEXTS.until) }} {{ t(deadline(until)) }}</template></p
-      >
+      <p class="panel warn">
+        {{ t(TEXTS.once) }}<template v-if="until">
+          {{ ' ' }}{{ t(TEXTS.until) }}
+          {{ t(deadline(until)) }}
+        </template>
+      </p>
       <p v-if="!hasPublicAddress()">{{ t(TEXTS.onlyHere) }}</p>
       <textarea :value="t(words)" :rows="lines" readonly :aria-label="t(TEXTS.message)" />
     </div>
@@ -61,6 +67,8 @@ const TEXTS = {
   <div class="actions">
     <CopyButton class="button main" :text="t(words)">{{ t(TEXTS.copy) }}</CopyButton>
     <CopyButton class="button" :text="link">{{ t(TEXTS.onlyLink) }}</CopyButton>
-    <slot><button type="button" class="button" :disabled="busy" @click="$emit('done')">{{ t(TEXTS.done) }}</button></slot>
+    <slot>
+      <button type="button" class="button" :disabled="busy" @click="$emit('done')">{{ t(TEXTS.done) }}</button>
+    </slot>
   </div>
 </template>

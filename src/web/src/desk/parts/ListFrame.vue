@@ -120,16 +120,16 @@ const totalLabel = computed(() =>
       </select>
       <slot name="more" />
       <span v-if="total !== undefined" class="soft small" role="status">{{ t(totalLabel) }}</span>
-      <button v-if="sheet" type="button" class="small-button save" :disabled="saving" @click="save"
-        ><AppIcon :icon="Download" />{{ t(DESK_TEXTS.saveSheet) }}</button
-      >
+      <button v-if="sheet" type="button" class="small-button save" :disabled="saving" @click="save">
+        <AppIcon :icon="Download" />{{ t(DESK_TEXTS.saveSheet) }}
+      </button>
     </form>
     <p v-if="problem" class="panel bad" role="alert">{{ problem.message }}</p>
     <MoreRows :key="JSON.stringify(filters)" :page="load">
       <template #default="{ rows }"><slot :rows="rows" /></template>
-      <template #none
-        ><slot name="none"><p class="empty">{{ t(TEXTS.none) }}</p></slot></template
-      >
+      <template #none>
+        <slot name="none"><p class="empty">{{ t(TEXTS.none) }}</p></slot>
+      </template>
     </MoreRows>
   </div>
 </template>

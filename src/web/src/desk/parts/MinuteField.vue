@@ -35,6 +35,8 @@ const TIME = bilingual('时刻（北京时间）', 'time (Beijing)');
       :aria-invalid="wrong ? true : undefined"
     />
     <input v-model="entered.clock" type="time" required :aria-label="`${label} ${t(TIME)}`" />
-    <p v-if="wrong" class="complaint"><span aria-hidden="true">✗ </span>{{ wrong }}</p>
+    <p v-if="wrong" class="complaint">
+      <span aria-hidden="true">✗ </span>{{ wrong }}
+    </p>
   </fieldset>
 </template>

@@ -23,10 +23,13 @@ const GAP = /(【请填写[^】]*】)/;
     <!-- The notice's titles are not headings, because they are not part of this page's outline. -->
     <p class="title">{{ findPart(parts, 'title') }}</p>
     <p v-for="(line, lineIndex) in listLines(kind, parts)" :key="lineIndex" :class="`as-${line.role}`">
-      <template v-for="(piece, index) in line.text.split(GAP)" :key="index"
-        ><mark v-if="GAP.test(piece)">{{ piece }}</mark><template v-else>{{ piece }}</template></template
-      >
+      <template v-for="(piece, index) in line.text.split(GAP)" :key="index">
+        <mark v-if="GAP.test(piece)">{{ piece }}</mark>
+        <template v-else>{{ piece }}</template>
+      </template>
     </p>
-    <p class="end">{{ signature }}<br />{{ findPart(parts, 'date') }}</p>
+    <p class="end">
+      {{ signature }}<br />{{ findPart(parts, 'date') }}
+    </p>
   </article>
 </template>

@@ -23,7 +23,8 @@ const notice = computed(() => {
       '本网站不能发短信通知原来的号码，请您自己告诉业主。',
       'This site cannot notify the old number by SMS. Please tell the owner yourself.',
     );
-  if (owners <= dailyLimit) return bilingual('原来的号码会收到短信通知。', 'The old phone number will be notified by SMS.');
+  if (owners <= dailyLimit)
+    return bilingual('原来的号码会收到短信通知。', 'The old phone number will be notified by SMS.');
   return bilingual(
     `一天只能给大约 ${count(dailyLimit)} 个原来的号码发短信，其余的不再补发，请另行告诉业主。`,
     `Only about ${count(dailyLimit)} old numbers can be notified by SMS each day. The rest will not get a message, so please tell those owners yourself.`,
@@ -32,5 +33,7 @@ const notice = computed(() => {
 </script>
 
 <template>
-  <p class="hint">{{ t(LOGGED_NOTE) }}{{ t(notice) }}</p>
+  <p class="hint">
+    {{ t(LOGGED_NOTE) }}{{ t(notice) }}
+  </p>
 </template>

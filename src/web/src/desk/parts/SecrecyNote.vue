@@ -28,7 +28,10 @@ const SMALL_COMMUNITY_WARNING = bilingual(
   '业主人数少，依法公布的合计可能显示出部分住户的选择。',
   'With so few owners, the legally required totals may reveal how some households voted.',
 );
-const DISCLOSURE_WARNING = bilingual('从合计可能推算出个别住户的选择。', 'The totals may reveal how some households voted.');
+const DISCLOSURE_WARNING = bilingual(
+  '从合计可能推算出个别住户的选择。',
+  'The totals may reveal how some households voted.',
+);
 const ADVICE = {
   before: bilingual('请不要向业主保证“绝对保密”。', 'Do not promise owners complete secrecy.'),
   voting: bilingual(
@@ -81,7 +84,7 @@ const text = computed(() => {
 </script>
 
 <template>
-  <p v-if="sentences.length > 0" class="note" :class="stage === 'before' ? 'warn' : 'soft'"
-    ><AppIcon :icon="stage === 'before' ? TriangleAlert : Info" />{{ t(text) }}</p
-  >
+  <p v-if="sentences.length > 0" class="note" :class="stage === 'before' ? 'warn' : 'soft'">
+    <AppIcon :icon="stage === 'before' ? TriangleAlert : Info" />{{ t(text) }}
+  </p>
 </template>

@@ -43,9 +43,9 @@ const PRINT = bilingual('打印', 'Print (in Chinese): ');
 </script>
 
 <template>
-  <button ref="button" type="button" class="button" :disabled="sending" @click="show"
-    >{{ t(PRINT) }}{{ name }}</button
-  >
+  <button ref="button" type="button" class="button" :disabled="sending" @click="show">
+    {{ t(PRINT) }}{{ name }}
+  </button>
   <span v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</span>
   <SheetView v-if="html" :html="html" :name="name" prints-at-once @close="close" />
 </template>

@@ -89,7 +89,10 @@ async function printAndClose(root: ShadowRoot): Promise<void> {
 }
 
 const TEXTS = {
-  look: bilingual('请先看一遍，再打印。打印时选 A4，缩放选 100%。', 'Check the preview, then print on A4 at 100% scale.'),
+  look: bilingual(
+    '请先看一遍，再打印。打印时选 A4，缩放选 100%。',
+    'Check the preview, then print on A4 at 100% scale.',
+  ),
   print: bilingual('打印', 'Print'),
   close: bilingual('关闭', 'Close'),
   old: bilingual(

@@ -20,7 +20,9 @@ defineProps<{
     <li v-for="{ name, isDone, word } in stages" :key="name.en">
       <span class="tile" :class="{ good: isDone }"><AppIcon :icon="isDone ? Check : Ellipsis" /></span>
       <span class="grow">{{ t(name) }}</span>
-      <span class="tag" :class="{ good: isDone }">{{ t(word ?? (isDone ? DESK_TEXTS.done : DESK_TEXTS.notDone)) }}</span>
+      <span class="tag" :class="{ good: isDone }">
+        {{ t(word ?? (isDone ? DESK_TEXTS.done : DESK_TEXTS.notDone)) }}
+      </span>
     </li>
   </ol>
 </template>

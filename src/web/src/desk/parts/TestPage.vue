@@ -30,7 +30,10 @@ const TEXTS = {
     '1. 四条边框都印出来了吗？缺了：纸张选 A4，边距选“无”。',
     '1. Are all four sides of the frame there? If not, choose A4 and no margins.',
   ),
-  ruler: bilingual('2. 下面这条线是 10 厘米吗？不是：缩放选 100%。', '2. Is this line 10 cm long? If not, print at 100 %.'),
+  ruler: bilingual(
+    '2. 下面这条线是 10 厘米吗？不是：缩放选 100%。',
+    '2. Is this line 10 cm long? If not, print at 100 %.',
+  ),
   code: bilingual(
     '3. 手机扫得出这个码吗？扫不出：关掉省墨模式，或者换墨。',
     '3. Can a phone scan this code? If not, turn off toner saving or replace the toner.',

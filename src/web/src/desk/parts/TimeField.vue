@@ -43,6 +43,8 @@ const TIME = bilingual('时刻（北京时间）', 'time (Beijing)');
     <select v-model="minutes" :aria-label="`${label} ${t(TIME)}`">
       <option v-for="value in choices" :key="value" :value="value">{{ clock(value) }}</option>
     </select>
-    <p v-if="wrong" :id="`${id}-wrong`" class="complaint"><span aria-hidden="true">✗ </span>{{ wrong }}</p>
+    <p v-if="wrong" :id="`${id}-wrong`" class="complaint">
+      <span aria-hidden="true">✗ </span>{{ wrong }}
+    </p>
   </fieldset>
 </template>

@@ -24,9 +24,9 @@ const CLOSE = bilingual('知道了', 'Dismiss');
     <p v-if="told" class="panel good">
       <span>✓ {{ t(told.words) }}</span>
       <span v-if="problem" class="complaint">{{ problem.message }}</span>
-      <button v-if="told.undo" type="button" class="small-button" :disabled="sending" @click="undo">{{
-        t(UNDO)
-      }}</button>
+      <button v-if="told.undo" type="button" class="small-button" :disabled="sending" @click="undo">
+        {{ t(UNDO) }}
+      </button>
       <button type="button" class="small-button" @click="quiet">{{ t(CLOSE) }}</button>
     </p>
   </div>

@@ -62,10 +62,9 @@ if (firstFlat) void add();
           class="small-button"
           :aria-label="`${t(TEXTS.remove)} ${voter.words}`"
           @click="voters = voters.filter(({ number }) => number !== voter.number)"
-          >{{
-            t(TEXTS.remove)
-          }}</button
         >
+          {{ t(TEXTS.remove) }}
+        </button>
       </li>
     </ul>
     <p class="beside">
@@ -81,8 +80,8 @@ if (firstFlat) void add();
       />
       <button type="button" class="small-button" :disabled="sending" @click="add">{{ t(TEXTS.add) }}</button>
     </p>
-    <p v-if="lookupError || wrong || problem" class="complaint" role="alert"
-      ><span aria-hidden="true">✗ </span>{{ problem?.message ?? (lookupError ? t(lookupError) : wrong) }}</p
-    >
+    <p v-if="lookupError || wrong || problem" class="complaint" role="alert">
+      <span aria-hidden="true">✗ </span>{{ problem?.message ?? (lookupError ? t(lookupError) : wrong) }}
+    </p>
   </div>
 </template>

@@ -36,9 +36,9 @@ const TEXTS = {
   <template v-if="warnings.value">
     <p v-for="(access, index) in warnings.value.many_looks" :key="index" class="panel warn">
       {{ t(describeFrequentAccess(access)) }}
-      <RouterLink class="small-button" :to="{ path: linkTo('log', community), query: { state: 'look' } }">{{
-        t(TEXTS.toLog)
-      }}</RouterLink>
+      <RouterLink class="small-button" :to="{ path: linkTo('log', community), query: { state: 'look' } }">
+        {{ t(TEXTS.toLog) }}
+      </RouterLink>
     </p>
     <p v-if="warnings.value.outlived.length > 0" class="panel warn">
       {{ t(describeExpiredTerms(warnings.value.outlived)) }}

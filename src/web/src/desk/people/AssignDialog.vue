@@ -64,11 +64,10 @@ async function save(): Promise<void> {
     :submit="save"
     @close="$emit('close')"
   >
-    <p v-if="conflictingBuildings" class="panel warn" role="alert"
-      >{{ t(TEXTS.stale) }} {{ t(TEXTS.now) }}{{
-        conflictingBuildings.length > 0 ? t(formatBuildingList(conflictingBuildings)) : t(TEXTS.alone)
-      }}</p
-    >
+    <p v-if="conflictingBuildings" class="panel warn" role="alert">
+      {{ t(TEXTS.stale) }}
+      {{ t(TEXTS.now) }}{{ conflictingBuildings.length > 0 ? t(formatBuildingList(conflictingBuildings)) : t(TEXTS.alone) }}
+    </p>
     <BuildingTicks v-model="selectedBuildings" :label="t(TEXTS.where)" :buildings="buildings" :others="others" />
   </FormDialog>
 </template>

@@ -46,9 +46,10 @@ const listCanvassers = (name: string): string =>
     <div v-else class="buildings">
       <label v-for="building in buildings" :key="building.name" class="tick">
         <input type="checkbox" :checked="isSelected(building.name)" @change="toggle(building.name)" />
-        <span
-          >{{ t(nameBuilding(building.name)) }} <small lang="zh-CN">{{ listCanvassers(building.name) }}</small></span
-        >
+        <span>
+          {{ t(nameBuilding(building.name)) }}
+          <small lang="zh-CN">{{ listCanvassers(building.name) }}</small>
+        </span>
       </label>
     </div>
     <p
@@ -57,10 +58,9 @@ const listCanvassers = (name: string): string =>
       role="status"
       :class="{ 'is-good': unassignedBuildings.length === 0 }"
     >
-      <template v-if="unassignedBuildings.length > 0"
-        >{{ t(TEXTS.unassigned)
-        }}<strong>{{ t(formatBuildingList(unassignedBuildings.map((building) => building.name))) }}</strong></template
-      >
+      <template v-if="unassignedBuildings.length > 0">
+        {{ t(TEXTS.unassigned) }}<strong>{{ t(formatBuildingList(unassignedBuildings.map((building) => building.name))) }}</strong>
+      </template>
       <template v-else>✓ {{ t(TEXTS.allAssigned) }}</template>
     </p>
   </fieldset>

@@ -15,7 +15,13 @@ import FormDialog from '../parts/FormDialog.vue';
 import { tell } from '../told.ts';
 import { DESK_TEXTS } from '../words.ts';
 import { work } from '../work.ts';
-import { describeAnnouncement, describeConfirmers, describeQuestion, TEXTS, type Question } from './confirmation-words.ts';
+import {
+  describeAnnouncement,
+  describeConfirmers,
+  describeQuestion,
+  TEXTS,
+  type Question,
+} from './confirmation-words.ts';
 
 const { community, poll, showsAll } = defineProps<{
   community: string;
@@ -100,22 +106,22 @@ const announce = (): Promise<void> =>
     <template v-if="isOpen">
       <div v-for="row in rows" :key="row.question.id">
         <p>{{ t(row.situation) }}</p>
-        <p v-if="row.question.announced_from">{{
-          t(describeAnnouncement(t(moment(row.question.announced_from))))
-        }}</p>
+        <p v-if="row.question.announced_from">{{ t(describeAnnouncement(t(moment(row.question.announced_from)))) }}</p>
         <p v-if="row.question.can_confirm">
-          <button type="button" class="button" :class="{ main: row.question.is_blocking }" @click="chosen = row">{{
-            t(row.button)
-          }}</button>
+          <button type="button" class="button" :class="{ main: row.question.is_blocking }" @click="chosen = row">
+            {{ t(row.button) }}
+          </button>
         </p>
         <p v-else>
-          <b>{{
-            t(
-              row.question.confirmers.length > 0
-                ? describeConfirmers(row.question.confirmers)
-                : adviceFor('noConfirmer', TEXTS.nobody),
-            )
-          }}</b>
+          <b>
+            {{
+              t(
+                row.question.confirmers.length > 0
+                  ? describeConfirmers(row.question.confirmers)
+                  : adviceFor('noConfirmer', TEXTS.nobody),
+              )
+            }}
+          </b>
         </p>
       </div>
       <p v-if="hidesOptional && optional.length > 0">
@@ -124,9 +130,9 @@ const announce = (): Promise<void> =>
       <template v-if="mayNeedNotice">
         <p>{{ t(TEXTS.announceHint) }}</p>
         <FormProblem :problem="problem" />
-        <button v-if="isChair" type="button" class="button" :disabled="sending" @click="announce">{{
-          t(TEXTS.announce)
-        }}</button>
+        <button v-if="isChair" type="button" class="button" :disabled="sending" @click="announce">
+          {{ t(TEXTS.announce) }}
+        </button>
       </template>
     </template>
   </details>

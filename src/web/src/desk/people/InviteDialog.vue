@@ -89,9 +89,9 @@ const describeRole = (grant: Grant): string => (grant === 'operator' ? '' : t(JO
     <template v-if="currentLink && role">
       <p v-if="problem" class="panel bad" role="alert">
         {{ t(pendingMessage) }}<br />{{ wrong['name'] ?? problem.message }}
-        <button type="button" class="small-button" :disabled="sending" @click="createPendingLinks">{{
-          t(COMMON_TEXTS.again)
-        }}</button>
+        <button type="button" class="small-button" :disabled="sending" @click="createPendingLinks">
+          {{ t(COMMON_TEXTS.again) }}
+        </button>
       </p>
       <p v-if="links.length > 1">
         <button
@@ -102,10 +102,9 @@ const describeRole = (grant: Grant): string => (grant === 'operator' ? '' : t(JO
           lang="zh-CN"
           :aria-pressed="index === linkIndex"
           @click="linkIndex = index"
-          >{{
-            name
-          }}</button
         >
+          {{ name }}
+        </button>
       </p>
       <LinkCard
         :link="currentLink.link.link"
@@ -114,9 +113,9 @@ const describeRole = (grant: Grant): string => (grant === 'operator' ? '' : t(JO
         :busy="sending"
         @done="$emit('close')"
       >
-        <button v-if="linkIndex + 1 < links.length" type="button" class="button" @click="linkIndex += 1">{{
-          t(TEXTS.next)
-        }}</button>
+        <button v-if="linkIndex + 1 < links.length" type="button" class="button" @click="linkIndex += 1">
+          {{ t(TEXTS.next) }}
+        </button>
       </LinkCard>
     </template>
     <form v-else @submit.prevent="invite">
@@ -125,9 +124,8 @@ const describeRole = (grant: Grant): string => (grant === 'operator' ? '' : t(JO
         <legend>{{ t(TEXTS.role) }}</legend>
         <div>
           <label v-for="grant in shownRoles" :key="grant" class="choice">
-            <input v-model="role" type="radio" name="role" :value="grant" required /><span
-              ><strong>{{ t(ROLES[grant]) }}</strong> <small>{{ describeRole(grant) }}</small></span
-            >
+            <input v-model="role" type="radio" name="role" :value="grant" required />
+            <span><strong>{{ t(ROLES[grant]) }}</strong> <small>{{ describeRole(grant) }}</small></span>
           </label>
         </div>
         <button
@@ -135,10 +133,9 @@ const describeRole = (grant: Grant): string => (grant === 'operator' ? '' : t(JO
           type="button"
           class="small-button"
           @click="showsAllRoles = true"
-          >{{
-            t(TEXTS.otherRoles)
-          }}</button
         >
+          {{ t(TEXTS.otherRoles) }}
+        </button>
       </fieldset>
       <p v-if="role === 'chair'" class="hint">{{ t(TEXTS.secretary) }}</p>
       <TextField
@@ -159,9 +156,9 @@ const describeRole = (grant: Grant): string => (grant === 'operator' ? '' : t(JO
         :buildings="buildings"
         :others="staff"
       />
-      <label v-if="role !== 'property_company'" class="tick"
-        ><input v-model="isPropertyStaff" type="checkbox" />{{ t(TEXTS.isProperty) }}</label
-      >
+      <label v-if="role !== 'property_company'" class="tick">
+        <input v-model="isPropertyStaff" type="checkbox" />{{ t(TEXTS.isProperty) }}
+      </label>
       <div class="actions">
         <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.make) }}</button>
         <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>

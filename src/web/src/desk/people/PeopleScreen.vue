@@ -93,7 +93,8 @@ const summary = computed(() => {
       count > 0
         ? bilingual(`${count} 人已经加入`, `${count} ${count === 1 ? 'person has' : 'people have'} joined`)
         : TEXTS.nobodyJoined,
-    note: missing.length > 0 ? labelled(TEXTS.missingRoles, listed(missing.map((role) => ROLES[role]))) : TEXTS.allRoles,
+    note:
+      missing.length > 0 ? labelled(TEXTS.missingRoles, listed(missing.map((role) => ROLES[role]))) : TEXTS.allRoles,
   };
 });
 
@@ -158,9 +159,9 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
   <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
   <AskedPart v-slot="{ value: { staff, open, buildings, offices } }" :asked="staffQuery">
     <VerdictCard :icon="Users" :heading="t(summary.heading)" :note="t(summary.note)">
-      <button v-if="invitableRoles.length > 0" type="button" class="button main" @click="isInviting = true"
-        ><AppIcon :icon="UserPlus" />{{ t(TEXTS.invite) }}</button
-      >
+      <button v-if="invitableRoles.length > 0" type="button" class="button main" @click="isInviting = true">
+        <AppIcon :icon="UserPlus" />{{ t(TEXTS.invite) }}
+      </button>
     </VerdictCard>
     <FormProblem :problem="problem" />
     <AccountWarnings v-if="hasRole('supervisor')" :community="community" />
@@ -168,10 +169,9 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
       <p>{{ t(TEXTS.noChair) }}</p>
       <button type="button" class="button" :disabled="sending" @click="takeChair">{{ t(TEXTS.iAmChair) }}</button>
     </div>
-    <p v-if="unassignedBuildings.length > 0" class="panel warn"
-      >{{ t(TEXTS.unassigned)
-      }}<strong>{{ t(formatBuildingList(unassignedBuildings.map((building) => building.name))) }}</strong></p
-    >
+    <p v-if="unassignedBuildings.length > 0" class="panel warn">
+      {{ t(TEXTS.unassigned) }}<strong>{{ t(formatBuildingList(unassignedBuildings.map((building) => building.name))) }}</strong>
+    </p>
 
     <section v-if="open.length > 0" class="card job">
       <h2>{{ t(TEXTS.invitations) }}</h2>
@@ -180,11 +180,12 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
           <div class="grow">
             <strong v-if="invitation.name" lang="zh-CN">{{ invitation.name }}</strong>
             <span v-else class="soft">{{ t(TEXTS.unnamed) }}</span>
-            <p
-              >{{ t(ROLES[invitation.role as Role]) }} {{ t(formatBuildingList(invitation.buildings)) }} ·
+            <p>
+              {{ t(ROLES[invitation.role as Role]) }}
+              {{ t(formatBuildingList(invitation.buildings)) }} ·
               {{ t(TEXTS.until) }}
-              {{ t(moment(invitation.expires_at)) }}</p
-            >
+              {{ t(moment(invitation.expires_at)) }}
+            </p>
           </div>
           <button
             v-if="grantableRoles.length > 0 || invitation.role === 'chair'"
@@ -192,19 +193,19 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
             class="small-button"
             :disabled="sending"
             @click="withdraw(invitation)"
-            >{{
-              t(TEXTS.withdraw)
-            }}</button
           >
+            {{ t(TEXTS.withdraw) }}
+          </button>
         </li>
       </ul>
     </section>
 
     <div class="grid halves">
       <section v-for="{ role, people } in groups" :key="role" class="card job">
-        <header
-          ><h2>{{ t(ROLES[role]) }}</h2><p>{{ t(JOBS[role]) }}</p></header
-        >
+        <header>
+          <h2>{{ t(ROLES[role]) }}</h2>
+          <p>{{ t(JOBS[role]) }}</p>
+        </header>
         <p v-if="role === 'supervisor' && offices.length > 0">{{ t(officeStaff(offices)) }}</p>
         <ul v-if="people.length > 0" class="list">
           <li v-for="person in people" :key="person.account">
@@ -222,28 +223,25 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
               type="button"
               class="small-button"
               @click="canvasserToAssign = person"
-              >{{
-                t(TEXTS.assign)
-              }}</button
             >
+              {{ t(TEXTS.assign) }}
+            </button>
             <button
               v-if="mayManage && person.account !== session.me?.id"
               type="button"
               class="small-button"
               @click="manage(person, staff)"
-              >{{
-                t(TEXTS.manage)
-              }}</button
             >
+              {{ t(TEXTS.manage) }}
+            </button>
             <button
               v-else-if="role === 'chair' && mayStepDown && person.account === session.me?.id"
               type="button"
               class="small-button"
               @click="manage(person, staff)"
-              >{{
-                t(TEXTS.stepDown)
-              }}</button
             >
+              {{ t(TEXTS.stepDown) }}
+            </button>
           </li>
         </ul>
       </section>

@@ -97,7 +97,9 @@ const remove = ({ account, name, role, version }: Colleague): Promise<void> =>
         <h3>{{ t(TEXTS.phone) }}</h3>
         <p v-if="phone === null">{{ t(TEXTS.noPhone) }}</p>
         <p v-else-if="phone"><a :href="`tel:${phone}`">{{ phone }}</a></p>
-        <button v-else type="button" class="button" :disabled="sending" @click="revealPhone">{{ t(TEXTS.look) }}</button>
+        <button v-else type="button" class="button" :disabled="sending" @click="revealPhone">
+          {{ t(TEXTS.look) }}
+        </button>
       </template>
       <template v-if="!isSelf && assignments.every((assignment) => revocableRoles.includes(assignment.role))">
         <h3>{{ t(TEXTS.forgot) }}</h3>
@@ -114,10 +116,9 @@ const remove = ({ account, name, role, version }: Colleague): Promise<void> =>
           class="button danger"
           :disabled="sending"
           @click="remove(assignment)"
-          >{{
-            t(labelled(TEXTS.remove, ROLES[assignment.role]))
-          }}</button
         >
+          {{ t(labelled(TEXTS.remove, ROLES[assignment.role])) }}
+        </button>
       </template>
     </template>
   </DialogFrame>

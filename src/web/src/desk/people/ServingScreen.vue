@@ -83,10 +83,13 @@ async function changeAll(people: readonly Colleague[], serve: boolean): Promise<
   if (changed.length === 0) return;
 
   const who = changed.map((person) => person.name).join(' ');
-  tell(serve ? bilingual(`已指定：${who}`, `Appointed: ${who}`) : bilingual(`不再指定：${who}`, `Removed: ${who}`), async () => {
-    for (const person of changed) await setAppointed(person, !serve);
-    await staffQuery.again();
-  });
+  tell(
+    serve ? bilingual(`已指定：${who}`, `Appointed: ${who}`) : bilingual(`不再指定：${who}`, `Removed: ${who}`),
+    async () => {
+      for (const person of changed) await setAppointed(person, !serve);
+      await staffQuery.again();
+    },
+  );
 }
 
 const unappointed = computed(() => roleGroups.value.flatMap(({ available }) => available));
@@ -120,18 +123,19 @@ const summary = computed(() => {
         class="button main"
         :disabled="busy"
         @click="changeAll(unappointed, true)"
-        >{{
-          t(TEXTS.all)
-        }}</button
       >
+        {{ t(TEXTS.all) }}
+      </button>
     </VerdictCard>
     <section v-for="{ role, people } in roleGroups" :key="role" class="card job">
-      <header
-        ><h2>{{ t(ROLES[role]) }}</h2><p>{{ t(JOBS[role]) }}</p></header
-      >
-      <p v-if="people.length === 0" class="panel"
-        >{{ t(TEXTS.none) }} <RouterLink :to="linkTo('people', community)">{{ t(TEXTS.toPeople) }}</RouterLink></p
-      >
+      <header>
+        <h2>{{ t(ROLES[role]) }}</h2>
+        <p>{{ t(JOBS[role]) }}</p>
+      </header>
+      <p v-if="people.length === 0" class="panel">
+        {{ t(TEXTS.none) }}
+        <RouterLink :to="linkTo('people', community)">{{ t(TEXTS.toPeople) }}</RouterLink>
+      </p>
       <ul class="list">
         <li v-for="person in people" :key="person.account">
           <label class="tick">
@@ -145,9 +149,10 @@ const summary = computed(() => {
           </label>
           <span v-if="role === 'canvasser'" class="soft apart">{{ t(formatBuildingList(person.buildings)) }}</span>
           <span v-if="barred.has(person.account)" class="complaint apart">{{ t(TEXTS.property) }}</span>
-          <span v-if="errors.has(keyOf(person))" class="complaint apart" role="alert"
-            >✗ {{ errors.get(keyOf(person)) }}</span
-          >
+          <span v-if="errors.has(keyOf(person))" class="complaint apart" role="alert">
+            {{ '✗' }}
+            {{ errors.get(keyOf(person)) }}
+          </span>
         </li>
       </ul>
     </section>

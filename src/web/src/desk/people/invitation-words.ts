@@ -11,7 +11,8 @@ const WHERE_TO_OPEN = bilingualIf(
   bilingual('到运行业票的那台电脑上', 'on the computer that runs Yepiao'),
 );
 
-const greeting = (name: string): Bilingual => (name ? bilingual(`${name}，您好！`, `Hello ${name}!`) : bilingual('您好！', 'Hello!'));
+const greeting = (name: string): Bilingual =>
+  name ? bilingual(`${name}，您好！`, `Hello ${name}!`) : bilingual('您好！', 'Hello!');
 
 const describeRequest = (communityName: string, role: Grant | Bilingual): Bilingual => {
   if (role === 'property_company')
@@ -27,7 +28,12 @@ const describeRequest = (communityName: string, role: Grant | Bilingual): Biling
 };
 
 /** `role` can also be a title, such as an office on the committee. */
-export const invitationWords = (communityName: string, role: Grant | Bilingual, link: string, name: string): Bilingual =>
+export const invitationWords = (
+  communityName: string,
+  role: Grant | Bilingual,
+  link: string,
+  name: string,
+): Bilingual =>
   bilingual(
     `${greeting(name).zh}${describeRequest(communityName, role).zh}\n请${WHERE_TO_OPEN.zh}打开下面的链接，设一个登录名和密码：\n${link}\n链接只能用一次，请不要转发。`,
     `${greeting(name).en} ${describeRequest(communityName, role).en}\nOpen this link ${WHERE_TO_OPEN.en} and choose a login and a password:\n${link}\nThe link works only once. Please do not share it.`,

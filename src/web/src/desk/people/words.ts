@@ -4,7 +4,10 @@ import type { Grant } from '../screen.ts';
 
 /** A short description of each role. */
 export const JOBS: Readonly<Record<Exclude<Grant, 'operator'>, Bilingual>> = {
-  chair: bilingual('主持表决，公布每一步，安排人员。', 'Runs the poll, publishes each stage and appoints the other staff.'),
+  chair: bilingual(
+    '主持表决，公布每一步，安排人员。',
+    'Runs the poll, publishes each stage and appoints the other staff.',
+  ),
   member: bilingual(
     '一起准备：核对名册、审查报名、答复异议。',
     'Checks the roll, reviews nominations and answers objections.',

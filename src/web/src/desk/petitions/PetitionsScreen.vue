@@ -56,60 +56,56 @@ function callAssembly(petition: Petition): void {
     />
     <section v-for="(petition, index) in items" :key="petition.id" class="card petition">
       <header>
-        <h2
-          >{{ t(TITLES[petition.kind]) }}
-          <span class="tag" :class="{ warn: petition.handed_in_at }">{{ t(STATES[petition.state]) }}</span></h2
-        >
+        <h2>
+          {{ t(TITLES[petition.kind]) }}
+          <span class="tag" :class="{ warn: petition.handed_in_at }">{{ t(STATES[petition.state]) }}</span>
+        </h2>
         <p class="grow">
-          {{ t(day(petition.opened_at)) }} {{ t(TEXTS.openedOn)
-          }}<template v-if="petition.handed_in_at">
-            · {{ t(day(petition.handed_in_at)) }} {{ t(TEXTS.handedIn) }}</template
-          >
+          {{ t(day(petition.opened_at)) }}
+          {{ t(TEXTS.openedOn) }}<template v-if="petition.handed_in_at"> · {{ t(day(petition.handed_in_at)) }} {{ t(TEXTS.handedIn) }}</template>
         </p>
         <RouterLink
           v-if="findPoll(petition)"
           class="button"
           :to="linkTo(may_read_names ? 'items' : '', community, findPoll(petition))"
-          >{{
-            t(may_read_names ? TEXTS.toQuestions : TEXTS.toPoll)
-          }}</RouterLink
         >
+          {{ t(may_read_names ? TEXTS.toQuestions : TEXTS.toPoll) }}
+        </RouterLink>
         <template v-else-if="!may_read_names && isInGroup(context.community.value)">
           <RouterLink
             v-if="petition.cancelled_poll"
             class="button"
             :class="{ main: index === 0 }"
             :to="linkTo('', community, petition.cancelled_poll)"
-            >{{
-              t(TEXTS.toCancelled)
-            }}</RouterLink
           >
+            {{ t(TEXTS.toCancelled) }}
+          </RouterLink>
           <button
             v-else-if="petition.kind === 'meeting'"
             type="button"
             class="button"
             :class="{ main: index === 0 }"
             @click="callAssembly(petition)"
-            >{{
-              t(TEXTS.callAssembly)
-            }}</button
           >
+            {{ t(TEXTS.callAssembly) }}
+          </button>
           <RouterLink
             v-else-if="petition.kind === 'recall'"
             class="button"
             :class="{ main: index === 0 }"
             :to="linkTo('term', community)"
-            >{{
-              t(TEXTS.toRecall)
-            }}</RouterLink
           >
+            {{ t(TEXTS.toRecall) }}
+          </RouterLink>
           <RouterLink v-else class="button" :to="linkTo('polls/new', community)">{{ t(TEXTS.newPoll) }}</RouterLink>
         </template>
       </header>
-      <p v-for="task in findTasks(petition)" :key="task.key" class="panel warn"
-        ><b>{{ t(task.hint) }}</b
-        ><template v-for="detail in task.details" :key="detail.en"><br />{{ t(detail) }}</template></p
-      >
+      <p v-for="task in findTasks(petition)" :key="task.key" class="panel warn">
+        <b>{{ t(task.hint) }}</b>
+        <template v-for="detail in task.details" :key="detail.en">
+          <br />{{ t(detail) }}
+        </template>
+      </p>
       <p v-if="petition.text" class="panel demand" lang="zh-CN">{{ petition.text }}</p>
       <TakenDownNote :mark="petition.taken_down" />
       <TakeDownButton
@@ -120,18 +116,15 @@ function callAssembly(petition: Petition): void {
         :mark="petition.taken_down"
         @done="petitionsQuery.again()"
       />
-      <div class="progress"
-        ><PetitionProgress :petition="petition" /><p
-          v-if="petition.area_is_rounded && !petition.area_is_withheld"
-          class="soft small"
-          >{{
-            t(TEXTS.areaRounded)
-          }}</p
-        ></div
-      >
-      <p v-if="may_read_names && petition.handed_in_at"
-        ><b>{{ t(petition.kind === 'first_meeting' ? TEXTS.superviseGroup : TEXTS.superviseMeeting) }}</b></p
-      >
+      <div class="progress">
+        <PetitionProgress :petition="petition" />
+        <p v-if="petition.area_is_rounded && !petition.area_is_withheld" class="soft small">
+          {{ t(TEXTS.areaRounded) }}
+        </p>
+      </div>
+      <p v-if="may_read_names && petition.handed_in_at">
+        <b>{{ t(petition.kind === 'first_meeting' ? TEXTS.superviseGroup : TEXTS.superviseMeeting) }}</b>
+      </p>
       <SignatureTable v-if="may_read_names" :community="community" :petition="petition.id" />
     </section>
   </AskedPart>

@@ -46,54 +46,51 @@ const saveCsv = (csv: string): void => saveBytes(new Blob([csv], { type: 'text/c
     <span v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</span>
   </div>
   <template v-else>
-    <p v-if="details.check" class="panel" :class="details.check.reached ? 'good' : 'warn'">{{
-      t(describeRollCheck(details.check, details.petition))
-    }}</p>
+    <p v-if="details.check" class="panel" :class="details.check.reached ? 'good' : 'warn'">
+      {{ t(describeRollCheck(details.check, details.petition)) }}
+    </p>
     <div class="actions">
       <PrintButton :path="`/api/v1/communities/${community}/petitions/${petition}/table`" :name="t(TEXTS.printTable)" />
-      <button v-if="details.csv" type="button" class="button" @click="saveCsv(details.csv)">{{
-        t(TEXTS.saveCsv)
-      }}</button>
-      <button
-        v-if="details.has_evidence"
-        type="button"
-        class="button"
-        :disabled="sending"
-        @click="send(saveEvidence)"
-        >{{
-          t(EVIDENCE.save)
-        }}</button
-      >
+      <button v-if="details.csv" type="button" class="button" @click="saveCsv(details.csv)">
+        {{ t(TEXTS.saveCsv) }}
+      </button>
+      <button v-if="details.has_evidence" type="button" class="button" :disabled="sending" @click="send(saveEvidence)">
+        {{ t(EVIDENCE.save) }}
+      </button>
       <span v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</span>
     </div>
-    <p v-if="details.has_evidence" class="soft"
-      >{{ t(EVIDENCE.note) }} <a href="/verify" target="_blank" rel="noopener">{{ t(EVIDENCE.open) }}</a></p
-    >
+    <p v-if="details.has_evidence" class="soft">
+      {{ t(EVIDENCE.note) }}
+      <a href="/verify" target="_blank" rel="noopener">{{ t(EVIDENCE.open) }}</a>
+    </p>
     <p v-if="details.signatures.some(({ way }) => way !== 'phone')">{{ t(TEXTS.enteredByInitiator) }}</p>
     <p
       v-if="details.signatures.some((signature) => signature.from_changed_number || signature.entered_again)"
       class="panel warn"
-      >{{
-        t(TEXTS.marksNote)
-      }}</p
     >
-    <p v-if="details.doubtful_withdrawals.length > 0" class="panel warn"
-      >{{ t(TEXTS.doubtfulWithdrawals) }}{{
-        details.doubtful_withdrawals.map(({ unit, name }) => `${t(room(unit))} ${name}`).join(' · ')
-      }}</p
-    >
+      {{ t(TEXTS.marksNote) }}
+    </p>
+    <p v-if="details.doubtful_withdrawals.length > 0" class="panel warn">
+      {{ t(TEXTS.doubtfulWithdrawals) }}{{ details.doubtful_withdrawals.map(({ unit, name }) => `${t(room(unit))} ${name}`).join(' · ') }}
+    </p>
     <div class="scroll">
       <table class="list">
         <thead>
-          <tr
-            ><th
-              v-for="heading in [TEXTS.unit, TEXTS.name, TEXTS.area, TEXTS.signingMethod, TEXTS.signedAt, TEXTS.checkColumn]"
+          <tr>
+            <th
+              v-for="heading in [
+                TEXTS.unit,
+                TEXTS.name,
+                TEXTS.area,
+                TEXTS.signingMethod,
+                TEXTS.signedAt,
+                TEXTS.checkColumn,
+              ]"
               :key="heading.en"
-              >{{
-                t(heading)
-              }}</th
-            ></tr
-          >
+            >
+              {{ t(heading) }}
+            </th>
+          </tr>
         </thead>
         <tbody>
           <tr v-for="signature in details.signatures" :key="signature.id">
@@ -112,8 +109,6 @@ const saveCsv = (csv: string): void => saveBytes(new Blob([csv], { type: 'text/c
         </tbody>
       </table>
     </div>
-    <p v-if="details.petition.digest" class="soft"
-      >{{ t(DIGEST_LABEL) }} <code>{{ details.petition.digest }}</code></p
-    >
+    <p v-if="details.petition.digest" class="soft">{{ t(DIGEST_LABEL) }} <code>{{ details.petition.digest }}</code></p>
   </template>
 </template>

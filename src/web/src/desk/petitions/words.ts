@@ -47,7 +47,10 @@ export const TEXTS = {
   toPoll: bilingual('已经新建了表决，看进度', 'View the resulting poll'),
   toRecall: bilingual('到“业委会”发起罢免表决', 'Start the recall under “Committee”'),
   readNames: bilingual('查看名单', 'View signers'),
-  readNamesNote: bilingual('发起人会看到您查看过。', 'The petition’s initiator will see that you viewed the signatures.'),
+  readNamesNote: bilingual(
+    '发起人会看到您查看过。',
+    'The petition’s initiator will see that you viewed the signatures.',
+  ),
   printTable: bilingual('打印签名册', 'Print the signatures (in Chinese)'),
   saveCsv: bilingual('下载电子表格', 'Download the spreadsheet'),
   unit: bilingual('房号', 'Flat'),

@@ -53,7 +53,8 @@ const show = (): Promise<void> =>
   <p>{{ t(TEXTS.check) }}</p>
   <div v-if="callbacks" class="panel" role="status">
     <p v-for="{ phone, way } in callbacks" :key="phone">
-      <a :href="`tel:${phone}`">{{ phone }}</a> {{ t(STEPS[way] ?? TEXTS.check) }}
+      <a :href="`tel:${phone}`">{{ phone }}</a>
+      {{ t(STEPS[way] ?? TEXTS.check) }}
     </p>
   </div>
   <p v-else>

@@ -42,7 +42,8 @@ const TEXTS = {
     'If you still have the ballot, deliver or mail it straight away.',
   ),
   done: bilingual('这个申请办好了。', 'This request is complete.'),
-  tellers: (names: readonly string[]): Bilingual => bilingual(`计票人：${names.join('、')}`, `Tellers: ${names.join(', ')}`),
+  tellers: (names: readonly string[]): Bilingual =>
+    bilingual(`计票人：${names.join('、')}`, `Tellers: ${names.join(', ')}`),
   address: bilingual(
     '邮寄地址在电话里问清，直接写在信封上，不用存进系统。',
     'Ask for the address on the phone and write it on the envelope. It is not stored.',
@@ -68,7 +69,9 @@ const lastStep = computed(() =>
   </div>
   <div v-else class="panel warn">
     <p>
-      <strong>{{ t(TEXTS.asked) }}{{ request.ways.map((way) => t(REQUEST_LABELS[way])).join(' · ') }}</strong>
+      <strong>
+        {{ t(TEXTS.asked) }}{{ request.ways.map((way) => t(REQUEST_LABELS[way])).join(' · ') }}
+      </strong>
     </p>
     <p>{{ t(describeDue(moment(request.due))) }}</p>
     <p v-if="!request.with_slip">{{ t(UNVERIFIED_REQUEST_WARNING) }}</p>

@@ -90,10 +90,7 @@ const TEXTS = {
           <span class="tile warn minor"><AppIcon :icon="request.wants === 'paper' ? Mail : QrCode" /></span>
           <div class="grow">
             <strong>{{ t(room(request)) }} <span lang="zh-CN">{{ request.name }}</span></strong>
-            <p
-              >{{ request.ways.map((way) => t(REQUEST_LABELS[way])).join(' · ') }} ·
-              {{ t(moment(request.since)) }}</p
-            >
+            <p>{{ request.ways.map((way) => t(REQUEST_LABELS[way])).join(' · ') }} · {{ t(moment(request.since)) }}</p>
             <p>{{ t(describeDue(moment(request.due))) }}</p>
             <CallbackList
               v-if="request.ways.some((way) => way !== request.wants)"
@@ -104,17 +101,17 @@ const TEXTS = {
             <strong v-if="!request.with_slip" class="is-warn small">{{ t(UNVERIFIED_REQUEST_WARNING) }}</strong>
             <div v-if="closingId === request.id" class="panel warn" role="alert">
               <p>{{ t(TEXTS.finishWarning) }}</p>
-              <button type="button" class="small-button" :disabled="sending" @click="closeRequest(request)">{{
-                t(TEXTS.finishSure)
-              }}</button>
+              <button type="button" class="small-button" :disabled="sending" @click="closeRequest(request)">
+                {{ t(TEXTS.finishSure) }}
+              </button>
             </div>
           </div>
-          <RouterLink class="small-button" :to="{ path: linkToFlat(community, request), query: { asked: poll } }">{{
-            t(TEXTS.open)
-          }}</RouterLink>
-          <button type="button" class="small-button" @click="toggleClosing(request)">{{
-            t(closingId === request.id ? TEXTS.keep : TEXTS.finish)
-          }}</button>
+          <RouterLink class="small-button" :to="{ path: linkToFlat(community, request), query: { asked: poll } }">
+            {{ t(TEXTS.open) }}
+          </RouterLink>
+          <button type="button" class="small-button" @click="toggleClosing(request)">
+            {{ t(closingId === request.id ? TEXTS.keep : TEXTS.finish) }}
+          </button>
         </li>
       </ul>
     </template>

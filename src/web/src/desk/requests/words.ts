@@ -16,4 +16,5 @@ export const UNVERIFIED_REQUEST_WARNING = bilingual(
   'Anyone can submit this kind of request. Check with the owner first.',
 );
 
-export const describeDue = ({ zh, en }: Bilingual): Bilingual => bilingual(`已告诉业主：${zh} 前办`, `Promised to the owner by ${en}`);
+export const describeDue = ({ zh, en }: Bilingual): Bilingual =>
+  bilingual(`已告诉业主：${zh} 前办`, `Promised to the owner by ${en}`);

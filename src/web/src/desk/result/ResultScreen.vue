@@ -84,11 +84,16 @@ const saveRecord = (): Promise<void> =>
 
 <template>
   <h1 class="unseen">{{ t(TEXTS.result) }}</h1>
-  <RulingsFrame :community="community" :poll="poll" :state="resultQuery.value?.progress.timeline.state" @changed="refresh">
+  <RulingsFrame
+    :community="community"
+    :poll="poll"
+    :state="resultQuery.value?.progress.timeline.state"
+    @changed="refresh"
+  >
     <!-- The operator comes here to confirm an order, but may read only the public result. -->
-    <p v-if="resultQuery.problem?.status === 403"
-      ><a class="button" :href="`/p/${poll}#/result`">{{ t(TEXTS.publicResult) }}</a></p
-    >
+    <p v-if="resultQuery.problem?.status === 403">
+      <a class="button" :href="`/p/${poll}#/result`">{{ t(TEXTS.publicResult) }}</a>
+    </p>
     <AskedPart v-else v-slot="{ value: { progress, count, counted } }" :asked="resultQuery">
       <template v-if="counted">
         <PageActions>
@@ -107,15 +112,16 @@ const saveRecord = (): Promise<void> =>
             :href="recordPath"
             download="record.zip"
             @click="tell(TEXTS.recordIs)"
-            ><AppIcon :icon="Download" />{{ t(TEXTS.record) }}</a
           >
-          <button v-else type="button" class="button" :disabled="sending" @click="saveRecord"
-            ><AppIcon :icon="Download" />{{ t(TEXTS.record) }}</button
-          >
+            <AppIcon :icon="Download" />{{ t(TEXTS.record) }}
+          </a>
+          <button v-else type="button" class="button" :disabled="sending" @click="saveRecord">
+            <AppIcon :icon="Download" />{{ t(TEXTS.record) }}
+          </button>
           <StepButton v-if="mayPublish" :progress="progress" main @done="refresh" />
-          <RouterLink v-else-if="progress.timeline.next" class="button" :to="linkTo('', community, poll)">{{
-            t(TEXTS.next)
-          }}</RouterLink>
+          <RouterLink v-else-if="progress.timeline.next" class="button" :to="linkTo('', community, poll)">
+            {{ t(TEXTS.next) }}
+          </RouterLink>
         </PageActions>
         <FormProblem :problem="problem" />
         <ResultView
@@ -126,9 +132,9 @@ const saveRecord = (): Promise<void> =>
         >
           <template #urgent>
             <RoundLink :poll="progress.poll" />
-            <p v-if="counted.result.annulled.length > 0 && progress.timeline.can_repeat && roles.includes('chair')"
-              ><RouterLink class="button main" :to="linkTo('', community, poll)">{{ t(TEXTS.toRepeat) }}</RouterLink></p
-            >
+            <p v-if="counted.result.annulled.length > 0 && progress.timeline.can_repeat && roles.includes('chair')">
+              <RouterLink class="button main" :to="linkTo('', community, poll)">{{ t(TEXTS.toRepeat) }}</RouterLink>
+            </p>
             <RunOffPart v-if="!counted.result.awaiting" :poll="progress.poll" :result="counted.result" />
             <TiePart
               v-if="tiedItem && !counted.result.awaiting"
@@ -151,16 +157,16 @@ const saveRecord = (): Promise<void> =>
       </template>
       <p v-else-if="count?.stage === 'paper'" class="empty">
         {{ t(TEXTS.papers) }}
-        <RouterLink v-if="mayOpen('count', roles)" :to="linkTo('count', community, poll)">{{
-          t(TEXTS.toCount)
-        }}</RouterLink>
+        <RouterLink v-if="mayOpen('count', roles)" :to="linkTo('count', community, poll)">
+          {{ t(TEXTS.toCount) }}
+        </RouterLink>
       </p>
       <section v-else-if="count" class="card">
-        <PageActions
-          ><button type="button" class="button" @click="refresh"
-            ><AppIcon :icon="RefreshCw" />{{ t(DESK_TEXTS.refresh) }}</button
-          ></PageActions
-        >
+        <PageActions>
+          <button type="button" class="button" @click="refresh">
+            <AppIcon :icon="RefreshCw" />{{ t(DESK_TEXTS.refresh) }}
+          </button>
+        </PageActions>
         <h2>{{ t(TEXTS.trustees) }}</h2>
         <CountTrustees :community="community" :count="count" @changed="refresh" />
       </section>

@@ -12,14 +12,14 @@ const { community } = usePlace();
 </script>
 
 <template>
-  <p v-if="poll.run_off" class="panel"
-    >{{ t(RUN_OFF.exists) }}
-    <RouterLink :to="linkTo('', poll.community, poll.run_off)">{{ t(RUN_OFF.toRunOff) }}</RouterLink></p
-  >
+  <p v-if="poll.run_off" class="panel">
+    {{ t(RUN_OFF.exists) }}
+    <RouterLink :to="linkTo('', poll.community, poll.run_off)">{{ t(RUN_OFF.toRunOff) }}</RouterLink>
+  </p>
   <p v-else-if="poll.follows" class="panel">
     {{ t(RUN_OFF.isRunOff) }}
-    <RouterLink v-if="mayOpen('result', rolesIn(community))" :to="linkTo('result', poll.community, poll.follows)">{{
-      t(RUN_OFF.toFirst)
-    }}</RouterLink>
+    <RouterLink v-if="mayOpen('result', rolesIn(community))" :to="linkTo('result', poll.community, poll.follows)">
+      {{ t(RUN_OFF.toFirst) }}
+    </RouterLink>
   </p>
 </template>

@@ -41,8 +41,7 @@ async function startRunOff(_: string, header: Readonly<Record<string, string>>):
   <section v-if="undecided.length > 0 && !poll.run_off" class="card">
     <h2>{{ t(RUN_OFF.heading) }}</h2>
     <p v-for="item in undecided" :key="item.title">
-      <span v-if="undecided.length > 1" lang="zh-CN">{{ item.title }} · </span>{{ t(RUN_OFF.among)
-      }}<strong lang="zh-CN">{{ item.run_off.map(({ name }) => name).join('、') }}</strong>
+      <span v-if="undecided.length > 1" lang="zh-CN">{{ item.title }} · </span>{{ t(RUN_OFF.among) }}<strong lang="zh-CN">{{ item.run_off.map(({ name }) => name).join('、') }}</strong>
     </p>
     <button v-if="mayStart" type="button" class="button main" @click="isOpen = true">{{ t(RUN_OFF.begin) }}</button>
     <p v-else class="soft">{{ t(poll.state === 'counted' ? RUN_OFF.afterPublishing : RUN_OFF.chairOnly) }}</p>

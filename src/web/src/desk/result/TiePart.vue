@@ -74,10 +74,10 @@ async function beginRevote(_: string, header: Readonly<Record<string, string>>):
 <template>
   <section class="card">
     <h2>{{ t(TIE.heading) }}</h2>
-    <p v-for="(tie, index) in ties" :key="index"
-      ><strong lang="zh-CN">{{ tie.candidates.map((position) => item.options[position]?.name).join('、') }}</strong>
-      {{ t(TIE.contest(tie)) }}</p
-    >
+    <p v-for="(tie, index) in ties" :key="index">
+      <strong lang="zh-CN">{{ tie.candidates.map((position) => item.options[position]?.name).join('、') }}</strong>
+      {{ t(TIE.contest(tie)) }}
+    </p>
     <AskedPart v-slot="{ value: { byLot, revote } }" :asked="tieBreak">
       <template v-if="lot">
         <TieLotView :lot="lot" :item="item" />
@@ -87,25 +87,24 @@ async function beginRevote(_: string, header: Readonly<Record<string, string>>):
             type="button"
             class="button main"
             @click="openDialog = 'seed'"
-            >{{
-              t(LOT.enter)
-            }}</button
           >
+            {{ t(LOT.enter) }}
+          </button>
           <p v-else>{{ t(LOT.waits) }}</p>
         </template>
       </template>
       <template v-else-if="byLot || hasAlternateTie">
         <p>{{ t(byLot && hasSeatTie ? TIE.byLot : TIE.alternatesByLot) }}</p>
-        <button v-if="isChair && published" type="button" class="button main" @click="openDialog = 'announce'">{{
-          t(LOT.announce)
-        }}</button>
+        <button v-if="isChair && published" type="button" class="button main" @click="openDialog = 'announce'">
+          {{ t(LOT.announce) }}
+        </button>
       </template>
       <RouterLink v-if="revote" class="button" :to="linkTo('', community, revote.id)">{{ t(TIE.toRevote) }}</RouterLink>
       <template v-else-if="!byLot && hasSeatTie">
         <p>{{ t(TIE.byRevote) }}</p>
-        <button v-if="isChair && published" type="button" class="button main" @click="openDialog = 'revote'">{{
-          t(TIE.revote)
-        }}</button>
+        <button v-if="isChair && published" type="button" class="button main" @click="openDialog = 'revote'">
+          {{ t(TIE.revote) }}
+        </button>
       </template>
     </AskedPart>
     <ReasonDialog

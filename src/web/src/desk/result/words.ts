@@ -3,7 +3,10 @@ import { bilingual } from '../../i18n/text.ts';
 
 export const TEXTS = {
   result: bilingual('结果', 'Result'),
-  when: bilingual('投票截止、计票完成以后，结果在这里。', 'The result will appear here once the votes have been counted.'),
+  when: bilingual(
+    '投票截止、计票完成以后，结果在这里。',
+    'The result will appear here once the votes have been counted.',
+  ),
   papers: bilingual('纸质选票还没有计完、封存。', 'The paper ballots have not been counted and sealed yet.'),
   toCount: bilingual('看计票进展', 'Follow the count'),
   trustees: bilingual('等保管人签名、开票', 'The trustees sign and decrypt the totals'),

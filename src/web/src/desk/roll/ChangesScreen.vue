@@ -58,18 +58,17 @@ const describeUnit = (unit: Schema<'UnitShown'>): string =>
   <RollTabs :community="community" />
   <AskedPart v-slot="{ value: { current, older } }" :asked="versionsQuery">
     <h1>{{ t(TEXTS.heading) }} · {{ t(versionName(current.number)) }}</h1>
-    <p
-      >{{ t(moment(current.made_at))
-      }}<template v-if="current.reason"> · {{ t(TEXTS.why) }} {{ current.reason }}</template></p
-    >
+    <p>
+      {{ t(moment(current.made_at)) }}<template v-if="current.reason"> · {{ t(TEXTS.why) }} {{ current.reason }}</template>
+    </p>
     <p v-if="older.length === 0" class="empty">{{ t(TEXTS.first) }}</p>
     <template v-else>
       <p v-if="older.length > 1" class="filters">
         <label for="since">{{ t(TEXTS.compare) }}</label>
         <select id="since" :value="since || older[0]?.id" @change="chooseBaseVersion">
-          <option v-for="earlier in older" :key="earlier.id" :value="earlier.id"
-            >{{ t(versionName(earlier.number)) }} · {{ t(moment(earlier.made_at)) }}</option
-          >
+          <option v-for="earlier in older" :key="earlier.id" :value="earlier.id">
+            {{ t(versionName(earlier.number)) }} · {{ t(moment(earlier.made_at)) }}
+          </option>
         </select>
       </p>
       <ListFrame :key="since" :page="loadPage">
@@ -87,18 +86,20 @@ const describeUnit = (unit: Schema<'UnitShown'>): string =>
               <tbody>
                 <tr v-for="change in rows" :key="change.building + change.stair + change.room">
                   <td>
-                    <RouterLink v-if="change.after" :to="linkToFlat(community, change)">{{
-                      t(room(change))
-                    }}</RouterLink>
+                    <RouterLink v-if="change.after" :to="linkToFlat(community, change)">
+                      {{ t(room(change)) }}
+                    </RouterLink>
                     <template v-else>{{ t(room(change)) }}</template>
                   </td>
-                  <td>{{
-                    !change.before
-                      ? t(TEXTS.added)
-                      : !change.after
-                        ? t(TEXTS.removed)
-                        : change.facets.map((facet) => t(CHANGED_FIELD_LABELS[facet])).join(' · ')
-                  }}</td>
+                  <td>
+                    {{
+                      !change.before
+                        ? t(TEXTS.added)
+                        : !change.after
+                          ? t(TEXTS.removed)
+                          : change.facets.map((facet) => t(CHANGED_FIELD_LABELS[facet])).join(' · ')
+                    }}
+                  </td>
                   <td>{{ change.before ? describeUnit(change.before) : '–' }}</td>
                   <td>{{ change.after ? describeUnit(change.after) : '–' }}</td>
                 </tr>

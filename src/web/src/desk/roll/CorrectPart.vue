@@ -50,7 +50,10 @@ const TEXTS = {
     'Name the documents that you saw, such as the title deed',
   ),
   saveAnyway: bilingual('仍然更正', 'Correct it anyway'),
-  badArea: bilingual('请写数字，最多两位小数，例如 89.56', 'Enter a number with up to two decimal places, such as 89.56'),
+  badArea: bilingual(
+    '请写数字，最多两位小数，例如 89.56',
+    'Enter a number with up to two decimal places, such as 89.56',
+  ),
 };
 
 const context = usePlace();
@@ -163,9 +166,10 @@ function correct(): Promise<void> | undefined {
         />
         <PhoneChangeNote v-if="includesPhone" />
       </template>
-      <label v-if="!ownersOnly" class="choice"
-        ><input v-model="leaveOut" type="checkbox" /><span>{{ t(TEXTS.leaveOut) }}</span></label
-      >
+      <label v-if="!ownersOnly" class="choice">
+        <input v-model="leaveOut" type="checkbox" />
+        <span>{{ t(TEXTS.leaveOut) }}</span>
+      </label>
       <TextField
         v-model="reason"
         :label="t(TEXTS.reason)"
@@ -173,19 +177,19 @@ function correct(): Promise<void> | undefined {
         :most="1000"
         :wrong="wrong['reason']"
       />
-      <button type="submit" class="button" :class="leaveOut ? 'danger' : 'main'" :disabled="sending">{{
-        t(TEXTS.save)
-      }}</button>
+      <button type="submit" class="button" :class="leaveOut ? 'danger' : 'main'" :disabled="sending">
+        {{ t(TEXTS.save) }}
+      </button>
     </form>
     <DialogFrame v-if="warning" :heading="t(TEXTS.heading)" @close="warning = undefined">
-      <p v-if="warning.removed.length > 0" class="panel warn"
-        ><strong>{{ t(describeRemoved(warning.removed)) }}</strong></p
-      >
+      <p v-if="warning.removed.length > 0" class="panel warn">
+        <strong>{{ t(describeRemoved(warning.removed)) }}</strong>
+      </p>
       <EffectsNote :effects="warning.effects" />
       <div class="actions">
-        <button type="button" class="button danger" :disabled="sending" @click="correct">{{
-          t(TEXTS.saveAnyway)
-        }}</button>
+        <button type="button" class="button danger" :disabled="sending" @click="correct">
+          {{ t(TEXTS.saveAnyway) }}
+        </button>
         <button type="button" class="button" @click="warning = undefined">{{ t(DESK_TEXTS.cancel) }}</button>
       </div>
     </DialogFrame>

@@ -50,21 +50,18 @@ const hasRole = (...wanted: readonly Role[]): boolean => wanted.some((role) => r
 
 <template>
   <AskedPart v-slot="{ value: { card } }" :asked="flatQuery">
-    <p class="back"
-      ><RouterLink :to="{ path: linkTo('roll', community), query: card ? { building: card.unit.building } : {} }"
-        >← {{ t(FLAT_TEXTS.back)
-        }}<template v-if="card?.unit.building"> · {{ t(building(card.unit.building)) }}</template></RouterLink
-      ></p
-    >
+    <p class="back">
+      <RouterLink :to="{ path: linkTo('roll', community), query: card ? { building: card.unit.building } : {} }">
+        {{ '←' }}
+        {{ t(FLAT_TEXTS.back) }}<template v-if="card?.unit.building"> · {{ t(building(card.unit.building)) }}</template>
+      </RouterLink>
+    </p>
     <h1 v-if="!card">{{ unit }}</h1>
     <p v-if="!card" class="empty">{{ t(FLAT_TEXTS.gone) }}</p>
     <template v-else>
       <h1>{{ t(room(card.unit)) }} <span lang="zh-CN">{{ card.unit.names }}</span></h1>
       <p class="soft">
-        {{ t(USES[card.unit.use])
-        }}<template v-if="typeof card.unit.area_centi_m2 === 'number'">
-          · {{ t(area(card.unit.area_centi_m2)) }}</template
-        >
+        {{ t(USES[card.unit.use]) }}<template v-if="typeof card.unit.area_centi_m2 === 'number'"> · {{ t(area(card.unit.area_centi_m2)) }}</template>
       </p>
       <SlipPart
         v-for="poll in card.polls"

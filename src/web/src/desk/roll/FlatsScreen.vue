@@ -63,9 +63,9 @@ const hasAreas = (rows: readonly Schema<'RollUnit'>[]): boolean =>
         @change="chooseBuilding"
       >
         <option value="">{{ t(TEXTS.everywhere) }}</option>
-        <option v-for="option in buildings.value?.items" :key="option.name" :value="option.name"
-          >{{ t(nameBuilding(option.name)) }} · {{ count(option.units) }}</option
-        >
+        <option v-for="option in buildings.value?.items" :key="option.name" :value="option.name">
+          {{ t(nameBuilding(option.name)) }} · {{ count(option.units) }}
+        </option>
       </select>
     </template>
     <template #default="{ rows }">

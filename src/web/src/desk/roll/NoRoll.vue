@@ -15,8 +15,8 @@ const mayImport = computed(() => isInGroup(context.community.value));
 <template>
   <div class="empty">
     <p>{{ t(roles.includes('canvasser') ? TEXTS.noBuilding : TEXTS.noRoll) }}</p>
-    <RouterLink v-if="mayImport" class="button main" :to="linkTo('roll/import', community)">{{
-      t(TEXTS.import)
-    }}</RouterLink>
+    <RouterLink v-if="mayImport" class="button main" :to="linkTo('roll/import', community)">
+      {{ t(TEXTS.import) }}
+    </RouterLink>
   </div>
 </template>

@@ -49,19 +49,21 @@ const record = (): Promise<void> =>
       <li v-for="voter in overlap.voters" :key="voter.number">
         <strong lang="zh-CN">{{ voter.name }}</strong> · {{ t(weight(flatsOf(voter))) }}
         <ul class="flats">
-          <li v-for="unit in voter.units" :key="addressOf(unit)"
-            ><RouterLink :to="linkToFlat(community, unit)">{{ t(room(unit)) }}</RouterLink></li
-          >
+          <li v-for="unit in voter.units" :key="addressOf(unit)">
+            <RouterLink :to="linkToFlat(community, unit)">{{ t(room(unit)) }}</RouterLink>
+          </li>
         </ul>
       </li>
     </ul>
     <p>{{ t(TEXTS.inBoth) }} <strong lang="zh-CN">{{ overlap.shared.join('、') }}</strong></p>
     <p v-if="decision">
-      ✓ <span lang="zh-CN">{{ decision.reason }}</span>{{ ' '
-      }}<small lang="zh-CN">{{ decidedBy }} {{ t(moment(decision.at)) }}</small>{{ ' '
-      }}<button v-if="mayDecide && !isEditing" type="button" class="small-button" @click="isEditing = true">{{
-        t(TEXTS.again)
-      }}</button>
+      ✓ <span lang="zh-CN">{{ decision.reason }}</span>
+      {{ ' ' }}
+      <small lang="zh-CN">{{ decidedBy }} {{ t(moment(decision.at)) }}</small>
+      {{ ' ' }}
+      <button v-if="mayDecide && !isEditing" type="button" class="small-button" @click="isEditing = true">
+        {{ t(TEXTS.again) }}
+      </button>
     </p>
     <form v-if="isEditing" @submit.prevent="record">
       <FormProblem :problem="problem" />
@@ -73,13 +75,14 @@ const record = (): Promise<void> =>
           type="button"
           class="small-button"
           @click="reason = t(suggestion)"
-          >{{
-            t(suggestion)
-          }}</button
         >
+          {{ t(suggestion) }}
+        </button>
       </p>
       <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.keepTwo) }}</button>
-      <button v-if="decision" type="button" class="button" @click="isEditing = false">{{ t(DESK_TEXTS.cancel) }}</button>
+      <button v-if="decision" type="button" class="button" @click="isEditing = false">
+        {{ t(DESK_TEXTS.cancel) }}
+      </button>
     </form>
   </article>
 </template>

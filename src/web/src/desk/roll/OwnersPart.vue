@@ -73,20 +73,21 @@ function finishEditing(): void {
         <template v-if="owner.kind === 'organisation'">{{ t(bracketed(FLAT_TEXTS.organisation)) }}</template>
         <template v-for="phone in owner.phones" :key="phone"> · <a :href="`tel:${phone}`">{{ phone }}</a></template>
         <small v-if="showsPhones && owner.phones.length === 0"> · {{ t(FLAT_TEXTS.noPhone) }}</small>
-        <small v-if="owner.phone_changed_at"> · {{ t(FLAT_TEXTS.phoneChanged) }} {{ t(day(owner.phone_changed_at)) }}</small>
+        <small v-if="owner.phone_changed_at">
+          · {{ t(FLAT_TEXTS.phoneChanged) }}
+          {{ t(day(owner.phone_changed_at)) }}
+        </small>
         <small v-if="owner.last_four"> · {{ t(FLAT_TEXTS.lastFour) }} {{ owner.last_four }}</small>
         <small v-if="owner.is_deceased"> · {{ t(FLAT_TEXTS.deceased) }}</small>
         <small v-if="owner.guardian" lang="zh-CN"> · {{ t(FLAT_TEXTS.guardian) }} {{ owner.guardian }}</small>
-        <template v-if="mayChangePhones"
-          >{{ ' '
-          }}<button type="button" class="small-button" @click="editedOwner = owner">{{
-            t(CHANGE_PHONE)
-          }}</button></template
-        >
+        <template v-if="mayChangePhones">
+          {{ ' ' }}<button type="button" class="small-button" @click="editedOwner = owner">{{ t(CHANGE_PHONE) }}</button>
+        </template>
       </p>
-      <p v-if="details.representative"
-        >{{ t(FLAT_TEXTS.representative) }} <span lang="zh-CN">{{ details.representative }}</span></p
-      >
+      <p v-if="details.representative">
+        {{ t(FLAT_TEXTS.representative) }}
+        <span lang="zh-CN">{{ details.representative }}</span>
+      </p>
     </template>
     <template v-else>
       <p>{{ t(FLAT_TEXTS.purpose) }}</p>
@@ -99,10 +100,9 @@ function finishEditing(): void {
           class="button"
           :disabled="sending"
           @click="revealOwners(purpose.value)"
-          >{{
-            t(purpose.name)
-          }}</button
         >
+          {{ t(purpose.name) }}
+        </button>
       </p>
     </template>
     <PhoneDialog

@@ -94,23 +94,24 @@ const handOver = ({ serial }: Schema<'PaperListed'>): Promise<void> =>
         class="small-button"
         :disabled="sending"
         @click="handOver(paper)"
-        >{{
-          t(FLAT_TEXTS.handOver)
-        }}</button
       >
+        {{ t(FLAT_TEXTS.handOver) }}
+      </button>
     </li>
   </ul>
   <template v-if="papers.length > 0">
     <p v-if="papers.slice(-1).some(isOutstanding)">
       <button type="button" class="button" :disabled="sending" @click="print">{{ t(TEXTS.print) }}</button>
     </p>
-    <p v-if="isReplacing" class="panel warn" role="alert">{{ t(hasVoted ? TEXTS.disownedWarning : TEXTS.replaceWarning) }}</p>
-    <button v-if="isReplacing" type="button" class="button main" :disabled="sending" @click="issue">{{
-      t(TEXTS.confirmReplace)
-    }}</button>
-    <button v-else type="button" class="button" @click="isReplacing = true">{{
-      t(hasVoted ? TEXTS.disowned : TEXTS.replace)
-    }}</button>
+    <p v-if="isReplacing" class="panel warn" role="alert">
+      {{ t(hasVoted ? TEXTS.disownedWarning : TEXTS.replaceWarning) }}
+    </p>
+    <button v-if="isReplacing" type="button" class="button main" :disabled="sending" @click="issue">
+      {{ t(TEXTS.confirmReplace) }}
+    </button>
+    <button v-else type="button" class="button" @click="isReplacing = true">
+      {{ t(hasVoted ? TEXTS.disowned : TEXTS.replace) }}
+    </button>
   </template>
   <OwnerChangeHelp />
   <SheetView v-if="sheet" :html="sheet" :name="t(FLAT_TEXTS.paper)" prints-at-once @close="sheet = undefined" />

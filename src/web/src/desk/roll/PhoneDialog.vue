@@ -86,9 +86,10 @@ async function save(key: Form['key']): Promise<void> {
       :most="30"
       :wrong="wrong['phone']"
     />
-    <label v-if="mobiles.length > 0" class="choice explained"
-      ><input v-model="isRemoving" type="checkbox" /><span>{{ t(describeRemoval()) }}</span></label
-    >
+    <label v-if="mobiles.length > 0" class="choice explained">
+      <input v-model="isRemoving" type="checkbox" />
+      <span>{{ t(describeRemoval()) }}</span>
+    </label>
     <TextField
       v-model="reason"
       :label="t(TEXTS.reason)"

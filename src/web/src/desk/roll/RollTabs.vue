@@ -33,8 +33,8 @@ const tabs = computed(() => {
 
 <template>
   <nav v-if="tabs.length > 1" class="subtabs" :aria-label="t(TEXTS.parts)">
-    <RouterLink v-for="tab in tabs" :key="tab.path" :to="linkTo(`roll${tab.path}`, community)">{{
-      t(tab.name)
-    }}</RouterLink>
+    <RouterLink v-for="tab in tabs" :key="tab.path" :to="linkTo(`roll${tab.path}`, community)">
+      {{ t(tab.name) }}
+    </RouterLink>
   </nav>
 </template>

@@ -136,21 +136,20 @@ const recordHandOver = (serial: string): Promise<void> =>
   <ProblemNote v-if="problem" :problem="problem" @again="print" />
   <div class="actions">
     <button v-if="sheet" type="button" class="button main" @click="print">{{ t(FLAT_TEXTS.print) }}</button>
-    <button type="button" class="button" :class="{ main: !sheet && !wantsPaper }" @click="openAction = 'replace'">{{
-      t(FLAT_TEXTS.replace)
-    }}</button>
-    <button v-if="!byAuthority && sendsNotices()" type="button" class="button" @click="openAction = 'send'">{{
-      t(FLAT_TEXTS.send)
-    }}</button>
+    <button type="button" class="button" :class="{ main: !sheet && !wantsPaper }" @click="openAction = 'replace'">
+      {{ t(FLAT_TEXTS.replace) }}
+    </button>
+    <button v-if="!byAuthority && sendsNotices()" type="button" class="button" @click="openAction = 'send'">
+      {{ t(FLAT_TEXTS.send) }}
+    </button>
     <button
       v-if="poll.state === 'open' && slip.state !== 'void'"
       type="button"
       class="button danger"
       @click="openAction = 'void'"
-      >{{
-        t(FLAT_TEXTS.void)
-      }}</button
     >
+      {{ t(FLAT_TEXTS.void) }}
+    </button>
   </div>
   <CodesOnlyNote v-if="!byAuthority" :instead="FLAT_TEXTS.postInstead" />
   <ReasonDialog v-if="act" v-bind="act" @close="openAction = undefined" @done="finishAction" />
@@ -168,9 +167,8 @@ const recordHandOver = (serial: string): Promise<void> =>
       class="button main"
       :disabled="sending"
       @click="recordHandOver(sheet.serial)"
-      >{{
-        t(FLAT_TEXTS.handed)
-      }}</button
     >
+      {{ t(FLAT_TEXTS.handed) }}
+    </button>
   </SheetView>
 </template>

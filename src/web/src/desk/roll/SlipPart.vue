@@ -54,7 +54,10 @@ watch(
 
 const TEXTS = {
   paper: bilingual('纸质选票', 'Paper ballot'),
-  paperOnly: bilingual('这次只用纸质选票，由计票人印发。', 'This poll uses only paper ballots, which the tellers issue.'),
+  paperOnly: bilingual(
+    '这次只用纸质选票，由计票人印发。',
+    'This poll uses only paper ballots, which the tellers issue.',
+  ),
   oldSlip: bilingual('原来的通知单', 'The earlier slip'),
   slip: bilingual('现在的通知单', 'The current slip'),
 };
@@ -86,14 +89,16 @@ const wantsOnlyPaper = computed(
       />
       <p v-if="poll.paper_only">{{ t(TEXTS.paperOnly) }}</p>
       <p v-else>
-        <template v-if="requests.length > 0">{{ t(slipName) }}{{ t(COLON) }}</template>
+        <template v-if="requests.length > 0">
+          {{ t(slipName) }}{{ t(COLON) }}
+        </template>
         <strong>{{ t(SLIPS[poll.slip.state]) }}</strong>
         <template v-if="poll.slip.room !== addressOf(flat)">
           · {{ t(FLAT_TEXTS.home) }}
-          <RouterLink :to="linkTo(`roll/${encodeURIComponent(poll.slip.room)}`, community)">{{
-            t(room(poll.slip.address))
-          }}</RouterLink></template
-        >
+          <RouterLink :to="linkTo(`roll/${encodeURIComponent(poll.slip.room)}`, community)">
+            {{ t(room(poll.slip.address)) }}
+          </RouterLink>
+        </template>
       </p>
       <SlipActions
         v-if="roles.includes('chair') && !poll.paper_only && poll.state !== 'closed'"

@@ -35,7 +35,8 @@ function finishCorrection(): void {
   <h3>{{ t(FLAT_TEXTS.deliveries) }}</h3>
   <ul class="lines">
     <li v-for="delivery in deliveries" :key="delivery.id">
-      {{ t(moment(delivery.handed_at)) }} <span lang="zh-CN">{{ names.value?.get(delivery.handed_by) }}</span>
+      {{ t(moment(delivery.handed_at)) }}
+      <span lang="zh-CN">{{ names.value?.get(delivery.handed_by) }}</span>
       {{ t(DELIVERY_METHOD_LABELS[delivery.how]) }}
       <small v-if="delivery.taken_back">{{ t(FLAT_TEXTS.wasWrong) }}</small>
       <small v-else-if="!delivery.current">{{ t(FLAT_TEXTS.oldSlip) }}</small>
@@ -44,10 +45,9 @@ function finishCorrection(): void {
         type="button"
         class="small-button"
         @click="deliveryToCorrect = delivery.id"
-        >{{
-          t(FLAT_TEXTS.wrongRecord)
-        }}</button
       >
+        {{ t(FLAT_TEXTS.wrongRecord) }}
+      </button>
     </li>
   </ul>
   <ReasonDialog

@@ -72,18 +72,17 @@ const RESTORE = bilingual('恢复这一版', 'Restore');
                 {{ t(area((version.parking_counts ? version.with_parking : version.without_parking).area_centi_m2)) }}
               </td>
               <td>
-                <RouterLink v-if="version.number > 1" :to="linkTo(`roll/versions/${version.id}`, community)">{{
-                  t(TEXTS.changes)
-                }}</RouterLink>
+                <RouterLink v-if="version.number > 1" :to="linkTo(`roll/versions/${version.id}`, community)">
+                  {{ t(TEXTS.changes) }}
+                </RouterLink>
                 <button
                   v-if="mayRestore && version.id !== newestId"
                   type="button"
                   class="small-button"
                   @click="versionToRestore = version"
-                  >{{
-                    t(RESTORE)
-                  }}</button
                 >
+                  {{ t(RESTORE) }}
+                </button>
               </td>
             </tr>
           </tbody>

@@ -15,15 +15,17 @@ defineProps<{ community: string; voter: Voter | undefined }>();
     <h2>{{ t(FLAT_TEXTS.countsAs) }}</h2>
     <p v-if="!voter">{{ t(FLAT_TEXTS.noWeight) }}</p>
     <template v-else>
-      <p
-        ><strong lang="zh-CN">{{ voter.name }}</strong>{{ ' '
-        }}<strong>{{ t(weight(flatsOf(voter))) }} · {{ t(area(voter.area_centi_m2)) }}</strong></p
-      >
+      <p>
+        <strong lang="zh-CN">{{ voter.name }}</strong>
+        {{ ' ' }}
+        <strong>{{ t(weight(flatsOf(voter))) }} · {{ t(area(voter.area_centi_m2)) }}</strong>
+      </p>
       <template v-if="voter.units.length > 1">
         <ul class="flats">
           <li v-for="unit in voter.units" :key="addressOf(unit)">
-            <RouterLink :to="linkToFlat(community, unit)">{{ t(room(unit)) }}</RouterLink>{{ ' '
-            }}<small v-if="!unit.counts">{{ t(bracketed(TEXTS.noArea)) }}</small>
+            <RouterLink :to="linkToFlat(community, unit)">{{ t(room(unit)) }}</RouterLink>
+            {{ ' ' }}
+            <small v-if="!unit.counts">{{ t(bracketed(TEXTS.noArea)) }}</small>
           </li>
         </ul>
         <p v-if="flatsOf(voter) > 1" class="hint">{{ t(RULE) }}</p>

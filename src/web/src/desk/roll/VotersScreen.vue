@@ -38,10 +38,11 @@ const totals = ({ parking_counts, with_parking, without_parking }: Version) =>
   <AskedPart v-slot="{ value: { version } }" :asked="newest">
     <NoRoll v-if="!version" :community="community" />
     <template v-else>
-      <p
-        >{{ t(versionName(version.number)) }} · {{ t(TEXTS.total) }} {{ t(people(totals(version).people)) }} ·
-        {{ t(area(totals(version).area_centi_m2)) }}</p
-      >
+      <p>
+        {{ t(versionName(version.number)) }} · {{ t(TEXTS.total) }}
+        {{ t(people(totals(version).people)) }} ·
+        {{ t(area(totals(version).area_centi_m2)) }}
+      </p>
       <ListFrame
         v-slot="{ rows }"
         :page="(query) => loadPage(version!.id, query)"
@@ -68,7 +69,8 @@ const totals = ({ parking_counts, with_parking, without_parking }: Version) =>
             <tbody>
               <tr v-for="voter in rows" :key="voter.number">
                 <td class="voter-sum">
-                  <strong lang="zh-CN">{{ voter.name }}</strong><br />
+                  <strong lang="zh-CN">{{ voter.name }}</strong>
+                  <br />
                   {{ t(weight(flatsOf(voter))) }} · {{ t(area(voter.area_centi_m2)) }}
                 </td>
                 <td>
@@ -77,10 +79,9 @@ const totals = ({ parking_counts, with_parking, without_parking }: Version) =>
                       <component
                         :is="mayViewFlats ? 'RouterLink' : 'span'"
                         :to="mayViewFlats ? linkToFlat(community, unit) : undefined"
-                        >{{
-                          t(room(unit))
-                        }}</component
                       >
+                        {{ t(room(unit)) }}
+                      </component>
                       <small v-if="!unit.counts">{{ t(bracketed(TEXTS.noArea)) }}</small>
                     </li>
                   </ul>

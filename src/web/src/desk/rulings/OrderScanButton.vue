@@ -20,8 +20,8 @@ const save = (): Promise<void> =>
 </script>
 
 <template>
-  <button type="button" class="button" :disabled="sending" @click="save">{{
-    t(labelled(TEXTS.viewOrder, ruling.order?.number ?? ''))
-  }}</button>
+  <button type="button" class="button" :disabled="sending" @click="save">
+    {{ t(labelled(TEXTS.viewOrder, ruling.order?.number ?? '')) }}
+  </button>
   <FormProblem :problem="problem" />
 </template>

@@ -66,27 +66,27 @@ async function uploadOrder(event: Event): Promise<void> {
     <p v-if="proposal.order">{{ t(TEXTS.whoChecksOrders) }}</p>
     <p v-if="proposal.obstacle && !proposal.can_withdraw">{{ t(proposal.obstacle) }}</p>
     <template v-if="!proposal.can_confirm && !proposal.needs_scan">
-      <p v-if="proposal.confirmers.length > 0"
-        >{{ t(TEXTS.confirmers) }}<b lang="zh-CN">{{ proposal.confirmers.join('、') }}</b></p
-      >
+      <p v-if="proposal.confirmers.length > 0">
+        {{ t(TEXTS.confirmers) }}<b lang="zh-CN">{{ proposal.confirmers.join('、') }}</b>
+      </p>
       <p v-else><b>{{ t(adviceFor('noConfirmer', TEXTS.noConfirmer)) }}</b></p>
     </template>
     <FormProblem :problem="problem" />
-    <label v-if="proposal.needs_scan && proposal.can_withdraw" class="button main file"
-      >{{ t(TEXTS.uploadOrder) }}<input type="file" :accept="SCANS" :disabled="sending" @change="uploadOrder" /></label
-    >
+    <label v-if="proposal.needs_scan && proposal.can_withdraw" class="button main file">
+      {{ t(TEXTS.uploadOrder) }}<input type="file" :accept="SCANS" :disabled="sending" @change="uploadOrder" />
+    </label>
     <OrderScanButton
       v-if="proposal.order && !proposal.needs_scan"
       :community="community"
       :poll="poll"
       :ruling="proposal"
     />
-    <button v-if="proposal.can_confirm" type="button" class="button main" @click="isConfirming = true">{{
-      t(TEXTS.confirm)
-    }}</button>
-    <button v-if="proposal.can_withdraw" type="button" class="button" :disabled="sending" @click="withdraw">{{
-      t(TEXTS.withdraw)
-    }}</button>
+    <button v-if="proposal.can_confirm" type="button" class="button main" @click="isConfirming = true">
+      {{ t(TEXTS.confirm) }}
+    </button>
+    <button v-if="proposal.can_withdraw" type="button" class="button" :disabled="sending" @click="withdraw">
+      {{ t(TEXTS.withdraw) }}
+    </button>
   </div>
   <FormDialog
     v-if="isConfirming"

@@ -80,22 +80,22 @@ async function submit(key: Form['key']): Promise<void> {
     :submit="submit"
   >
     <ChoiceField v-model="kind" :label="t(TEXTS.kind)" :choices="kinds" :wrong="wrong['kind']" />
-    <p v-if="rulings.awaiting === 'ruling' && kinds.every(({ value }) => value !== 'annul')" class="hint">{{
-      t(TEXTS.whoAnnuls)
-    }}</p>
+    <p v-if="rulings.awaiting === 'ruling' && kinds.every(({ value }) => value !== 'annul')" class="hint">
+      {{ t(TEXTS.whoAnnuls) }}
+    </p>
     <template v-if="option">
       <p class="panel warn">{{ t(EFFECTS[option.kind]) }}</p>
       <p v-if="kind === 'stands' && rulings.miscount" class="panel bad">{{ t(TEXTS.miscountRemains) }}</p>
       <fieldset v-if="option.items.length > 0" class="field" :class="{ wrong: wrong['items'] }">
         <legend>{{ t(TEXTS.items) }}</legend>
-        <label v-for="index in option.items" :key="index" class="tick" lang="zh-CN"
-          ><input v-model="items" type="checkbox" :value="index" />{{ agenda[index]?.title }}</label
-        >
+        <label v-for="index in option.items" :key="index" class="tick" lang="zh-CN">
+          <input v-model="items" type="checkbox" :value="index" />{{ agenda[index]?.title }}
+        </label>
         <p v-if="wrong['items']" class="complaint">✗ {{ wrong['items'] }}</p>
       </fieldset>
-      <TickField v-if="option.needs_broken_seals" v-model="fields.areSealsBroken" :wrong="wrong['seals_broken']">{{
-        t(TEXTS.sealsBroken)
-      }}</TickField>
+      <TickField v-if="option.needs_broken_seals" v-model="fields.areSealsBroken" :wrong="wrong['seals_broken']">
+        {{ t(TEXTS.sealsBroken) }}
+      </TickField>
       <TextField
         v-if="kind === 'recount'"
         v-model="fields.witnesses"

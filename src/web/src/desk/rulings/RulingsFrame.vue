@@ -73,19 +73,18 @@ watch(
       @changed="refresh"
     />
     <p v-if="heading === TEXTS.needsRuling">{{ t(TEXTS.how) }}</p>
-    <RouterLink v-if="rulings.can_count" class="button main" :to="linkTo('count', community, poll)">{{
-      t(TEXTS.toRecount)
-    }}</RouterLink>
+    <RouterLink v-if="rulings.can_count" class="button main" :to="linkTo('count', community, poll)">
+      {{ t(TEXTS.toRecount) }}
+    </RouterLink>
     <button
       v-if="rulings.options.length > 0"
       type="button"
       class="button"
       :class="{ main: heading === TEXTS.needsRuling }"
       @click="isProposing = true"
-      >{{
-        t(heading === TEXTS.needsRuling ? TEXTS.propose : TEXTS.proposeOther)
-      }}</button
     >
+      {{ t(heading === TEXTS.needsRuling ? TEXTS.propose : TEXTS.proposeOther) }}
+    </button>
     <p v-else-if="heading === TEXTS.needsRuling" class="soft">{{ t(TEXTS.nothingToPropose) }}</p>
   </section>
   <slot />

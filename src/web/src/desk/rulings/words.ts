@@ -73,7 +73,10 @@ export const TEXTS = {
   reasonHint: bilingual('不要写业主的房号和电话。', 'Leave out owners’ flats and phone numbers.'),
   submit: bilingual('提出，请另一人确认', 'Submit for confirmation'),
   confirm: bilingual('确认这个决定', 'Confirm this ruling'),
-  confirmHint: bilingual('确认以后马上执行，并公开您的姓名。', 'It takes effect immediately, and your name is published.'),
+  confirmHint: bilingual(
+    '确认以后马上执行，并公开您的姓名。',
+    'It takes effect immediately, and your name is published.',
+  ),
   confirmed: bilingual('处理决定已经确认。', 'The ruling is confirmed.'),
   withdraw: bilingual('撤回提议', 'Withdraw the proposal'),
   confirmers: bilingual(

@@ -84,14 +84,14 @@ watchPostEffect(() =>
 <template>
   <fieldset class="field extent">
     <legend>{{ t(TEXTS.scope) }}</legend>
-    <label class="tick"
-      ><input v-model="isPartial" type="radio" :name="id" :value="false" /><span>{{ t(TEXTS.whole) }}</span></label
-    >
-    <label class="tick"
-      ><input ref="partButton" v-model="isPartial" type="radio" :name="id" :value="true" /><span>{{
-        t(TEXTS.part)
-      }}</span></label
-    >
+    <label class="tick">
+      <input v-model="isPartial" type="radio" :name="id" :value="false" />
+      <span>{{ t(TEXTS.whole) }}</span>
+    </label>
+    <label class="tick">
+      <input ref="partButton" v-model="isPartial" type="radio" :name="id" :value="true" />
+      <span>{{ t(TEXTS.part) }}</span>
+    </label>
     <AskedPart v-if="isPartial" v-slot="{ value }" :asked="stairsQuery">
       <p v-if="buildings.length === 0" class="panel">{{ t(stairs.length === 0 ? TEXTS.noRoll : TEXTS.noBuildings) }}</p>
       <template v-else>
@@ -105,14 +105,15 @@ watchPostEffect(() =>
                 :indeterminate="countChosen(stairwells) > 0 && countChosen(stairwells) < stairwells.length"
                 @change="toggle(stairwells)"
               />
-              <span
-                ><strong>{{ t(describeBuilding(building)) }}</strong>{{ ' '
-                }}<small
-                  ><template v-if="stairwells.length === 1 && stairwells[0]?.stair"
-                    >{{ t(TEXTS.onlyStair(describeStair(stairwells[0].stair))) }} ·
-                  </template>{{ t(TEXTS.weight(sumVotersAndArea(stairwells))) }}</small
-                ></span
-              >
+              <span>
+                <strong>{{ t(describeBuilding(building)) }}</strong>
+                {{ ' ' }}
+                <small>
+                  <template v-if="stairwells.length === 1 && stairwells[0]?.stair">
+                    {{ t(TEXTS.onlyStair(describeStair(stairwells[0].stair))) }} ·
+                  </template>{{ t(TEXTS.weight(sumVotersAndArea(stairwells))) }}
+                </small>
+              </span>
             </label>
             <label
               v-for="stair in stairwells.filter((one) => stairwells.length > 1 && one.stair)"
@@ -120,9 +121,9 @@ watchPostEffect(() =>
               class="tick"
             >
               <input type="checkbox" :checked="isChosen(scope, stair)" @change="toggle([stair])" />
-              <span
-                ><span class="unseen">{{ t(describeBuilding(building)) }}</span>{{ t(describeStair(stair.stair)) }}</span
-              >
+              <span>
+                <span class="unseen">{{ t(describeBuilding(building)) }}</span>{{ t(describeStair(stair.stair)) }}
+              </span>
             </label>
           </li>
         </ul>
@@ -146,9 +147,9 @@ watchPostEffect(() =>
       <p>{{ t(TEXTS.allPay) }}</p>
       <template v-if="mentionedBuildings.length > 0">
         <p v-if="needsWholeCommunity">{{ t(TEXTS.apart) }}</p>
-        <button v-else type="button" class="button" @click="scope = mentionedBuildings">{{
-          t(TEXTS.narrow(mentionedBuildings))
-        }}</button>
+        <button v-else type="button" class="button" @click="scope = mentionedBuildings">
+          {{ t(TEXTS.narrow(mentionedBuildings)) }}
+        </button>
       </template>
     </div>
     <p v-for="[ field, error ] in errors" :key="field" class="complaint">✗ {{ error }}</p>

@@ -24,7 +24,9 @@ const print = (): Promise<void> =>
     );
   });
 const save = (): Promise<void> =>
-  send(() => saveSheet(`/api/v1/communities/${community}/polls/${poll}/shares/workbook${toQueryString(sum)}`, t(TEXTS.table)));
+  send(() =>
+    saveSheet(`/api/v1/communities/${community}/polls/${poll}/shares/workbook${toQueryString(sum)}`, t(TEXTS.table)),
+  );
 </script>
 
 <template>

@@ -34,9 +34,10 @@ const finalSums = reactive<Record<number, number | null>>({});
     <h2>{{ t(TEXTS.shares) }}</h2>
     <MoreRows v-slot="{ rows }" :page="loadPage">
       <template v-if="lastPage">
-        <p class="soft"
-          >{{ t(TEXTS.rule(lastPage.unit_count, lastPage.area_centi_m2)) }} {{ poll.meeting ? '' : t(TEXTS.agreedHint) }}</p
-        >
+        <p class="soft">
+          {{ t(TEXTS.rule(lastPage.unit_count, lastPage.area_centi_m2)) }}
+          {{ poll.meeting ? '' : t(TEXTS.agreedHint) }}
+        </p>
         <ShareButtons v-bind="path" />
         <div class="share-table" tabindex="0" role="region" :aria-label="t(TEXTS.table)">
           <table>
@@ -44,9 +45,10 @@ const finalSums = reactive<Record<number, number | null>>({});
               <tr>
                 <th scope="col">{{ t(TEXTS.flat) }}</th>
                 <th scope="col">{{ t(TEXTS.area) }}</th>
-                <th v-for="(cost, column) in lastPage.costs" :key="column" scope="col"
-                  ><span lang="zh-CN">{{ cost.name }}</span><br />{{ t(money(cost.amount)) }}</th
-                >
+                <th v-for="(cost, column) in lastPage.costs" :key="column" scope="col">
+                  <span lang="zh-CN">{{ cost.name }}</span>
+                  <br />{{ t(money(cost.amount)) }}
+                </th>
               </tr>
             </thead>
             <tbody>

@@ -50,7 +50,10 @@ const describeApiClients = (logins: readonly string[]): Bilingual =>
 const TEXTS = {
   on: bilingual('登录验证码已开启', 'Sign-in codes are on'),
   off: bilingual('登录验证码没有开启', 'Sign-in codes are off'),
-  onNote: bilingual('在新的电脑或手机上登录，还要输入短信里的验证码。', 'Signing in on a new device requires an SMS code.'),
+  onNote: bilingual(
+    '在新的电脑或手机上登录，还要输入短信里的验证码。',
+    'Signing in on a new device requires an SMS code.',
+  ),
   offNote: bilingual(
     '只凭密码就能看到业主的姓名和手机号。',
     'A password is all it takes to see owners’ names and phone numbers.',
@@ -104,16 +107,16 @@ const TEXTS = {
         class="button"
         :class="{ main: !value.is_on }"
         @click="isSwitching = true"
-        >{{
-          t(value.is_on ? TEXTS.turnOff : TEXTS.turnOn)
-        }}</button
       >
+        {{ t(value.is_on ? TEXTS.turnOff : TEXTS.turnOn) }}
+      </button>
     </VerdictCard>
-    <p v-if="value.obstacle" class="panel" :class="value.is_on ? 'bad' : 'warn'"
-      ><b>{{ t(TEXTS.obstacle) }}</b>{{ t(value.obstacle) }}</p
-    >
+    <p v-if="value.obstacle" class="panel" :class="value.is_on ? 'bad' : 'warn'">
+      <b>{{ t(TEXTS.obstacle) }}</b>{{ t(value.obstacle) }}
+    </p>
     <p v-else-if="!value.hasPhone" class="panel warn">
-      {{ t(TEXTS.noPhone) }} <RouterLink class="small-button" :to="linkTo('account')">{{ t(TEXTS.toAccount) }}</RouterLink>
+      {{ t(TEXTS.noPhone) }}
+      <RouterLink class="small-button" :to="linkTo('account')">{{ t(TEXTS.toAccount) }}</RouterLink>
     </p>
     <p v-if="value.programs.length > 0" class="panel warn">{{ t(describeApiClients(value.programs)) }}</p>
     <FoldPart :title="t(TEXTS.details)">

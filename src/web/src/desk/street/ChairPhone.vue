@@ -36,10 +36,9 @@ const revealPhone = (): Promise<void> =>
       :aria-label="t(labelled(TEXTS.chairPhone, name))"
       :disabled="sending"
       @click="revealPhone"
-      >{{
-        t(TEXTS.chairPhone)
-      }}</button
     >
+      {{ t(TEXTS.chairPhone) }}
+    </button>
   </small>
   <FormProblem :problem="problem" />
 </template>

@@ -20,9 +20,10 @@ const loadPage = (cursor: string | undefined) => findCommunities(searchText.valu
       <template #default="{ rows }">
         <ul class="list">
           <li v-for="{ id, name, address } in rows" :key="id" lang="zh-CN">
-            <div class="grow"
-              ><RouterLink to="/" @click="choosePlace(id)">{{ name }}</RouterLink><p>{{ address }}</p></div
-            >
+            <div class="grow">
+              <RouterLink to="/" @click="choosePlace(id)">{{ name }}</RouterLink>
+              <p>{{ address }}</p>
+            </div>
           </li>
         </ul>
       </template>

@@ -12,7 +12,8 @@ import { TEXTS } from './words.ts';
 
 const { office, offices } = defineProps<{ office: string; offices: readonly Office[] }>();
 const searchText = ref('');
-const loadPage = (cursor: string | undefined) => findCommunities(searchText.value, cursor, searchText.value ? '' : office);
+const loadPage = (cursor: string | undefined) =>
+  findCommunities(searchText.value, cursor, searchText.value ? '' : office);
 
 /**
  * The new office of each community moved on this screen. This updates the row without a reload, which would lose the
@@ -65,25 +66,29 @@ async function moveCommunity(): Promise<void> {
 
 <template>
   <section class="card">
-    <header
-      ><h2>{{ t(TEXTS.ownCommunities) }}</h2><p>{{ t(TEXTS.communitiesHint) }}</p></header
-    >
+    <header>
+      <h2>{{ t(TEXTS.ownCommunities) }}</h2>
+      <p>{{ t(TEXTS.communitiesHint) }}</p>
+    </header>
     <FindForm v-model="searchText" />
     <MoreRows :key="searchText" :page="loadPage">
       <template #default="{ rows }">
         <ul class="list">
           <li v-for="community in rows.filter((row) => !row.rehearsal_of)" :key="community.id">
-            <div class="grow" lang="zh-CN"><strong>{{ community.name }}</strong><p>{{ community.address }}</p></div>
-            <span v-if="findOfficeId(community) === office" class="tag good" role="status">{{
-              t(TEXTS.communityAssigned)
-            }}</span>
-            <span v-else-if="findOfficeId(community)" class="tag" lang="zh-CN">{{
-              findOfficeName(findOfficeId(community))
-            }}</span>
+            <div class="grow" lang="zh-CN">
+              <strong>{{ community.name }}</strong>
+              <p>{{ community.address }}</p>
+            </div>
+            <span v-if="findOfficeId(community) === office" class="tag good" role="status">
+              {{ t(TEXTS.communityAssigned) }}
+            </span>
+            <span v-else-if="findOfficeId(community)" class="tag" lang="zh-CN">
+              {{ findOfficeName(findOfficeId(community)) }}
+            </span>
             <span v-else class="tag">{{ t(TEXTS.noStreet) }}</span>
-            <button type="button" class="small-button" @click="communityToMove = community">{{
-              t(moveButtonLabel(community))
-            }}</button>
+            <button type="button" class="small-button" @click="communityToMove = community">
+              {{ t(moveButtonLabel(community)) }}
+            </button>
           </li>
         </ul>
       </template>

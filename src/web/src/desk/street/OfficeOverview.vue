@@ -116,16 +116,19 @@ const tabs = computed(() => [
 const { sending, problem, send } = useForm();
 const saveSpreadsheet = (): Promise<void> =>
   send(() =>
-    saveSheet(`/api/v1/offices/${office.id}/overview${toQueryString(filters.value)}`, `${office.name} ${t(TEXTS.overview)}`),
+    saveSheet(
+      `/api/v1/offices/${office.id}/overview${toQueryString(filters.value)}`,
+      `${office.name} ${t(TEXTS.overview)}`,
+    ),
   );
 </script>
 
 <template>
-  <PageActions
-    ><button type="button" class="button" :disabled="sending" @click="saveSpreadsheet"
-      ><AppIcon :icon="Download" />{{ t(DESK_TEXTS.saveSheet) }}</button
-    ></PageActions
-  >
+  <PageActions>
+    <button type="button" class="button" :disabled="sending" @click="saveSpreadsheet">
+      <AppIcon :icon="Download" />{{ t(DESK_TEXTS.saveSheet) }}
+    </button>
+  </PageActions>
   <FormProblem :problem="problem" />
   <AskedPart :asked="summary">
     <NextFrame
@@ -133,17 +136,17 @@ const saveSpreadsheet = (): Promise<void> =>
       class="office-step"
       :heading="`${mostUrgent.name} · ${t(nextStep.task.title)}`"
     >
-      <p
-        ><b v-if="nextStep.task.when">{{ t(nextStep.task.when) }} · </b
-        ><template v-if="nextStep.task.about"
-          ><span lang="zh-CN">{{ nextStep.task.about }}</span>{{ t(COLON) }}</template
-        >{{ t(nextStep.task.hint) }}</p
-      >
-      <template #buttons
-        ><RouterLink class="button main" :to="nextStep.to">{{
-          t(nextStep.task.mine && !nextStep.task.only_tick ? nextStep.task.button : TEXTS.takeALook)
-        }}</RouterLink></template
-      >
+      <p>
+        <b v-if="nextStep.task.when">{{ t(nextStep.task.when) }} · </b>
+        <template v-if="nextStep.task.about">
+          <span lang="zh-CN">{{ nextStep.task.about }}</span>{{ t(COLON) }}
+        </template>{{ t(nextStep.task.hint) }}
+      </p>
+      <template #buttons>
+        <RouterLink class="button main" :to="nextStep.to">
+          {{ t(nextStep.task.mine && !nextStep.task.only_tick ? nextStep.task.button : TEXTS.takeALook) }}
+        </RouterLink>
+      </template>
     </NextFrame>
     <div v-if="figures" class="grid office-figures">
       <RouterLink
@@ -155,18 +158,19 @@ const saveSpreadsheet = (): Promise<void> =>
         :aria-current="undefined"
       >
         <span class="tile" :class="tone"><AppIcon :icon="icon" /></span>
-        <span class="grow"
-          ><small>{{ t(name) }}</small><br /><strong>{{ count(total) }}</strong>{{ ' '
-          }}<small>{{ t(caption) }}</small></span
-        >
+        <span class="grow">
+          <small>{{ t(name) }}</small>
+          <br />
+          <strong>{{ count(total) }}</strong>{{ ' ' }}<small>{{ t(caption) }}</small>
+        </span>
       </RouterLink>
     </div>
-    <p v-else class="panel"
-      >{{ t(TEXTS.tooManyToSumUp) }}
-      <button type="button" class="small-button" :disabled="summary.waiting" @click="loadFullSummary">{{
-        t(TEXTS.sumUp)
-      }}</button></p
-    >
+    <p v-else class="panel">
+      {{ t(TEXTS.tooManyToSumUp) }}
+      <button type="button" class="small-button" :disabled="summary.waiting" @click="loadFullSummary">
+        {{ t(TEXTS.sumUp) }}
+      </button>
+    </p>
     <section class="card office-estates">
       <header>
         <h2>{{ t(TEXTS.communities) }}</h2>
@@ -177,8 +181,10 @@ const saveSpreadsheet = (): Promise<void> =>
             :to="linkWithQueryParam('state', state)"
             replace
             :aria-current="state === readQueryParam('state') ? 'page' : undefined"
-            >{{ t(name) }} {{ communityCount }}</RouterLink
           >
+            {{ t(name) }}
+            {{ communityCount }}
+          </RouterLink>
         </nav>
         <FindForm
           :model-value="readQueryParam('q')"
@@ -186,8 +192,12 @@ const saveSpreadsheet = (): Promise<void> =>
         />
       </header>
       <MoreRows :key="JSON.stringify(filters)" :page="loadPage">
-        <template #default="{ rows }"><CommunityTable :rows="rows" :with-street="office.kind === 'district'" /></template>
-        <template #none><p class="empty">{{ t(summary.value?.estates ? TEXTS.noMatch : TEXTS.noCommunity) }}</p></template>
+        <template #default="{ rows }">
+          <CommunityTable :rows="rows" :with-street="office.kind === 'district'" />
+        </template>
+        <template #none>
+          <p class="empty">{{ t(summary.value?.estates ? TEXTS.noMatch : TEXTS.noCommunity) }}</p>
+        </template>
       </MoreRows>
       <p v-if="summary.value?.estates" class="small soft">{{ t(TEXTS.leftOut) }}</p>
     </section>

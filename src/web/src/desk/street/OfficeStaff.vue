@@ -88,30 +88,31 @@ function removeColleague({ account }: Colleague): Promise<void> {
 
 <template>
   <section class="card">
-    <header
-      ><h2>{{ t(TEXTS.staff) }}</h2><p>{{ t(TEXTS.staffHint) }}</p></header
-    >
+    <header>
+      <h2>{{ t(TEXTS.staff) }}</h2>
+      <p>{{ t(TEXTS.staffHint) }}</p>
+    </header>
     <FormProblem :problem="problem" />
     <AskedPart v-slot="{ value: { staff, open } }" :asked="staffQuery">
       <ul class="list">
         <li v-for="colleague in staff" :key="colleague.account">
-          <span class="grow"
-            ><strong lang="zh-CN">{{ colleague.name }}</strong> <small>{{ colleague.login }}</small></span
-          >
-          <button type="button" class="small-button" :disabled="sending" @click="resetPassword(colleague)">{{
-            t(TEXTS.resetPassword)
-          }}</button>
-          <button type="button" class="small-button" :disabled="sending" @click="colleagueToRemove = colleague">{{
-            t(TEXTS.removeFromStaff)
-          }}</button>
+          <span class="grow">
+            <strong lang="zh-CN">{{ colleague.name }}</strong> <small>{{ colleague.login }}</small>
+          </span>
+          <button type="button" class="small-button" :disabled="sending" @click="resetPassword(colleague)">
+            {{ t(TEXTS.resetPassword) }}
+          </button>
+          <button type="button" class="small-button" :disabled="sending" @click="colleagueToRemove = colleague">
+            {{ t(TEXTS.removeFromStaff) }}
+          </button>
         </li>
         <li v-for="{ id, name } in open" :key="id">
-          <span class="grow"
-            ><strong lang="zh-CN">{{ name }}</strong> <small>{{ t(TEXTS.invitationPending) }}</small></span
-          >
-          <button type="button" class="small-button" :disabled="sending" @click="withdrawInvitation(id)">{{
-            t(TEXTS.withdrawInvitation)
-          }}</button>
+          <span class="grow">
+            <strong lang="zh-CN">{{ name }}</strong> <small>{{ t(TEXTS.invitationPending) }}</small>
+          </span>
+          <button type="button" class="small-button" :disabled="sending" @click="withdrawInvitation(id)">
+            {{ t(TEXTS.withdrawInvitation) }}
+          </button>
         </li>
       </ul>
     </AskedPart>
@@ -135,9 +136,9 @@ function removeColleague({ account }: Colleague): Promise<void> {
     <DialogFrame v-if="colleagueToRemove" :heading="colleagueToRemove.name" @close="colleagueToRemove = undefined">
       <p>{{ t(TEXTS.removeStaff) }}</p>
       <div class="actions">
-        <button type="button" class="button danger" @click="removeColleague(colleagueToRemove)">{{
-          t(TEXTS.removeFromStaff)
-        }}</button>
+        <button type="button" class="button danger" @click="removeColleague(colleagueToRemove)">
+          {{ t(TEXTS.removeFromStaff) }}
+        </button>
         <button type="button" class="button" @click="colleagueToRemove = undefined">{{ t(DESK_TEXTS.cancel) }}</button>
       </div>
     </DialogFrame>

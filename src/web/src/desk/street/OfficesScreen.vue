@@ -45,10 +45,11 @@ const createOffice = (): Promise<void> =>
       <section v-if="offices.length > 0" class="card">
         <ul class="list">
           <li v-for="{ id, kind, name, district } in offices" :key="id">
-            <span class="grow" lang="zh-CN"
-              ><RouterLink :to="linkTo(`offices/${id}`)">{{ name }}</RouterLink>{{ ' '
-              }}<small>{{ offices.find((other) => other.id === district)?.name }}</small></span
-            >
+            <span class="grow" lang="zh-CN">
+              <RouterLink :to="linkTo(`offices/${id}`)">{{ name }}</RouterLink>
+              {{ ' ' }}
+              <small>{{ offices.find((other) => other.id === district)?.name }}</small>
+            </span>
             <span class="tag">{{ t(TEXTS[kind]) }}</span>
           </li>
         </ul>

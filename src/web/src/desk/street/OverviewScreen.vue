@@ -37,9 +37,9 @@ const chooseOffice = ({ target }: Event): Promise<unknown> =>
         <option v-for="{ id, name } in offices" :key="id" :value="id">{{ name }}</option>
       </select>
     </span>
-    <RouterLink class="button" :to="{ path: linkTo('overview/new'), query: { office: office?.id } }"
-      ><AppIcon :icon="Plus" />{{ t(TEXTS.newCommunity) }}</RouterLink
-    >
+    <RouterLink class="button" :to="{ path: linkTo('overview/new'), query: { office: office?.id } }">
+      <AppIcon :icon="Plus" />{{ t(TEXTS.newCommunity) }}
+    </RouterLink>
   </PageActions>
   <OfficeOverview v-if="office" :key="office.id" :office="office" />
 </template>

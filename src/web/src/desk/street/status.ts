@@ -37,7 +37,8 @@ export function describeStatus({ community, tasks, poll, chair_invited: isChairI
   const urgent = lines.filter(({ tone }) => tone === 'bad');
   // As on the Today screen, the office's own tasks take priority.
   const late = urgent.find(({ task }) => task.mine) ?? urgent[0];
-  if (late) return { tone: 'bad', icon: CircleAlert, tag: late.task.when ?? bilingual('已逾期', 'overdue'), line: late };
+  if (late)
+    return { tone: 'bad', icon: CircleAlert, tag: late.task.when ?? bilingual('已逾期', 'overdue'), line: late };
 
   const lapsed = lines.find(({ task }) => task.kind === 'cancel_lapsed');
   if (lapsed) return { tone: 'bad', icon: CircleAlert, tag: NEVER_BEGAN, line: lapsed };

@@ -77,7 +77,9 @@ const confirmTime = (now: string): Promise<void> =>
 <template>
   <div v-if="doubted" ref="panel" class="panel warn" role="alert">
     <p>{{ t(TEXTS.paused) }}</p>
-    <p>{{ t(TEXTS.now) }}<strong>{{ t(moment(doubted.now)) }}</strong></p>
+    <p>
+      {{ t(TEXTS.now) }}<strong>{{ t(moment(doubted.now)) }}</strong>
+    </p>
     <p>{{ t(doubted.may_confirm ? TEXTS.compare : TEXTS.askOperator) }}</p>
     <FormProblem :problem="problem" />
     <button
@@ -86,9 +88,8 @@ const confirmTime = (now: string): Promise<void> =>
       class="button main"
       :disabled="sending"
       @click="confirmTime(doubted.now)"
-      >{{
-        t(TEXTS.confirm)
-      }}</button
     >
+      {{ t(TEXTS.confirm) }}
+    </button>
   </div>
 </template>

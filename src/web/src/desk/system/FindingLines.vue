@@ -52,7 +52,9 @@ const WHAT_TO_DO = bilingual('怎么办：', 'What to do: ');
       <div class="grow">
         <b>{{ t(title ?? subject) }}</b>
         <p>{{ t(withLocalTimes(summary ?? state)) }}</p>
-        <p v-if="advice" class="advice"><b>{{ t(WHAT_TO_DO) }}</b>{{ t(withLocalTimes(advice)) }}</p>
+        <p v-if="advice" class="advice">
+          <b>{{ t(WHAT_TO_DO) }}</b>{{ t(withLocalTimes(advice)) }}
+        </p>
       </div>
       <span class="tag" :class="LEVELS[level].tone">{{ t(LEVELS[level].name) }}</span>
     </li>

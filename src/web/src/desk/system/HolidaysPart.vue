@@ -22,8 +22,10 @@ const TEXTS = {
     'Deadlines that fall on a holiday are extended. Copy the dates from the State Council’s notice, published each November at gov.cn (in Chinese).',
   ),
 };
-const formatEntryLabel = (year: number): Bilingual => bilingual(`录入 ${year} 年的放假安排`, `Enter holidays for ${year}`);
-const formatEditLabel = (year: number): Bilingual => bilingual(`更正 ${year} 年的放假安排`, `Edit holidays for ${year}`);
+const formatEntryLabel = (year: number): Bilingual =>
+  bilingual(`录入 ${year} 年的放假安排`, `Enter holidays for ${year}`);
+const formatEditLabel = (year: number): Bilingual =>
+  bilingual(`更正 ${year} 年的放假安排`, `Edit holidays for ${year}`);
 const describeCoverage = (missing: number): Bilingual =>
   bilingual(`已有到 ${missing - 1} 年的`, `available through ${missing - 1}`);
 
@@ -62,13 +64,12 @@ async function finish(year: number): Promise<void> {
         type="button"
         class="button"
         @click="chosenYear = year"
-        >{{
-          t(formatEditLabel(year))
-        }}</button
       >
-      <button v-if="!years.value.is_due" type="button" class="button" @click="chosenYear = years.value.missing_year">{{
-        t(formatEntryLabel(years.value.missing_year))
-      }}</button>
+        {{ t(formatEditLabel(year)) }}
+      </button>
+      <button v-if="!years.value.is_due" type="button" class="button" @click="chosenYear = years.value.missing_year">
+        {{ t(formatEntryLabel(years.value.missing_year)) }}
+      </button>
     </FoldPart>
   </template>
 </template>

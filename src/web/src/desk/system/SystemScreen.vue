@@ -60,9 +60,9 @@ const TEXTS = {
 <template>
   <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
   <PageActions>
-    <button v-if="report.value" type="button" class="button" :disabled="report.waiting" @click="refresh"
-      ><AppIcon :icon="RefreshCw" />{{ t(report.waiting ? TEXTS.checkInProgress : TEXTS.checkAgain) }}</button
-    >
+    <button v-if="report.value" type="button" class="button" :disabled="report.waiting" @click="refresh">
+      <AppIcon :icon="RefreshCw" />{{ t(report.waiting ? TEXTS.checkInProgress : TEXTS.checkAgain) }}
+    </button>
   </PageActions>
   <AskedPart v-slot="{ value }" :asked="report">
     <HolidaysPart v-if="areHolidaysMissing" @changed="refresh" />
@@ -70,13 +70,17 @@ const TEXTS = {
       <section class="card">
         <header>
           <h2 aria-live="polite">{{ t(summary) }}</h2>
-          <p>{{ t(TEXTS.checkedAt) }}{{ t(moment(value.checked_at)) }}</p>
+          <p>
+            {{ t(TEXTS.checkedAt) }}{{ t(moment(value.checked_at)) }}
+          </p>
         </header>
         <template v-if="groups.bad.length + groups.notes.length > 0">
           <FindingLines :findings="[...groups.bad, ...groups.notes]" />
           <p v-if="value.administration && !service.isDesktop" class="soft small">{{ t(value.administration) }}</p>
         </template>
-        <p class="soft small">{{ t(TEXTS.version) }}{{ value.version }}</p>
+        <p class="soft small">
+          {{ t(TEXTS.version) }}{{ value.version }}
+        </p>
       </section>
       <TestMessageForm v-if="hasSms()" @sent="refresh" />
     </div>

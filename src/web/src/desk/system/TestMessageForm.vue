@@ -72,10 +72,12 @@ const TEXTS = {
     />
     <div role="status">
       <p v-if="successMessage" class="panel good"><b>{{ t(successMessage) }}</b> {{ t(TEXTS.notReceivedHint) }}</p>
-      <p v-if="result?.failure" class="panel bad"><b>{{ t(TEXTS.notSentPrefix) }}</b>{{ t(result.failure) }}</p>
+      <p v-if="result?.failure" class="panel bad">
+        <b>{{ t(TEXTS.notSentPrefix) }}</b>{{ t(result.failure) }}
+      </p>
     </div>
-    <button type="submit" class="button" :disabled="sending"
-      ><AppIcon :icon="Send" />{{ t(TEXTS.sendTestMessage) }}</button
-    >
+    <button type="submit" class="button" :disabled="sending">
+      <AppIcon :icon="Send" />{{ t(TEXTS.sendTestMessage) }}
+    </button>
   </form>
 </template>

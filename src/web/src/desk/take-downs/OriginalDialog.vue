@@ -47,10 +47,12 @@ const save = ({ title, sha256 }: Annex): Promise<void> =>
       <p><b>{{ t(TEXTS.takenBy) }}</b> <span lang="zh-CN">{{ copy.taken_by }}</span></p>
       <p class="text"><b>{{ t(TEXTS.givenReason) }}</b> {{ copy.reason || t(TEXTS.noReason) }}</p>
       <h3>{{ t(TEXTS.readers) }}</h3>
-      <p v-for="(reader, index) in copy.readers" :key="`reader ${index}`"
-        >{{ reader.name }} · {{ t(moment(reader.at)) }}</p
-      >
+      <p v-for="(reader, index) in copy.readers" :key="`reader ${index}`">
+        {{ reader.name }} · {{ t(moment(reader.at)) }}
+      </p>
     </AskedPart>
-    <div class="actions"><button type="button" class="button" @click="emit('close')">{{ t(DESK_TEXTS.close) }}</button></div>
+    <div class="actions">
+      <button type="button" class="button" @click="emit('close')">{{ t(DESK_TEXTS.close) }}</button>
+    </div>
   </DialogFrame>
 </template>

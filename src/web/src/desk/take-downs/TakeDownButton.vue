@@ -110,20 +110,18 @@ async function takeDown(key: Form['key']): Promise<void> {
     type="button"
     :class="subject === 'entry' ? 'button' : 'small-button'"
     @click="isOpen = true"
-    >{{
-      t(TEXTS.takeDown)
-    }}</button
   >
+    {{ t(TEXTS.takeDown) }}
+  </button>
   <UndoButton v-if="mark" :mark="mark" :large="subject === 'entry'" @done="emit('done')" />
   <button
     v-if="mayReadOriginal"
     type="button"
     :class="subject === 'entry' ? 'button' : 'small-button'"
     @click="showsOriginal = true"
-    >{{
-      t(TEXTS.readOriginal)
-    }}</button
   >
+    {{ t(TEXTS.readOriginal) }}
+  </button>
   <OriginalDialog
     v-if="showsOriginal && mark && community"
     :community="community.community"

@@ -62,19 +62,19 @@ function resetAndReload(): void {
         <ul class="list">
           <li v-for="item in rows" :key="item.id">
             <div class="grow">
-              <RouterLink v-if="findScreen(item)" :to="linkTo(findScreen(item) ?? '', community)"
-                ><strong>{{ t(nameTakeDown(item)) }}</strong></RouterLink
-              >
+              <RouterLink v-if="findScreen(item)" :to="linkTo(findScreen(item) ?? '', community)">
+                <strong>{{ t(nameTakeDown(item)) }}</strong>
+              </RouterLink>
               <strong v-else>{{ t(nameTakeDown(item)) }}</strong>
-              <p
-                >{{ t(describeTakeDown(item.mark)) }}
-                {{ t(item.erase_at ? TEXTS.keptUntil(day(item.erase_at)) : TEXTS.noCopy) }}</p
-              >
+              <p>
+                {{ t(describeTakeDown(item.mark)) }}
+                {{ t(item.erase_at ? TEXTS.keptUntil(day(item.erase_at)) : TEXTS.noCopy) }}
+              </p>
               <p v-if="item.mark.put_back">{{ t(describeRestoration(item.mark.put_back)) }}</p>
             </div>
-            <button v-if="item.erase_at" type="button" class="small-button" @click="selected = item">{{
-              t(TEXTS.readOriginal)
-            }}</button>
+            <button v-if="item.erase_at" type="button" class="small-button" @click="selected = item">
+              {{ t(TEXTS.readOriginal) }}
+            </button>
             <UndoButton :mark="item.mark" @done="resetAndReload" />
           </li>
         </ul>

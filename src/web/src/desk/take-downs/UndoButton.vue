@@ -38,9 +38,9 @@ async function undo(): Promise<void> {
 </script>
 
 <template>
-  <button v-if="mayUndo" type="button" :class="large ? 'button' : 'small-button'" @click="isOpen = true">{{
-    t(TEXTS.undo)
-  }}</button>
+  <button v-if="mayUndo" type="button" :class="large ? 'button' : 'small-button'" @click="isOpen = true">
+    {{ t(TEXTS.undo) }}
+  </button>
   <small v-else-if="needsSupervisor && large">{{ t(TEXTS.supervisorUndoes) }}</small>
   <small v-if="timeLimit && large">{{ t(timeLimit) }}</small>
   <FormDialog

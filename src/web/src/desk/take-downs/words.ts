@@ -55,7 +55,8 @@ export const STILL_PUBLIC_NOTES: Readonly<Record<Subject, Bilingual>> = {
 export function describeEntryRemains({ origin, content }: BoardEntry): Bilingual {
   const figures = [
     content?.accounts && bilingual('账目的四个数仍然公开。', 'The four figures stay public. '),
-    content?.settlement && bilingual('结算金额和各户的分摊仍然公开。', 'The final cost and how it is shared stay public. '),
+    content?.settlement &&
+      bilingual('结算金额和各户的分摊仍然公开。', 'The final cost and how it is shared stay public. '),
     origin === 'meeting' &&
       bilingual('会议的标题、出席人数和票数仍然公开。', 'The meeting’s title, attendance and votes stay public. '),
   ].find((sentence): sentence is Bilingual => Boolean(sentence));

@@ -16,9 +16,9 @@ const { community } = usePlace();
   <div v-if="hasPublicAddress()" class="team-invitation">
     <QrCode :text="link" :label="t(askToScan(name))" />
     <p>{{ t(askToScan(name)) }}</p>
-    <CopyButton class="small-button" :text="t(invitationWords(community?.name ?? '', 'member', link, name))">{{
-      t(TEXTS.copyInvitation)
-    }}</CopyButton>
+    <CopyButton class="small-button" :text="t(invitationWords(community?.name ?? '', 'member', link, name))">
+      {{ t(TEXTS.copyInvitation) }}
+    </CopyButton>
   </div>
   <div v-else>
     <a class="small-button" :href="link" target="_blank" rel="noopener">{{ t(TEXTS.joinHere) }}</a>

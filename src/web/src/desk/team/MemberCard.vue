@@ -12,14 +12,17 @@ defineSlots<{ title(): unknown; side?(): unknown; default(): unknown }>();
 <template>
   <div class="team-member">
     <div class="team-name">
-      <span class="team-initial" lang="zh-CN" aria-hidden="true"
-        ><template v-if="name">{{ [...name][0] }}</template><AppIcon v-else :icon="UserRound" /></span
-      >
+      <span class="team-initial" lang="zh-CN" aria-hidden="true">
+        <template v-if="name">{{ [...name][0] }}</template>
+        <AppIcon v-else :icon="UserRound" />
+      </span>
       <div class="grow"><slot name="title" /></div>
     </div>
     <slot name="side" />
     <ul>
-      <li v-for="{ icon, text } in duties" :key="text.en"><AppIcon :icon="icon" />{{ t(text) }}</li>
+      <li v-for="{ icon, text } in duties" :key="text.en">
+        <AppIcon :icon="icon" />{{ t(text) }}
+      </li>
     </ul>
     <div class="team-status"><slot /></div>
   </div>

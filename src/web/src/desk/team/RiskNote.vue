@@ -20,7 +20,10 @@ const warning = computed((): { risk: Bilingual; advice?: Bilingual } => {
 <template>
   <div class="note warn team-risk">
     <AppIcon :icon="TriangleAlert" />
-    <p><b>{{ t(warning.risk) }}</b><template v-if="warning.advice">{{ t(warning.advice) }}</template></p>
+    <p>
+      <b>{{ t(warning.risk) }}</b>
+      <template v-if="warning.advice">{{ t(warning.advice) }}</template>
+    </p>
     <slot />
   </div>
 </template>

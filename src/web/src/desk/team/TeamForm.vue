@@ -121,36 +121,34 @@ const submit = (): Promise<void> =>
         <template #side>
           <div class="team-sides" role="radiogroup" :aria-label="`${person.name} ${t(TEXTS.from)}`">
             <span class="soft">{{ t(TEXTS.from) }}</span>
-            <label v-for="(label, side) in SIDES" :key="side" class="choice"
-              ><input v-model="person.side" type="radio" :name="`${id}-side-${index}`" :value="side" required />{{
-                t(label)
-              }}</label
-            >
+            <label v-for="(label, side) in SIDES" :key="side" class="choice">
+              <input v-model="person.side" type="radio" :name="`${id}-side-${index}`" :value="side" required />{{ t(label) }}
+            </label>
           </div>
         </template>
         <span v-if="person === chair" class="tag good">{{ t(STATES.joined) }}</span>
-        <span v-else class="soft">{{
-          t(findAccount(person.name, facts.members) ? TEXTS.hasAccount : TEXTS.getsInvitation)
-        }}</span>
+        <span v-else class="soft">
+          {{ t(findAccount(person.name, facts.members) ? TEXTS.hasAccount : TEXTS.getsInvitation) }}
+        </span>
       </MemberCard>
     </div>
     <datalist :id="id"><option v-for="name in accounts.keys()" :key="name" :value="name" /></datalist>
     <p v-if="wrong['colleagues']" class="complaint">✗ {{ wrong['colleagues'] }}</p>
     <p v-if="isOneSided" class="panel warn" role="status">{{ t(TEXTS.oneSide) }}</p>
     <RiskNote :key-holders="keyHolders" :poll="facts.poll">
-      <button v-if="!facts.poll.paper_only" type="button" class="button" @click="keyHolders = alternative.keyHolders">{{
-        t(alternative.label)
-      }}</button>
+      <button v-if="!facts.poll.paper_only" type="button" class="button" @click="keyHolders = alternative.keyHolders">
+        {{ t(alternative.label) }}
+      </button>
     </RiskNote>
     <p v-if="facts.members.length > 0">{{ t(TEXTS.keepsAccount) }}</p>
-    <label v-if="problem?.code === 'trustees_began' || discardsKeys" class="tick"
-      ><input v-model="discardsKeys" type="checkbox" />{{ t(TEXTS.discardKeys) }}</label
-    >
+    <label v-if="problem?.code === 'trustees_began' || discardsKeys" class="tick">
+      <input v-model="discardsKeys" type="checkbox" />{{ t(TEXTS.discardKeys) }}
+    </label>
     <div class="team-actions">
       <p class="soft">{{ t(facts.poll.meeting ? TEXTS.correctNotice : TEXTS.published) }}</p>
-      <button v-if="facts.members.length > 0" type="button" class="button" @click="$emit('cancel')">{{
-        t(DESK_TEXTS.cancel)
-      }}</button>
+      <button v-if="facts.members.length > 0" type="button" class="button" @click="$emit('cancel')">
+        {{ t(DESK_TEXTS.cancel) }}
+      </button>
       <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.confirm) }}</button>
     </div>
   </form>

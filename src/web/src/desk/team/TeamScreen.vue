@@ -84,9 +84,9 @@ const renewInvitation = (member: Member): Promise<void> =>
           <span class="tag" :class="member.state === 'joined' ? 'good' : 'warn'">{{ t(STATES[member.state]) }}</span>
           <template v-if="isChair && member.state === 'invited'">
             <InvitationPart v-if="links.has(member.place)" :name="member.name" :link="links.get(member.place) ?? ''" />
-            <button v-else type="button" class="small-button" :disabled="sending" @click="renewInvitation(member)">{{
-              t(TEXTS.showInvitation)
-            }}</button>
+            <button v-else type="button" class="small-button" :disabled="sending" @click="renewInvitation(member)">
+              {{ t(TEXTS.showInvitation) }}
+            </button>
           </template>
           <RouterLink
             v-else-if="
@@ -97,10 +97,9 @@ const renewInvitation = (member: Member): Promise<void> =>
             "
             class="small-button"
             :to="linkTo('team/key', community, poll)"
-            >{{
-              t(TEXTS.myKey)
-            }}</RouterLink
           >
+            {{ t(TEXTS.myKey) }}
+          </RouterLink>
         </MemberCard>
       </div>
       <RiskNote :key-holders="findKeyHolders(facts)" :poll="facts.poll">
@@ -108,10 +107,9 @@ const renewInvitation = (member: Member): Promise<void> =>
           v-if="mayChange && !facts.trustees && !facts.poll.paper_only"
           class="button"
           :to="linkTo('opening', community, poll)"
-          >{{
-            t(TEXTS.nameOthers)
-          }}</RouterLink
         >
+          {{ t(TEXTS.nameOthers) }}
+        </RouterLink>
       </RiskNote>
       <div v-if="isChair" class="team-actions">
         <p><RouterLink :to="linkTo('staff', community, poll)">{{ t(TEXTS.more) }}</RouterLink></p>

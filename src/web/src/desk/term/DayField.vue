@@ -16,6 +16,8 @@ const id = useId();
     <label :for="id">{{ label }}</label>
     <p v-if="hint" class="hint">{{ hint }}</p>
     <input :id="id" v-model="day" type="date" :max="latest" required :aria-invalid="wrong ? true : undefined" />
-    <p v-if="wrong" class="complaint"><span aria-hidden="true">✗ </span>{{ wrong }}</p>
+    <p v-if="wrong" class="complaint">
+      <span aria-hidden="true">✗ </span>{{ wrong }}
+    </p>
   </div>
 </template>

@@ -13,12 +13,12 @@ defineEmits<{ close: []; act: [Action] }>();
   <DialogFrame :heading="t(describeMissingFromRoll(member.name))" @close="$emit('close')">
     <p>{{ t(TEXTS.doubtHint) }}</p>
     <div class="actions">
-      <button type="button" class="button" @click="$emit('act', { kind: 'edit', member })">{{
-        t(TEXTS.stillOwner)
-      }}</button>
-      <button type="button" class="button" @click="$emit('act', { kind: 'leave', member, cause: 'sold_flat' })">{{
-        t(TEXTS.hasSold)
-      }}</button>
+      <button type="button" class="button" @click="$emit('act', { kind: 'edit', member })">
+        {{ t(TEXTS.stillOwner) }}
+      </button>
+      <button type="button" class="button" @click="$emit('act', { kind: 'leave', member, cause: 'sold_flat' })">
+        {{ t(TEXTS.hasSold) }}
+      </button>
     </div>
   </DialogFrame>
 </template>

@@ -75,9 +75,9 @@ async function submit(key: Form['key']): Promise<void> {
     />
     <DayField v-model="day" :label="t(TEXTS.day)" :latest="outlook.today" :wrong="wrong['day']" />
     <p v-if="preview" class="panel">{{ preview }}</p>
-    <p v-if="day && day < outlook.today && member.standing === 'sitting'" class="panel warn">{{
-      t(TEXTS.leaveBackdated)
-    }}</p>
+    <p v-if="day && day < outlook.today && member.standing === 'sitting'" class="panel warn">
+      {{ t(TEXTS.leaveBackdated) }}
+    </p>
     <p v-if="kind === 'sold_flat' && !member.in_doubt" class="hint">{{ t(TEXTS.saleHint) }}</p>
     <p v-if="!member.account" class="hint">{{ t(TEXTS.leaveUnlinked) }}</p>
     <p v-else-if="member.account === session.me?.id" class="panel warn">{{ t(TEXTS.leaveSelf) }}</p>

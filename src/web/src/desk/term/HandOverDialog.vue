@@ -54,21 +54,23 @@ const handOver = (): Promise<unknown> =>
     <ul class="list">
       <li v-if="term.poll && !term.has_ended && (unfiledPoll || outlook.caller_leaves)">
         <span class="grow">{{ t(unfiledPoll ? TEXTS.notFiled : TEXTS.keepBundle) }}</span>
-        <RouterLink v-if="unfiledPoll" class="button" :to="linkTo('filing', community, unfiledPoll)">{{
-          t(TEXTS.toFiling)
-        }}</RouterLink>
-        <button v-else type="button" class="button" :disabled="sending" @click="saveBundle(term.poll)">{{
-          t(TEXTS.saveBundle)
-        }}</button>
+        <RouterLink v-if="unfiledPoll" class="button" :to="linkTo('filing', community, unfiledPoll)">
+          {{ t(TEXTS.toFiling) }}
+        </RouterLink>
+        <button v-else type="button" class="button" :disabled="sending" @click="saveBundle(term.poll)">
+          {{ t(TEXTS.saveBundle) }}
+        </button>
       </li>
       <li>
         <span class="grow">{{ t(TEXTS.signSheet) }}</span>
-        <button type="button" class="button" :disabled="sending" @click="showSheet">{{ t(TEXTS.printHandOver) }}</button>
+        <button type="button" class="button" :disabled="sending" @click="showSheet">
+          {{ t(TEXTS.printHandOver) }}
+        </button>
       </li>
     </ul>
-    <p v-if="outlook.leaving?.length"
-      >{{ t(TEXTS.handOverEffect) }}<strong>{{ t(listNames(outlook.leaving)) }}</strong></p
-    >
+    <p v-if="outlook.leaving?.length">
+      {{ t(TEXTS.handOverEffect) }}<strong>{{ t(listNames(outlook.leaving)) }}</strong>
+    </p>
     <p v-else>{{ t(TEXTS.handOverNobody) }}</p>
   </FormDialog>
 </template>

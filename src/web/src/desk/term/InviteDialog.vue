@@ -77,15 +77,14 @@ const linkAccount = ({ id, name, unit, in_doubt }: Member): Promise<void> =>
         <span class="hint">{{ t(TEXTS.existingAccountHint) }}</span>
         <select v-model="account">
           <option value="" />
-          <option v-for="person in colleagues" :key="person.account + person.role" :value="person.account"
-            >{{ person.name }} ({{ person.login }})</option
-          >
+          <option v-for="person in colleagues" :key="person.account + person.role" :value="person.account">
+            {{ person.name }} ({{ person.login }})</option>
         </select>
       </label>
       <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">{{
-          t(account ? TEXTS.linkAccount : TEXTS.makeLink)
-        }}</button>
+        <button type="submit" class="button main" :disabled="sending">
+          {{ t(account ? TEXTS.linkAccount : TEXTS.makeLink) }}
+        </button>
         <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
       </div>
     </form>

@@ -50,12 +50,7 @@ const submit = (): Promise<unknown> =>
     <fieldset class="field">
       <legend>{{ t(TEXTS.deputies) }}</legend>
       <label v-for="member in sittingMembers" :key="member.id" class="tick">
-        <input
-          v-model="fields.deputies"
-          type="checkbox"
-          :value="member.id"
-          :disabled="member.id === fields.director"
-        />{{ member.name }}
+        <input v-model="fields.deputies" type="checkbox" :value="member.id" :disabled="member.id === fields.director" />{{ member.name }}
       </label>
     </fieldset>
     <DayField v-if="!term.poll" v-model="fields.starts_on" :label="t(TEXTS.startsOn)" :wrong="wrong['starts_on']" />

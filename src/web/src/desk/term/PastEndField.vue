@@ -14,6 +14,8 @@ const hasEnded = computed(() => endsOn !== '' && dayFrom(endsOn) < dayAt(service
 <template>
   <div v-if="hasEnded" :key="endsOn" class="panel warn">
     <p role="status">{{ t(formatPastEndDateWarning(dayNamed(endsOn))) }}</p>
-    <label class="tick"><input type="checkbox" required />{{ t(TEXTS.hasReallyEnded) }}</label>
+    <label class="tick">
+      <input type="checkbox" required />{{ t(TEXTS.hasReallyEnded) }}
+    </label>
   </div>
 </template>

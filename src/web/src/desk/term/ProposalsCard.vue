@@ -66,12 +66,12 @@ function finish(): void {
           <p v-if="proposal.until">{{ t(describeLastDay(dayNamed(proposal.until))) }}</p>
         </div>
         <div class="term-buttons">
-          <button v-if="proposal.may_confirm" type="button" class="button main" @click="choose(proposal, 'confirm')">{{
-            t(PROPOSALS.confirm)
-          }}</button>
-          <button v-if="proposal.may_reject" type="button" class="button" @click="choose(proposal, 'reject')">{{
-            t(getButtonLabel(proposal, 'reject'))
-          }}</button>
+          <button v-if="proposal.may_confirm" type="button" class="button main" @click="choose(proposal, 'confirm')">
+            {{ t(PROPOSALS.confirm) }}
+          </button>
+          <button v-if="proposal.may_reject" type="button" class="button" @click="choose(proposal, 'reject')">
+            {{ t(getButtonLabel(proposal, 'reject')) }}
+          </button>
         </div>
       </li>
     </ul>

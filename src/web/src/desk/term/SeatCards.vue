@@ -58,24 +58,24 @@ function findWarning(member: Member): Bilingual | undefined {
       <img v-if="member.photo" class="face" :src="member.photo" alt="" />
       <span v-else class="face" lang="zh-CN" aria-hidden="true">{{ [...member.name][0] }}</span>
       <h2 lang="zh-CN">{{ member.name }}</h2>
-      <p
-        ><b>{{ t(OFFICES[member.office]) }}</b
-        ><span class="soft"> · {{ t(member.unit ? nameBuilding(member.unit.building) : TEXTS.notOnRoll) }}</span></p
-      >
-      <span class="tag" :class="findWarning(member) ? 'warn' : 'good'"
-        ><AppIcon :icon="findWarning(member) ? CircleAlert : Check" />{{ t(findWarning(member) ?? TEXTS.sitting) }}</span
-      >
+      <p>
+        <b>{{ t(OFFICES[member.office]) }}</b>
+        <span class="soft"> · {{ t(member.unit ? nameBuilding(member.unit.building) : TEXTS.notOnRoll) }}</span>
+      </p>
+      <span class="tag" :class="findWarning(member) ? 'warn' : 'good'">
+        <AppIcon :icon="findWarning(member) ? CircleAlert : Check" />{{ t(findWarning(member) ?? TEXTS.sitting) }}
+      </span>
       <footer v-if="isAllowed('leave') || findRecall(member)">
         <template v-if="isAllowed('leave')">
           <button type="button" @click="$emit('act', { kind: 'edit', member })">{{ t(TEXTS.editMember) }}</button>
           <button type="button" @click="$emit('act', { kind: 'leave', member })">{{ t(TEXTS.recordDeparture) }}</button>
-          <button v-if="!member.account" type="button" @click="$emit('act', { kind: 'invite', member })"
-            ><b>{{ t(member.invited ? TEXTS.inviteAgain : TEXTS.inviteMember) }}</b></button
-          >
+          <button v-if="!member.account" type="button" @click="$emit('act', { kind: 'invite', member })">
+            <b>{{ t(member.invited ? TEXTS.inviteAgain : TEXTS.inviteMember) }}</b>
+          </button>
         </template>
-        <RouterLink v-if="findRecall(member)" :to="linkTo('', community, findRecall(member))">{{
-          t(TEXTS.seeRecall)
-        }}</RouterLink>
+        <RouterLink v-if="findRecall(member)" :to="linkTo('', community, findRecall(member))">
+          {{ t(TEXTS.seeRecall) }}
+        </RouterLink>
       </footer>
     </li>
     <li v-for="(cause, index) in vacancies" :key="index" class="card seat vacant">
@@ -83,13 +83,13 @@ function findWarning(member: Member): Bilingual | undefined {
       <h2>{{ t(TEXTS.vacant) }}</h2>
       <p v-if="cause" class="soft">{{ t(cause) }}</p>
       <span class="tag">{{ t(isUpForElection(index) ? TEXTS.electing : TEXTS.unfilled) }}</span>
-      <footer v-if="election && isUpForElection(index)"
-        ><RouterLink :to="linkTo('', community, election.id)">{{ t(TEXTS.seeElection) }}</RouterLink></footer
-      >
+      <footer v-if="election && isUpForElection(index)">
+        <RouterLink :to="linkTo('', community, election.id)">{{ t(TEXTS.seeElection) }}</RouterLink>
+      </footer>
       <footer v-else-if="nextAlternate && index === 0 && isAllowed('step_in')">
-        <button type="button" @click="$emit('act', { kind: 'step_in', member: nextAlternate })">{{
-          t(describeStepIn(nextAlternate.name))
-        }}</button>
+        <button type="button" @click="$emit('act', { kind: 'step_in', member: nextAlternate })">
+          {{ t(describeStepIn(nextAlternate.name)) }}
+        </button>
       </footer>
       <footer v-else-if="!election && isAllowed('by_election')">
         <button type="button" @click="$emit('act', { kind: 'by_election' })">{{ t(TEXTS.byElection) }}</button>
@@ -99,9 +99,9 @@ function findWarning(member: Member): Bilingual | undefined {
       <span class="face"><AppIcon :icon="UserRoundPlus" /></span>
       <h2>{{ t(TEXTS.undecided) }}</h2>
       <span class="tag">{{ t(TEXTS.tied) }}</span>
-      <footer v-if="outlook.tied_poll"
-        ><RouterLink :to="linkTo('result', community, outlook.tied_poll)">{{ t(TEXTS.seeResult) }}</RouterLink></footer
-      >
+      <footer v-if="outlook.tied_poll">
+        <RouterLink :to="linkTo('result', community, outlook.tied_poll)">{{ t(TEXTS.seeResult) }}</RouterLink>
+      </footer>
     </li>
   </ul>
 </template>

@@ -46,9 +46,9 @@ watch(
     <header><h2>{{ t(TEXTS.nextSteps) }}</h2></header>
     <TaskLines v-if="lines.length > 0" :tasks="showsAll ? lines : lines.slice(0, INITIAL_TASK_COUNT)">
       <template #button="{ line: { task } }">
-        <button v-if="findAction(task)" type="button" class="small-button" @click="openTask(task)">{{
-          t(task.button)
-        }}</button>
+        <button v-if="findAction(task)" type="button" class="small-button" @click="openTask(task)">
+          {{ t(task.button) }}
+        </button>
       </template>
     </TaskLines>
     <p v-else class="soft">{{ t(TEXTS.nothingToDo) }}</p>
@@ -57,9 +57,8 @@ watch(
       type="button"
       class="small-button"
       @click="showsAll = true"
-      >{{
-        t(describeMoreSteps(lines.length - INITIAL_TASK_COUNT))
-      }}</button
     >
+      {{ t(describeMoreSteps(lines.length - INITIAL_TASK_COUNT)) }}
+    </button>
   </section>
 </template>

@@ -43,27 +43,27 @@ const RULE_NAMES = ['seat_ends', 'recall', 'after_term'] as const;
       <ul v-if="events.length > 0" class="list">
         <li v-for="event in events" :key="event.id">
           <div class="grow">
-            <strong lang="zh-CN">{{ findMember(term, event.member)?.name }}</strong> {{ t(EVENTS[event.kind]) }}
+            <strong lang="zh-CN">{{ findMember(term, event.member)?.name }}</strong>
+            {{ t(EVENTS[event.kind]) }}
             <small>{{ t(dayNamed(event.day)) }}</small>
           </div>
-          <RouterLink v-if="event.notice" class="small-button" :to="linkTo(`board/${event.notice}`, community)">{{
-            t(TEXTS.viewNotice)
-          }}</RouterLink>
+          <RouterLink v-if="event.notice" class="small-button" :to="linkTo(`board/${event.notice}`, community)">
+            {{ t(TEXTS.viewNotice) }}
+          </RouterLink>
           <button
             v-if="!event.poll && isAllowed('withdraw')"
             type="button"
             class="small-button"
             @click="$emit('act', { kind: 'withdraw', event })"
-            >{{
-              t(TEXTS.withdrawEvent)
-            }}</button
           >
+            {{ t(TEXTS.withdrawEvent) }}
+          </button>
         </li>
       </ul>
       <p>
-        <RouterLink v-if="term.notice" class="button" :to="linkTo(`board/${term.notice}`, community)">{{
-          t(TEXTS.listNotice)
-        }}</RouterLink>
+        <RouterLink v-if="term.notice" class="button" :to="linkTo(`board/${term.notice}`, community)">
+          {{ t(TEXTS.listNotice) }}
+        </RouterLink>
         <PrintButton
           :path="`/api/v1/communities/${community}/terms/${term.id}/hand-over/print`"
           :name="t(TEXTS.printFirstHandOver)"
@@ -73,9 +73,7 @@ const RULE_NAMES = ['seat_ends', 'recall', 'after_term'] as const;
     <FoldPart :title="t(TEXTS.rules)" :icon="Scale">
       <p>{{ t(describeTerm(term)) }}</p>
       <p>{{ t(RULES.vacancy) }}</p>
-      <p v-for="name in RULE_NAMES" :key="name"
-        >{{ t(RULES[name]) }} <small>{{ t(citeLaw(outlook[name])) }}</small></p
-      >
+      <p v-for="name in RULE_NAMES" :key="name">{{ t(RULES[name]) }} <small>{{ t(citeLaw(outlook[name])) }}</small></p>
     </FoldPart>
     <FoldPart
       v-if="alternates.length > 0"
@@ -85,24 +83,24 @@ const RULE_NAMES = ['seat_ends', 'recall', 'after_term'] as const;
     >
       <ul class="list">
         <li v-for="(member, index) in alternates" :key="member.id">
-          <div class="grow"
-            ><strong lang="zh-CN">{{ member.name }}</strong> <small>{{ t(describeAlternate(index + 1)) }}</small></div
-          >
+          <div class="grow">
+            <strong lang="zh-CN">{{ member.name }}</strong> <small>{{ t(describeAlternate(index + 1)) }}</small>
+          </div>
           <template v-if="isAllowed('leave')">
-            <button type="button" class="small-button" @click="$emit('act', { kind: 'edit', member })">{{
-              t(TEXTS.editMember)
-            }}</button>
-            <button type="button" class="small-button" @click="$emit('act', { kind: 'leave', member })">{{
-              t(TEXTS.recordDeparture)
-            }}</button>
+            <button type="button" class="small-button" @click="$emit('act', { kind: 'edit', member })">
+              {{ t(TEXTS.editMember) }}
+            </button>
+            <button type="button" class="small-button" @click="$emit('act', { kind: 'leave', member })">
+              {{ t(TEXTS.recordDeparture) }}
+            </button>
           </template>
         </li>
       </ul>
     </FoldPart>
     <FoldPart v-if="earlier.length > 0" :title="t(TEXTS.earlierTerms)" :icon="History">
-      <p v-for="past in earlier" :key="past.id"
-        >{{ t(describeTerm(past)) }} · {{ t(listNames(listSittingMembers(past).map(({ name }) => name))) }}</p
-      >
+      <p v-for="past in earlier" :key="past.id">
+        {{ t(describeTerm(past)) }} · {{ t(listNames(listSittingMembers(past).map(({ name }) => name))) }}
+      </p>
     </FoldPart>
   </div>
 </template>

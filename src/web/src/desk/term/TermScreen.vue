@@ -165,9 +165,9 @@ async function showPostedNotice(): Promise<void> {
     <section v-else class="card">
       <h2>{{ t(TEXTS.noCommittee) }}</h2>
       <p>{{ t(TEXTS.noCommitteeHint) }}</p>
-      <button v-if="isAllowed('enter')" type="button" class="button main" @click="openDialog({ kind: 'enter' })">{{
-        t(TEXTS.enterCommittee)
-      }}</button>
+      <button v-if="isAllowed('enter')" type="button" class="button main" @click="openDialog({ kind: 'enter' })">
+        {{ t(TEXTS.enterCommittee) }}
+      </button>
     </section>
   </AskedPart>
   <EnterDialog

@@ -63,21 +63,23 @@ const choices = computed(() =>
     :is-warning="term.has_ended || outlook.has_too_few"
   >
     <div class="term-span">
-      <p
-        ><span>{{ t(describeEnd(dayNamed(term.ends_on))) }}</span
-        ><b>{{ t(term.has_ended ? TERM_ENDED : describeTimeLeft(outlook.today, term.ends_on)) }}</b></p
-      >
+      <p>
+        <span>{{ t(describeEnd(dayNamed(term.ends_on))) }}</span>
+        <b>{{ t(term.has_ended ? TERM_ENDED : describeTimeLeft(outlook.today, term.ends_on)) }}</b>
+      </p>
       <div class="meter"><b :style="{ width: elapsed }"></b></div>
       <span v-if="term.unconfirmed" class="tag warn">{{ t(UNCONFIRMED) }}</span>
     </div>
     <DropMenu v-if="choices.length > 0 || outlook.polls.length > 0" class="term-menu">
-      <template #button>{{ t(TEXTS.menu) }}<AppIcon :icon="ChevronDown" /></template>
-      <button v-for="[ kind, name ] in choices" :key="kind" type="button" @click="$emit('act', { kind })">{{
-        t(name)
-      }}</button>
-      <RouterLink v-for="poll in outlook.polls" :key="poll.id" :to="linkTo('', community, poll.id)" lang="zh-CN">{{
-        poll.title
-      }}</RouterLink>
+      <template #button>
+        {{ t(TEXTS.menu) }}<AppIcon :icon="ChevronDown" />
+      </template>
+      <button v-for="[ kind, name ] in choices" :key="kind" type="button" @click="$emit('act', { kind })">
+        {{ t(name) }}
+      </button>
+      <RouterLink v-for="poll in outlook.polls" :key="poll.id" :to="linkTo('', community, poll.id)" lang="zh-CN">
+        {{ poll.title }}
+      </RouterLink>
     </DropMenu>
   </VerdictCard>
 </template>

@@ -45,10 +45,9 @@ const jumpLabel = computed(() => bilingual(`直接到 ${moment(until ?? '').zh}`
       class="button"
       :disabled="sending"
       @click="jump(secondsUntilNext)"
-      >{{
-        t(jumpLabel)
-      }}</button
     >
+      {{ t(jumpLabel) }}
+    </button>
     <button type="button" class="button" :disabled="sending" @click="jump(86_400)">{{ t(TEXTS.day) }}</button>
   </section>
 </template>

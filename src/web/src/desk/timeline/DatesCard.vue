@@ -13,13 +13,15 @@ const hasYears = computed(() => milestones.some(({ day }) => /\d{4}/.test(nameDa
 
 <template>
   <section class="card">
-    <header
-      ><h2>{{ t(TEXTS.allDates) }}</h2><p v-if="milestones.some(({ plan }) => plan)">{{ t(TEXTS.plannedDates) }}</p></header
-    >
+    <header>
+      <h2>{{ t(TEXTS.allDates) }}</h2>
+      <p v-if="milestones.some(({ plan }) => plan)">{{ t(TEXTS.plannedDates) }}</p>
+    </header>
     <p v-if="milestones.length === 0" class="empty">{{ t(TEXTS.noDates) }}</p>
     <ol v-else class="list milestones" :class="{ 'with-years': hasYears }">
       <li v-for="{ day, name, plan } in milestones" :key="name.en" :class="{ soft: day < dayAt(serviceNow()) }">
-        <b>{{ t(nameDay(day)) }}</b><span class="grow">{{ t(name) }}</span>
+        <b>{{ t(nameDay(day)) }}</b>
+        <span class="grow">{{ t(name) }}</span>
         <span v-if="plan" class="tag" :class="{ warn: plan === 'provisional' }">{{ t(TEXTS[plan]) }}</span>
       </li>
     </ol>

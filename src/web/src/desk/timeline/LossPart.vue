@@ -25,9 +25,9 @@ const describeReceipts = (count: number): Bilingual =>
   <section v-if="publicPoll.value?.losses?.length || publicPoll.value?.lost_receipts" class="card">
     <h2>{{ t(TITLE) }}</h2>
     <LossNote :poll="publicPoll.value" />
-    <p
-      >{{ t(describeReceipts(publicPoll.value.lost_receipts ?? 0)) }}
-      {{ t(publicPoll.value.state === 'open' ? WHILE_OPEN : AFTERWARDS) }}</p
-    >
+    <p>
+      {{ t(describeReceipts(publicPoll.value.lost_receipts ?? 0)) }}
+      {{ t(publicPoll.value.state === 'open' ? WHILE_OPEN : AFTERWARDS) }}
+    </p>
   </section>
 </template>

@@ -79,10 +79,9 @@ const buttonClass = (index: number): string =>
           v-else
           :class="buttonClass(index)"
           :to="linkTo(link.path, progress.poll.community, link.of === 'community' ? '' : progress.poll.id)"
-          >{{
-            t(link.name)
-          }}</RouterLink
         >
+          {{ t(link.name) }}
+        </RouterLink>
       </template>
       <StepButton
         v-if="next.step === 'aside' && offersEarlyStep"

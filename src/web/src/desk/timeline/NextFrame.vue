@@ -16,7 +16,9 @@ defineSlots<{ default(): unknown; buttons(): unknown; beside?(): unknown }>();
 <template>
   <section class="next-step">
     <div class="what">
-      <p><span class="tag lamp">{{ t(isWait ? TEXTS.now : TEXTS.next) }}</span>{{ when }}</p>
+      <p>
+        <span class="tag lamp">{{ t(isWait ? TEXTS.now : TEXTS.next) }}</span>{{ when }}
+      </p>
       <h2>{{ heading }}</h2>
       <slot />
       <div class="buttons"><slot name="buttons" /></div>

@@ -53,9 +53,9 @@ async function submit(): Promise<void> {
     :submit="submit"
     @close="$emit('close')"
   >
-    <p v-if="problem?.code === 'ruling_needed'"
-      ><RouterLink :to="linkTo('result', community, poll)">{{ t(TEXTS.cancelByRuling) }}</RouterLink></p
-    >
+    <p v-if="problem?.code === 'ruling_needed'">
+      <RouterLink :to="linkTo('result', community, poll)">{{ t(TEXTS.cancelByRuling) }}</RouterLink>
+    </p>
     <p v-if="isCancelling" class="panel warn">{{ t(TEXTS.cancelNote) }}</p>
     <ChoiceField v-else v-model="to" :label="t(TEXTS.backTo)" :choices="choices" />
     <p v-if="isCancelling && answersPetition">{{ t(TEXTS.cancelPetitionNote) }}</p>

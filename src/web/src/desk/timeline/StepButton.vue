@@ -57,9 +57,9 @@ function finish(): void {
 </script>
 
 <template>
-  <button type="button" class="button" :class="{ main }" @click="isOpen = true"
-    ><AppIcon v-if="icon" :icon="icon" />{{ t(label ?? name) }}</button
-  >
+  <button type="button" class="button" :class="{ main }" @click="isOpen = true">
+    <AppIcon v-if="icon" :icon="icon" />{{ t(label ?? name) }}
+  </button>
   <!-- Teleported so that the dialog does not inherit styles from the card or page header. -->
   <Teleport v-if="isOpen && next" to="#content">
     <!-- The key resets the dialog when the step changes, which discards outdated dates and reasons. -->

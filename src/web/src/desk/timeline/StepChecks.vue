@@ -40,23 +40,30 @@ const otherWarnings = computed(() => warnings.filter((warning) => !against.inclu
     <ul>
       <li v-for="{ code, words, advice } in against" :key="words.en" class="found">
         <AppIcon :icon="TriangleAlert" />
-        <div><b>{{ t(describeWarning({ code, words })) }}</b><p v-if="advice">{{ t(advice) }}</p></div>
+        <div>
+          <b>{{ t(describeWarning({ code, words })) }}</b>
+          <p v-if="advice">{{ t(advice) }}</p>
+        </div>
       </li>
-      <li v-if="refusal" class="found"
-        ><AppIcon :icon="TriangleAlert" /><b>{{ t(withShortDays(bilingual(refusal, refusal))) }}</b></li
-      >
-      <li v-if="shortened.length > 0" class="is-warn"
-        ><AppIcon :icon="TriangleAlert" />{{ t(formatShortPeriodsWarning(listed(shortened))) }}</li
-      >
-      <li v-if="reminder" class="is-warn"><AppIcon :icon="Info" />{{ t(reminder) }}</li>
+      <li v-if="refusal" class="found">
+        <AppIcon :icon="TriangleAlert" />
+        <b>{{ t(withShortDays(bilingual(refusal, refusal))) }}</b>
+      </li>
+      <li v-if="shortened.length > 0" class="is-warn">
+        <AppIcon :icon="TriangleAlert" />{{ t(formatShortPeriodsWarning(listed(shortened))) }}
+      </li>
+      <li v-if="reminder" class="is-warn">
+        <AppIcon :icon="Info" />{{ t(reminder) }}
+      </li>
       <li
         v-else-if="against.length === 0 && !refusal && !isRefused && shortened.length === 0 && disclosure === undefined"
         class="passed"
-        ><AppIcon :icon="CircleCheck" />{{ t(TEXTS.nothingFound) }}</li
       >
-      <li v-for="{ code, words } in otherWarnings" :key="words.en" class="soft"
-        ><AppIcon :icon="Info" />{{ t(describeWarning({ code, words })) }}{{ t(TEXTS.notNow) }}</li
-      >
+        <AppIcon :icon="CircleCheck" />{{ t(TEXTS.nothingFound) }}
+      </li>
+      <li v-for="{ code, words } in otherWarnings" :key="words.en" class="soft">
+        <AppIcon :icon="Info" />{{ t(describeWarning({ code, words })) }}{{ t(TEXTS.notNow) }}
+      </li>
     </ul>
     <DisclosureNote v-if="disclosure" :disclosure="disclosure" />
   </section>

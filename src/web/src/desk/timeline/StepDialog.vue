@@ -253,15 +253,14 @@ const submit = (): Promise<void> =>
             :most="1000"
             :wrong="wrong['reason'] ?? ''"
           />
-          <p class="note warn"
-            ><AppIcon :icon="TriangleAlert" /><span
-              >{{ t(words.fixes) }} <b v-if="lastDayToPost">{{ t(postBy(dayNamed(lastDayToPost))) }}</b></span
-            ></p
-          >
+          <p class="note warn">
+            <AppIcon :icon="TriangleAlert" />
+            <span>{{ t(words.fixes) }} <b v-if="lastDayToPost">{{ t(postBy(dayNamed(lastDayToPost))) }}</b></span>
+          </p>
           <p v-for="line in methodLines" :key="line.en" class="panel">{{ t(line) }}</p>
-          <p v-if="next.action === 'publish_roll' && hasElection && timeline.plan.length > 0" class="hint">{{
-            t(TEXTS.reviewsFollow)
-          }}</p>
+          <p v-if="next.action === 'publish_roll' && hasElection && timeline.plan.length > 0" class="hint">
+            {{ t(TEXTS.reviewsFollow) }}
+          </p>
           <LockChoice
             v-if="next.action === 'announce'"
             :community="community"
@@ -288,19 +287,19 @@ const submit = (): Promise<void> =>
             :parts="notice"
             :relayed-by="currentPreview?.relayed_by"
           />
-          <p v-else-if="!preview.waiting" class="empty">{{ t(previewError ? TEXTS.noticeRefused : TEXTS.noticeWhen) }}</p>
+          <p v-else-if="!preview.waiting" class="empty">
+            {{ t(previewError ? TEXTS.noticeRefused : TEXTS.noticeWhen) }}
+          </p>
         </section>
       </div>
       <div v-if="mustCheckNamesakes" class="actions">
-        <RouterLink class="button main" :to="linkTo('roll/namesakes', community)">{{
-          t(NAMESAKES.checkFirst)
-        }}</RouterLink>
+        <RouterLink class="button main" :to="linkTo('roll/namesakes', community)">
+          {{ t(NAMESAKES.checkFirst) }}
+        </RouterLink>
         <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
       </div>
       <div v-else-if="mustChoosePaper" class="actions">
-        <RouterLink class="button main" :to="linkTo('items', community, poll)">{{
-          t(METHOD.chooseFirst)
-        }}</RouterLink>
+        <RouterLink class="button main" :to="linkTo('items', community, poll)">{{ t(METHOD.chooseFirst) }}</RouterLink>
         <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
       </div>
       <div v-else class="actions">
@@ -309,10 +308,9 @@ const submit = (): Promise<void> =>
           type="submit"
           class="button main"
           :disabled="sending || isStale || preview.waiting || disclosure.waiting || awaitsNote || !areWarningsAccepted"
-          >{{
-            t(words.name)
-          }}</button
         >
+          {{ t(words.name) }}
+        </button>
         <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
         <WarningsTick :against="stepWarnings" @settled="areWarningsAccepted = $event" />
       </div>

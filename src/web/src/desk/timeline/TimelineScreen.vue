@@ -41,7 +41,9 @@ import StepButton from './StepButton.vue';
 import { TEXTS } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
-const progressQuery = useQuery(async () => (await Promise.all([readProgress(community, poll), loadTasks(community)]))[0]);
+const progressQuery = useQuery(
+  async () => (await Promise.all([readProgress(community, poll), loadTasks(community)]))[0],
+);
 const context = usePlace();
 const roles = computed(() => rolesIn(context.community.value));
 const isChair = computed(() => roles.value.includes('chair'));
@@ -172,11 +174,9 @@ async function finishDialog(): Promise<void> {
 <template>
   <AskedPart v-slot="{ value: progress }" :asked="progressQuery">
     <h1 class="unseen" lang="zh-CN">{{ progress.poll.title }}</h1>
-    <PageActions
-      ><GroupPostButton
-        :post="writePollPost(progress, { tasks: tasksOf(context.community.value)?.tasks })"
-      /></PageActions
-    >
+    <PageActions>
+      <GroupPostButton :post="writePollPost(progress, { tasks: tasksOf(context.community.value)?.tasks })" />
+    </PageActions>
     <div class="card road-card"><TimelineStrip :progress="progress" /></div>
     <RoundLink :poll="progress.poll" />
     <StruckNote :struck="progress.poll.struck" />
@@ -192,10 +192,9 @@ async function finishDialog(): Promise<void> {
               :class="{ main: !awaitsNotice }"
               :disabled="sending"
               @click="beginAgain"
-              >{{
-                t(TEXTS.beginAgain)
-              }}</button
             >
+              {{ t(TEXTS.beginAgain) }}
+            </button>
             <button
               v-else-if="
                 isChair && progress.timeline.can_repeat && otherTasks.every(({ task }) => task.kind !== 'elect_again')
@@ -205,7 +204,8 @@ async function finishDialog(): Promise<void> {
               :class="{ main: topTask?.task.kind === 'elect_again' }"
               :disabled="sending"
               @click="beginAgain"
-              >{{
+            >
+              {{
                 t(
                   topTask?.task.kind === 'elect_again'
                     ? TEXTS.electAgain
@@ -213,38 +213,31 @@ async function finishDialog(): Promise<void> {
                       ? TEXTS.repeat
                       : TEXTS.repeatOpen,
                 )
-              }}</button
-            >
+              }}
+            </button>
             <RouterLink
               v-else-if="progress.timeline.repeated_by"
               class="button"
               :to="linkTo('', community, progress.timeline.repeated_by)"
-              >{{
-                t(TEXTS.toRepeat)
-              }}</RouterLink
             >
+              {{ t(TEXTS.toRepeat) }}
+            </RouterLink>
           </template>
         </NextCard>
         <section v-if="blockers.length > 0 || needsOffers" class="card">
           <header><h2>{{ t(TEXTS.missing) }}</h2></header>
           <ul class="list">
             <li v-for="(blocker, index) in blockers" :key="index">
-              <span class="tile" :class="{ warn: !blocker.until }"
-                ><AppIcon :icon="blocker.until ? Clock : CircleAlert" /></span
-              >
-              <div class="grow"
-                >{{ t(describeBlocker(blocker))
-                }}<p v-if="blocker.can_be_set_aside && !blocker.until">{{ t(TEXTS.asideFirst) }}</p
-                ><p v-else-if="blocker.code === 'trustees_missing'">{{ t(TEXTS.whoTrusteesAre) }}</p></div
-              >
-              <RouterLink
-                v-if="findRemedyLink(blocker.code)"
-                :to="findRemedyLink(blocker.code)!"
-                class="small-button"
-                >{{
-                  t(TEXTS.handle)
-                }}</RouterLink
-              >
+              <span class="tile" :class="{ warn: !blocker.until }">
+                <AppIcon :icon="blocker.until ? Clock : CircleAlert" />
+              </span>
+              <div class="grow">
+                {{ t(describeBlocker(blocker)) }}<p v-if="blocker.can_be_set_aside && !blocker.until">{{ t(TEXTS.asideFirst) }}</p>
+                <p v-else-if="blocker.code === 'trustees_missing'">{{ t(TEXTS.whoTrusteesAre) }}</p>
+              </div>
+              <RouterLink v-if="findRemedyLink(blocker.code)" :to="findRemedyLink(blocker.code)!" class="small-button">
+                {{ t(TEXTS.handle) }}
+              </RouterLink>
             </li>
             <li v-if="needsOffers">
               <span class="tile warn"><AppIcon :icon="CircleAlert" /></span>
@@ -253,10 +246,9 @@ async function finishDialog(): Promise<void> {
                 v-if="mayOpen('items/edit', roles)"
                 :to="linkTo('items/edit', community, poll)"
                 class="small-button"
-                >{{
-                  t(TEXTS.handle)
-                }}</RouterLink
               >
+                {{ t(TEXTS.handle) }}
+              </RouterLink>
             </li>
           </ul>
           <StepButton v-if="earlyStep" :progress="progress" :main="false" :label="earlyStep.stepName" @done="refresh" />
@@ -272,10 +264,9 @@ async function finishDialog(): Promise<void> {
                 class="small-button"
                 :disabled="sending"
                 @click="beginAgain"
-                >{{
-                  t(TEXTS.electAgain)
-                }}</button
               >
+                {{ t(TEXTS.electAgain) }}
+              </button>
             </template>
           </TaskLines>
         </section>
@@ -294,12 +285,12 @@ async function finishDialog(): Promise<void> {
           :title="t(TEXTS.otherSteps)"
           :open="hasLapsed || undefined"
         >
-          <button v-if="earlier.length > 0" type="button" class="button" @click="openDialog = 'back'">{{
-            t(TEXTS.back)
-          }}</button>
-          <button v-if="cancellable" type="button" class="button danger" @click="openDialog = 'cancel'">{{
-            t(TEXTS.cancel)
-          }}</button>
+          <button v-if="earlier.length > 0" type="button" class="button" @click="openDialog = 'back'">
+            {{ t(TEXTS.back) }}
+          </button>
+          <button v-if="cancellable" type="button" class="button danger" @click="openDialog = 'cancel'">
+            {{ t(TEXTS.cancel) }}
+          </button>
         </FoldPart>
       </div>
     </div>

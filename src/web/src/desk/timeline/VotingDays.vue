@@ -45,7 +45,9 @@ const segments = computed(() => {
 
 <template>
   <ol v-if="segments.length > 0" class="voting-days">
-    <li v-for="{ kind, name, range } in segments" :key="kind" :class="kind"><b>{{ t(name) }}</b>{{ t(range) }}</li>
+    <li v-for="{ kind, name, range } in segments" :key="kind" :class="kind">
+      <b>{{ t(name) }}</b>{{ t(range) }}
+    </li>
   </ol>
   <p v-if="stages.some(({ provisional }) => provisional)" class="hint">{{ t(TEXTS.provisionalWhy) }}</p>
 </template>

@@ -20,7 +20,7 @@ watch(isSettled, (value) => emit('settled', value), { immediate: true });
 </script>
 
 <template>
-  <label v-if="against.length > 0" class="choice warnings-tick"
-    ><input v-model="isTicked" type="checkbox" @change.stop />{{ t(TEXTS.readWarnings) }}</label
-  >
+  <label v-if="against.length > 0" class="choice warnings-tick">
+    <input v-model="isTicked" type="checkbox" @change.stop />{{ t(TEXTS.readWarnings) }}
+  </label>
 </template>

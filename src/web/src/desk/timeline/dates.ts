@@ -55,9 +55,15 @@ export interface Dates {
 
 const PERIOD_LABELS: Readonly<Record<string, readonly [begins: Bilingual, ends: Bilingual]>> = {
   roll: [bilingual('名册公示', 'Roll published'), bilingual('名册公示期满', 'Roll display period ends')],
-  candidates: [bilingual('候选人公示', 'Candidates published'), bilingual('候选人公示期满', 'Candidate display period ends')],
+  candidates: [
+    bilingual('候选人公示', 'Candidates published'),
+    bilingual('候选人公示期满', 'Candidate display period ends'),
+  ],
   notice: [bilingual('会议公告', 'Meeting announced'), bilingual('会议公告期满', 'Meeting notice period ends')],
-  result_comment: [bilingual('结果公示', 'Result published'), bilingual('结果公示期满', 'Last day to object to the result')],
+  result_comment: [
+    bilingual('结果公示', 'Result published'),
+    bilingual('结果公示期满', 'Last day to object to the result'),
+  ],
 };
 const PERIOD_OF: Partial<Record<Phase, string>> = {
   roll_published: 'roll',
@@ -114,7 +120,9 @@ const STAGE_LABELS: Readonly<Record<string, { from?: MilestoneLabels; until?: Mi
       from: { name: bilingual('公布候选人', 'Publish the candidates'), brief: bilingual('候选人', 'list') },
       span: 'expected',
     },
-    announced: { from: { name: bilingual('发布会议公告', 'Announce the meeting'), brief: bilingual('公告', 'notice') } },
+    announced: {
+      from: { name: bilingual('发布会议公告', 'Announce the meeting'), brief: bilingual('公告', 'notice') },
+    },
     open: {
       from: { name: bilingual('投票开始', 'Voting begins'), brief: bilingual('投票', 'opens') },
       until: { name: bilingual('投票截止', 'Voting ends'), brief: bilingual('截止', 'closes') },
@@ -234,7 +242,11 @@ export function listDates(
     const action =
       kind === 'write_notice' ? bilingual(`${title.zh}，贴好并拍照`, `${title.en}; post it and take photos`) : title;
     if (brief && due && id === poll.id)
-      milestones.push({ day: dayFrom(due), name: bilingual(`最晚这天：${action.zh}`, `Last day: ${action.en}`), brief });
+      milestones.push({
+        day: dayFrom(due),
+        name: bilingual(`最晚这天：${action.zh}`, `Last day: ${action.en}`),
+        brief,
+      });
   }
 
   if (groupUntil && !poll.meeting && poll.convener === 'preparatory_group') {

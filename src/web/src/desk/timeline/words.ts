@@ -113,7 +113,10 @@ export const PERIODS: Readonly<Record<string, Bilingual>> = {
   notice: bilingual('会议公告期', 'The meeting notice period'),
   vote_window: bilingual('投票期', 'The voting period'),
   result_comment: bilingual('结果公示期', 'The result display period'),
-  renewal: bilingual('换届期（其间不表决重大事项）', 'The re-election period, when major matters cannot be put to a vote'),
+  renewal: bilingual(
+    '换届期（其间不表决重大事项）',
+    'The re-election period, when major matters cannot be put to a vote',
+  ),
 };
 
 export const TEXTS = {
@@ -134,7 +137,10 @@ export const TEXTS = {
   chairOnly: bilingual('这一步由负责人来做。', 'The chair takes this step.'),
   fixes: bilingual('请注意', 'Please note'),
   why: bilingual('为什么不等满？原因会公开。', 'why not wait until it ends? The reason is published.'),
-  noticeRefused: bilingual('请先改好检查里指出的问题，这里才会显示公告。', 'Fix the problems listed to see the notice.'),
+  noticeRefused: bilingual(
+    '请先改好检查里指出的问题，这里才会显示公告。',
+    'Fix the problems listed to see the notice.',
+  ),
   whyUnanswered: bilingual(
     '还有异议没有答复，为什么现在公布？原因会公开。',
     'Some objections are unanswered. Why publish the result now? The reason is published.',
@@ -171,7 +177,10 @@ export const TEXTS = {
   ),
   opens: bilingual('投票开始', 'Voting begins'),
   closes: bilingual('投票截止', 'Voting ends'),
-  asideFirst: bilingual('负责人可以不等，但要写明原因，原因会公开', 'The chair can proceed early by publishing a reason'),
+  asideFirst: bilingual(
+    '负责人可以不等，但要写明原因，原因会公开',
+    'The chair can proceed early by publishing a reason',
+  ),
   whoTrusteesAre: bilingual(
     '保管人保管出结果要用的钥匙；清点纸质选票的叫计票人。',
     'Trustees keep the key that is needed for the result. Tellers count the paper ballots.',

@@ -33,7 +33,7 @@ const actions = computed(() => {
 </script>
 
 <template>
-  <RouterLink v-for="{ path, icon, name } in actions" :key="path" class="button" :to="linkTo(path, community)"
-    ><AppIcon :icon="icon" />{{ t(name) }}</RouterLink
-  >
+  <RouterLink v-for="{ path, icon, name } in actions" :key="path" class="button" :to="linkTo(path, community)">
+    <AppIcon :icon="icon" />{{ t(name) }}
+  </RouterLink>
 </template>

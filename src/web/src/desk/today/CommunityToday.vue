@@ -32,15 +32,17 @@ const isNew = computed(() =>
       :lists="list.lists"
       :meetings="list.meetings"
     />
-    <p v-else-if="!isNew && communityWork.roles.length > 0" class="soft"
-      >{{ t(TEXTS.noPoll) }}
-      <RouterLink v-if="mayOpen('filed', rolesIn(communityWork))" :to="linkTo('filed', communityWork.community)">{{
-        t(TEXTS.toFiled)
-      }}</RouterLink></p
-    >
+    <p v-else-if="!isNew && communityWork.roles.length > 0" class="soft">
+      {{ t(TEXTS.noPoll) }}
+      <RouterLink v-if="mayOpen('filed', rolesIn(communityWork))" :to="linkTo('filed', communityWork.community)">
+        {{ t(TEXTS.toFiled) }}
+      </RouterLink>
+    </p>
   </template>
   <template v-if="communityWork.plan && !list.committee">
-    <p v-if="communityWork.group_until" class="panel">{{ t(describeGroupDeadline(dayNamed(communityWork.group_until))) }}</p>
+    <p v-if="communityWork.group_until" class="panel">
+      {{ t(describeGroupDeadline(dayNamed(communityWork.group_until))) }}
+    </p>
     <DatesCard :milestones="listPlanned(communityWork.plan).milestones" />
   </template>
 </template>

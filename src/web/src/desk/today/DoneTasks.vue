@@ -32,10 +32,9 @@ const undo = ({ kind: duty, subject }: Schema<'DoneTask'>): Promise<void> =>
         :disabled="sending"
         :aria-label="t(labelled(TEXTS.notDone, task.title))"
         @click="undo(task)"
-        >{{
-          t(TEXTS.notDone)
-        }}</button
       >
+        {{ t(TEXTS.notDone) }}
+      </button>
     </li>
   </ul>
 </template>

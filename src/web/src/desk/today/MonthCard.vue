@@ -61,7 +61,9 @@ const KINDS = [
     <header>
       <h2>{{ t(TEXTS.calendar) }}</h2>
       <p>{{ t(range) }}</p>
-      <RouterLink class="end" :to="to">{{ t(TIMELINE.allDates) }}<AppIcon :icon="ChevronRight" /></RouterLink>
+      <RouterLink class="end" :to="to">
+        {{ t(TIMELINE.allDates) }}<AppIcon :icon="ChevronRight" />
+      </RouterLink>
     </header>
     <div class="month" aria-hidden="true">
       <span v-for="name in WEEKDAYS" :key="name.en" class="weekday">{{ t(name) }}</span>
@@ -71,17 +73,19 @@ const KINDS = [
         :class="[kind, spanEdges, { today: day === today, due: milestone }]"
         :title="milestone && t(milestone.name)"
       >
-        {{ dayOfMonth(day) === 1 ? t(omitYear(nameDay(day))) : dayOfMonth(day)
-        }}<small v-if="note">{{ t(note) }}</small>
+        {{ dayOfMonth(day) === 1 ? t(omitYear(nameDay(day))) : dayOfMonth(day) }}<small v-if="note">{{ t(note) }}</small>
       </span>
     </div>
     <p aria-hidden="true">
       <template v-for="[ kind, name ] in KINDS" :key="kind">
-        <span v-if="cells.some((cell) => cell.kind === kind)" class="legend"><b :class="kind" />{{ t(name) }}</span>
+        <span v-if="cells.some((cell) => cell.kind === kind)" class="legend">
+          <b :class="kind" />{{ t(name) }}
+        </span>
       </template>
-      <span v-if="firstLaterMilestone" class="soft small"
-        >{{ t(nameDayOf(firstLaterMilestone)) }} {{ t(firstLaterMilestone.name) }}</span
-      >
+      <span v-if="firstLaterMilestone" class="soft small">
+        {{ t(nameDayOf(firstLaterMilestone)) }}
+        {{ t(firstLaterMilestone.name) }}
+      </span>
     </p>
     <ul class="unseen">
       <li v-for="entry in upcoming" :key="entry.name.en">{{ t(nameDayOf(entry)) }} {{ t(entry.name) }}</li>

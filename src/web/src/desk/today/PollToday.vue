@@ -29,7 +29,8 @@ const { communityWork, poll } = defineProps<{ communityWork: Schema<'CommunityWo
 const pollQuery = useQuery(async () => {
   const progress = await readProgress(communityWork.community, poll.poll);
   const { voting, state } = progress.timeline;
-  const stairs = voting && mayOpen('turnout', rolesIn(communityWork)) ? await readTurnout(communityWork.community, poll.poll) : [];
+  const stairs =
+    voting && mayOpen('turnout', rolesIn(communityWork)) ? await readTurnout(communityWork.community, poll.poll) : [];
   return { progress, stairs, counted: isCounted(state) ? await readResult(poll.poll) : undefined };
 });
 const refresh = (): Promise<unknown> => Promise.all([pollQuery.again(), loadWork()]);
@@ -63,21 +64,23 @@ const verdict = computed(() => {
     <div class="card road-card minor"><TimelineStrip :progress="progress" brief /></div>
     <div class="grid dashboard">
       <NextCard :progress="progress" :line="nextTask" @done="refresh">
-        <p v-if="priorityStairwells.length > 0">{{
-          t(describePriorityStairwells(priorityStairwells.length, outstandingVoters))
-        }}</p>
+        <p v-if="priorityStairwells.length > 0">
+          {{ t(describePriorityStairwells(priorityStairwells.length, outstandingVoters)) }}
+        </p>
         <p v-if="verdict"><b>{{ t(verdict.headline) }}</b></p>
         <template #beside>
           <table v-if="priorityStairwells.length > 0" class="first-stairs minor">
-            <thead
-              ><tr
-                ><th scope="col">{{ t(TEXTS.goHere) }}</th><th scope="col">{{ t(TEXTS.notVoted) }}</th></tr
-              ></thead
-            >
+            <thead>
+              <tr>
+                <th scope="col">{{ t(TEXTS.goHere) }}</th>
+                <th scope="col">{{ t(TEXTS.notVoted) }}</th>
+              </tr>
+            </thead>
             <tbody>
-              <tr v-for="stair in priorityStairwells" :key="nameStair(stair).zh"
-                ><th scope="row">{{ t(nameStair(stair)) }}</th><td>{{ t(people(stair.open.people)) }}</td></tr
-              >
+              <tr v-for="stair in priorityStairwells" :key="nameStair(stair).zh">
+                <th scope="row">{{ t(nameStair(stair)) }}</th>
+                <td>{{ t(people(stair.open.people)) }}</td>
+              </tr>
             </tbody>
           </table>
         </template>

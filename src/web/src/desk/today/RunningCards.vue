@@ -25,36 +25,36 @@ const summarize = () =>
 
 <template>
   <section class="running">
-    <header><h2>{{ t(TEXTS.running) }}</h2><small>{{ t(summarize()) }}</small></header>
+    <header>
+      <h2>{{ t(TEXTS.running) }}</h2>
+      <small>{{ t(summarize()) }}</small>
+    </header>
     <div v-if="polls.length > 0" class="grid">
       <RouterLink v-for="poll in polls" :key="poll.id" class="card" :to="linkTo('', community, poll.id)">
-        <p class="row"
-          ><b class="grow" lang="zh-CN">{{ poll.title }}</b
-          ><span class="tag" :class="{ good: poll.turnout }">{{ t(poll.tag) }}</span></p
-        >
+        <p class="row">
+          <b class="grow" lang="zh-CN">{{ poll.title }}</b>
+          <span class="tag" :class="{ good: poll.turnout }">{{ t(poll.tag) }}</span>
+        </p>
         <div v-if="poll.turnout" class="bars">
           <template v-for="{ name, part, whole, gap, isEnough } in listSides(poll.turnout)" :key="name.en">
-            {{ t(name) }}<ShareMeter :part="part" :whole="whole" :needed="twoThirds(whole)" /><b
-              :class="isEnough ? 'is-good' : 'is-warn'"
-              >{{
-                t(gap)
-              }}</b
-            >
+            {{ t(name) }}<ShareMeter :part="part" :whole="whole" :needed="twoThirds(whole)" />
+            <b :class="isEnough ? 'is-good' : 'is-warn'">{{ t(gap) }}</b>
           </template>
         </div>
         <template v-else>
-          <span class="stages" aria-hidden="true"
-            ><b v-for="stage in poll.stages" :key="stage" :class="{ done: stage <= poll.stage }" /></span
-          >
+          <span class="stages" aria-hidden="true">
+            <b v-for="stage in poll.stages" :key="stage" :class="{ done: stage <= poll.stage }" />
+          </span>
           <small>{{ t(poll.note) }}</small>
         </template>
       </RouterLink>
     </div>
     <div v-if="lists.length + meetings.length > 0" class="grid">
       <RouterLink v-for="list in lists" :key="list.id" class="card" :to="linkTo(`lists/${list.id}`, community)">
-        <p class="row"
-          ><b class="grow" lang="zh-CN">{{ list.title }}</b><span class="tag">{{ t(PURPOSES[list.kind]) }}</span></p
-        >
+        <p class="row">
+          <b class="grow" lang="zh-CN">{{ list.title }}</b>
+          <span class="tag">{{ t(PURPOSES[list.kind]) }}</span>
+        </p>
         <small>{{ t(list.note) }}</small>
       </RouterLink>
       <RouterLink
@@ -63,9 +63,10 @@ const summarize = () =>
         class="card"
         :to="linkTo(`meetings/${meeting.id}`, community)"
       >
-        <p class="row"
-          ><b class="grow" lang="zh-CN">{{ meeting.title }}</b><span class="tag">{{ t(meeting.tag) }}</span></p
-        >
+        <p class="row">
+          <b class="grow" lang="zh-CN">{{ meeting.title }}</b>
+          <span class="tag">{{ t(meeting.tag) }}</span>
+        </p>
         <small lang="zh-CN">{{ meeting.note }}</small>
       </RouterLink>
     </div>

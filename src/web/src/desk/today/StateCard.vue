@@ -37,9 +37,10 @@ const stages = computed(() => {
 
 <template>
   <section v-if="turnout" class="card">
-    <header
-      ><h2>{{ t(TEXTS.turnout) }}</h2><p>{{ t(TEXTS.bothNeeded) }}</p></header
-    >
+    <header>
+      <h2>{{ t(TEXTS.turnout) }}</h2>
+      <p>{{ t(TEXTS.bothNeeded) }}</p>
+    </header>
     <div class="gauges"><ShareGauge v-for="side in listSides(turnout)" :key="side.name.en" :side="side" /></div>
   </section>
   <section v-else-if="stages" class="card">
@@ -49,9 +50,10 @@ const stages = computed(() => {
   <section v-else class="card">
     <header><h2>{{ t(TEXTS.items) }}</h2></header>
     <ol class="list asked-items">
-      <li v-for="(item, index) in progress.poll.items" :key="index"
-        ><span class="soft">{{ index + 1 }}</span><span class="grow" lang="zh-CN">{{ item.title }}</span></li
-      >
+      <li v-for="(item, index) in progress.poll.items" :key="index">
+        <span class="soft">{{ index + 1 }}</span>
+        <span class="grow" lang="zh-CN">{{ item.title }}</span>
+      </li>
     </ol>
   </section>
 </template>

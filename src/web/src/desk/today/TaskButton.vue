@@ -25,8 +25,7 @@ const task = computed(() => line.task);
     :to="line.to"
     :aria-current="undefined"
     :aria-label="t(labelled(task.button, task.title))"
-    >{{
-      t(task.button)
-    }}</RouterLink
   >
+    {{ t(task.button) }}
+  </RouterLink>
 </template>

@@ -35,12 +35,15 @@ const showsDone = ref(false);
         class="task-more end"
         :aria-expanded="showsDone"
         @click="showsDone = !showsDone"
-        >{{ t(TEXTS.done) }}<AppIcon :icon="ChevronDown" /></button
       >
+        {{ t(TEXTS.done) }}<AppIcon :icon="ChevronDown" />
+      </button>
     </header>
     <DoneTasks v-if="showsDone && done.length > 0" :community="communityWork.community" :done="done" />
     <TaskLines v-if="ownTasks.length > 0" :tasks="ownTasks" :is-first-large="!poll && dueCount > 0" :poll="poll" />
-    <p v-else class="empty"><AppIcon :icon="CircleCheck" />{{ t(poll ? TEXTS.nothingElse : TEXTS.nothing) }}</p>
+    <p v-else class="empty">
+      <AppIcon :icon="CircleCheck" />{{ t(poll ? TEXTS.nothingElse : TEXTS.nothing) }}
+    </p>
     <details v-if="colleagueTasks.length > 0" class="others-tasks" :open="ownTasks.length === 0">
       <summary>{{ t(describeColleagueTasks(colleagueTasks.length)) }}</summary>
       <TaskLines :tasks="colleagueTasks" :poll="poll" />

@@ -22,7 +22,10 @@ const subjectTitle = computed(() => {
   const communityWork = context.community.value;
   if (poll !== undefined && taskPoll === poll) return undefined;
   return (
-    (communityWork?.community === line.community && title?.startsWith(communityWork.name) && title.slice(communityWork.name.length)) || title
+    (communityWork?.community === line.community &&
+      title?.startsWith(communityWork.name) &&
+      title.slice(communityWork.name.length)) ||
+    title
   );
 });
 /** The task has a screen, but may also have been done outside the service. */
@@ -37,11 +40,11 @@ const isExpanded = ref(false);
     <span class="tile" :class="line.tone"><AppIcon :icon="line.icon" /></span>
     <div class="grow">
       <component :is="isLarge ? 'h3' : 'b'" class="task-title">{{ t(task.title) }}</component>{{ ' ' }}
-      <span class="task-hint"
-        ><template v-if="subjectTitle"><span lang="zh-CN">{{ subjectTitle }}</span>{{ t(COLON) }}</template>{{
-          t(task.hint)
-        }}</span
-      >
+      <span class="task-hint">
+        <template v-if="subjectTitle">
+          <span lang="zh-CN">{{ subjectTitle }}</span>{{ t(COLON) }}
+        </template>{{ t(task.hint) }}
+      </span>
       <button
         v-if="task.law || canMarkAsDone"
         type="button"
@@ -49,22 +52,23 @@ const isExpanded = ref(false);
         :aria-expanded="isExpanded"
         :aria-label="t(labelled(TEXTS.more, task.title))"
         @click="isExpanded = !isExpanded"
-        >{{ t(TEXTS.more) }}<AppIcon :icon="ChevronDown" /></button
       >
+        {{ t(TEXTS.more) }}<AppIcon :icon="ChevronDown" />
+      </button>
       <p v-for="detail in task.details" :key="detail.en">{{ t(detail) }}</p>
       <template v-if="isExpanded">
-        <p v-if="task.law"
-          ><template v-if="task.due">{{ t(byDay(task.due)) }} · </template>{{ t(citeLaw(task.law)) }}</p
-        >
+        <p v-if="task.law">
+          <template v-if="task.due">{{ t(byDay(task.due)) }} · </template>{{ t(citeLaw(task.law)) }}
+        </p>
         <p v-if="canMarkAsDone">{{ t(TEXTS.doneElsewhere) }} <TickButton :line="line" /></p>
       </template>
     </div>
-    <span v-if="task.when" class="tag" :class="isLarge && line.tone !== 'bad' ? 'lamp' : line.tone">{{
-      t(task.when)
-    }}</span>
+    <span v-if="task.when" class="tag" :class="isLarge && line.tone !== 'bad' ? 'lamp' : line.tone">
+      {{ t(task.when) }}
+    </span>
     <span v-else-if="task.urgency === 'optional'" class="tag">{{ t(TEXTS.noHurry) }}</span>
-    <div class="task-button"
-      ><slot><TaskButton :line="line" :is-main="isLarge" /></slot></div
-    >
+    <div class="task-button">
+      <slot><TaskButton :line="line" :is-main="isLarge" /></slot>
+    </div>
   </li>
 </template>

@@ -47,8 +47,9 @@ async function markAsDone(): Promise<void> {
     :class="isMain ? 'button main' : 'small-button'"
     :aria-label="t(labelled(TEXTS.tick, line.task.title))"
     @click="showsConfirmation = true"
-    ><AppIcon :icon="Check" />{{ t(TEXTS.tick) }}</button
   >
+    <AppIcon :icon="Check" />{{ t(TEXTS.tick) }}
+  </button>
   <!-- Rendered outside the highlighted row, so that it does not inherit the row's styles. -->
   <Teleport v-if="showsConfirmation" to="#content">
     <ReasonDialog

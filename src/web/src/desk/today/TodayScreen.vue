@@ -77,7 +77,9 @@ const otherCommunities = computed(() =>
     (other) => other !== communityWork.value && !isOnlySupervised(other) && other.roles.length + other.tasks.length > 0,
   ),
 );
-watch(otherCommunities, (others) => Promise.all(others.map(({ community }) => loadTasks(community))), { immediate: true });
+watch(otherCommunities, (others) => Promise.all(others.map(({ community }) => loadTasks(community))), {
+  immediate: true,
+});
 const elsewhere = computed(() =>
   otherCommunities.value
     .map((other) => ({ ...other, lines: listTasks(other, isDue) }))
@@ -100,22 +102,28 @@ const elsewhere = computed(() =>
   <template v-if="communityWork">
     <ProblemNote v-if="problem" :problem="problem" @again="loadWork" />
     <p v-else-if="isFollowingUp" role="status">{{ t(COMMON_TEXTS.waiting) }}</p>
-    <PollToday v-else-if="onlyPoll" :key="`${onlyPoll.poll} ${onlyPoll.state}`" :community-work="communityWork" :poll="onlyPoll" />
+    <PollToday
+      v-else-if="onlyPoll"
+      :key="`${onlyPoll.poll} ${onlyPoll.state}`"
+      :community-work="communityWork"
+      :poll="onlyPoll"
+    />
     <CommunityToday v-else-if="list" :key="communityWork.community" :community-work="communityWork" :list="list" />
   </template>
   <NextFrame v-else-if="session.me?.operator" :heading="t(TEXTS.noCommunity)">
     <p>{{ t(TEXTS.noCommunityHint) }}</p>
-    <template #buttons
-      ><RouterLink class="button main" :to="linkTo('new')">{{ t(TEXTS.newCommunity) }}</RouterLink></template
-    >
+    <template #buttons>
+      <RouterLink class="button main" :to="linkTo('new')">{{ t(TEXTS.newCommunity) }}</RouterLink>
+    </template>
   </NextFrame>
   <p v-else-if="session.me?.offices" class="empty">{{ t(TEXTS.noCommunity) }}</p>
   <HandedOver v-else-if="!session.me?.company_of"><p class="empty">{{ t(TEXTS.noRole) }}</p></HandedOver>
   <CompanyIssues v-if="session.me?.company_of" />
   <section v-if="elsewhere.length > 0" class="card task-card">
-    <header
-      ><h2>{{ t(TEXTS.elsewhere) }}</h2><p v-if="work?.next">{{ t(PARTIAL_LIST_NOTE) }}</p></header
-    >
+    <header>
+      <h2>{{ t(TEXTS.elsewhere) }}</h2>
+      <p v-if="work?.next">{{ t(PARTIAL_LIST_NOTE) }}</p>
+    </header>
     <template v-for="{ community, name, lines } in elsewhere" :key="community">
       <h3 lang="zh-CN">{{ name }}</h3>
       <TaskLines :tasks="lines" />

@@ -9,4 +9,6 @@ export const listTasks = (
   communityWork: Schema<'CommunityWork'> | undefined,
   isWanted: (task: Task) => boolean = () => true,
 ): TaskLine[] =>
-  communityWork ? (tasksOf(communityWork)?.tasks ?? []).filter(isWanted).map((task) => toTaskLine(task, communityWork.community)) : [];
+  communityWork
+    ? (tasksOf(communityWork)?.tasks ?? []).filter(isWanted).map((task) => toTaskLine(task, communityWork.community))
+    : [];

@@ -32,7 +32,10 @@ export const TEXTS = {
   postedDays: bilingual('公示、公告期', 'on display'),
   expectedDays: bilingual('贴好后公示（预计）', 'on display once posted'),
 
-  noPoll: bilingual('这个小区现在没有进行中的业主大会表决。', 'This community has no owners’ assembly poll in progress.'),
+  noPoll: bilingual(
+    '这个小区现在没有进行中的业主大会表决。',
+    'This community has no owners’ assembly poll in progress.',
+  ),
   toFiled: bilingual('看以往的表决', 'See past polls'),
   onlyOperator: bilingual(
     '这个小区由它的负责人办理。您是系统管理员，看不到其中的表决。设置街道，请到“系统”。',
@@ -78,7 +81,10 @@ export function countTasks(due: number, nonUrgent: number, isRest: boolean): Bil
   if (due === 0) return bilingual(`${nonUrgent} 件，都不急`, `${nonUrgent}, none urgent`);
   const { zh, en } = isRest ? bilingual(`还有 ${due} 件`, `${due} more`) : bilingual(`${due} 件`, String(due));
   if (nonUrgent === 0) return bilingual(`${zh}，急的在前`, `${en}, most urgent first`);
-  return bilingual(`${zh}，急的在前；另有 ${nonUrgent} 件不急`, `${en}, most urgent first, plus ${nonUrgent} not urgent`);
+  return bilingual(
+    `${zh}，急的在前；另有 ${nonUrgent} 件不急`,
+    `${en}, most urgent first, plus ${nonUrgent} not urgent`,
+  );
 }
 export const describeColleagueTasks = (tasks: number): Bilingual =>
   bilingual(`等别人办的 ${tasks} 件`, `Waiting for others: ${tasks}`);

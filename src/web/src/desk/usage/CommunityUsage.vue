@@ -56,7 +56,12 @@ function editLimit(row: Row, name: 'sms_per_estate' | 'estate_mib'): void {
 
 const { sending, problem, send } = useForm();
 const saveSpreadsheet = (): Promise<void> =>
-  send(() => saveSheet(`/api/v1/system/usage/communities${toQueryString(filters.value)}`, `${t(TEXTS.communities)} ${month.value}`));
+  send(() =>
+    saveSheet(
+      `/api/v1/system/usage/communities${toQueryString(filters.value)}`,
+      `${t(TEXTS.communities)} ${month.value}`,
+    ),
+  );
 </script>
 
 <template>
@@ -64,16 +69,16 @@ const saveSpreadsheet = (): Promise<void> =>
     <header><h2>{{ t(TEXTS.communities) }}</h2></header>
     <div class="filters">
       <select v-model="month" :aria-label="t(TEXTS.month)">
-        <option v-for="value in months" :key="value" :value="value">{{
-          t(bilingual(value, formatEnglishMonth(value)))
-        }}</option>
+        <option v-for="value in months" :key="value" :value="value">
+          {{ t(bilingual(value, formatEnglishMonth(value))) }}
+        </option>
       </select>
       <select v-model="order" :aria-label="t(TEXTS.order)">
         <option v-for="(name, value) in ORDERS" :key="value" :value="value">{{ t(name) }}</option>
       </select>
-      <button type="button" class="small-button" :disabled="sending" @click="saveSpreadsheet"
-        ><AppIcon :icon="Download" />{{ t(DESK_TEXTS.saveSheet) }}</button
-      >
+      <button type="button" class="small-button" :disabled="sending" @click="saveSpreadsheet">
+        <AppIcon :icon="Download" />{{ t(DESK_TEXTS.saveSheet) }}
+      </button>
     </div>
     <FindForm v-model="search" />
     <FormProblem :problem="problem" />
@@ -85,9 +90,14 @@ const saveSpreadsheet = (): Promise<void> =>
             <thead>
               <tr>
                 <th scope="col">{{ t(TEXTS.community) }}</th>
-                <th v-for="name in [TEXTS.sentInMonth, TEXTS.sentToday, TEXTS.files]" :key="name.en" scope="col" class="number">{{
-                  t(name)
-                }}</th>
+                <th
+                  v-for="name in [TEXTS.sentInMonth, TEXTS.sentToday, TEXTS.files]"
+                  :key="name.en"
+                  scope="col"
+                  class="number"
+                >
+                  {{ t(name) }}
+                </th>
               </tr>
             </thead>
             <tbody>
@@ -101,10 +111,9 @@ const saveSpreadsheet = (): Promise<void> =>
                     class="small-button"
                     :aria-label="t(TEXTS.changeMessages(row.name))"
                     @click="editLimit(row, 'sms_per_estate')"
-                    >{{
-                      t(TEXTS.change)
-                    }}</button
                   >
+                    {{ t(TEXTS.change) }}
+                  </button>
                 </td>
                 <td class="number">
                   {{ describeBytes(row.stored_bytes) }} / {{ describeBytes(row.quota_bytes) }}
@@ -113,10 +122,9 @@ const saveSpreadsheet = (): Promise<void> =>
                     class="small-button"
                     :aria-label="t(TEXTS.changeFiles(row.name))"
                     @click="editLimit(row, 'estate_mib')"
-                    >{{
-                      t(TEXTS.change)
-                    }}</button
                   >
+                    {{ t(TEXTS.change) }}
+                  </button>
                 </td>
               </tr>
             </tbody>

@@ -24,7 +24,9 @@ const isMistyped = ref(false);
 const labels = computed(() => LIMITS[limit.name]);
 const heading = computed(() => {
   if (!limit.community) return labels.value.name;
-  return limit.name === 'estate_mib' ? TEXTS.changeFiles(limit.community.name) : TEXTS.changeMessages(limit.community.name);
+  return limit.name === 'estate_mib'
+    ? TEXTS.changeFiles(limit.community.name)
+    : TEXTS.changeMessages(limit.community.name);
 });
 const { sending, problem, wrong, key, send } = useForm();
 
@@ -61,9 +63,9 @@ async function submit(): Promise<void> {
       />
       <div class="actions">
         <button type="submit" class="button main" :disabled="sending">{{ t(DESK_TEXTS.save) }}</button>
-        <button v-if="limit.isOwn" type="button" class="button" :disabled="sending" @click="save()">{{
-          t(TEXTS.reset)
-        }}</button>
+        <button v-if="limit.isOwn" type="button" class="button" :disabled="sending" @click="save()">
+          {{ t(TEXTS.reset) }}
+        </button>
         <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
       </div>
     </form>

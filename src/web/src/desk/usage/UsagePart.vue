@@ -45,9 +45,9 @@ function reload(): void {
       <section class="card">
         <header><h2>{{ t(TEXTS.heading) }}</h2></header>
         <p v-if="value.free_bytes === undefined" class="panel warn">{{ t(TEXTS.roomUnknown) }}</p>
-        <p v-else class="soft">{{
-          t(TEXTS.room(describeBytes(value.free_bytes), describeBytes(value.reserved_bytes)))
-        }}</p>
+        <p v-else class="soft">
+          {{ t(TEXTS.room(describeBytes(value.free_bytes), describeBytes(value.reserved_bytes))) }}
+        </p>
         <ul class="list">
           <li v-for="limit in limits" :key="limit.name">
             <div class="grow">
@@ -59,10 +59,9 @@ function reload(): void {
               class="small-button"
               :aria-label="`${t(TEXTS.change)} ${t(LIMITS[limit.name].name)}`"
               @click="editedLimit = limit"
-              >{{
-                t(TEXTS.change)
-              }}</button
             >
+              {{ t(TEXTS.change) }}
+            </button>
           </li>
         </ul>
       </section>

@@ -41,7 +41,9 @@ const SHARES_HINT = bilingual(
 const MESSAGES = bilingual('每天最多发几条', 'Messages per day');
 const GIGABYTES = bilingual('最多多少 GB', 'Size in GB');
 
-export const LIMITS: Readonly<Record<LimitName, { readonly name: Bilingual; readonly label: Bilingual; readonly hint: Bilingual }>> = {
+export const LIMITS: Readonly<
+  Record<LimitName, { readonly name: Bilingual; readonly label: Bilingual; readonly hint: Bilingual }>
+> = {
   sms_per_day: {
     name: bilingual('整个系统每天的短信', 'Daily messages for the service'),
     label: MESSAGES,

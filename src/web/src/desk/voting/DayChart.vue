@@ -71,9 +71,15 @@ function labelOf(day: number, index: number): Bilingual {
     <header>
       <h2>{{ t(CHART.heading) }}</h2>
       <p class="end" aria-hidden="true">
-        <span class="legend"><b class="added" />{{ t(CHART.added) }}</span>
-        <span class="legend"><b class="before" />{{ t(CHART.before) }}</span>
-        <span v-if="finalForecast !== undefined" class="legend"><b class="forecast" />{{ t(CHART.forecast) }}</span>
+        <span class="legend">
+          <b class="added" />{{ t(CHART.added) }}
+        </span>
+        <span class="legend">
+          <b class="before" />{{ t(CHART.before) }}
+        </span>
+        <span v-if="finalForecast !== undefined" class="legend">
+          <b class="forecast" />{{ t(CHART.forecast) }}
+        </span>
       </p>
     </header>
     <p class="row small">
@@ -94,9 +100,9 @@ function labelOf(day: number, index: number): Bilingual {
           </template>
         </div>
         <div v-else class="column">
-          <span class="total" :class="{ 'on-dark': added > 0 && total - added < axisMax / 12 }">{{
-            count(total)
-          }}</span>
+          <span class="total" :class="{ 'on-dark': added > 0 && total - added < axisMax / 12 }">
+            {{ count(total) }}
+          </span>
           <b class="added" :style="{ height: height(Math.max(0, added)) }" />
           <b class="before" :style="{ height: height(total - Math.max(0, added)) }" />
         </div>
@@ -104,23 +110,27 @@ function labelOf(day: number, index: number): Bilingual {
         <span v-if="added !== undefined">{{ formatChange(added) }}</span>
       </div>
     </div>
-    <p v-if="finalForecast !== undefined" class="soft small">{{
-      t(describeForecast(PACE_DAYS, finalForecast, needed - finalForecast))
-    }}</p>
+    <p v-if="finalForecast !== undefined" class="soft small">
+      {{ t(describeForecast(PACE_DAYS, finalForecast, needed - finalForecast)) }}
+    </p>
     <div class="unseen">
       <table>
-        <caption>{{ t(CHART.heading) }}</caption>
-        <thead
-          ><tr
-            ><th scope="col">{{ t(CHART.day) }}</th><th scope="col">{{ t(CHART.added) }}</th
-            ><th scope="col">{{ t(CHART.total) }}</th></tr
-          ></thead
-        >
+        <caption>
+          {{ t(CHART.heading) }}
+        </caption>
+        <thead>
+          <tr>
+            <th scope="col">{{ t(CHART.day) }}</th>
+            <th scope="col">{{ t(CHART.added) }}</th>
+            <th scope="col">{{ t(CHART.total) }}</th>
+          </tr>
+        </thead>
         <tbody>
-          <tr v-for="{ day, total, added } in daysSoFar" :key="day"
-            ><th scope="row">{{ t(nameDay(day)) }}</th><td>{{ formatChange(added) }}</td
-            ><td>{{ count(total) }}</td></tr
-          >
+          <tr v-for="{ day, total, added } in daysSoFar" :key="day">
+            <th scope="row">{{ t(nameDay(day)) }}</th>
+            <td>{{ formatChange(added) }}</td>
+            <td>{{ count(total) }}</td>
+          </tr>
         </tbody>
       </table>
     </div>

@@ -130,15 +130,15 @@ function record(): void {
           <p>{{ t(COUNT_TEXTS.slips(slips, delivered)) }}</p>
         </header>
         <ShareMeter :part="delivered" :whole="slips" />
-        <p v-if="undelivered.value !== undefined && undelivered.value < slips - delivered">{{
-          t(TEXTS.reachedOtherwise)
-        }}</p>
+        <p v-if="undelivered.value !== undefined && undelivered.value < slips - delivered">
+          {{ t(TEXTS.reachedOtherwise) }}
+        </p>
         <p v-if="hasEnded">{{ t(TEXTS.deliveriesEnded) }}</p>
         <p v-else-if="delivered < slips" class="hint">{{ t(TEXTS.notWhoVoted) }}</p>
-        <p v-if="mayRemind"
-          >{{ t(TEXTS.remindHow) }}
-          <RouterLink :to="linkTo('turnout', community, poll)">{{ t(TEXTS.toStairs) }}</RouterLink></p
-        >
+        <p v-if="mayRemind">
+          {{ t(TEXTS.remindHow) }}
+          <RouterLink :to="linkTo('turnout', community, poll)">{{ t(TEXTS.toStairs) }}</RouterLink>
+        </p>
         <PrintLink v-if="mayPrint" :community="community" :poll="poll" />
       </section>
       <div class="grid" :class="{ halves: mayDeliver }">
@@ -150,12 +150,13 @@ function record(): void {
           <ChoiceField v-model="how" class="inline" :label="t(TEXTS.how)" :choices="deliveryMethods" />
           <div v-if="errorsBySerial.size > 0" class="panel bad" role="alert">
             <p>✗ {{ t(TEXTS.missed) }}</p>
-            <p v-for="[ rejectedSerial, error ] in errorsBySerial" :key="rejectedSerial"
-              ><strong>{{ rejectedSerial }}</strong> {{ error }}</p
-            >
-            <button type="button" class="small-button" @click="errorsBySerial.clear()">{{
-              t(TEXTS.forgetMissed)
-            }}</button>
+            <p v-for="[ rejectedSerial, error ] in errorsBySerial" :key="rejectedSerial">
+              <strong>{{ rejectedSerial }}</strong>
+              {{ error }}
+            </p>
+            <button type="button" class="small-button" @click="errorsBySerial.clear()">
+              {{ t(TEXTS.forgetMissed) }}
+            </button>
           </div>
           <button type="submit" class="button main">{{ t(TEXTS.noteDelivery) }}</button>
         </form>
@@ -174,18 +175,19 @@ function record(): void {
         <div class="scroll">
           <table class="list">
             <thead>
-              <tr
-                ><th scope="col">{{ t(TEXTS.room) }}</th><th scope="col">{{ t(TEXTS.owner) }}</th
-                ><th scope="col">{{ t(TEXTS.state) }}</th></tr
-              >
+              <tr>
+                <th scope="col">{{ t(TEXTS.room) }}</th>
+                <th scope="col">{{ t(TEXTS.owner) }}</th>
+                <th scope="col">{{ t(TEXTS.state) }}</th>
+              </tr>
             </thead>
             <tbody>
               <tr v-for="row in rows" :key="row.number">
-                <th scope="row"
-                  ><RouterLink :to="linkTo(`roll/${encodeURIComponent(row.room)}`, community)">{{
-                    t(room(row.address))
-                  }}</RouterLink></th
-                >
+                <th scope="row">
+                  <RouterLink :to="linkTo(`roll/${encodeURIComponent(row.room)}`, community)">
+                    {{ t(room(row.address)) }}
+                  </RouterLink>
+                </th>
                 <td lang="zh-CN">{{ row.name }}</td>
                 <td>{{ stateOf(row) }}</td>
               </tr>

@@ -32,7 +32,9 @@ const { community, poll } = defineProps<{
 const emit = defineEmits<{ changed: [] }>();
 
 const path = { community, poll };
-const doorsQuery = useQuery(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}/doors', { params: { path } })));
+const doorsQuery = useQuery(() =>
+  read(api.GET('/api/v1/communities/{community}/polls/{poll}/doors', { params: { path } })),
+);
 const context = usePlace();
 const router = useRouter();
 const roles = computed(() => rolesIn(context.community.value));
@@ -119,27 +121,32 @@ const savePhoto = (door: Door, visit: string): Promise<void> =>
         <label for="doors-stair">{{ t(DOOR_TEXTS.which) }}</label>
         <select id="doors-stair" v-model="selectedStair">
           <option :value="0">{{ t(TEXTS.all) }}</option>
-          <option v-for="[ first ] in stairs" :key="first.number" :value="first.number">{{
-            t(nameStair(first))
-          }}</option>
+          <option v-for="[ first ] in stairs" :key="first.number" :value="first.number">
+            {{ t(nameStair(first)) }}
+          </option>
         </select>
       </div>
       <p class="actions">
-        <button type="button" class="button" :disabled="sending" @click="showSheet('lists')">{{ t(DOOR_TEXTS.lists) }}</button>
-        <button v-if="mayViewOwners" type="button" class="button" :disabled="sending" @click="showSheet('register')">{{
-          t(DOOR_TEXTS.register)
-        }}</button>
+        <button type="button" class="button" :disabled="sending" @click="showSheet('lists')">
+          {{ t(DOOR_TEXTS.lists) }}
+        </button>
+        <button v-if="mayViewOwners" type="button" class="button" :disabled="sending" @click="showSheet('register')">
+          {{ t(DOOR_TEXTS.register) }}
+        </button>
       </p>
       <p v-if="!hasEnded && unreachable > 0 && isInGroup(context.community.value)" class="panel warn">
         {{ t(unreached(unreachable)) }}
-        <button type="button" class="small-button" :disabled="sending" @click="draftNotice">{{ t(DOOR_TEXTS.notice) }}</button>
+        <button type="button" class="small-button" :disabled="sending" @click="draftNotice">
+          {{ t(DOOR_TEXTS.notice) }}
+        </button>
       </p>
       <FormProblem :problem="problem" />
       <table v-if="rows.length > 0" class="list">
         <thead>
-          <tr
-            ><th scope="col">{{ t(stair ? TEXTS.room : DOOR_TEXTS.care) }}</th><th scope="col">{{ t(DOOR_TEXTS.visits) }}</th></tr
-          >
+          <tr>
+            <th scope="col">{{ t(stair ? TEXTS.room : DOOR_TEXTS.care) }}</th>
+            <th scope="col">{{ t(DOOR_TEXTS.visits) }}</th>
+          </tr>
         </thead>
         <tbody>
           <tr v-for="door in rows" :key="door.number">
@@ -153,28 +160,26 @@ const savePhoto = (door: Door, visit: string): Promise<void> =>
                   class="small-button"
                   :disabled="sending"
                   @click="savePhoto(door, visit.id)"
-                  >{{
-                    t(DOOR_TEXTS.photo)
-                  }}</button
                 >
+                  {{ t(DOOR_TEXTS.photo) }}
+                </button>
                 <button
                   v-if="!hasEnded && roles.includes('chair') && getDoorStatus(door) === 'conflict'"
                   type="button"
                   class="small-button"
                   :disabled="sending"
                   @click="withdraw(visit.id)"
-                  >{{
-                    t(DOOR_TEXTS.wrong)
-                  }}</button
                 >
+                  {{ t(DOOR_TEXTS.wrong) }}
+                </button>
               </p>
             </td>
           </tr>
         </tbody>
       </table>
-      <p v-if="!hasEnded && rows.some((door) => getDoorStatus(door) === 'wants_paper')" class="hint">{{
-        t(DOOR_TEXTS.paperWay)
-      }}</p>
+      <p v-if="!hasEnded && rows.some((door) => getDoorStatus(door) === 'wants_paper')" class="hint">
+        {{ t(DOOR_TEXTS.paperWay) }}
+      </p>
     </section>
   </AskedPart>
   <SheetView v-if="sheet" :html="sheet.html" :name="t(sheet.name)" @close="sheet = undefined" />

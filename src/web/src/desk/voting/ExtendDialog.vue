@@ -50,6 +50,8 @@ async function extend(): Promise<void> {
   >
     <p v-if="end && latest">{{ t(describeEnds(deadline(end), deadline(latest))) }}</p>
     <TimeField v-model="until" ends :label="t(TEXTS.newEnd)" :wrong="wrong['until']" />
-    <p class="note warn"><AppIcon :icon="TriangleAlert" />{{ t(TEXTS.extendNote) }}</p>
+    <p class="note warn">
+      <AppIcon :icon="TriangleAlert" />{{ t(TEXTS.extendNote) }}
+    </p>
   </FormDialog>
 </template>

@@ -17,7 +17,7 @@ const issuer = useQuery(async () => {
 
 <template>
   <p v-if="issuer.value === 'authority'">{{ t(TEXTS.authorityPrints) }}</p>
-  <p v-else
-    ><RouterLink class="button" :to="linkTo('opening/slips', community, poll)">{{ t(SLIP_TEXTS.heading) }}</RouterLink></p
-  >
+  <p v-else>
+    <RouterLink class="button" :to="linkTo('opening/slips', community, poll)">{{ t(SLIP_TEXTS.heading) }}</RouterLink>
+  </p>
 </template>

@@ -46,9 +46,9 @@ const remind = (): Promise<void> =>
       <div class="field">
         <label for="remind-stair">{{ t(TEXTS.whichStair) }}</label>
         <select id="remind-stair" v-model="selectedIndex">
-          <option v-for="(stair, index) in stairs" :key="index" :value="index">{{
-            t(labelled(nameStair(stair), TEXTS.notVoted(people(stair.open.people))))
-          }}</option>
+          <option v-for="(stair, index) in stairs" :key="index" :value="index">
+            {{ t(labelled(nameStair(stair), TEXTS.notVoted(people(stair.open.people)))) }}
+          </option>
         </select>
       </div>
       <p>{{ t(TEXTS.remindNote) }}</p>

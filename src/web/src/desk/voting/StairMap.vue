@@ -40,10 +40,12 @@ const span = (cells: number): string => `span ${Math.min(3, Math.ceil(cells / ce
     <header>
       <h2>{{ t(MAP.heading) }}</h2>
       <p v-if="stairs.length > 1" class="end" aria-hidden="true">
-        <span v-for="{ heat, least, most } in levels" :key="heat" class="legend"
-          ><b :class="`heat-${heat}`" />{{ t(describeRange(least, most)) }}</span
-        >
-        <span v-if="first.length > 0" class="legend"><b class="picked" />{{ t(MAP.first) }}</span>
+        <span v-for="{ heat, least, most } in levels" :key="heat" class="legend">
+          <b :class="`heat-${heat}`" />{{ t(describeRange(least, most)) }}
+        </span>
+        <span v-if="first.length > 0" class="legend">
+          <b class="picked" />{{ t(MAP.first) }}
+        </span>
       </p>
     </header>
     <div
@@ -60,21 +62,20 @@ const span = (cells: number): string => `span ${Math.min(3, Math.ceil(cells / ce
             :class="[heatClass(cell), { picked: isPriority(cell) }]"
             :title="t(labelled(nameStair(cell), people(cell.open.people)))"
           >
-            {{ cell.open.people
-            }}<small v-if="stairs.length <= MAX_LARGE_CELLS && cell.stair">{{
-              t(formatStairwell(cell.stair))
-            }}</small>
+            {{ cell.open.people }}<small v-if="stairs.length <= MAX_LARGE_CELLS && cell.stair">{{ t(formatStairwell(cell.stair)) }}</small>
           </span>
         </div>
       </div>
     </div>
-    <p class="soft small">{{
-      t(
-        mapSummary(
-          stairs.length,
-          stairs.reduce((sum, { open }) => sum + open.people, 0),
-        ),
-      )
-    }}</p>
+    <p class="soft small">
+      {{
+        t(
+          mapSummary(
+            stairs.length,
+            stairs.reduce((sum, { open }) => sum + open.people, 0),
+          ),
+        )
+      }}
+    </p>
   </section>
 </template>

@@ -113,14 +113,15 @@ async function refresh(): Promise<void> {
           type="button"
           class="button"
           @click="isExtending = true"
-          ><AppIcon :icon="CalendarPlus" />{{ t(TEXTS.extend) }}</button
         >
-        <button v-if="isOpen" type="button" class="button" @click="refresh"
-          ><AppIcon :icon="RefreshCw" />{{ t(DESK_TEXTS.refresh) }}</button
-        >
-        <button type="button" class="button" :disabled="sending" @click="save"
-          ><AppIcon :icon="Download" />{{ t(DESK_TEXTS.saveSheet) }}</button
-        >
+          <AppIcon :icon="CalendarPlus" />{{ t(TEXTS.extend) }}
+        </button>
+        <button v-if="isOpen" type="button" class="button" @click="refresh">
+          <AppIcon :icon="RefreshCw" />{{ t(DESK_TEXTS.refresh) }}
+        </button>
+        <button type="button" class="button" :disabled="sending" @click="save">
+          <AppIcon :icon="Download" />{{ t(DESK_TEXTS.saveSheet) }}
+        </button>
       </PageActions>
       <FormProblem :problem="problem" />
       <p v-if="seesOnlyOwnBuildings" class="panel">{{ t(isOpen ? TEXTS.ownBuildingsButGap : TEXTS.ownBuildings) }}</p>
@@ -140,12 +141,12 @@ async function refresh(): Promise<void> {
         <StairMap :stairs="value.stairs" :first="value.ranked.slice(0, value.enough)" />
         <FirstStairs :ranked="value.ranked" :enough="value.enough">
           <template v-if="isOpen && topPriorityStair">
-            <RouterLink class="button main" :to="linkTo('deliveries', community, poll)"
-              ><AppIcon :icon="DoorOpen" />{{ t(TEXTS.visit) }}</RouterLink
-            >
-            <button v-if="isChair && hasSms()" type="button" class="button" @click="stairToRemind = topPriorityStair"
-              ><AppIcon :icon="MessageSquareText" />{{ t(TEXTS.remind) }}</button
-            >
+            <RouterLink class="button main" :to="linkTo('deliveries', community, poll)">
+              <AppIcon :icon="DoorOpen" />{{ t(TEXTS.visit) }}
+            </RouterLink>
+            <button v-if="isChair && hasSms()" type="button" class="button" @click="stairToRemind = topPriorityStair">
+              <AppIcon :icon="MessageSquareText" />{{ t(TEXTS.remind) }}
+            </button>
           </template>
         </FirstStairs>
       </div>
@@ -176,10 +177,10 @@ async function refresh(): Promise<void> {
             </thead>
             <tbody>
               <tr v-for="(stair, index) in value.ranked" :key="nameStair(stair).zh">
-                <th scope="row"
-                  >{{ t(nameStair(stair)) }}
-                  <span v-if="index < value.enough" class="tag lamp">{{ t(TEXTS.first) }}</span></th
-                >
+                <th scope="row">
+                  {{ t(nameStair(stair)) }}
+                  <span v-if="index < value.enough" class="tag lamp">{{ t(TEXTS.first) }}</span>
+                </th>
                 <td class="number">{{ stair.open.people }}</td>
                 <td class="number">{{ t(area(stair.open.area)) }}</td>
                 <td class="number minor">{{ stair.turnout.took_part.people }} / {{ stair.turnout.entitled.people }}</td>
@@ -190,10 +191,9 @@ async function refresh(): Promise<void> {
                     type="button"
                     class="small-button"
                     @click="stairToRemind = stair"
-                    >{{
-                      t(TEXTS.remind)
-                    }}</button
                   >
+                    {{ t(TEXTS.remind) }}
+                  </button>
                   {{ lastReminder(stair) }}
                 </td>
               </tr>

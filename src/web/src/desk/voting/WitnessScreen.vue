@@ -68,9 +68,9 @@ const confirm = (body: Schema<'Attestation'>): Promise<void> =>
     <p v-if="found.voter.owner_note" class="panel warn" role="alert">{{ t(found.voter.owner_note) }}</p>
     <p>{{ t(TEXTS.compareName) }}</p>
     <FormProblem :problem="problem" />
-    <button type="button" class="button main" :disabled="sending" @click="confirm(found.body)">{{
-      t(TEXTS.confirm)
-    }}</button>
+    <button type="button" class="button main" :disabled="sending" @click="confirm(found.body)">
+      {{ t(TEXTS.confirm) }}
+    </button>
     <button type="button" class="button" :disabled="sending" @click="startOver">{{ t(TEXTS.notTheOwner) }}</button>
     <OwnerChangeHelp />
   </section>

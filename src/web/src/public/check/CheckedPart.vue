@@ -33,9 +33,10 @@ const BADGES = {
       <span class="tile" :class="BADGES[checked.verdict].tone"><AppIcon :icon="BADGES[checked.verdict].icon" /></span>
       <h2 class="grow" tabindex="-1">{{ t(TEXTS[checked.verdict]) }}</h2>
     </div>
-    <p v-for="(words, index) in checked.later" :key="index" class="note warn"
-      ><AppIcon :icon="TriangleAlert" /><b class="grow">{{ t(words) }}</b></p
-    >
+    <p v-for="(words, index) in checked.later" :key="index" class="note warn">
+      <AppIcon :icon="TriangleAlert" />
+      <b class="grow">{{ t(words) }}</b>
+    </p>
     <dl v-if="checked.receipt" class="facts">
       <dt>{{ t(TEXTS.tracker) }}</dt>
       <dd><b>{{ shortCode(checked.receipt.tracker) }}</b></dd>
@@ -45,11 +46,11 @@ const BADGES = {
     <FindingList :findings="checked.steps" />
     <HandInPart v-if="checked.verdict === 'bad' && checked.receipt && given" :receipt="given" :is-open="isOpen" />
     <p v-if="checked.grave"><b>{{ t(REPORT) }}</b></p>
-    <p v-if="checked.verdict === 'good' && !checked.looked" class="small soft">{{
-      t(poll?.record_access === 'public' ? TEXTS.later : TEXTS.over)
-    }}</p>
+    <p v-if="checked.verdict === 'good' && !checked.looked" class="small soft">
+      {{ t(poll?.record_access === 'public' ? TEXTS.later : TEXTS.over) }}
+    </p>
   </div>
-  <FoldPart v-if="checked.receipt" :title="t(TEXTS.whole)"
-    ><code class="digest">{{ checked.receipt.tracker }}</code></FoldPart
-  >
+  <FoldPart v-if="checked.receipt" :title="t(TEXTS.whole)">
+    <code class="digest">{{ checked.receipt.tracker }}</code>
+  </FoldPart>
 </template>

@@ -12,7 +12,9 @@ import { W as TEXTS } from './words.ts';
 const { receipt, isOpen } = defineProps<{ receipt: string; isOpen: boolean }>();
 const { sending, problem, send } = useForm();
 const logged = shallowRef<Schema<'LostReceipt' | 'HeldReceipt'>>();
-const next = computed(() => (logged.value?.has_vote ? TEXTS.lostButVoted : isOpen ? TEXTS.lostVoteAgain : TEXTS.lostObject));
+const next = computed(() =>
+  logged.value?.has_vote ? TEXTS.lostButVoted : isOpen ? TEXTS.lostVoteAgain : TEXTS.lostObject,
+);
 
 const submitReceipt = (): Promise<void> =>
   send(async () => {

@@ -10,8 +10,14 @@ import { reached } from '../states.ts';
 const { poll } = defineProps<{ poll: Poll }>();
 
 const TEXTS = {
-  noCode: bilingual('这次只用纸质选票，没有查票码。', 'This poll uses only paper ballots, so there is no code to look up.'),
-  askStaff: bilingual('想知道您的票收到没有，请问工作人员。', 'To find out whether your ballot arrived, ask the staff.'),
+  noCode: bilingual(
+    '这次只用纸质选票，没有查票码。',
+    'This poll uses only paper ballots, so there is no code to look up.',
+  ),
+  askStaff: bilingual(
+    '想知道您的票收到没有，请问工作人员。',
+    'To find out whether your ballot arrived, ask the staff.',
+  ),
   findFlat: bilingual(
     '结果公示期间，可以在参加名单上找您的房号。',
     'While the result is on display, you can look for your flat in the list of those who took part.',

@@ -104,10 +104,10 @@ const submit = (): Promise<void> =>
     />
     <PrivacyNote />
     <FormProblem :problem="problem" />
-    <div class="foot"
-      ><button type="submit" class="button main" :disabled="sending">{{
-        t(sending ? TEXTS.sending : TEXTS.send)
-      }}</button></div
-    >
+    <div class="foot">
+      <button type="submit" class="button main" :disabled="sending">
+        {{ t(sending ? TEXTS.sending : TEXTS.send) }}
+      </button>
+    </div>
   </form>
 </template>

@@ -47,8 +47,9 @@ async function submit({ challenge, code }: IdentityProof, key: Form['key']): Pro
         class="go"
         @click="emit('found', { number: claim.number, secret: pass.secret })"
       >
-        <span class="grow">{{ t(toCardRow(claim).title) }}</span
-        ><span class="soft small">{{ t(CLAIM_STATES[claim.state]) }}</span><AppIcon :icon="ChevronRight" />
+        <span class="grow">{{ t(toCardRow(claim).title) }}</span>
+        <span class="soft small">{{ t(CLAIM_STATES[claim.state]) }}</span>
+        <AppIcon :icon="ChevronRight" />
       </button>
     </div>
   </template>

@@ -90,34 +90,34 @@ const withdraw = (): Promise<void> =>
     <template v-if="unsentPhotos.length > addedCount">
       <p class="panel warn" role="alert">{{ t(TEXTS.photosFailed) }}</p>
       <FormProblem :problem="retryForm.problem.value" />
-      <button type="button" class="button main" :disabled="retryForm.sending.value" @click="retry">{{
-        t(TEXTS.retryPhotos)
-      }}</button>
+      <button type="button" class="button main" :disabled="retryForm.sending.value" @click="retry">
+        {{ t(TEXTS.retryPhotos) }}
+      </button>
     </template>
     <AskedPart v-slot="{ value }" :asked="query">
       <section v-if="thing?.tag" class="card">
-        <p
-          ><b>{{ t(room(toAddress(value.unit))) }}</b>{{ ' '
-          }}<span class="tag" :class="thing.tag.tone">{{ t(thing.tag.words) }}</span></p
-        >
+        <p>
+          <b>{{ t(room(toAddress(value.unit))) }}</b>
+          {{ ' ' }}
+          <span class="tag" :class="thing.tag.tone">{{ t(thing.tag.words) }}</span>
+        </p>
         <p v-if="value.due_on || value.state === 'confirmed'"><b>{{ thing.lines.map(t).join(' ') }}</b></p>
-        <p v-if="value.second_review" class="panel" :class="value.second_review === 'approved' ? 'good' : 'warn'">{{
-          t(SECOND_REVIEWS[value.second_review])
-        }}</p>
+        <p v-if="value.second_review" class="panel" :class="value.second_review === 'approved' ? 'good' : 'warn'">
+          {{ t(SECOND_REVIEWS[value.second_review]) }}
+        </p>
         <p v-if="value.reason">{{ t(REASONS[value.reason] ?? bilingual(value.reason, value.reason)) }}</p>
-        <p v-if="value.answer"
-          >{{ t(TEXTS.answer) }}{{ t(bilingual('：', ': ')) }}<span class="text" lang="zh-CN">{{ value.answer }}</span></p
-        >
-        <p v-if="value.state === 'open' && value.files.length === 0" class="panel warn small">{{
-          t(TEXTS.lacksPhotos)
-        }}</p>
+        <p v-if="value.answer">
+          {{ t(TEXTS.answer) }}{{ t(bilingual('：', ': ')) }}<span class="text" lang="zh-CN">{{ value.answer }}</span>
+        </p>
+        <p v-if="value.state === 'open' && value.files.length === 0" class="panel warn small">
+          {{ t(TEXTS.lacksPhotos) }}
+        </p>
         <p v-if="value.state === 'open' && isNotifiedBySms('claim')" class="small">{{ t(TEXTS.toldBySms) }}</p>
         <p v-if="value.is_phone_change && value.state !== 'rejected'" class="small">{{ t(TEXTS.phoneUse) }}</p>
-        <p class="small soft"
-          >{{ t(TEXTS.registered) }} {{ t(moment(value.created_at)) }} · {{ t(bilingual('', 'Ref. ')) }}{{
-            groupedSerial(value.number)
-          }}</p
-        >
+        <p class="small soft">
+          {{ t(TEXTS.registered) }}
+          {{ t(moment(value.created_at)) }} · {{ t(bilingual('', 'Ref. ')) }}{{ groupedSerial(value.number) }}
+        </p>
       </section>
       <slot />
       <section v-if="value.state === 'open'" class="card" aria-labelledby="papers" @click.capture="dropSecondTap">
@@ -125,23 +125,25 @@ const withdraw = (): Promise<void> =>
         <p class="small">{{ t(value.is_phone_change ? TEXTS.phoneFilesHint : TEXTS.filesHint) }}</p>
         <ul v-if="value.files.length > 0" class="cards">
           <li v-for="(file, index) in value.files" :key="file.id">
-            {{ t(file.media === 'application/pdf' ? TEXTS.paper : TEXTS.photo) }} {{ index + 1 }} · {{ size(file.bytes) }}
-            <button v-if="!eraseLink" type="button" class="button" :disabled="sending" @click="remove(file.id)"
-              >{{ t(TEXTS.remove) }} {{ index + 1 }}</button
-            >
+            {{ t(file.media === 'application/pdf' ? TEXTS.paper : TEXTS.photo) }}
+            {{ index + 1 }} · {{ size(file.bytes) }}
+            <button v-if="!eraseLink" type="button" class="button" :disabled="sending" @click="remove(file.id)">
+              {{ t(TEXTS.remove) }}
+              {{ index + 1 }}
+            </button>
           </li>
         </ul>
         <PhotoPick v-if="value.files.length < 6" camera="environment" papers :busy="sending" @picked="add" />
         <FormProblem :problem="problem" />
-        <p v-if="eraseLink" class="claim-links small"
-          ><a :href="eraseLink">{{ t(hasSms() ? TEXTS.toErase : TEXTS.eraseByReceipt) }}</a></p
-        >
-        <button v-else-if="!isConfirming" type="button" class="quiet" @click="isConfirming = true">{{
-          t(TEXTS.withdraw)
-        }}</button>
-        <button v-else type="button" class="button danger" :disabled="sending" @click="withdraw">{{
-          t(TEXTS.withdrawSure)
-        }}</button>
+        <p v-if="eraseLink" class="claim-links small">
+          <a :href="eraseLink">{{ t(hasSms() ? TEXTS.toErase : TEXTS.eraseByReceipt) }}</a>
+        </p>
+        <button v-else-if="!isConfirming" type="button" class="quiet" @click="isConfirming = true">
+          {{ t(TEXTS.withdraw) }}
+        </button>
+        <button v-else type="button" class="button danger" :disabled="sending" @click="withdraw">
+          {{ t(TEXTS.withdrawSure) }}
+        </button>
       </section>
       <FormReceipt v-if="receiptScope" :scope="receiptScope" :kept="kept" :received-at="value.created_at" />
       <p v-else-if="findLink && value.state === 'open'" class="small">{{ t(TEXTS.later) }}</p>

@@ -43,13 +43,16 @@ async function download(pass: string): Promise<void> {
   <!-- This comes before the sign-in, which the owner would have to repeat in the other browser. -->
   <p v-if="!canSaveFiles()" class="panel warn">{{ t(OPEN_IN_BROWSER) }}</p>
   <OwnerGate v-else v-slot="{ pass, name }" :community="community" needs="code_or_check" :ways="PHONE_FALLBACKS">
-    <p class="card"><b lang="zh-CN">{{ name }}</b><br />{{ t(TEXTS.intro) }}</p>
+    <p class="card">
+      <b lang="zh-CN">{{ name }}</b>
+      <br />{{ t(TEXTS.intro) }}
+    </p>
     <p v-if="isSaved" class="card" role="status">{{ t(TEXTS.saved) }} <a href="/verify">{{ t(TEXTS.verify) }}</a></p>
     <FormProblem :problem="problem" />
-    <div class="foot"
-      ><button type="button" class="button main" :disabled="sending" @click="send(() => download(pass))">{{
-        t(TEXTS.download)
-      }}</button></div
-    >
+    <div class="foot">
+      <button type="button" class="button main" :disabled="sending" @click="send(() => download(pass))">
+        {{ t(TEXTS.download) }}
+      </button>
+    </div>
   </OwnerGate>
 </template>

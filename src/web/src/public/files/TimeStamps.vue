@@ -31,9 +31,10 @@ const stamps = computed(() =>
   <template v-if="stamps.length > 0">
     <div class="card lines">
       <a v-for="{ file, label, time } in stamps" :key="file" class="go" :href="address(file)" :download="file">
-        <AppIcon :icon="Download" /><span class="grow"
-          >{{ t(label) }}<span class="soft below">{{ t(moment(time)) }}</span></span
-        >
+        <AppIcon :icon="Download" />
+        <span class="grow">
+          {{ t(label) }}<span class="soft below">{{ t(moment(time)) }}</span>
+        </span>
       </a>
     </div>
     <p class="small soft">{{ t(TEXTS.meaning) }}</p>

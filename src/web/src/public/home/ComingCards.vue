@@ -46,16 +46,16 @@ const ITEMS = bilingual('这次要表决', 'To be decided');
     <ol class="agenda">
       <li v-for="(item, index) in poll.items" :key="index">
         <span class="ordinal">{{ index + 1 }}</span>{{ ' ' }}
-        <span class="grow" lang="zh-CN"
-          >{{ item.title
-          }}<span v-if="item.type === 'choice'" class="soft small"
-            ><br />{{ item.offers.map(({ name }) => name).join('、') }}</span
-          ><b v-else-if="item.type === 'matter' && item.amount"><br />{{ t(money(item.amount)) }}</b></span
-        >
+        <span class="grow" lang="zh-CN">
+          {{ item.title }}<span v-if="item.type === 'choice'" class="soft small">
+            <br />{{ item.offers.map(({ name }) => name).join('、') }}
+          </span>
+          <b v-else-if="item.type === 'matter' && item.amount">
+            <br />{{ t(money(item.amount)) }}
+          </b>
+        </span>
       </li>
     </ol>
-    <a v-if="annexes.length > 0" class="button" :href="linkTo('items')">{{
-      t(poll.meeting ? ANNEXES : ANNEX_LIST)
-    }}</a>
+    <a v-if="annexes.length > 0" class="button" :href="linkTo('items')">{{ t(poll.meeting ? ANNEXES : ANNEX_LIST) }}</a>
   </section>
 </template>

@@ -76,7 +76,8 @@ const until = computed((): Bilingual | undefined => {
   return bilingual(`到 ${to.zh}`, `until ${to.en}`);
 });
 
-const decidedBy = ({ zh, en }: Bilingual): Bilingual => bilingual(`只由${zh}的业主表决`, `Only the owners of ${en} vote`);
+const decidedBy = ({ zh, en }: Bilingual): Bilingual =>
+  bilingual(`只由${zh}的业主表决`, `Only the owners of ${en} vote`);
 const clauses = computed(() => (summary ? t(summary.headline).match(/\P{P}+\p{P}*\s*/gu) : [titleOf(poll)]));
 const isFixed = computed(() => !awaitsPhotos.value && !poll.start_delayed);
 const timeLeft = computed(() =>
@@ -93,9 +94,9 @@ const timeLeft = computed(() =>
       <span v-if="summary && until" class="keep date">{{ t(until) }}</span>
       <span v-else-if="timeLeft" class="keep">{{ t(timeLeft) }}</span>
     </p>
-    <h1 tabindex="-1" :aria-label="summary && t(summary.headline)" :lang="summary ? undefined : 'zh-CN'"
-      ><span v-for="clause in clauses" :key="clause">{{ clause }}</span></h1
-    >
+    <h1 tabindex="-1" :aria-label="summary && t(summary.headline)" :lang="summary ? undefined : 'zh-CN'">
+      <span v-for="clause in clauses" :key="clause">{{ clause }}</span>
+    </h1>
     <p v-if="poll.extent">{{ t(decidedBy(extentSaid(poll.extent))) }}</p>
     <p v-if="summary">{{ t(summary.turnout) }}</p>
     <p v-else-if="until">{{ t(until) }}</p>

@@ -17,12 +17,14 @@ const VOTES = bilingual('看票数', 'See votes');
 </script>
 
 <template>
-  <p v-if="summary.tone === 'warn'" class="note warn"
-    ><AppIcon :icon="Info" /><span class="grow">{{ t(summary.detail) }}</span></p
-  >
-  <p v-for="caveat in summary.caveats" :key="caveat.en" class="note warn"
-    ><AppIcon :icon="Info" /><a :href="linkTo('result')">{{ t(caveat) }}</a></p
-  >
+  <p v-if="summary.tone === 'warn'" class="note warn">
+    <AppIcon :icon="Info" />
+    <span class="grow">{{ t(summary.detail) }}</span>
+  </p>
+  <p v-for="caveat in summary.caveats" :key="caveat.en" class="note warn">
+    <AppIcon :icon="Info" />
+    <a :href="linkTo('result')">{{ t(caveat) }}</a>
+  </p>
   <FacesCard
     v-for="({ elected }, index) in elections"
     :key="index"
@@ -34,11 +36,14 @@ const VOTES = bilingual('看票数', 'See votes');
   <div v-if="tagged.length > 0" class="card lines outcomes">
     <a v-for="({ title, word, tone, meaning }, index) in tagged" :key="index" class="go small" :href="linkTo('result')">
       <span class="grow" lang="zh-CN">{{ title }}</span>{{ ' ' }}
-      <span class="tag" :class="tone"><AppIcon :icon="tone === 'good' ? Check : Minus" />{{ t(word) }}</span>
+      <span class="tag" :class="tone">
+        <AppIcon :icon="tone === 'good' ? Check : Minus" />{{ t(word) }}
+      </span>
       <span v-if="meaning" class="soft meaning">{{ t(meaning) }}</span>
     </a>
   </div>
-  <p v-if="summary.unanswered" class="note warn"
-    ><AppIcon :icon="Info" /><a :href="linkTo('objections')">{{ t(summary.unanswered) }}</a></p
-  >
+  <p v-if="summary.unanswered" class="note warn">
+    <AppIcon :icon="Info" />
+    <a :href="linkTo('objections')">{{ t(summary.unanswered) }}</a>
+  </p>
 </template>

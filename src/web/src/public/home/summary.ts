@@ -66,7 +66,10 @@ export async function loadSummary(poll: Poll): Promise<Summary> {
     ...summarizeResult(result, lot),
     caveats: listCaveats(result),
     isOnHold: result.awaiting !== undefined,
-    turnout: bilingual(`参与人数 ${byPeople}，面积 ${byArea}`, `Turnout ${byPeople} by number of owners, ${byArea} by area`),
+    turnout: bilingual(
+      `参与人数 ${byPeople}，面积 ${byArea}`,
+      `Turnout ${byPeople} by number of owners, ${byArea} by area`,
+    ),
     items,
     unanswered:
       unansweredCount > 0

@@ -44,7 +44,8 @@ async function check(input: HTMLInputElement): Promise<void> {
   if (!file) return;
 
   verdict.value = await findAnnex(file).then(
-    (annex) => (annex ? { matches: true, words: describeMatch(annex.title) } : { matches: false, words: TEXTS.differs }),
+    (annex) =>
+      annex ? { matches: true, words: describeMatch(annex.title) } : { matches: false, words: TEXTS.differs },
     () => ({ matches: false, words: TEXTS.unreadable }),
   );
 }

@@ -74,7 +74,10 @@ const TEXTS = {
     '没有查到。请点上面列出的房号，或者把楼栋、单元都填上，再查一次。',
     'Not found. Choose a flat above, or add the building and stairwell and try again.',
   ),
-  more: bilingual('还有同样房号的，请填上楼栋和单元。', 'Several flats have this number. Add the building and stairwell.'),
+  more: bilingual(
+    '还有同样房号的，请填上楼栋和单元。',
+    'Several flats have this number. Add the building and stairwell.',
+  ),
 };
 </script>
 
@@ -90,13 +93,14 @@ const TEXTS = {
         <div v-for="(flat, index) in found.items" :key="index" class="panel cost">
           <p><b>{{ t(room(flat)) }}</b> <span class="soft">{{ t(area(flat.area_centi_m2)) }}</span></p>
           <p v-for="(cost, at) in found.costs" :key="at" class="ruled">
-            <span>{{ t(TEXTS.item(cost.item + 1)) }}<span lang="zh-CN">{{ cost.name }}</span></span>{{ ' '
-            }}<b class="own-share">{{ t(money(flat.amounts[at] ?? 0)) }}</b>
+            <span>
+              {{ t(TEXTS.item(cost.item + 1)) }}<span lang="zh-CN">{{ cost.name }}</span>
+            </span>{{ ' ' }}<b class="own-share">{{ t(money(flat.amounts[at] ?? 0)) }}</b>
           </p>
         </div>
-        <p v-if="found.items.length === 0" class="panel warn">{{
-          t(unit.building.trim() && unit.stair.trim() ? TEXTS.none : TEXTS.incomplete)
-        }}</p>
+        <p v-if="found.items.length === 0" class="panel warn">
+          {{ t(unit.building.trim() && unit.stair.trim() ? TEXTS.none : TEXTS.incomplete) }}
+        </p>
         <p v-else-if="found.next" class="panel warn">{{ t(TEXTS.more) }}</p>
       </template>
     </div>

@@ -68,15 +68,15 @@ function closeReceipt(): void {
   <template v-else>
     <SavedReceipts :scope="poll.id" @found="kept = $event" />
     <template v-if="showsForm">
-      <button v-if="hasSms()" type="button" class="quiet" @click="intent.toSkipCode = false">{{
-        t(TEXTS.withCode)
-      }}</button>
+      <button v-if="hasSms()" type="button" class="quiet" @click="intent.toSkipCode = false">
+        {{ t(TEXTS.withCode) }}
+      </button>
       <SendForm :poll="poll" @sent="showSentForm" />
     </template>
     <template v-else-if="showsGate">
-      <button v-if="isOpen && isAskingForCode" type="button" class="quiet" @click="intent.toSkipCode = true">{{
-        t(TEXTS.withoutCode)
-      }}</button>
+      <button v-if="isOpen && isAskingForCode" type="button" class="quiet" @click="intent.toSkipCode = true">
+        {{ t(TEXTS.withoutCode) }}
+      </button>
       <OwnerGate
         v-slot="{ pass, name, hasCode, leave }"
         :community="poll.community"
@@ -98,14 +98,14 @@ function closeReceipt(): void {
     </template>
     <template v-else>
       <p class="card">{{ t(isOpen ? TEXTS.intro : TEXTS.closed) }}</p>
-      <button v-if="isOpen" type="button" class="button" @click="intent.toSkipCode = true">{{
-        t(TEXTS.withoutCode)
-      }}</button>
+      <button v-if="isOpen" type="button" class="button" @click="intent.toSkipCode = true">
+        {{ t(TEXTS.withoutCode) }}
+      </button>
       <FindKept @found="kept = $event" />
       <div v-if="hasSms()" class="foot">
-        <button type="button" class="button main" @click="intent.toLook = true">{{
-          t(isOpen ? TEXTS.begin : TEXTS.mine)
-        }}</button>
+        <button type="button" class="button main" @click="intent.toLook = true">
+          {{ t(isOpen ? TEXTS.begin : TEXTS.mine) }}
+        </button>
       </div>
     </template>
   </template>

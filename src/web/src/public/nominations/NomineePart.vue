@@ -112,28 +112,29 @@ async function reload(): Promise<void> {
         <FormFields :answers="answers" :wrong="wrong" />
         <PrivacyNote />
         <FormProblem :problem="problem" />
-        <div class="foot"
-          ><button type="submit" class="button main" :disabled="sending">{{
-            t(sending ? TEXTS.sending : handInAs(name))
-          }}</button></div
-        >
+        <div class="foot">
+          <button type="submit" class="button main" :disabled="sending">
+            {{ t(sending ? TEXTS.sending : handInAs(name)) }}
+          </button>
+        </div>
       </form>
       <p v-else-if="isRecommended && !hasSms()" class="card">{{ t(TEXTS.consentOnPaper) }}</p>
       <template v-else>
         <p v-if="!isRecommended" class="card">{{ t(hasSms() ? TEXTS.intro : TEXTS.introWithoutCode) }}</p>
-        <div class="foot"
-          ><button type="button" class="button main" @click="emit('act')">{{
-            t(isRecommended ? TEXTS.answer : TEXTS.begin)
-          }}</button></div
-        >
+        <div class="foot">
+          <button type="button" class="button main" @click="emit('act')">
+            {{ t(isRecommended ? TEXTS.answer : TEXTS.begin) }}
+          </button>
+        </div>
       </template>
     </template>
     <p v-else-if="!own" class="card">{{ t(TEXTS.closed) }}</p>
     <PhotoStep v-else-if="progress.needsPhoto && mayAct" :kept="{ number: own.number, secret }" @finished="finish" />
     <template v-else>
-      <p v-if="isNew" class="note good" role="status"
-        ><AppIcon :icon="Check" /><b class="grow">{{ t(TEXTS.taken) }}</b></p
-      >
+      <p v-if="isNew" class="note good" role="status">
+        <AppIcon :icon="Check" />
+        <b class="grow">{{ t(TEXTS.taken) }}</b>
+      </p>
       <OwnNomination
         :own="own"
         :secret="secret"
@@ -153,10 +154,9 @@ async function reload(): Promise<void> {
         type="button"
         class="button"
         @click="standsAgain = true"
-        >{{
-          t(TEXTS.again)
-        }}</button
       >
+        {{ t(TEXTS.again) }}
+      </button>
     </template>
   </AskedPart>
 </template>

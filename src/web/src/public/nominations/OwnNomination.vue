@@ -92,20 +92,26 @@ const withdraw = (): Promise<void> =>
     <p v-if="progress.advice">{{ t(progress.advice) }}</p>
     <p v-if="own.dismissal && isEditable">{{ t(CONTEST_REMOVAL) }}</p>
     <p v-if="own.removal && own.standing === 'rejected'">
-      {{ t(REMOVALS[own.removal]) }} {{ isEditable ? t(CONTEST_REMOVAL) : '' }}
+      {{ t(REMOVALS[own.removal]) }}
+      {{ isEditable ? t(CONTEST_REMOVAL) : '' }}
     </p>
     <template v-if="own.reasons.length > 0">
       <p>{{ t(TEXTS.reasons) }}</p>
-      <ul
-        ><li v-for="reason in own.reasons" :key="reason">{{ t(REASONS[reason] ?? bilingual(reason, reason)) }}</li></ul
-      >
+      <ul>
+        <li v-for="reason in own.reasons" :key="reason">{{ t(REASONS[reason] ?? bilingual(reason, reason)) }}</li>
+      </ul>
     </template>
-    <p v-if="poll.state === 'roll_published' && own.standing === 'in_review'" class="small">{{ t(TEXTS.notYetOpen) }}</p>
+    <p v-if="poll.state === 'roll_published' && own.standing === 'in_review'" class="small">
+      {{ t(TEXTS.notYetOpen) }}
+    </p>
     <p v-if="own.stays_on_ballot">{{ t(TEXTS.stays) }}</p>
-    <p v-if="own.standing === 'in_review' && own.id_checks_needed === 0" class="small"
-      >{{ isNotifiedBySms('nomination') ? t(TEXTS.toldBySms) : '' }} {{ t(TEXTS.later) }}</p
-    >
-    <p v-if="!hasReceipt" class="small soft">{{ t(bilingual('', 'Ref. ')) }}{{ groupedSerial(own.number) }}</p>
+    <p v-if="own.standing === 'in_review' && own.id_checks_needed === 0" class="small">
+      {{ isNotifiedBySms('nomination') ? t(TEXTS.toldBySms) : '' }}
+      {{ t(TEXTS.later) }}
+    </p>
+    <p v-if="!hasReceipt" class="small soft">
+      {{ t(bilingual('', 'Ref. ')) }}{{ groupedSerial(own.number) }}
+    </p>
   </section>
 
   <FormReceipt
@@ -117,9 +123,9 @@ const withdraw = (): Promise<void> =>
   <HelperPart v-if="progress.showsContact" :poll="poll" />
 
   <p v-if="canWithdraw && !mayAct && !hasSms()" class="card">{{ t(TEXTS.manageByReceipt) }}</p>
-  <button v-else-if="canWithdraw && !mayAct" type="button" class="button" @click="$emit('act')">{{
-    t(TEXTS.manage)
-  }}</button>
+  <button v-else-if="canWithdraw && !mayAct" type="button" class="button" @click="$emit('act')">
+    {{ t(TEXTS.manage) }}
+  </button>
   <template v-else-if="canWithdraw">
     <section v-if="isEditable" class="card" aria-labelledby="photo">
       <h2 id="photo">{{ t(TEXTS.photo) }}</h2>
@@ -135,17 +141,19 @@ const withdraw = (): Promise<void> =>
         <p>{{ t(TEXTS.editNote) }}</p>
         <FormFields :answers="answers" :wrong="wrong" />
         <PrivacyNote />
-        <button type="submit" class="button main" :disabled="sending">{{ t(sending ? TEXTS.sending : TEXTS.change) }}</button>
+        <button type="submit" class="button main" :disabled="sending">
+          {{ t(sending ? TEXTS.sending : TEXTS.change) }}
+        </button>
       </form>
-      <button v-else-if="isEditable" type="button" class="button" @click="answers = newAnswers(own.form)">{{
-        t(TEXTS.edit)
-      }}</button>
-      <button v-if="!isConfirming" type="button" class="quiet" @click="isConfirming = true">{{
-        t(TEXTS.withdraw)
-      }}</button>
-      <button v-else type="button" class="button danger" :disabled="sending" @click="withdraw">{{
-        t(TEXTS.withdrawSure)
-      }}</button>
+      <button v-else-if="isEditable" type="button" class="button" @click="answers = newAnswers(own.form)">
+        {{ t(TEXTS.edit) }}
+      </button>
+      <button v-if="!isConfirming" type="button" class="quiet" @click="isConfirming = true">
+        {{ t(TEXTS.withdraw) }}
+      </button>
+      <button v-else type="button" class="button danger" :disabled="sending" @click="withdraw">
+        {{ t(TEXTS.withdrawSure) }}
+      </button>
     </section>
   </template>
   <FormProblem :problem="problem" />

@@ -17,8 +17,8 @@ onMounted(() => heading.value?.focus());
   <h2 ref="heading" tabindex="-1">{{ t(TEXTS.lastStep) }}</h2>
   <div class="card"><PhotoPart :kept="kept" :is-there="hasPhoto" @added="hasPhoto = true" /></div>
   <div class="foot">
-    <button type="button" class="button" :class="{ main: hasPhoto }" @click="$emit('finished')">{{
-      t(hasPhoto ? TEXTS.finish : TEXTS.photoLater)
-    }}</button>
+    <button type="button" class="button" :class="{ main: hasPhoto }" @click="$emit('finished')">
+      {{ t(hasPhoto ? TEXTS.finish : TEXTS.photoLater) }}
+    </button>
   </div>
 </template>

@@ -78,7 +78,9 @@ async function submit(): Promise<void> {
     <PrivacyNote />
     <FormProblem :problem="problem" />
     <div class="foot">
-      <button type="submit" class="button main" :disabled="sending">{{ t(sending ? NOMINATION_TEXTS.sending : TEXTS.submit) }}</button>
+      <button type="submit" class="button main" :disabled="sending">
+        {{ t(sending ? NOMINATION_TEXTS.sending : TEXTS.submit) }}
+      </button>
     </div>
   </form>
 </template>

@@ -54,7 +54,9 @@ function describeLaterChecks({ periods }: Poll, needed: number): Progress {
 /** Asks only for the receipt's number, because its QR code would let staff withdraw the form. */
 function describeTwoChecks({ nomination_ends: end }: Poll): Progress {
   const due =
-    end && Date.parse(end) > serviceNow() ? short(deadline(end)) : bilingual('公布候选人', 'the candidates are published');
+    end && Date.parse(end) > serviceNow()
+      ? short(deadline(end))
+      : bilingual('公布候选人', 'the candidates are published');
   const advice = bilingual(
     `请在${due.zh}以前，带身份证找两位工作人员核对，报上回执编号。不核对，不能当候选人。`,
     `Show your ID card to two staff members before ${due.en}, and tell them your receipt number. You cannot stand otherwise.`,

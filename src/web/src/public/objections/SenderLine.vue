@@ -32,16 +32,17 @@ const TEXTS = {
 
 <template>
   <div v-if="sender.owner" class="field">
-    <b ref="heading" tabindex="-1"
-      >{{ t(room(sender.owner.unit)) }} <span lang="zh-CN">{{ sender.owner.name }}</span></b
-    >
+    <b ref="heading" tabindex="-1">
+      {{ t(room(sender.owner.unit)) }}
+      <span lang="zh-CN">{{ sender.owner.name }}</span>
+    </b>
     <p class="hint">{{ t(TEXTS.fromRoll) }}</p>
     <button type="button" class="quiet" @click="choose()">{{ t(TEXTS.notMe) }}</button>
   </div>
   <div v-else-if="sender.isTyping" class="field">
     <p ref="heading" class="hint" tabindex="-1">{{ t(hasPublicAddress() ? TEXTS.typed : TEXTS.typedOffline) }}</p>
-    <button v-for="{ id, name } in sender.choices" :key="id" type="button" class="quiet" @click="choose(id)">{{
-      t(bilingual(`我是${name}，不用填`, `Continue as ${name}`))
-    }}</button>
+    <button v-for="{ id, name } in sender.choices" :key="id" type="button" class="quiet" @click="choose(id)">
+      {{ t(bilingual(`我是${name}，不用填`, `Continue as ${name}`)) }}
+    </button>
   </div>
 </template>

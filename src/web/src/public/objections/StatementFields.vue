@@ -53,13 +53,7 @@ function hint(field: keyof Statement): string {
         :autocomplete="isOwn ? 'name' : 'off'"
         :wrong="wrong['name']"
       />
-      <TextField
-        v-model="fields.room"
-        :label="t(words.room)"
-        :hint="hint('room')"
-        :most="60"
-        :wrong="wrong['room']"
-      />
+      <TextField v-model="fields.room" :label="t(words.room)" :hint="hint('room')" :most="60" :wrong="wrong['room']" />
     </template>
   </template>
 </template>

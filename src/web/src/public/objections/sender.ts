@@ -57,7 +57,11 @@ export function beginStatement(community: string): Statement {
 export const sendAs = (name: string): Bilingual => bilingual(`以${name}的名义提交`, `Send as ${name}`);
 
 /** Tells the sender how they will receive the answer. */
-export function describeWhatFollows(subject: 'issue' | 'objection', { owner }: Sender, { contact }: Statement): Bilingual {
+export function describeWhatFollows(
+  subject: 'issue' | 'objection',
+  { owner }: Sender,
+  { contact }: Statement,
+): Bilingual {
   const hasMobile = owner !== undefined || readMobile(contact) !== undefined;
   const sms =
     hasMobile && isNotifiedBySms(subject)

@@ -5,7 +5,10 @@ import FoldPart from '../../base/parts/FoldPart.vue';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 
 defineProps<{ name: Bilingual; code: string }>();
-const HOW = bilingual('和纸质公告上印的相同，就说明内容没有改过。', 'If it matches the posted notice, nothing was changed.');
+const HOW = bilingual(
+  '和纸质公告上印的相同，就说明内容没有改过。',
+  'If it matches the posted notice, nothing was changed.',
+);
 </script>
 
 <template>

@@ -10,7 +10,10 @@ defineProps<{ findings: readonly { readonly ok: boolean; readonly said: Bilingua
 <template>
   <ul class="findings">
     <li v-for="({ ok, said }, index) in findings" :key="index" :class="ok ? 'passed' : 'failed'">
-      <AppIcon :icon="ok ? Check : X" /><span class="grow">{{ ok ? '' : failedPrefix }}{{ t(said) }}</span>
+      <AppIcon :icon="ok ? Check : X" />
+      <span class="grow">
+        {{ ok ? '' : failedPrefix }}{{ t(said) }}
+      </span>
     </li>
   </ul>
 </template>

@@ -41,7 +41,9 @@ function remove(): void {
 <template>
   <section class="card form-receipt" aria-labelledby="receipt">
     <h2 id="receipt">{{ t(TEXTS.heading) }} {{ groupedSerial(kept.number) }}</h2>
-    <p class="small">{{ t(TEXTS.received) }}{{ t(moment(receivedAt)) }}</p>
+    <p class="small">
+      {{ t(TEXTS.received) }}{{ t(moment(receivedAt)) }}
+    </p>
     <template v-if="hasPublicAddress()">
       <QrCode :text="link" :label="t(TEXTS.code)" />
       <p class="small">{{ t(TEXTS.keep) }}</p>

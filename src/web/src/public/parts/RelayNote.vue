@@ -29,8 +29,6 @@ const TEXTS = {
 
 <template>
   <p class="panel warn">
-    {{ t(convener ? TEXTS.poll(ENTERERS[by], convener) : TEXTS.notice(ENTERERS[by])) }}{{
-      ['chair', 'member', 'staff'].includes(by) ? t(TEXTS.staff) : ''
-    }}
+    {{ t(convener ? TEXTS.poll(ENTERERS[by], convener) : TEXTS.notice(ENTERERS[by])) }}{{ ['chair', 'member', 'staff'].includes(by) ? t(TEXTS.staff) : '' }}
   </p>
 </template>

@@ -15,14 +15,20 @@ const TEXTS = {
 
 <template>
   <div class="card lines">
-    <a v-if="poll.run_off" class="go" :href="`/p/${poll.run_off}`"
-      ><AppIcon :icon="Repeat" /><b class="grow">{{ t(TEXTS.forward) }}</b><AppIcon :icon="ChevronRight" /></a
-    >
-    <a v-if="poll.repeated_by" class="go" :href="`/p/${poll.repeated_by}`"
-      ><AppIcon :icon="Repeat" /><b class="grow">{{ t(TEXTS.repeat) }}</b><AppIcon :icon="ChevronRight" /></a
-    >
-    <a v-if="poll.follows" class="go" :href="`/p/${poll.follows}#/result`"
-      ><AppIcon :icon="Repeat" /><span class="grow">{{ t(TEXTS.back) }}</span><AppIcon :icon="ChevronRight" /></a
-    >
+    <a v-if="poll.run_off" class="go" :href="`/p/${poll.run_off}`">
+      <AppIcon :icon="Repeat" />
+      <b class="grow">{{ t(TEXTS.forward) }}</b>
+      <AppIcon :icon="ChevronRight" />
+    </a>
+    <a v-if="poll.repeated_by" class="go" :href="`/p/${poll.repeated_by}`">
+      <AppIcon :icon="Repeat" />
+      <b class="grow">{{ t(TEXTS.repeat) }}</b>
+      <AppIcon :icon="ChevronRight" />
+    </a>
+    <a v-if="poll.follows" class="go" :href="`/p/${poll.follows}#/result`">
+      <AppIcon :icon="Repeat" />
+      <span class="grow">{{ t(TEXTS.back) }}</span>
+      <AppIcon :icon="ChevronRight" />
+    </a>
   </div>
 </template>

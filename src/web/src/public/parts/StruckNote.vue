@@ -15,9 +15,9 @@ const EXPLANATION = bilingual(
   <section v-if="struck.length > 0" class="panel warn">
     <h2>{{ t(HEADING) }}</h2>
     <ul>
-      <li v-for="own in struck" :key="own.candidate"
-        ><b lang="zh-CN">{{ own.name }}</b>{{ t(bilingual('：', ': ')) }}{{ t(struckSaid(own)) }}</li
-      >
+      <li v-for="own in struck" :key="own.candidate">
+        <b lang="zh-CN">{{ own.name }}</b>{{ t(bilingual('：', ': ')) }}{{ t(struckSaid(own)) }}
+      </li>
     </ul>
     <p>{{ t(EXPLANATION) }}</p>
   </section>

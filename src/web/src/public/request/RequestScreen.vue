@@ -12,9 +12,11 @@ const AWAY = bilingual('人在外地：邮寄或委托', 'Away? Vote by post or 
 
 <template>
   <div class="card lines">
-    <a class="go" :href="`/e/${poll.community}#/away/${poll.id}`"
-      ><AppIcon :icon="MapPin" /><span class="grow">{{ t(AWAY) }}</span><AppIcon :icon="ChevronRight" /></a
-    >
+    <a class="go" :href="`/e/${poll.community}#/away/${poll.id}`">
+      <AppIcon :icon="MapPin" />
+      <span class="grow">{{ t(AWAY) }}</span>
+      <AppIcon :icon="ChevronRight" />
+    </a>
   </div>
   <RequestForm :poll="poll" :ways="poll.paper_only ? ['paper'] : ['slip', 'paper']" />
 </template>

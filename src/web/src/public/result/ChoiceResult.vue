@@ -50,23 +50,20 @@ const SIDES: readonly { side: 'people' | 'area'; words: (value: number) => Bilin
             :needed="row.mark && whole[side] * row.mark"
             :pale="!row.isChosen"
           />
-          <span
-            >{{ t(words(row.votes[side])) }}<br /><span class="soft">{{
-              shortPercent(row.votes[side], whole[side])
-            }}</span></span
-          >
+          <span>
+            {{ t(words(row.votes[side])) }}<br />
+            <span class="soft">{{ shortPercent(row.votes[side], whole[side]) }}</span>
+          </span>
         </div>
         <div class="standing">
-          <span v-if="row.standing" :class="row.isChosen ? 'tag solid' : row.goesOn ? 'tag warn' : 'soft small'"
-            ><AppIcon v-if="row.isChosen" :icon="Check" />{{ t(row.standing) }}</span
-          >
+          <span v-if="row.standing" :class="row.isChosen ? 'tag solid' : row.goesOn ? 'tag warn' : 'soft small'">
+            <AppIcon v-if="row.isChosen" :icon="Check" />{{ t(row.standing) }}
+          </span>
         </div>
       </li>
     </ul>
     <p class="soft small">
-      <template v-if="unanswered > 0">{{ t(TEXTS.unanswered) }} {{ t(people(unanswered)) }} · </template>{{
-        t(describeOtherReading(item))
-      }}
+      <template v-if="unanswered > 0">{{ t(TEXTS.unanswered) }} {{ t(people(unanswered)) }} · </template>{{ t(describeOtherReading(item)) }}
     </p>
   </section>
 </template>

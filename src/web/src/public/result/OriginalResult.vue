@@ -19,15 +19,18 @@ const original = useQuery(() => fetchJson(`polls/${poll}/result?original=true`))
     <AskedPart v-slot="{ value }" :asked="original">
       <template v-for="(item, index) in value.certified.items" :key="index">
         <h3>{{ index + 1 }}. <span lang="zh-CN">{{ item.title }}</span></h3>
-        <p v-if="item.type === 'committee' && electedOf(item).length > 0"
-          >{{ t(TEXTS.originalWinners) }}<span lang="zh-CN">{{ electedOf(item).join('、') }}</span></p
-        >
+        <p v-if="item.type === 'committee' && electedOf(item).length > 0">
+          {{ t(TEXTS.originalWinners) }}<span lang="zh-CN">{{ electedOf(item).join('、') }}</span>
+        </p>
         <FiguresTable :item="item" />
       </template>
-      <p>{{ t(TEXTS.originalCode) }}<br /><code>{{ value.certificate_digest.replace(/.{8}/g, '$& ') }}</code></p>
-      <a class="button" :href="`/api/v1/public/polls/${poll}/certificate.jws?original=true`" download="original.jws">{{
-        t(TEXTS.originalCertificate)
-      }}</a>
+      <p>
+        {{ t(TEXTS.originalCode) }}<br />
+        <code>{{ value.certificate_digest.replace(/.{8}/g, '$& ') }}</code>
+      </p>
+      <a class="button" :href="`/api/v1/public/polls/${poll}/certificate.jws?original=true`" download="original.jws">
+        {{ t(TEXTS.originalCertificate) }}
+      </a>
     </AskedPart>
   </FoldPart>
 </template>

@@ -11,5 +11,7 @@ const tag = computed(() => tagOf(outcome));
 </script>
 
 <template>
-  <span class="tag" :class="tag.tone"><AppIcon :icon="tag.tone === 'good' ? Check : Minus" />{{ t(tag.word) }}</span>
+  <span class="tag" :class="tag.tone">
+    <AppIcon :icon="tag.tone === 'good' ? Check : Minus" />{{ t(tag.word) }}
+  </span>
 </template>

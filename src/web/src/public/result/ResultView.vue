@@ -76,7 +76,9 @@ const channels = computed(() =>
     <VerdictCard :verdict="verdict" :participation="result.certified.participation" />
     <p v-if="result.place_warning" class="panel warn">{{ t(result.place_warning) }}</p>
     <p v-if="wasRecounted(result)" class="card"><b>{{ t(TEXTS.corrected) }}</b></p>
-    <p v-if="result.rulings.some(({ state }) => state === 'proposed')" class="panel warn">{{ t(TEXTS.orderPending) }}</p>
+    <p v-if="result.rulings.some(({ state }) => state === 'proposed')" class="panel warn">
+      {{ t(TEXTS.orderPending) }}
+    </p>
     <DisclosureNote v-if="result.disclosure.could_change" :disclosure="result.disclosure" />
     <slot name="urgent" />
     <section v-for="{ item, number } in annulled" :key="number" class="card">
@@ -118,7 +120,12 @@ const channels = computed(() =>
     <ProblemNote v-if="signed.problem" :problem="signed.problem" @again="signed.again()" />
     <div class="side-by-side">
       <!-- The signed wording calls the poll valid, which would mislead while the result is on hold. -->
-      <FoldPart v-if="items.length > 0 && !result.awaiting" :icon="Scale" :title="t(RESULT_TEXTS.law)" :hint="t(RESULT_TEXTS.article)">
+      <FoldPart
+        v-if="items.length > 0 && !result.awaiting"
+        :icon="Scale"
+        :title="t(RESULT_TEXTS.law)"
+        :hint="t(RESULT_TEXTS.article)"
+      >
         <template v-for="{ item, number } in items" :key="number">
           <h3>{{ number }}. <span lang="zh-CN">{{ item.title }}</span></h3>
           <SentenceList :item="item" :has-extent="result.certified.extent !== undefined" />
@@ -132,16 +139,24 @@ const channels = computed(() =>
         <p class="soft small">{{ t(RESULT_TEXTS.shares) }}</p>
         <h3>{{ t(RESULT_TEXTS.channels) }}</h3>
         <p v-for="way in channels" :key="way">
-          {{ t(RESULT_TEXTS[way]) }} {{ t(people(result.certified.participation[way].people)) }} ·
+          {{ t(RESULT_TEXTS[way]) }}
+          {{ t(people(result.certified.participation[way].people)) }} ·
           {{ t(area(result.certified.participation[way].area)) }}
         </p>
       </FoldPart>
-      <FoldPart :icon="ShieldCheck" :title="t(RESULT_TEXTS.codes)" :hint="signed.value ? t(RESULT_TEXTS.signedShort) : undefined">
+      <FoldPart
+        :icon="ShieldCheck"
+        :title="t(RESULT_TEXTS.codes)"
+        :hint="signed.value ? t(RESULT_TEXTS.signedShort) : undefined"
+      >
         <p v-if="signed.value"><b>✓ {{ t(RESULT_TEXTS.signed) }}</b></p>
-        <p>{{ t(RESULT_TEXTS.digest) }}<br /><code>{{ result.certificate_digest.replace(/.{8}/g, '$& ') }}</code></p>
-        <a class="button" :href="`/api/v1/public/polls/${poll.id}/certificate.jws`" download="certificate.jws">{{
-          t(RESULT_TEXTS.certificate)
-        }}</a>
+        <p>
+          {{ t(RESULT_TEXTS.digest) }}<br />
+          <code>{{ result.certificate_digest.replace(/.{8}/g, '$& ') }}</code>
+        </p>
+        <a class="button" :href="`/api/v1/public/polls/${poll.id}/certificate.jws`" download="certificate.jws">
+          {{ t(RESULT_TEXTS.certificate) }}
+        </a>
       </FoldPart>
       <OriginalResult v-if="result.supersedes" :poll="poll.id" />
     </div>

@@ -19,23 +19,22 @@ const SIDES = [
 <template>
   <section class="card result-verdict" :class="`is-${verdict.tone}`">
     <div class="sentence">
-      <span class="tile" :class="verdict.tone === 'good' ? 'solid' : 'lamp'"
-        ><AppIcon :icon="verdict.tone === 'good' ? Check : TriangleAlert" /></span
-      >
+      <span class="tile" :class="verdict.tone === 'good' ? 'solid' : 'lamp'">
+        <AppIcon :icon="verdict.tone === 'good' ? Check : TriangleAlert" />
+      </span>
       <div class="grow">
         <!-- Wrap the Chinese sentence between clauses, never between a number and its noun. -->
-        <h2 :aria-label="t(verdict.headline)"
-          ><span v-for="clause in t(verdict.headline).match(/\P{P}+\p{P}*\s*/gu)" :key="clause">{{
-            clause
-          }}</span></h2
-        >
+        <h2 :aria-label="t(verdict.headline)">
+          <span v-for="clause in t(verdict.headline).match(/\P{P}+\p{P}*\s*/gu)" :key="clause">{{ clause }}</span>
+        </h2>
         <p>{{ t(verdict.detail) }}</p>
       </div>
     </div>
     <div class="quorum small">
       <div v-for="{ side, name, words } in SIDES" :key="side">
         <p class="row">
-          {{ t(name) }} {{ t(words(participation.took_part[side])) }}
+          {{ t(name) }}
+          {{ t(words(participation.took_part[side])) }}
           <b class="end">{{ shortPercent(participation.took_part[side], participation.entitled[side]) }}</b>
         </p>
         <ShareMeter

@@ -16,7 +16,11 @@ const TEXTS = {
   threeQuarters: bilingual('人数和面积都要达到四分之三（竖线）', 'both bars have to reach the mark at three quarters'),
 };
 
-export function findRequiredVotes({ majority, readings }: Choice): { rule: Bilingual; people: Bilingual; area: Bilingual } {
+export function findRequiredVotes({ majority, readings }: Choice): {
+  rule: Bilingual;
+  people: Bilingual;
+  area: Bilingual;
+} {
   const whole = readings.by_rule.took_part;
   if (majority !== 'special')
     return {
@@ -96,6 +100,9 @@ export function describeOtherReading({ readings: { by_rule: byRule, otherwise },
   const { word } = tagOf({ type: 'choice', verdict: otherwise.verdict, chosen });
   const end = isSame
     ? RESULT_TEXTS.same
-    : bilingual(`${RESULT_TEXTS.differs.zh}（${word.zh}），以上面的结果为准`, `${RESULT_TEXTS.differs.en} (${word.en}); the result above applies`);
+    : bilingual(
+        `${RESULT_TEXTS.differs.zh}（${word.zh}），以上面的结果为准`,
+        `${RESULT_TEXTS.differs.en} (${word.en}); the result above applies`,
+      );
   return bilingual(RESULT_TEXTS.compared.zh + end.zh, RESULT_TEXTS.compared.en + end.en);
 }

@@ -165,7 +165,9 @@ const ALL_ANNULLED: Verdict = {
 
 function describeValidity(isUncertain: boolean, isPartial: boolean): Bilingual {
   if (isUncertain) return bilingual('计票结果', 'As counted');
-  return isPartial ? bilingual('部分事项表决有效', 'The poll is valid in part') : bilingual('表决有效', 'The poll is valid');
+  return isPartial
+    ? bilingual('部分事项表决有效', 'The poll is valid in part')
+    : bilingual('表决有效', 'The poll is valid');
 }
 
 /** If `isUncertain` is set, the headline reports the count without calling the poll valid. */

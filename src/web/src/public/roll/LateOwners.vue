@@ -27,7 +27,9 @@ const TEXTS = {
     <ul class="cards">
       <li v-for="(owner, index) in owners" :key="index">
         <b>{{ t(room(owner.unit)) }}</b> · {{ t(day(owner.approved_at)) }}
-        <div>{{ t(TEXTS.checkedBy) }}<span lang="zh-CN">{{ owner.checked_by.join('、') }}</span></div>
+        <div>
+          {{ t(TEXTS.checkedBy) }}<span lang="zh-CN">{{ owner.checked_by.join('、') }}</span>
+        </div>
         <div v-if="owner.involves_other_flats" class="small">{{ t(TEXTS.otherFlats) }}</div>
       </li>
     </ul>

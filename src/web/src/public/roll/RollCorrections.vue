@@ -33,10 +33,11 @@ function tagOf({ before, after, facets }: Schema<'RollCorrections'>['items'][num
 <template>
   <section aria-labelledby="corrections">
     <h2 id="corrections">{{ t(TEXTS.corrections) }}</h2>
-    <p v-if="total"
-      >{{ t(TEXTS.correctionsNote)
-      }}<b>{{ t(people(total.people)) }}{{ t(bilingual('，', ', ')) }}{{ t(area(total.area_centi_m2)) }}</b></p
-    >
+    <p v-if="total">
+      {{ t(TEXTS.correctionsNote) }}<b>
+        {{ t(people(total.people)) }}{{ t(bilingual('，', ', ')) }}{{ t(area(total.area_centi_m2)) }}
+      </b>
+    </p>
     <MoreRows v-slot="{ rows }" :page="page">
       <ul class="cards">
         <li
@@ -44,8 +45,12 @@ function tagOf({ before, after, facets }: Schema<'RollCorrections'>['items'][num
           :key="`${row.building}|${row.stair}|${row.room}`"
         >
           <b>{{ t(room(row)) }}</b> <span v-if="tag" class="tag">{{ t(tag) }}</span>
-          <div v-if="row.before" class="soft">{{ t(TEXTS.before) }}{{ describe(row.before) }}</div>
-          <div v-if="row.after">{{ t(TEXTS.after) }}{{ describe(row.after) }}</div>
+          <div v-if="row.before" class="soft">
+            {{ t(TEXTS.before) }}{{ describe(row.before) }}
+          </div>
+          <div v-if="row.after">
+            {{ t(TEXTS.after) }}{{ describe(row.after) }}
+          </div>
         </li>
       </ul>
     </MoreRows>

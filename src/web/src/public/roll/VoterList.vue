@@ -125,9 +125,9 @@ onBeforeUnmount(() => clearInterval(timer));
           <p v-if="value.until" class="small soft">{{ t(TEXTS.until) }} {{ t(deadline(value.until)) }}</p>
           <slot :value="value" />
         </div>
-        <button v-if="!showsFullList" type="button" class="button" @click="showsFullList = true">{{
-          t(words.all)
-        }}</button>
+        <button v-if="!showsFullList" type="button" class="button" @click="showsFullList = true">
+          {{ t(words.all) }}
+        </button>
         <MoreRows v-else v-slot="{ rows }" :page="page"><RollVoters :voters="rows" /></MoreRows>
       </section>
     </AskedPart>

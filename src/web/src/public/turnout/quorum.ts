@@ -32,7 +32,9 @@ function sideOf(name: Bilingual, format: (value: number) => Bilingual, part: num
     figures: bilingual(`${number} / ${format(whole).zh}`, `${number} / ${format(whole).en}`),
     needed: format(twoThirds(whole)),
     isEnough,
-    gap: isEnough ? bilingual('✓ 够了', '✓ enough') : bilingual(`还差 ${format(missing).zh}`, `${format(missing).en} short`),
+    gap: isEnough
+      ? bilingual('✓ 够了', '✓ enough')
+      : bilingual(`还差 ${format(missing).zh}`, `${format(missing).en} short`),
   };
 }
 

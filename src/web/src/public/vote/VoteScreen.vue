@@ -61,13 +61,16 @@ const savedRequests = useQuery(() => loadSavedRequests(poll.id));
       :key="screen"
       class="go"
       :href="`/e/${poll.community}#/${screen}/${poll.id}`"
-      ><AppIcon :icon="icon" /><span class="grow">{{ t(name) }}</span><AppIcon :icon="ChevronRight" /></a
     >
-    <a v-if="sendsNotices() && !poll.paper_only" class="go" href="/r"
-      ><AppIcon :icon="MessageSquareText" /><span class="grow">{{ t(TEXTS.bySms) }}</span><AppIcon
-        :icon="ChevronRight"
-      /></a
-    >
+      <AppIcon :icon="icon" />
+      <span class="grow">{{ t(name) }}</span>
+      <AppIcon :icon="ChevronRight" />
+    </a>
+    <a v-if="sendsNotices() && !poll.paper_only" class="go" href="/r">
+      <AppIcon :icon="MessageSquareText" />
+      <span class="grow">{{ t(TEXTS.bySms) }}</span>
+      <AppIcon :icon="ChevronRight" />
+    </a>
   </section>
   <HelperPart :poll="poll" />
   <FoldPart :title="t(TEXTS.secrecy)">

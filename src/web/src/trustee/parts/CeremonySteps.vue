@@ -49,18 +49,20 @@ const saveCheckpoint = (): Promise<void> =>
     <OwnDigits v-if="digest" :digest="digest" :own="me?.member ?? 0" :label="TEXTS.asked" />
   </template>
   <template v-else>
-    <p v-if="state.key" class="note good"><AppIcon :icon="CircleCheck" />{{ t(TEXTS.keyGood) }}</p>
+    <p v-if="state.key" class="note good">
+      <AppIcon :icon="CircleCheck" />{{ t(TEXTS.keyGood) }}
+    </p>
     <p>{{ t(!link ? TEXTS.readyOffline : board?.stage === 'voting' ? TEXTS.ready : TEXTS.counting) }}</p>
-    <button v-if="!link && me?.member" type="button" class="button main" @click="saveKey"
-      ><AppIcon :icon="Download" />{{ t(TEXTS.saveMade) }}</button
-    >
+    <button v-if="!link && me?.member" type="button" class="button main" @click="saveKey">
+      <AppIcon :icon="Download" />{{ t(TEXTS.saveMade) }}
+    </button>
     <OwnDigits v-if="digest" :digest="digest" :own="me?.member ?? 0" :label="TEXTS.asked" />
     <FoldPart v-if="!state.key" :title="t(TEXTS.tryKey)" :icon="KeyRound"><KeyOpener /></FoldPart>
     <FoldPart v-if="link" :title="t(TEXTS.watch)" :icon="ShieldCheck">
       <p>{{ t(TEXTS.watchWhy) }}</p>
-      <button type="button" class="button" @click="saveCheckpoint"
-        ><AppIcon :icon="Download" />{{ t(TEXTS.saveCheckpoint) }}</button
-      >
+      <button type="button" class="button" @click="saveCheckpoint">
+        <AppIcon :icon="Download" />{{ t(TEXTS.saveCheckpoint) }}
+      </button>
     </FoldPart>
   </template>
 </template>

@@ -72,12 +72,13 @@ const needed = computed(() => {
   <section v-if="rows.length > 1" class="card">
     <h3>{{ t(TEXTS.all) }}</h3>
     <p role="status"><strong v-if="waiting">{{ t(waiting) }}</strong></p>
-    <ul class="rows"
-      ><li v-for="({ name, says, owes }, at) in rows" :key="at"
-        ><span lang="zh-CN">{{ name }}</span>{{ ' '
-        }}<span class="tag" :class="owes ? 'warn' : 'good'">{{ t(says) }}</span></li
-      ></ul
-    >
+    <ul class="rows">
+      <li v-for="({ name, says, owes }, at) in rows" :key="at">
+        <span lang="zh-CN">{{ name }}</span>
+        {{ ' ' }}
+        <span class="tag" :class="owes ? 'warn' : 'good'">{{ t(says) }}</span>
+      </li>
+    </ul>
     <p class="hint">{{ t(needed) }}</p>
   </section>
 </template>

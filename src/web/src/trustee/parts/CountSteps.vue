@@ -44,14 +44,10 @@ const lockedIn = (name: string): Bilingual =>
   <p v-if="state.lockedFile && step !== 'done'" class="panel">{{ t(lockedIn(state.lockedFile)) }}</p>
   <OutgoingFiles :files="files" />
   <template v-if="step === 'check'">
-    <p v-if="objection" class="panel bad" role="alert"
-      ><strong>✗ {{ t(TEXTS.doNotSign) }}</strong> {{ t(objection) }}</p
-    >
+    <p v-if="objection" class="panel bad" role="alert"><strong>✗ {{ t(TEXTS.doNotSign) }}</strong> {{ t(objection) }}</p>
     <p v-else>{{ t(TEXTS.checkWhy) }}</p>
     <p v-if="record.state.step === 'working'">
-      <progress :value="record.state.progress.part" :aria-label="t(STEPS.check[1])" />{{
-        record.state.timeLeft && t(record.state.timeLeft)
-      }}
+      <progress :value="record.state.progress.part" :aria-label="t(STEPS.check[1])" />{{ record.state.timeLeft && t(record.state.timeLeft) }}
     </p>
     <button
       v-else-if="link"
@@ -60,10 +56,9 @@ const lockedIn = (name: string): Bilingual =>
       class="button"
       :class="{ main: !report }"
       @click="fetchRecord"
-      >{{
-        t(TEXTS.check)
-      }}</button
     >
+      {{ t(TEXTS.check) }}
+    </button>
     <p v-else-if="!report">{{ t(TEXTS.needRecord) }}</p>
   </template>
   <template v-else-if="step === 'done'">
@@ -73,8 +68,12 @@ const lockedIn = (name: string): Bilingual =>
   </template>
   <template v-else-if="report">
     <RecordFacts v-if="step !== 'signed'" :report="report" />
-    <p v-if="hasSigned && !state.key?.isLocked" class="note warn"><AppIcon :icon="TriangleAlert" />{{ t(TEXTS.copy) }}</p>
-    <p v-else-if="!state.key?.isLocked" class="note warn"><AppIcon :icon="TriangleAlert" />{{ t(TEXTS.unlocked) }}</p>
+    <p v-if="hasSigned && !state.key?.isLocked" class="note warn">
+      <AppIcon :icon="TriangleAlert" />{{ t(TEXTS.copy) }}
+    </p>
+    <p v-else-if="!state.key?.isLocked" class="note warn">
+      <AppIcon :icon="TriangleAlert" />{{ t(TEXTS.unlocked) }}
+    </p>
     <template v-if="step === 'sign' && !isAlone">
       <h3>{{ t(STEPS.compare[1]) }}</h3>
       <p>{{ t(TEXTS.compareRecord) }}</p>
@@ -95,15 +94,15 @@ const lockedIn = (name: string): Bilingual =>
       <p v-if="step === 'signed'">{{ t(link ? TEXTS.stay : TEXTS.needSignatures) }}</p>
       <template v-else>
         <p>{{ t(step === 'sign' ? signWhy : TEXTS.decryptWhy) }} {{ hasSigned ? '' : t(TEXTS.once) }}</p>
-        <button type="button" class="button main" @click="handIn(step === 'sign' ? 'signature' : 'share')">{{
-          t(step === 'sign' ? TEXTS.sign : TEXTS.decrypt)
-        }}</button>
+        <button type="button" class="button main" @click="handIn(step === 'sign' ? 'signature' : 'share')">
+          {{ t(step === 'sign' ? TEXTS.sign : TEXTS.decrypt) }}
+        </button>
       </template>
       <OwnCode v-if="step === 'signed'" :digest="digest" :own="owner" />
       <OwnDigits v-if="!isAlone" :digest="digest" :own="owner" :label="TEXTS.asked" />
     </template>
-    <FoldPart :title="t(TEXTS.statement)" :icon="FileText"
-      ><p><code>{{ state.count?.statement }}</code></p></FoldPart
-    >
+    <FoldPart :title="t(TEXTS.statement)" :icon="FileText">
+      <p><code>{{ state.count?.statement }}</code></p>
+    </FoldPart>
   </template>
 </template>

@@ -66,7 +66,9 @@ function compare(): void {
   <OwnDigits :digest="digest" :own="own" :label="TEXTS.mine" />
   <form @submit.prevent="compare">
     <TextField v-model="typed" :label="t(label)" :hint="t(hint)" :lines="2" inputmode="numeric" />
-    <p v-if="wrong" class="note bad" role="alert"><AppIcon :icon="CircleX" />{{ t(wrong) }}</p>
+    <p v-if="wrong" class="note bad" role="alert">
+      <AppIcon :icon="CircleX" />{{ t(wrong) }}
+    </p>
     <button type="submit" class="button main">{{ t(action) }}</button>
   </form>
 </template>

@@ -25,7 +25,9 @@ onMounted(save);
 <template>
   <h3>{{ t(TEXTS.keep1) }}</h3>
   <p>{{ t(saved) }}</p>
-  <button type="button" class="button" @click="save"><AppIcon :icon="Download" />{{ t(TEXTS.save) }}</button>
+  <button type="button" class="button" @click="save">
+    <AppIcon :icon="Download" />{{ t(TEXTS.save) }}
+  </button>
   <h3>{{ t(TEXTS.keep2) }}</h3>
   <p>{{ t(TEXTS.paperWhy) }}</p>
   <PaperCopy :file="file" @shown="hasPaper = true" />

@@ -49,9 +49,9 @@ const askToRead = (name: string): Bilingual =>
   <OwnCode :digest="digest" :own="own" />
   <div class="calls">
     <template v-for="other in others" :key="other.member">
-      <p v-if="ticked.has(other.member)" class="choice ticked"
-        >✓&ensp;<span lang="zh-CN">{{ other.name }}</span>&ensp;{{ t(TEXTS.same) }}</p
-      >
+      <p v-if="ticked.has(other.member)" class="choice ticked">
+        {{ '✓' }}&ensp;<span lang="zh-CN">{{ other.name }}</span>&ensp;{{ t(TEXTS.same) }}
+      </p>
       <ScanButton
         v-else
         :scanning="scanned === other.member"
@@ -64,17 +64,17 @@ const askToRead = (name: string): Bilingual =>
       />
     </template>
   </div>
-  <div role="status"
-    ><p v-if="agreed && speaker" class="note good"><AppIcon :icon="CircleCheck" />{{ t(agreed) }}</p></div
-  >
+  <div role="status">
+    <p v-if="agreed && speaker" class="note good">
+      <AppIcon :icon="CircleCheck" />{{ t(agreed) }}
+    </p>
+  </div>
   <FoldPart v-if="speaker" :title="t(TEXTS.dictate)" :icon="Phone">
     <fieldset class="calls">
       <legend>{{ t(TEXTS.speaker) }}</legend>
-      <label v-for="{ member, name } in left" :key="member" class="choice" lang="zh-CN"
-        ><input type="radio" name="speaker" :checked="member === speaker.member" @change="chosen = member" />{{
-          name
-        }}</label
-      >
+      <label v-for="{ member, name } in left" :key="member" class="choice" lang="zh-CN">
+        <input type="radio" name="speaker" :checked="member === speaker.member" @change="chosen = member" />{{ name }}
+      </label>
     </fieldset>
     <DigitsForm
       :digest="digest"

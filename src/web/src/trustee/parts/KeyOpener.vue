@@ -42,7 +42,9 @@ const read = (photos: readonly File[]): Promise<void> =>
     <FoldPart v-if="!lacksPaper" :title="t(TEXTS.lost)" :icon="QrCode">
       <p>{{ t(TEXTS.lostHow) }}</p>
       <FilePick :label="TEXTS.photos" @files="read" />
-      <p v-if="missing" class="note warn" role="status"><AppIcon :icon="TriangleAlert" />{{ t(missing) }}</p>
+      <p v-if="missing" class="note warn" role="status">
+        <AppIcon :icon="TriangleAlert" />{{ t(missing) }}
+      </p>
       <form spellcheck="false" @submit.prevent="read([])">
         <TextField v-model="scanned" :label="t(TEXTS.codes)" :lines="3" :most="10_000" />
         <button type="submit" class="button">{{ t(TEXTS.readCodes) }}</button>

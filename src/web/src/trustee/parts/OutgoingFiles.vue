@@ -25,7 +25,8 @@ function save(name: string, text: string): void {
       class="button"
       :class="{ main: !saved.has(name) }"
       @click="save(name, text)"
-      >{{ saved.has(name) ? '✓' : '' }} {{ t(action) }} ({{ name }})</button
     >
+      {{ saved.has(name) ? '✓' : '' }}
+      {{ t(action) }} ({{ name }})</button>
   </div>
 </template>

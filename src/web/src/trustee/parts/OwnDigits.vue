@@ -17,8 +17,8 @@ defineProps<{
 <template>
   <FoldPart :title="t(label)" :icon="Phone">
     <p class="hint">{{ t(TEXTS.largeOnly) }}</p>
-    <ol class="digits"
-      ><li v-for="(group, at) in groupsOfSpeaker(digest, own)" :key="at">{{ group }}</li></ol
-    >
+    <ol class="digits">
+      <li v-for="(group, at) in groupsOfSpeaker(digest, own)" :key="at">{{ group }}</li>
+    </ol>
   </FoldPart>
 </template>

@@ -38,9 +38,9 @@ const nameOf = (at: number): Bilingual =>
 </script>
 
 <template>
-  <button v-if="codes.length > 0" type="button" class="button" @click="show"
-    ><AppIcon :icon="Printer" />{{ t(TEXTS.print) }}</button
-  >
+  <button v-if="codes.length > 0" type="button" class="button" @click="show">
+    <AppIcon :icon="Printer" />{{ t(TEXTS.print) }}
+  </button>
   <PrintView v-if="shown" :note="NOTE" @close="shown = false">
     <article class="paper">
       <SheetHead :issuer="board?.title ?? ''" />
@@ -48,7 +48,9 @@ const nameOf = (at: number): Bilingual =>
       <p><strong lang="zh-CN">{{ me?.name }}</strong> {{ t(USE) }}</p>
       <figure v-for="(code, at) in codes" :key="at">
         <QrCode :text="code" :label="t(nameOf(at))" />
-        <figcaption>{{ t(nameOf(at)) }}<code>{{ code }}</code></figcaption>
+        <figcaption>
+          {{ t(nameOf(at)) }}<code>{{ code }}</code>
+        </figcaption>
       </figure>
       <p class="stub">✂ {{ t(STUB) }}</p>
     </article>

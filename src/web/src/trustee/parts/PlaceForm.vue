@@ -39,18 +39,20 @@ const submit = (): Promise<void> =>
 <template>
   <FoldPart :title="t(TEXTS.without)" :icon="Hash">
     <form @submit.prevent="submit">
-      <label class="choice"><input v-model="form.alone" type="checkbox" />{{ t(TEXTS.alone) }}</label>
+      <label class="choice">
+        <input v-model="form.alone" type="checkbox" />{{ t(TEXTS.alone) }}
+      </label>
       <TextField v-if="form.alone" v-model="form.name" :label="t(TEXTS.name)" :most="40" />
-      <template v-else
-        ><TextField
+      <template v-else>
+        <TextField
           v-for="name in NUMBERS"
           :key="name"
           v-model="form[name]"
           :label="t(TEXTS[name])"
           inputmode="numeric"
           :most="3"
-        /></template
-      >
+        />
+      </template>
       <button type="submit" class="button">{{ t(TEXTS.go) }}</button>
     </form>
   </FoldPart>

@@ -12,9 +12,9 @@ import KeyOpener from './KeyOpener.vue';
 <template>
   <p>{{ t(TEXTS.what) }}</p>
   <h3>{{ t(TEXTS.promises) }}</h3>
-  <ol
-    ><li v-for="(promise, index) in PROMISES" :key="index">{{ t(promise) }}</li></ol
-  >
+  <ol>
+    <li v-for="(promise, index) in PROMISES" :key="index">{{ t(promise) }}</li>
+  </ol>
   <PassphraseForm fresh :action="TEXTS.make" @given="makeKey" />
   <FoldPart :title="t(TEXTS.whatFor)" :icon="CircleQuestionMark"><p>{{ t(TEXTS.why) }}</p></FoldPart>
   <FoldPart :title="t(TEXTS.have)" :icon="KeyRound"><KeyOpener /></FoldPart>

@@ -69,13 +69,13 @@ const GO_ON = bilingual(
     <div v-for="(fact, at) in facts" :key="at">{{ t(fact) }}</div>
     <div v-for="(own, at) in held" :key="at">{{ own.holds ? '✓' : '✗' }} {{ own.name }} {{ t(own.said) }}</div>
   </div>
-  <p
-    >{{ t(CHECK_TURNOUT) }}
-    <a v-if="link" :href="`/p/${board?.poll}#/turnout`" target="_blank" rel="noopener">{{ t(TEXTS.result) }}</a></p
-  >
-  <p v-for="(warning, at) in exposure" :key="at" class="note warn"
-    ><AppIcon :icon="TriangleAlert" />{{ t(warning) }}</p
-  >
+  <p>
+    {{ t(CHECK_TURNOUT) }}
+    <a v-if="link" :href="`/p/${board?.poll}#/turnout`" target="_blank" rel="noopener">{{ t(TEXTS.result) }}</a>
+  </p>
+  <p v-for="(warning, at) in exposure" :key="at" class="note warn">
+    <AppIcon :icon="TriangleAlert" />{{ t(warning) }}
+  </p>
   <p v-if="exposure.length > 0">{{ t(GO_ON) }}</p>
   <FoldPart :title="t(TEXTS.kept)" :icon="ShieldCheck">
     <p v-if="held.length === 0">{{ t(TEXTS.noneKept) }}</p>

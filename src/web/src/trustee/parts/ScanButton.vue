@@ -66,9 +66,11 @@ function compare(code: string | undefined): void {
       />
       <button type="button" class="button" @click="stop()">{{ t(TEXTS.stopScan) }}</button>
     </template>
-    <button v-else type="button" class="button main" @click="start"
-      ><AppIcon :icon="ScanLine" />{{ t(label) }}</button
-    >
-    <p v-if="problem" class="note bad" role="alert"><AppIcon :icon="CircleX" />{{ t(problem) }}</p>
+    <button v-else type="button" class="button main" @click="start">
+      <AppIcon :icon="ScanLine" />{{ t(label) }}
+    </button>
+    <p v-if="problem" class="note bad" role="alert">
+      <AppIcon :icon="CircleX" />{{ t(problem) }}
+    </p>
   </div>
 </template>

@@ -40,8 +40,18 @@ const text = computed(() => evidence?.list?.wording?.text ?? evidence?.board?.en
  */
 const keep = computed(() => {
   const first = evidence?.list
-    ? { title: EVIDENCE_TEXTS.keep, hint: EVIDENCE_TEXTS.keepHint, choose: EVIDENCE_TEXTS.keepChoose, paste: EVIDENCE_TEXTS.paste }
-    : { title: EVIDENCE_TEXTS.keepNotice, hint: EVIDENCE_TEXTS.keepNoticeHint, choose: EVIDENCE_TEXTS.noticeChoose, paste: EVIDENCE_TEXTS.noticePaste };
+    ? {
+        title: EVIDENCE_TEXTS.keep,
+        hint: EVIDENCE_TEXTS.keepHint,
+        choose: EVIDENCE_TEXTS.keepChoose,
+        paste: EVIDENCE_TEXTS.paste,
+      }
+    : {
+        title: EVIDENCE_TEXTS.keepNotice,
+        hint: EVIDENCE_TEXTS.keepNoticeHint,
+        choose: EVIDENCE_TEXTS.noticeChoose,
+        paste: EVIDENCE_TEXTS.noticePaste,
+      };
   return sheet.kept.some(({ tone }) => tone === 'passed')
     ? { ...first, title: EVIDENCE_TEXTS.keepMore, hint: EVIDENCE_TEXTS.keepMoreHint }
     : first;
@@ -53,9 +63,9 @@ const commands = computed(() => evidence?.stamps.map((stamp) => toOpensslCommand
   <div class="narrow">
     <VerdictBand :subject="sheet.subject" :tone="sheet.tone" :headline="sheet.headline">
       <p v-if="sheet.summary"><b>{{ t(sheet.summary) }}</b></p>
-      <p v-for="(row, index) in sheet.kept" :key="index" class="own"
-        ><b class="label">{{ t(row.label) }}</b>{{ t(row.text) }}</p
-      >
+      <p v-for="(row, index) in sheet.kept" :key="index" class="own">
+        <b class="label">{{ t(row.label) }}</b>{{ t(row.text) }}
+      </p>
       <WarningList :warnings="sheet.warnings" />
       <p class="hint caveat">{{ t(sheet.caveat) }}</p>
     </VerdictBand>
@@ -96,9 +106,9 @@ const commands = computed(() => evidence?.stamps.map((stamp) => toOpensslCommand
       <FilePick :label="keep.choose" @files="$emit('files', $event)" />
       <PasteForm :label="keep.paste" @entered="$emit('entered', $event)" />
     </section>
-    <FoldPart v-if="text" :title="t(TEXT)" :icon="FileText"
-      ><p class="signed-text" lang="zh-CN">{{ text }}</p></FoldPart
-    >
+    <FoldPart v-if="text" :title="t(TEXT)" :icon="FileText">
+      <p class="signed-text" lang="zh-CN">{{ text }}</p>
+    </FoldPart>
     <FoldPart :title="t(SHEET_TEXTS.checked)" :icon="ListChecks"><RowList :rows="sheet.checked" /></FoldPart>
     <FoldPart :title="t(SHEET_TEXTS.limits)" :icon="CircleHelp"><RowList :rows="sheet.limits" /></FoldPart>
     <FoldPart :title="t(SHEET_TEXTS.codes)" :icon="Hash"><CodeList :codes="sheet.codes" /></FoldPart>

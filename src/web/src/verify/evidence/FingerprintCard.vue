@@ -10,7 +10,8 @@ defineProps<{ fingerprint: string }>();
 
 <template>
   <p class="card fingerprint">
-    {{ t(EVIDENCE_TEXTS.fingerprint) }} <code>{{ fingerprint }}</code>
+    {{ t(EVIDENCE_TEXTS.fingerprint) }}
+    <code>{{ fingerprint }}</code>
     <span class="hint">{{ t(EVIDENCE_TEXTS.compareFingerprint) }}</span>
   </p>
 </template>

@@ -17,7 +17,10 @@ defineEmits<{ files: [files: File[]] }>();
 
 const TEXTS = {
   genuine: bilingual('回执是真的，记录还在', 'The receipt is genuine, and the response is on record'),
-  replacedHeadline: bilingual('回执是真的，但这一条现在不计入', 'The receipt is genuine, but this response does not count'),
+  replacedHeadline: bilingual(
+    '回执是真的，但这一条现在不计入',
+    'The receipt is genuine, but this response does not count',
+  ),
   replaced: bilingual(
     '您家另有一条答复或撤回，以那一条为准。如果不是您或家人改的，请留好回执，在截止以前重新答复，并向街道、社区提出。',
     'Another response or a withdrawal for your flat applies instead. If nobody in your household made that change, keep this receipt, respond again before the deadline, and tell the subdistrict office.',
@@ -30,7 +33,10 @@ const TEXTS = {
     '可能是保存期满删除了，或在恢复备份时丢了。请留好回执，问工作人员；说不清的，请提出异议。',
     'It may have been erased after its retention period, or lost in a restore. Keep the receipt and ask staff; object if they cannot explain it.',
   ),
-  erasedHeadline: bilingual('回执是真的，记录已经到期删除', 'The receipt is genuine, but the responses have been erased'),
+  erasedHeadline: bilingual(
+    '回执是真的，记录已经到期删除',
+    'The receipt is genuine, but the responses have been erased',
+  ),
   erased: bilingual(
     '保存期满以后，只能用当时下载的证据文件核对。',
     'The retention period has ended, so only a saved evidence file can confirm it.',
@@ -64,10 +70,12 @@ const finding = computed((): { tone: Tone; headline: Bilingual; label?: Bilingua
 <template>
   <div class="narrow">
     <VerdictBand :subject="status.title" :tone="finding.tone" :headline="finding.headline">
-      <p><b v-if="finding.label" class="label">{{ t(finding.label) }}</b>{{ t(finding.text) }}</p>
-      <p v-if="finding.tone === 'passed'" class="hint caveat">{{
-        t(status.isRunning ? TEXTS.running : TEXTS.noPublicFile)
-      }}</p>
+      <p>
+        <b v-if="finding.label" class="label">{{ t(finding.label) }}</b>{{ t(finding.text) }}
+      </p>
+      <p v-if="finding.tone === 'passed'" class="hint caveat">
+        {{ t(status.isRunning ? TEXTS.running : TEXTS.noPublicFile) }}
+      </p>
       <p v-else-if="status.outcome === 'lost' && status.isRunning"><b>{{ t(TEXTS.again) }}</b></p>
     </VerdictBand>
     <FingerprintCard :fingerprint="status.fingerprint" />

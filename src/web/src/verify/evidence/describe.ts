@@ -11,7 +11,17 @@ import { extentSaid } from '../../base/extent.ts';
 import { moment } from '../../base/figures.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { VERDICTS } from '../../public/result/verdict.ts';
-import { describeElectorate, groupDigits, joinSentences, quote, SHEET_TEXTS, type Code, type Figure, type Row, type Sheet } from '../sheet/sheet.ts';
+import {
+  describeElectorate,
+  groupDigits,
+  joinSentences,
+  quote,
+  SHEET_TEXTS,
+  type Code,
+  type Figure,
+  type Row,
+  type Sheet,
+} from '../sheet/sheet.ts';
 import { W as VERIFY_TEXTS } from '../words.ts';
 import type { AuditedEvidence } from '../work/messages.ts';
 import { listOtherVerdicts, listWarnings } from './warnings.ts';
@@ -66,7 +76,9 @@ function listBoardChecks({ leaf, entry, attachments }: BoardEvidence): Row[] {
       `第 ${leaf.number} 号公告 ${when.zh} 发布，系统签过名。`,
       `Post ${leaf.number}, published on ${when.en}, is on the signed board.`,
     ),
-    entry ? bilingual('内容相符。', 'Its text matches.') : bilingual('文件里没有正文。', 'Its text is not in the file.'),
+    entry
+      ? bilingual('内容相符。', 'Its text matches.')
+      : bilingual('文件里没有正文。', 'Its text is not in the file.'),
     files > 0 && bilingual(`${files} 份附件是公告写明的。`, `Attachments that match the post: ${files}.`),
   ]);
   return [{ label: bilingual('公告', 'Post'), text, tone: entry ? 'passed' : 'open' }];
@@ -85,7 +97,10 @@ function listConsultationChecks({ hashes, lines, statuses, disclosure, end: { to
       );
   const counted = joinSentences([
     statuses
-      ? bilingual('人数、面积逐条重算，与签名的合计和汇总表一致。', 'A recount agrees with the signed totals and the table.')
+      ? bilingual(
+          '人数、面积逐条重算，与签名的合计和汇总表一致。',
+          'A recount agrees with the signed totals and the table.',
+        )
       : bilingual('各项合计彼此相符。', 'The totals agree with each other.'),
     disclosure && bilingual('公布的结果与签名的合计一致。', 'The posted result agrees with the signed totals.'),
     totals?.verdict !== undefined &&
@@ -143,7 +158,11 @@ function listFigures({ opening: { subject }, wording, hasRoll, end: { totals } }
         needed: isSpecial ? 3 / 4 : 1 / 2,
         verdict: VERDICTS[verdict],
       },
-      ...others.map((part, index) => ({ name: index === 0 ? VERIFY_TEXTS.against : VERIFY_TEXTS.abstain, part, whole: answered })),
+      ...others.map((part, index) => ({
+        name: index === 0 ? VERIFY_TEXTS.against : VERIFY_TEXTS.abstain,
+        part,
+        whole: answered,
+      })),
     ];
   }
 
@@ -327,7 +346,11 @@ function describeRefusal(fault: EvidenceFault): Omit<Sheet, 'codes' | 'file' | '
       LOAD_AGAIN,
     ]),
     checked: [
-      { label: VERIFY_TEXTS.failures, text: quote(shown([fault.check, fault.file].filter(Boolean).join(' · '))), tone: 'failed' },
+      {
+        label: VERIFY_TEXTS.failures,
+        text: quote(shown([fault.check, fault.file].filter(Boolean).join(' · '))),
+        tone: 'failed',
+      },
     ],
     warnings: [],
     kept: [],
@@ -393,7 +416,9 @@ export function describeEvidence({ report, digest }: AuditedEvidence, kept: read
     headline: worst ? OUTCOMES[worst.outcome][0] : dependsOnStaff ? DEPENDS_ON_STAFF : passed,
     summary: worst ? undefined : summarizeEvidence(evidence),
     warnings: listWarnings(evidence),
-    caveat: list ? EVIDENCE_TEXTS.notOwnersWord : bilingual('这不证明公告写的属实。', 'This does not prove that the content is true.'),
+    caveat: list
+      ? EVIDENCE_TEXTS.notOwnersWord
+      : bilingual('这不证明公告写的属实。', 'This does not prove that the content is true.'),
     ...(isPartMissing && INCOMPLETE),
     checked: listChecks(evidence),
     kept: kept.map((note) => describeSavedCopy(note, list?.wording, evidence.form === 'public')),

@@ -81,7 +81,10 @@ function describeResponses({ conduct, disclosure }: ConsultationEvidence): Bilin
       counts.ownReplaced,
       bilingual('户的手机答复被工作人员的登记取代。', 'Phone responses that staff replaced'),
     ),
-    ...describeCount(counts.enteredReplaced, bilingual('户的登记后来被工作人员改过。', 'Entries that staff changed later')),
+    ...describeCount(
+      counts.enteredReplaced,
+      bilingual('户的登记后来被工作人员改过。', 'Entries that staff changed later'),
+    ),
     ...describeCount(counts.enteredLate, bilingual('户是截止以后补录的。', 'Responses entered after the deadline')),
     ...describeCount(
       counts.fromChangedNumbers,

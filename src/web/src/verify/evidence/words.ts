@@ -84,7 +84,10 @@ const FAULTS: Readonly<Record<EvidenceCheck, Bilingual>> = {
   other_verdict: bilingual('结论与合计不符', 'The outcome does not match the totals'),
   other_stamp: bilingual('时间戳不是给这份内容盖的', 'A time stamp covers different content'),
   impossible_opening: bilingual('题目、选项或期限前后矛盾', 'The questions, options or dates contradict each other'),
-  impossible_end: bilingual('结束的时间或方式不合规则', 'The consultation cannot have ended at this time or in this way'),
+  impossible_end: bilingual(
+    '结束的时间或方式不合规则',
+    'The consultation cannot have ended at this time or in this way',
+  ),
   impossible_electorate: bilingual(
     '业主名单有重复、超出范围，或与答复对不上',
     'The voter list has duplicates, includes ineligible flats or contradicts the responses',

@@ -27,7 +27,10 @@ const facts = computed(() => {
     [VERIFY_TEXTS.id, election?.parameters.uuid],
     [bilingual('第一轮的编号', 'First round'), opened.kind === 'record' ? opened.report.follows : undefined],
     [VERIFY_TEXTS.fingerprint, election?.phi],
-    [VERIFY_TEXTS.rules, rules && t(bilingual(`${shown(rules.name)}（${rules.id}）`, `${shown(rules.name)} (${rules.id})`))],
+    [
+      VERIFY_TEXTS.rules,
+      rules && t(bilingual(`${shown(rules.name)}（${rules.id}）`, `${shown(rules.name)} (${rules.id})`)),
+    ],
     [VERIFY_TEXTS.trustees, trustees.length > 0 ? formatTrusteeNames(trustees) : undefined],
     [VERIFY_TEXTS.stage, t(stageOf(opened))],
   ];

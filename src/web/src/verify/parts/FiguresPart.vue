@@ -17,7 +17,9 @@ const ANNULLED = bilingual('结果已撤销，不再有效。', 'The result was 
   <FoldPart v-if="report.items" :title="t(VERIFY_TEXTS.sentences)" :hint="t(VERIFY_TEXTS.law)" :icon="Scale">
     <p v-if="!valid" class="panel bad">{{ t(VERIFY_TEXTS.notRelied) }}</p>
     <template v-for="(item, index) in report.items" :key="index">
-      <h3>{{ t(itemNumber(index + 1)) }}<span lang="zh-CN">{{ item.title }}</span></h3>
+      <h3>
+        {{ t(itemNumber(index + 1)) }}<span lang="zh-CN">{{ item.title }}</span>
+      </h3>
       <p v-if="item.isAnnulled">{{ t(ANNULLED) }}</p>
       <ul v-else class="sentences">
         <li v-for="(sentence, position) in item.sentences" :key="position">{{ t(sentence) }}</li>

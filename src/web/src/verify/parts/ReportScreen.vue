@@ -107,9 +107,9 @@ function save(): void {
   <template v-if="record">
     <ResultCards v-if="opened.valid && record.items" :items="record.items" />
     <p v-for="(line, index) in listDisclosureNotes(record)" :key="`disclosure${index}`" class="hint">{{ t(line) }}</p>
-    <p v-for="(sentence, index) in exposureOf(record)" :key="`exposure${index}`" class="note"
-      ><AppIcon :icon="Eye" />{{ t(sentence) }}</p
-    >
+    <p v-for="(sentence, index) in exposureOf(record)" :key="`exposure${index}`" class="note">
+      <AppIcon :icon="Eye" />{{ t(sentence) }}
+    </p>
     <p v-if="exposureOf(record).length > 0" class="soft">{{ t(VERIFY_TEXTS.whyExposed) }}</p>
   </template>
   <ArchiveTotals v-else-if="opened.kind === 'archive'" :report="opened.report" :valid="opened.valid" />
@@ -119,7 +119,11 @@ function save(): void {
     <FiguresPart :report="record" :valid="opened.valid" />
     <RemarksPart :report="record" :valid="opened.valid" />
   </template>
-  <FoldPart :title="t(damaged ? VERIFY_TEXTS.stillBad : VERIFY_TEXTS.checks)" :hint="damaged ? undefined : t(passed)" :icon="ListChecks">
+  <FoldPart
+    :title="t(damaged ? VERIFY_TEXTS.stillBad : VERIFY_TEXTS.checks)"
+    :hint="damaged ? undefined : t(passed)"
+    :icon="ListChecks"
+  >
     <p>{{ t(VERIFY_TEXTS.checksHint) }}</p>
     <CheckList v-for="(group, index) in checks.others" :key="index" v-bind="group" />
     <button type="button" class="button" @click="save">{{ t(VERIFY_TEXTS.save) }}</button>

@@ -42,7 +42,10 @@ const describeMajority = (isSpecial: boolean): Bilingual =>
         '人数和面积都要达到四分之三（竖线）',
         'Needs three quarters by number of owners and by area (marked by the line)',
       )
-    : bilingual('人数和面积都要过半（竖线）', 'Needs more than half by number of owners and by area (marked by the line)');
+    : bilingual(
+        '人数和面积都要过半（竖线）',
+        'Needs more than half by number of owners and by area (marked by the line)',
+      );
 </script>
 
 <template>
@@ -57,9 +60,9 @@ const describeMajority = (isSpecial: boolean): Bilingual =>
       <ol class="candidates">
         <li v-for="({ name, votes, isElected, standing }, rank) in rows" :key="rank">
           <b lang="zh-CN">{{ name }}</b>
-          <span :class="isElected ? 'tag solid' : 'soft small'"
-            ><AppIcon v-if="isElected" :icon="Check" />{{ t(standing) }}</span
-          >
+          <span :class="isElected ? 'tag solid' : 'soft small'">
+            <AppIcon v-if="isElected" :icon="Check" />{{ t(standing) }}
+          </span>
           <MajorityBars :part="votes" :whole="item.readings.byRule.tookPart" :needed="needed" :pale="!isElected" />
         </li>
       </ol>

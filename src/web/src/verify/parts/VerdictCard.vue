@@ -64,14 +64,15 @@ const COMMA = bilingual('、', ', ');
         <a
           v-if="poll && opened.kind === 'record' && !isSingleFile"
           :href="`/p/${encodeURIComponent(poll.uuid)}#/participants`"
-          >{{
-            t(VERIFY_TEXTS.toParticipants)
-          }}</a
         >
+          {{ t(VERIFY_TEXTS.toParticipants) }}
+        </a>
       </p>
     </template>
     <template v-else>
-      <p v-if="failing.length > 0">{{ t(VERIFY_TEXTS.notPassed) }}{{ failing.map(t).join(t(COMMA)) }}</p>
+      <p v-if="failing.length > 0">
+        {{ t(VERIFY_TEXTS.notPassed) }}{{ failing.map(t).join(t(COMMA)) }}
+      </p>
       <p><a href="#conclusion">{{ t(VERIFY_TEXTS.toConclusion) }}</a></p>
     </template>
   </div>

@@ -7,5 +7,7 @@ const LABEL = bilingual('业票版本：', 'Yepiao version: ');
 </script>
 
 <template>
-  <p v-if="VERSION" class="hint version">{{ t(LABEL) }}{{ VERSION }}</p>
+  <p v-if="VERSION" class="hint version">
+    {{ t(LABEL) }}{{ VERSION }}
+  </p>
 </template>

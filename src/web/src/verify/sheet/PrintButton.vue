@@ -14,9 +14,11 @@ const isShown = ref(false);
 
 <template>
   <div class="print">
-    <button type="button" class="button" :class="{ main }" @click="isShown = true"
-      ><AppIcon :icon="Printer" />{{ t(SHEET_TEXTS.print) }}</button
-    >
-    <PrintView v-if="isShown" :note="SHEET_TEXTS.printNote" @close="isShown = false"><ReportSheet :sheet="sheet" /></PrintView>
+    <button type="button" class="button" :class="{ main }" @click="isShown = true">
+      <AppIcon :icon="Printer" />{{ t(SHEET_TEXTS.print) }}
+    </button>
+    <PrintView v-if="isShown" :note="SHEET_TEXTS.printNote" @close="isShown = false">
+      <ReportSheet :sheet="sheet" />
+    </PrintView>
   </div>
 </template>

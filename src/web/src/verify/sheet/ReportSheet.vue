@@ -45,7 +45,10 @@ const TEXTS = {
   signature: bilingual('核验人签名', 'Signature'),
   date: bilingual('日期', 'Date'),
   maker: bilingual(`业票 ${VERSION}，在核验人的设备上算出`, `Yepiao ${VERSION}, run on the reviewer's own device`),
-  standing: bilingual('不是公证书或鉴定意见，请连同文件提交', 'Not notarised or an expert opinion. Submit it with the file'),
+  standing: bilingual(
+    '不是公证书或鉴定意见，请连同文件提交',
+    'Not notarised or an expert opinion. Submit it with the file',
+  ),
 };
 const hasVerdicts = computed(() => sheet.result?.figures.some(({ verdict }) => verdict));
 const link = computed(() => `${location.origin}/verify${sheet.query}`);
@@ -101,7 +104,9 @@ onMounted(() => requestAnimationFrame(fitToPage));
     </header>
     <div class="finding">
       <AppIcon :icon="ICONS[sheet.tone]" />
-      <p><b>{{ t(sheet.headline) }}</b>{{ t(sheet.caveat) }}</p>
+      <p>
+        <b>{{ t(sheet.headline) }}</b>{{ t(sheet.caveat) }}
+      </p>
     </div>
     <WarningList :warnings="sheet.warnings" />
 
@@ -146,10 +151,18 @@ onMounted(() => requestAnimationFrame(fitToPage));
         <h3>{{ numberTitle(TEXTS.again) }}</h3>
         <p>{{ t(TEXTS.open) }} <code>yepiao verify {{ sheet.file }}</code></p>
         <p v-if="sheet.expiry">{{ t(sheet.expiry) }}</p>
-        <p>{{ t(TEXTS.same) }}{{ ' ' }}<template v-if="sheet.kept.length > 0">{{ t(TEXTS.exceptKept) }}</template></p>
+        <p>
+          {{ t(TEXTS.same) }}{{ ' ' }}<template v-if="sheet.kept.length > 0">{{ t(TEXTS.exceptKept) }}</template>
+        </p>
       </div>
-      <p class="blanks"><span>{{ t(TEXTS.signature) }}</span><span>{{ t(TEXTS.date) }}</span></p>
+      <p class="blanks">
+        <span>{{ t(TEXTS.signature) }}</span>
+        <span>{{ t(TEXTS.date) }}</span>
+      </p>
     </div>
-    <p class="imprint"><span>{{ t(TEXTS.maker) }}</span><span>{{ t(TEXTS.standing) }}</span></p>
+    <p class="imprint">
+      <span>{{ t(TEXTS.maker) }}</span>
+      <span>{{ t(TEXTS.standing) }}</span>
+    </p>
   </article>
 </template>

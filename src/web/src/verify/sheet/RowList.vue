@@ -9,11 +9,9 @@ defineProps<{ rows: readonly Row[] }>();
 <template>
   <dl class="terms">
     <template v-for="({ label, text, tone }, index) in rows" :key="index">
-      <dt
-        ><span v-if="tone" class="sign" :class="`is-${tone}`" aria-hidden="true">{{ TONE_SIGNS[tone] }}</span>{{
-          t(label)
-        }}</dt
-      >
+      <dt>
+        <span v-if="tone" class="sign" :class="`is-${tone}`" aria-hidden="true">{{ TONE_SIGNS[tone] }}</span>{{ t(label) }}
+      </dt>
       <dd :lang="langOf(text)">{{ t(text) }}</dd>
     </template>
   </dl>

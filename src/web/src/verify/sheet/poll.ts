@@ -15,7 +15,17 @@ import { listOffers, outcomeOf, rankCandidates, stageOf } from '../outcome.ts';
 import { exposureOf, levels } from '../remarks.ts';
 import { W as VERIFY_TEXTS } from '../words.ts';
 import type { Audited, Held, RecordView } from '../work/messages.ts';
-import { describeElectorate, groupDigits, joinSentences, quote, SHEET_TEXTS, type Code, type Figure, type Row, type Sheet } from './sheet.ts';
+import {
+  describeElectorate,
+  groupDigits,
+  joinSentences,
+  quote,
+  SHEET_TEXTS,
+  type Code,
+  type Figure,
+  type Row,
+  type Sheet,
+} from './sheet.ts';
 
 type AuditedRecord = Extract<Audited, { kind: 'record' }>;
 
@@ -190,7 +200,10 @@ const listLimits = ({ madeBy }: RecordView, held: readonly Held[]): Row[] => [
   },
   {
     label: bilingual('纸质选票是否数对', 'The paper count'),
-    text: bilingual('档案里的选择只有合计，须查封存的原票。', 'The record only has totals. Check the sealed paper ballots.'),
+    text: bilingual(
+      '档案里的选择只有合计，须查封存的原票。',
+      'The record only has totals. Check the sealed paper ballots.',
+    ),
   },
   { label: SHEET_TEXTS.rollLimit, text: SHEET_TEXTS.rollRemedy },
 ];
@@ -244,7 +257,10 @@ function writeHeadline(opened: AuditedRecord, holds: boolean): Bilingual {
   if (reservation) return reservation;
   if (opened.report.stage !== 'counted')
     return bilingual(`${passed} 项检查通过，没有结果`, `${passed} checks passed; there is no result`);
-  return bilingual(`${passed} 项检查全部通过，重算结果与档案一致`, `All ${passed} checks passed, and the recount agrees`);
+  return bilingual(
+    `${passed} 项检查全部通过，重算结果与档案一致`,
+    `All ${passed} checks passed, and the recount agrees`,
+  );
 }
 
 /** Builds the printed report. `conclusion` covers both the record and any saved files compared with it. */

@@ -44,7 +44,9 @@ export interface Sheet {
   readonly checked: readonly Row[];
   /** The results for the user's saved receipts and checkpoints. */
   readonly kept: readonly Row[];
-  readonly result: { readonly title: Bilingual; readonly electorate: Bilingual; readonly figures: readonly Figure[] } | undefined;
+  readonly result:
+    | { readonly title: Bilingual; readonly electorate: Bilingual; readonly figures: readonly Figure[] }
+    | undefined;
   readonly notes: readonly Bilingual[];
   readonly limits: readonly Row[];
   readonly codes: readonly Code[];
@@ -92,7 +94,9 @@ export const joinSentences = (parts: readonly (Bilingual | undefined | false)[])
 /** Says who was entitled to respond. An empty `scope` is the whole community. */
 export function describeElectorate(scope: Bilingual, entitled: Weight): Bilingual {
   const who =
-    scope.zh === '' ? bilingual('全体业主', 'All owners') : bilingual(`${shown(scope.zh)}的业主`, `Owners of ${shown(scope.en)}`);
+    scope.zh === ''
+      ? bilingual('全体业主', 'All owners')
+      : bilingual(`${shown(scope.zh)}的业主`, `Owners of ${shown(scope.en)}`);
   const people = count(entitled.people);
   return bilingual(
     `${who.zh} ${people} 人，${area(entitled.area).zh}`,

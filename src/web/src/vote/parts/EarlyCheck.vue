@@ -66,17 +66,16 @@ const mayGetCode = state.session ? state.session.levels.includes('sms') && !stat
     class="panel"
     :class="findBallot(owner)?.hindrance ? 'warn' : 'good'"
     role="status"
-    >{{
-      t(findBallot(owner)?.advice ?? TEXTS.ready(owner))
-    }}</p
   >
+    {{ t(findBallot(owner)?.advice ?? TEXTS.ready(owner)) }}
+  </p>
   <div v-if="needsCheck" class="card">
     <template v-for="{ id, name, check } in signIns.value?.ended" :key="id">
       <p v-if="check">{{ t(describeEndedCheck(name, check)) }}</p>
     </template>
     <p>{{ t(mayGetCode ? TEXTS.optional : TEXTS.needed) }}</p>
-    <button type="button" class="button" :class="{ main: !mayGetCode }" @click="startCheck(poll)">{{
-      t(TEXTS.start)
-    }}</button>
+    <button type="button" class="button" :class="{ main: !mayGetCode }" @click="startCheck(poll)">
+      {{ t(TEXTS.start) }}
+    </button>
   </div>
 </template>

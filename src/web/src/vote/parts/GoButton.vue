@@ -7,7 +7,9 @@ defineProps<{ icon: IconNode }>();
 </script>
 
 <template>
-  <button type="button" class="go"
-    ><AppIcon :icon="icon" /><span class="grow"><slot /></span><AppIcon :icon="ChevronRight" /></button
-  >
+  <button type="button" class="go">
+    <AppIcon :icon="icon" />
+    <span class="grow"><slot /></span>
+    <AppIcon :icon="ChevronRight" />
+  </button>
 </template>

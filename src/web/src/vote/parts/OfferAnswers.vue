@@ -44,11 +44,11 @@ function scrollToComparison({ target }: Event): void {
 
 <template>
   <details v-if="isComparable" class="compare" @toggle="scrollToComparison">
-    <summary
-      ><AppIcon :icon="Columns3" /><b class="grow">{{ t(TEXTS.compare(item.offers.length)) }}</b><AppIcon
-        :icon="ChevronDown"
-      /></summary
-    >
+    <summary>
+      <AppIcon :icon="Columns3" />
+      <b class="grow">{{ t(TEXTS.compare(item.offers.length)) }}</b>
+      <AppIcon :icon="ChevronDown" />
+    </summary>
     <OfferTable :columns="item.columns" :offers="item.offers" :shares="shares">
       <template #annexes="{ offer }"><AnnexList :poll="state.poll?.id ?? ''" :annexes="offer.annexes" /></template>
     </OfferTable>

@@ -29,7 +29,9 @@ const PLANNED = bilingual(
 </script>
 
 <template>
-  <p v-if="at" class="panel" role="status">{{ t(PLANNED) }}<span class="time">{{ timeSaid(at) }}</span></p>
+  <p v-if="at" class="panel" role="status">
+    {{ t(PLANNED) }}<span class="time">{{ timeSaid(at) }}</span>
+  </p>
   <template v-else-if="sendsNotices()">
     <GoButton :icon="Clock" @click="request">{{ t(ASK) }}</GoButton>
     <p v-if="problem" class="panel bad" role="alert">{{ problem }}</p>

@@ -9,9 +9,9 @@ const { phone, wait } = defineProps<{ phone: string; wait: number }>();
 </script>
 
 <template>
-  <p id="sent-to" role="status"
-    >{{ wait > 0 ? `${t(VOTE_TEXTS.othersFirst)} ${wait} ${t(VOTE_TEXTS.sendsTo)}` : t(VOTE_TEXTS.sentTo) }}
-    <strong class="keep">{{ phone }}</strong></p
-  >
+  <p id="sent-to" role="status">
+    {{ wait > 0 ? `${t(VOTE_TEXTS.othersFirst)} ${wait} ${t(VOTE_TEXTS.sendsTo)}` : t(VOTE_TEXTS.sentTo) }}
+    <strong class="keep">{{ phone }}</strong>
+  </p>
   <SenderNote />
 </template>

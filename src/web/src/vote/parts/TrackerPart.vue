@@ -11,7 +11,10 @@ defineProps<{ tracker: string | undefined }>();
 
 <template>
   <div v-if="tracker">
-    <p>{{ t(VOTE_TEXTS.tracker) }}<br /><strong class="short-code">{{ shortCode(tracker) }}</strong></p>
+    <p>
+      {{ t(VOTE_TEXTS.tracker) }}<br />
+      <strong class="short-code">{{ shortCode(tracker) }}</strong>
+    </p>
     <FoldPart :title="t(VOTE_TEXTS.wholeTracker)"><code>{{ inFours(tracker) }}</code></FoldPart>
   </div>
 </template>

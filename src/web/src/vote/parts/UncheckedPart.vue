@@ -28,9 +28,17 @@ const TEXTS = {
   <template v-for="{ id, name, check } in ended" :key="id">
     <p v-if="check" class="panel warn small" role="status">{{ t(describeEndedCheck(name, check)) }}</p>
   </template>
-  <p class="card"><b>{{ t(TEXTS.checked) }}</b><br /><span class="small">{{ t(TEXTS.samePhone) }}</span></p>
+  <p class="card">
+    <b>{{ t(TEXTS.checked) }}</b>
+    <br />
+    <span class="small">{{ t(TEXTS.samePhone) }}</span>
+  </p>
   <div class="card">
-    <p><b>{{ t(TEXTS.notChecked) }}</b><br /><span class="small">{{ t(TEXTS.bringId) }}</span></p>
+    <p>
+      <b>{{ t(TEXTS.notChecked) }}</b>
+      <br />
+      <span class="small">{{ t(TEXTS.bringId) }}</span>
+    </p>
     <WitnessNames :community="poll.community" />
   </div>
   <button type="button" class="quiet" @click="$emit('once')">{{ t(TEXTS.once) }}</button>

@@ -12,7 +12,7 @@ const offerQuery = useQuery(() => loadOffer(community));
 </script>
 
 <template>
-  <p v-if="offerQuery.value?.witnesses.length" class="small"
-    >{{ t(LABEL) }}<b lang="zh-CN">{{ t(nameWitnesses(offerQuery.value, state.barredWitnesses)) }}</b></p
-  >
+  <p v-if="offerQuery.value?.witnesses.length" class="small">
+    {{ t(LABEL) }}<b lang="zh-CN">{{ t(nameWitnesses(offerQuery.value, state.barredWitnesses)) }}</b>
+  </p>
 </template>

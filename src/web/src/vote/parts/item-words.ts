@@ -18,7 +18,10 @@ export const TEXTS = {
   next: bilingual('下一步', 'Next'),
   toReview: bilingual('去核对', 'Review'),
   unused: (count: number) =>
-    bilingual(`还可以再选 ${String(count)} 人。不再选了吗？`, `You may choose ${String(count)} more. Continue with fewer?`),
+    bilingual(
+      `还可以再选 ${String(count)} 人。不再选了吗？`,
+      `You may choose ${String(count)} more. Continue with fewer?`,
+    ),
   chooseMore: bilingual('再看看', 'Choose more'),
   thatIsAll: bilingual('就选这些', 'Continue'),
   chosenAll: bilingual('选好了，跳过后面的人', 'Done: skip the other candidates'),

@@ -77,15 +77,16 @@ onBeforeUnmount(() => clearInterval(timer));
 <template>
   <div class="task identity id-check">
     <h1 ref="heading" class="above-claim" tabindex="-1">{{ t(TEXTS.showCode) }}</h1>
-    <p class="small claim"
-      ><b>{{ t(room(claim.unit)) }}&emsp;<span lang="zh-CN">{{ claim.name }}</span></b></p
-    >
+    <p class="small claim">
+      <b>{{ t(room(claim.unit)) }}&emsp;<span lang="zh-CN">{{ claim.name }}</span></b>
+    </p>
     <QrCode :text="serial" :label="t(TEXTS.code)" />
     <p class="centre">
-      <span class="small soft">{{ t(TEXTS.serial) }}</span>{{ ' '
-      }}<b class="keep check-serial">{{ groupSerial(serial) }}</b><br /><span class="small soft">{{
-        t(TEXTS.tenMinutes)
-      }}</span>
+      <span class="small soft">{{ t(TEXTS.serial) }}</span>
+      {{ ' ' }}
+      <b class="keep check-serial">{{ groupSerial(serial) }}</b>
+      <br />
+      <span class="small soft">{{ t(TEXTS.tenMinutes) }}</span>
     </p>
     <p v-if="warning" class="panel warn small" role="alert">{{ warning }}</p>
     <dl class="panel small">
@@ -103,7 +104,9 @@ onBeforeUnmount(() => clearInterval(timer));
       <dd>{{ t(TEXTS.idAndPhone) }}</dd>
     </dl>
     <div v-if="offer.contact" class="foot">
-      <a class="button" :href="toPhoneLink(offer.contact)"><AppIcon :icon="Phone" />{{ t(TEXTS.call) }}</a>
+      <a class="button" :href="toPhoneLink(offer.contact)">
+        <AppIcon :icon="Phone" />{{ t(TEXTS.call) }}
+      </a>
     </div>
   </div>
 </template>

@@ -56,9 +56,9 @@ function showResult(owner: SignedInOwner): void {
 <template>
   <AskedPart v-slot="{ value: offer }" :asked="offerQuery">
     <CheckResult v-if="verifiedOwner" :owner="verifiedOwner">
-      <button type="button" class="button main" @click="$emit('done')">{{
-        t(doneLabel && !findHindrance(verifiedOwner.check) ? doneLabel : TEXTS.goOn)
-      }}</button>
+      <button type="button" class="button main" @click="$emit('done')">
+        {{ t(doneLabel && !findHindrance(verifiedOwner.check) ? doneLabel : TEXTS.goOn) }}
+      </button>
     </CheckResult>
     <CheckCode
       v-else-if="request.secret"

@@ -27,7 +27,11 @@ const emit = defineEmits<{ requested: [request: Schema<'CheckRequest'>] }>();
 defineSlots<{ default(): unknown }>();
 
 const step = computed(
-  (): Step => ({ title: TEXTS.title, heading: offer.is_available ? TEXTS.whichFlat : TEXTS.title, ...(back && { back }) }),
+  (): Step => ({
+    title: TEXTS.title,
+    heading: offer.is_available ? TEXTS.whichFlat : TEXTS.title,
+    ...(back && { back }),
+  }),
 );
 useStep(step, useTemplateRef<HTMLElement>('heading'));
 
@@ -61,12 +65,16 @@ async function requestCheck(): Promise<void> {
         :wrong="wrong['name']"
       />
       <FormProblem :problem="problem" />
-      <p class="note"
-        ><AppIcon :icon="Smartphone" /><span><b>{{ t(TEXTS.ownPhone) }}</b><br />{{ t(TEXTS.remembersYou) }}</span></p
-      >
-      <a v-if="offer.opens_ballot && !isForAction" class="quiet" :href="`/e/${encodeURIComponent(community)}#/paper`">{{
-        t(TEXTS.paper)
-      }}</a>
+      <p class="note">
+        <AppIcon :icon="Smartphone" />
+        <span>
+          <b>{{ t(TEXTS.ownPhone) }}</b>
+          <br />{{ t(TEXTS.remembersYou) }}
+        </span>
+      </p>
+      <a v-if="offer.opens_ballot && !isForAction" class="quiet" :href="`/e/${encodeURIComponent(community)}#/paper`">
+        {{ t(TEXTS.paper) }}
+      </a>
       <NewOwnerLink v-if="!isForAction" :community="community" />
       <PrivacyNote />
       <div class="foot">

@@ -25,9 +25,11 @@ const sameApp = navigator.userAgent.includes('MicroMessenger') ? TEXTS.useWeChat
 <template>
   <div class="task identity id-check">
     <span class="check-badge solid"><AppIcon :icon="Check" /></span>
-    <h1 ref="heading" class="centre" tabindex="-1"
-      >{{ t(TEXTS.done) }}<template v-if="opensBallot"><br />{{ t(TEXTS.canVote) }}</template></h1
-    >
+    <h1 ref="heading" class="centre" tabindex="-1">
+      {{ t(TEXTS.done) }}<template v-if="opensBallot">
+        <br />{{ t(TEXTS.canVote) }}
+      </template>
+    </h1>
     <p v-if="hindrance" class="panel warn" role="alert">{{ t(hindrance) }}</p>
     <dl v-if="owner.check" class="card small">
       <dt>{{ t(TEXTS.owner) }}</dt>
@@ -39,9 +41,13 @@ const sameApp = navigator.userAgent.includes('MicroMessenger') ? TEXTS.useWeChat
       <dt>{{ t(TEXTS.validUntil) }}</dt>
       <dd>{{ t(day(owner.check.expires_at)) }}</dd>
     </dl>
-    <p v-if="opensBallot" class="note warn"
-      ><AppIcon :icon="ScanLine" /><span><b>{{ t(sameApp) }}</b><br />{{ t(TEXTS.scanSlip) }}</span></p
-    >
+    <p v-if="opensBallot" class="note warn">
+      <AppIcon :icon="ScanLine" />
+      <span>
+        <b>{{ t(sameApp) }}</b>
+        <br />{{ t(TEXTS.scanSlip) }}
+      </span>
+    </p>
     <div class="foot"><slot /></div>
   </div>
 </template>

@@ -9,7 +9,8 @@ export const findHindrance = (check: Schema<'AdvanceCheck'> | undefined): Biling
 
 export function describeCheckState(check: Schema<'AdvanceCheck'>): Bilingual {
   const hindrance = findHindrance(check);
-  if (hindrance) return bilingual(`现在不能用来投票：${hindrance.zh}`, `It cannot be used to vote now. ${hindrance.en}`);
+  if (hindrance)
+    return bilingual(`现在不能用来投票：${hindrance.zh}`, `It cannot be used to vote now. ${hindrance.en}`);
 
   const { zh, en } = day(check.ended_at ?? check.expires_at);
   const by = check.ended_by ?? '';

@@ -33,7 +33,10 @@ export const TEXTS = {
   showCode: bilingual('请工作人员扫这个码', 'Let staff scan this code'),
   code: bilingual('给工作人员扫的二维码', 'QR code for staff to scan'),
   serial: bilingual('编号', 'Number'),
-  tenMinutes: bilingual('10 分钟有效，见面时再打开就行', 'The code is valid for 10 minutes, so open it when you meet staff'),
+  tenMinutes: bilingual(
+    '10 分钟有效，见面时再打开就行',
+    'The code is valid for 10 minutes, so open it when you meet staff',
+  ),
   who: bilingual('找谁', 'Who'),
   where: bilingual('地点', 'Where'),
   when: bilingual('时间', 'When'),
@@ -52,7 +55,10 @@ export const TEXTS = {
   witness: bilingual('核验人', 'Checked by'),
   validUntil: bilingual('有效期到', 'Valid until'),
   useWeChat: bilingual('投票时，请还用微信扫码', 'Use WeChat again to vote'),
-  useBrowser: bilingual('投票时，请还用这个浏览器扫码，不要用微信', 'Scan your slip with this browser, not with WeChat'),
+  useBrowser: bilingual(
+    '投票时，请还用这个浏览器扫码，不要用微信',
+    'Scan your slip with this browser, not with WeChat',
+  ),
   scanSlip: bilingual('投票期间，扫一下您家的投票通知单，就能投票。', 'While voting is open, scan your voting slip.'),
   goOn: bilingual('继续', 'Continue'),
 };

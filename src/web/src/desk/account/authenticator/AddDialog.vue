@@ -56,7 +56,10 @@ const add = (): Promise<void> =>
     <form v-else class="authenticator-setup" @submit.prevent="add">
       <p>{{ t(TEXTS.scan) }}</p>
       <QrCode v-if="account.value" :text="toKeyUri(appKey, account.value.login)" :label="t(TEXTS.qrCode)" />
-      <p>{{ t(TEXTS.typeKey) }}<br /><code>{{ groupedKey }}</code></p>
+      <p>
+        {{ t(TEXTS.typeKey) }}<br />
+        <code>{{ groupedKey }}</code>
+      </p>
       <TextField
         v-model="appCode"
         :label="t(TEXTS.appCode)"

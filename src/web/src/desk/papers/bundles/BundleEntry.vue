@@ -114,9 +114,9 @@ function clearBundle(): void {
         <p v-if="comparison && comparison.kind !== 'same'" class="panel warn" role="alert">
           <b v-if="comparison.kind === 'one'">{{ t(BUNDLES.oneDiffers(comparison.index + 1)) }}</b>
           <b v-else>{{ t(comparison.kind === 'several' ? BUNDLES.severalDiffer : BUNDLES.miscopied) }}</b>
-          <template v-if="comparison.kind !== 'miscopied'">{{
-            t(step.kind === 'paper' ? BUNDLES.checkPaper : BUNDLES.askColleague)
-          }}</template>
+          <template v-if="comparison.kind !== 'miscopied'">
+            {{ t(step.kind === 'paper' ? BUNDLES.checkPaper : BUNDLES.askColleague) }}
+          </template>
         </p>
         <div class="field" :class="{ wrong: error }">
           <label :for="id">{{ t(step.kind === 'paper' ? BUNDLES.line : BUNDLES[step.kind]) }}</label>
@@ -138,7 +138,9 @@ function clearBundle(): void {
           </div>
           <p v-if="error" class="complaint" role="alert">✗ {{ t(error) }}</p>
           <p v-if="step.kind === 'paper'" class="count-example">
-            {{ t(BUNDLES.example) }} <code>{{ writeExample(items) }}</code> {{ t(BUNDLES.lineHint) }}
+            {{ t(BUNDLES.example) }}
+            <code>{{ writeExample(items) }}</code>
+            {{ t(BUNDLES.lineHint) }}
           </p>
           <p v-else-if="step.kind === 'compare' && !comparison">{{ t(BUNDLES.compareHint) }}</p>
         </div>
@@ -151,7 +153,9 @@ function clearBundle(): void {
             </dd>
           </div>
         </dl>
-        <p v-else-if="showsCode">{{ t(BUNDLES.ownCode) }}<b class="check-code">{{ bundle.code }}</b></p>
+        <p v-else-if="showsCode">
+          {{ t(BUNDLES.ownCode) }}<b class="check-code">{{ bundle.code }}</b>
+        </p>
         <p class="hint">{{ t(BUNDLES.keys) }}</p>
       </form>
       <BundlePapers

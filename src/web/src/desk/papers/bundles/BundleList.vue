@@ -28,10 +28,9 @@ watch([list, () => position], () => revealRow(list.value, position), { flush: 'p
           type="button"
           :aria-current="position === bundles.length || undefined"
           @click="$emit('open', bundles.length)"
-          >{{
-            t(SUBMIT.heading)
-          }}</button
         >
+          {{ t(SUBMIT.heading) }}
+        </button>
       </li>
     </ol>
   </nav>

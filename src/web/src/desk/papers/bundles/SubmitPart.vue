@@ -80,9 +80,9 @@ async function submit(): Promise<void> {
     <template v-else-if="unsettled.length > 0">
       <p>{{ t(unsettled.every((index) => states[index] === 'needs_code') ? SUBMIT.needsCode : SUBMIT.unfinished) }}</p>
       <p class="actions">
-        <button v-for="index in unsettled" :key="index" type="button" class="button" @click="$emit('open', index)">{{
-          t(BUNDLES.name(index + 1))
-        }}</button>
+        <button v-for="index in unsettled" :key="index" type="button" class="button" @click="$emit('open', index)">
+          {{ t(BUNDLES.name(index + 1)) }}
+        </button>
       </p>
       <p v-if="states.includes('differs')">{{ t(BUNDLES.askColleague) }}</p>
     </template>
@@ -97,31 +97,31 @@ async function submit(): Promise<void> {
             type="button"
             class="button"
             @click="$emit('open', bundle, paper)"
-            >{{
-              t(BUNDLES.paper(bundle + 1, paper + 1))
-            }}</button
           >
+            {{ t(BUNDLES.paper(bundle + 1, paper + 1)) }}
+          </button>
         </p>
         <MissingAreas :areas="areas" :bundles="bundles" />
       </template>
       <template v-else-if="isCompared">
         <p>{{ t(SUBMIT.ready) }}</p>
-        <button ref="button" type="button" class="button main" :disabled="sending" @click="submit">{{
-          t(SUBMIT.submit)
-        }}</button>
+        <button ref="button" type="button" class="button main" :disabled="sending" @click="submit">
+          {{ t(SUBMIT.submit) }}
+        </button>
       </template>
       <p v-else class="actions">
-        <button type="button" class="button" @click="$emit('open', states.indexOf('written'))">{{
-          t(SUBMIT.compareNow)
-        }}</button>
-        <button type="button" :class="isShared ? 'button' : 'quiet'" :disabled="sending" @click="submit">{{
-          t(SUBMIT.submitFirst)
-        }}</button>
+        <button type="button" class="button" @click="$emit('open', states.indexOf('written'))">
+          {{ t(SUBMIT.compareNow) }}
+        </button>
+        <button type="button" :class="isShared ? 'button' : 'quiet'" :disabled="sending" @click="submit">
+          {{ t(SUBMIT.submitFirst) }}
+        </button>
       </p>
       <div v-if="problem" class="panel bad" role="alert" tabindex="-1">
         <p v-if="problem.fields.length === 0">{{ problem.message }}</p>
         <p v-for="({ pointer, detail }, index) in problem.fields" :key="index">
-          <b lang="zh-CN">{{ nameQuestion(pointer) }}</b> {{ detail }}
+          <b lang="zh-CN">{{ nameQuestion(pointer) }}</b>
+          {{ detail }}
         </p>
       </div>
     </template>

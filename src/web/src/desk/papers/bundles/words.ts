@@ -4,7 +4,10 @@ import type { BundleState } from './bundle.ts';
 export const LINE = {
   area: bilingual('面积', 'Area'),
   areaHint: bilingual('照票上写，例如 89.56', 'As printed on the ballot, such as 89.56'),
-  unknownArea: bilingual('收回的有效票里没有这个面积，请照票上再输一遍', 'No valid ballot has this area. Check the ballot'),
+  unknownArea: bilingual(
+    '收回的有效票里没有这个面积，请照票上再输一遍',
+    'No valid ballot has this area. Check the ballot',
+  ),
   threeAnswers: bilingual('1 同意　2 反对　3 弃权', '1 for, 2 against, 3 abstain'),
   eachCandidate: bilingual(
     '按顺序每位候选人一个数字，连着写：1 同意　2 反对　3 弃权',
@@ -29,7 +32,8 @@ export const LINE = {
     '比票上的事项多了。候选人之间用小数点，事项之间才用空格',
     'There are more parts than items. Use dots between candidates, and spaces only between items',
   ),
-  about: (title: Bilingual, message: Bilingual): Bilingual => bilingual(`${title.zh}：${message.zh}`, `${title.en}: ${message.en}`),
+  about: (title: Bilingual, message: Bilingual): Bilingual =>
+    bilingual(`${title.zh}：${message.zh}`, `${title.en}: ${message.en}`),
 };
 
 export const BUNDLE_STATES: Readonly<Record<BundleState, Bilingual>> = {

@@ -55,10 +55,9 @@ function setGroup(position: number, { target }: Event): void {
           :key="addressOf(unit)"
           :to="linkToFlat(community, unit)"
           target="_blank"
-          >{{
-            t(room(unit))
-          }}</RouterLink
         >
+          {{ t(room(unit)) }}
+        </RouterLink>
         <span v-if="owner.phone_group" class="tag warn">{{ describePhone(owner.phone_group) }}</span>
         <span v-if="owner.has_id_number" class="tag">{{ t(TEXTS.hasIdNumber) }}</span>
         <select
@@ -75,8 +74,8 @@ function setGroup(position: number, { target }: Event): void {
     <p v-if="question.is_answered">✓ {{ t(describeResult(question.owners.length)) }}</p>
     <ChoiceField v-else-if="mayAnswer" v-model="verdict" :label="t(TEXTS.question)" :choices="choices" />
     <p v-if="verdict === 'partly'" class="hint">{{ t(TEXTS.howToGroup) }}</p>
-    <button v-if="mayAnswer && canUndo" type="button" class="small-button" @click="emit('undo')">{{
-      t(TEXTS.undo)
-    }}</button>
+    <button v-if="mayAnswer && canUndo" type="button" class="small-button" @click="emit('undo')">
+      {{ t(TEXTS.undo) }}
+    </button>
   </article>
 </template>

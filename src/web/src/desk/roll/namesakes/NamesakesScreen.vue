@@ -84,7 +84,9 @@ const save = (all: readonly Answer[], message: Bilingual): Promise<void> =>
     <p v-else-if="questions.length === 0" class="empty">{{ t(TEXTS.none) }}</p>
     <template v-else>
       <p v-if="unanswered.length > 0">{{ t(TEXTS.intro) }}</p>
-      <p v-else class="panel good">{{ t(TEXTS.done) }}{{ ' ' }}<RouterLink to="/">{{ t(TEXTS.next) }}</RouterLink></p>
+      <p v-else class="panel good">
+        {{ t(TEXTS.done) }}{{ ' ' }}<RouterLink to="/">{{ t(TEXTS.next) }}</RouterLink>
+      </p>
       <p v-if="hasFrozenPoll" class="panel warn">{{ t(TEXTS.frozen) }}</p>
       <NamesakeCard
         v-for="question in questions.slice(0, shownCount)"
@@ -99,28 +101,26 @@ const save = (all: readonly Answer[], message: Bilingual): Promise<void> =>
       <p v-if="questions.length > shownCount">
         <button type="button" class="button" @click="shownCount *= 2">{{ t(TEXTS.more) }}</button>
       </p>
-      <p v-if="problem" class="panel bad" role="alert" tabindex="-1">{{
-        problem.fields[0]?.detail ?? problem.message
-      }}</p>
+      <p v-if="problem" class="panel bad" role="alert" tabindex="-1">
+        {{ problem.fields[0]?.detail ?? problem.message }}
+      </p>
       <p v-if="mayAnswer && unanswered.length > 0">
         <button
           type="button"
           class="button main"
           :disabled="sending || answers.length === 0"
           @click="save(answers, TEXTS.saved)"
-          >{{
-            t(TEXTS.save)
-          }}</button
         >
+          {{ t(TEXTS.save) }}
+        </button>
         <button
           v-if="remainingQuestions.length >= MIN_FOR_SHORTCUT"
           type="button"
           class="button"
           @click="chooseDifferentForRest"
-          >{{
-            t(chooseRest(remainingQuestions.length))
-          }}</button
         >
+          {{ t(chooseRest(remainingQuestions.length)) }}
+        </button>
       </p>
     </template>
   </AskedPart>
