@@ -67,6 +67,14 @@ jobs:
       - run: .ci/run "$PART"
         env:
           PART: ${{ matrix.part }}
+      - name: Keep the traces of failed browser tests
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: traces-${{ matrix.part }}
+          # .ci/run works in a copy of the checkout.
+          path: ${{ env.CI_CACHE }}/下载/my work/checkout/src/web/test-results
+          if-no-files-found: ignore
 
   # This part needs the runner's Docker engine and its published ports, so it cannot run in a container.
   compose:

@@ -117,7 +117,7 @@ end_checks() {
   cat "$scratch/report"
   # Failures are repeated for those who see only the end of the output.
   cat "$scratch/failures"
-  grep -ahs -A 2 -m 3 -E '^ FAIL |Unhandled (Error|Rejection) |^---- .* stdout ----' "$scratch"/{tests,web}-* | cut -c -200
+  grep -ahs -A 2 -m 3 -E '^ FAIL |^  [0-9]+\) test/browser/|Unhandled (Error|Rejection) |^---- .* stdout ----' "$scratch"/{tests,web}-* | cut -c -200
   echo
 
   if [ -s "$scratch/skipped" ]; then

@@ -40,31 +40,30 @@ web() {
   # Lanes must not install at the same time.
   (flock 9 && install_web_packages) 9> "$scratch/npm-lock" || return 1
   npm run --silent --prefix src/web "$1" -- "${@:2}" 2>&1 | tee "$said" || code=1
-  # vitest marks with an arrow what it skipped.
-  sed -n 's/\x1b\[[0-9;]*m//g; s/://g; s/^ *↓ \(.*\)/\1: measures by hand, or lacks a program/p' "$said" >> "$scratch/skipped"
+  # Vitest marks a skipped test with an arrow. Playwright's lines come from skip-reporter.ts.
+  sed -n 's/\x1b\[[0-9;]*m//g; s/^SKIPPED //p; s/://g; s/^ *↓ \(.*\)/\1: measures by hand, or lacks a program/p' "$said" >> "$scratch/skipped"
   return "$code"
 }
 
 # TypeScript makes many short-lived objects; with more room for them, Node.js collects garbage less often.
 give_node_room() { export NODE_OPTIONS="--max-semi-space-size=128 ${NODE_OPTIONS:-}"; }
 
-# browse ARGUMENT…: the pages in a browser; the arguments are vitest's.
+# browse ARGUMENT…: the pages in a browser; the arguments are Playwright's.
 browse() {
   local chromium
   chromium=$(command -v "${CHROMIUM:-chromium-headless-shell}" || command -v "${CHROMIUM:-chromium}") ||
     { report_missing "the pages in a browser" "there is no chromium (Debian: apt-get install chromium-headless-shell fonts-noto-cjk)"; return; }
-  # A line for each test shows progress; one for each file may take too long.
-  CHROMIUM=$chromium NO_COLOR=1 web browser-only --reporter=verbose "$@"
+  CHROMIUM=$chromium FORCE_COLOR=0 web browser-only "$@"
 }
 
 # run_browser_tests NAME: runs the browser tests of a part or an area, or a single file.
 run_browser_tests() {
   local files
-  mapfile -t files < <(find src/web/test/browser -name '*.test.ts' -printf 'browser\t%P\t\n' | tests/tools/select-tests "$1" | cut -f 2)
+  mapfile -t files < <(tests/tools/list-browser-tests | tests/tools/select-tests "$1" | cut -f 2)
   [ ${#files[@]} -gt 0 ] || { step "browser tests of $1 exist" false; return; }
 
   build_program
   once "pages for the browser" copy_built_pages
   # The tests often wait, so two files run at a time.
-  step "browser tests: $1" browse --fileParallelism --maxWorkers 2 "${files[@]/#/test/browser/}"
+  step "browser tests: $1" browse --workers 2 "${files[@]/#/test/browser/}"
 }

@@ -1,5 +1,5 @@
 /** Replaces a page's camera with one that sees a part of another page. */
-import type { Locator, Page } from 'playwright-core';
+import type { Locator, Page } from '@playwright/test';
 
 /** The next camera that `page` opens shows a screenshot of `subject`. */
 export async function aimCamera(page: Page, subject: Locator): Promise<void> {

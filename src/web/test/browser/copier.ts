@@ -2,7 +2,7 @@
  * Renders a printout as a clean image or a poor photocopy, and reads its QR codes with the decoder that `/doors` uses.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
-import type { Locator } from 'playwright-core';
+import type { Locator } from '@playwright/test';
 import { decodePicture } from '../../src/doors/decoder.ts';
 
 /** Twice the screen's resolution: 192 dpi, about that of a fax. */

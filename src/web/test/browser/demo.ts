@@ -1,5 +1,5 @@
 /** The real program with an estate's first election open for voting, as `yepiao demo` makes it; and slips that nobody has used. */
-import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
+import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -12,7 +12,7 @@ export const program = [process.env['YEPIAO_PROGRAM'], fileURLToPath(new URL('..
 );
 
 /** How long the demo may take to make its election; a machine may have much else to do. */
-export const TO_MAKE = 900_000;
+const TO_MAKE = 900_000;
 
 export interface Demo {
   readonly origin: string;
@@ -45,7 +45,7 @@ async function makeFiles(): Promise<Map<string, Buffer>> {
   }
 }
 
-/** All test files share this, because they are not isolated. */
+/** All test files of a worker share this. */
 let files: ReturnType<typeof makeFiles> | undefined;
 
 /** Starts a fresh copy of the demo. `origin` is its local address, even with a `publicUrl`. */
@@ -125,8 +125,3 @@ const witness = (origin: string, folder: string) => async (serial: string, pairi
   const { access_token: token } = (await (await post('api/v1/sessions', { login: 'jianpiao1', password })).json()) as { access_token: string };
   return (await post(`${community}/polls/${poll}/attestations`, { serial, pairing }, token)).status;
 };
-
-/** Whether the program knows the demo. */
-export const hasDemo = program !== undefined && spawnSync(program, ['demo', '--help']).status === 0;
-if (!hasDemo) console.error("SKIPPED the owner's page against the program: there is none (cargo build, or YEPIAO_PROGRAM)");
-if (!hasDemo && process.env['CI']) throw new Error('there is no program');

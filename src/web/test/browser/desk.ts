@@ -1,8 +1,6 @@
 /** Helpers that drive the staff console in a real browser against the real binary. */
-import type { Browser, BrowserContext, Locator, Page } from 'playwright-core';
-import { expect } from 'vitest';
-import { ENTRIES } from '../../src/desk/frame/menu.ts';
-import { SCREENS } from '../../src/desk/screens.ts';
+import { expect, type Browser, type BrowserContext, type Locator, type Page } from '@playwright/test';
+import { importSource } from './import-source.ts';
 import { keepPreviewsOpen } from './printer.ts';
 import { PASSWORD, type Person, type Program } from './program.ts';
 import { axeViolations, shoot } from './site.ts';
@@ -81,6 +79,8 @@ export async function goTo(page: Page, entry: string, tab?: string): Promise<voi
 
 /** Opens a tab through the menu entry that contains it. */
 export async function openTab(page: Page, tab: string): Promise<void> {
+  const { SCREENS } = await importSource<typeof import('../../src/desk/screens.ts')>('desk/screens.ts');
+  const { ENTRIES } = await importSource<typeof import('../../src/desk/frame/menu.ts')>('desk/frame/menu.ts');
   const paths = SCREENS.filter(({ name }) => name.zh === tab).map(({ path }) => path);
   const entry = ENTRIES.find(({ tabs }) => tabs.some((path) => paths.includes(path)))?.name.zh ?? tab;
   await goTo(page, entry);

@@ -1,6 +1,5 @@
 /** Helpers that drive the canvasser's page, `/doors`, against the real binary. */
-import type { Browser, BrowserContext, Page } from 'playwright-core';
-import { expect } from 'vitest';
+import { expect, type Browser, type BrowserContext, type Page } from '@playwright/test';
 import { open, type Clerk } from './desk.ts';
 import { makeOld } from './oldest.ts';
 import { PASSWORD, type Person, type Program } from './program.ts';

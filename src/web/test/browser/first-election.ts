@@ -1,5 +1,5 @@
 /** The beginning and the end of a first election, which are the same however the owners vote. */
-import type { Page } from 'playwright-core';
+import type { Page } from '@playwright/test';
 import type { Schema } from '../../src/base/asked.ts';
 import { uploadScan } from './paper-count.ts';
 import type { Stage } from './stage.ts';

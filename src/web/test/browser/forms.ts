@@ -1,5 +1,5 @@
 /** Sends and reviews the forms that need no SMS code, using only what is on the screen. */
-import type { Page } from 'playwright-core';
+import type { Page } from '@playwright/test';
 import { fillFlat } from './identity.ts';
 
 export interface Sender {

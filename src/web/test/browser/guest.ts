@@ -2,8 +2,7 @@
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import jsQR from 'jsqr';
-import type { Browser, BrowserContext, Locator, Page } from 'playwright-core';
-import { expect } from 'vitest';
+import { expect, type Browser, type BrowserContext, type Locator, type Page } from '@playwright/test';
 import { openVault, sealVault, readWorkFactor } from '../../src/participants/vault.ts';
 import { axeViolations, shoot } from './site.ts';
 

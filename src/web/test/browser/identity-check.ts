@@ -1,5 +1,5 @@
 /** An in-person check made in advance, with the owner's and the witness's pages side by side. */
-import type { Locator, Page } from 'playwright-core';
+import type { Locator, Page } from '@playwright/test';
 import { findFlatField } from './identity.ts';
 
 /** A witness's page, whose camera sees whatever is held up to it. */

@@ -1,5 +1,5 @@
 /** Helpers for the identity step, where an owner enters their flat, name and SMS code. */
-import type { Locator, Page } from 'playwright-core';
+import type { Locator, Page } from '@playwright/test';
 import type { Owner } from './estate.ts';
 import type { Program } from './program.ts';
 

@@ -1,6 +1,6 @@
 /** Helpers for publishing consultations through the API and collecting responses door to door. */
-import type { Page } from 'playwright-core';
-import type { NamedList } from '../../src/estate/lists/list.ts';
+import type { Page } from '@playwright/test';
+import type { NamedList } from '../../src/community/lists/list.ts';
 import { openDoor, tap } from './doors.ts';
 import type { Estate } from './estate.ts';
 import type { Json } from './program.ts';

@@ -1,41 +1,31 @@
 /** Takes the manual's screenshots from the demo. This is not a test, and only `npm run pictures` runs it. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import type { Browser, Page } from '@playwright/test';
 import type { Schema } from '../../src/base/asked.ts';
 import { MANUAL, PICTURE_SIZES } from '../../tools/manual.ts';
-import { startDemo, TO_MAKE, type Demo } from './demo.ts';
+import type { Demo } from './demo.ts';
 import { openTab, sitDown } from './desk.ts';
-import { Program } from './program.ts';
-import { launch } from './site.ts';
+import { expect, test } from './fixtures.ts';
 import { idNumber, Stage } from './stage.ts';
 
 type Kind = keyof typeof PICTURE_SIZES;
 
 const PHONE_SCALE = 1.5;
+const COUNT_TIMEOUT = 900_000;
 
 let browser: Browser;
 let demo: Demo;
 let estate: string;
 let poll: string;
 
-beforeAll(async () => {
-  browser = await launch();
-  demo = await startDemo();
+test.beforeEach(async ({ browser: sharedBrowser, demo: freshDemo }) => {
+  browser = sharedBrowser;
+  demo = freshDemo;
   const tour = (await (await fetch(`${demo.origin}/api/demo/tour`)).json()) as { community: string; poll: string };
   estate = tour.community;
   poll = tour.poll;
-}, TO_MAKE);
-// Pages left open would compete with the audit for CPU time and memory.
-afterEach(async () => {
-  await Promise.all(browser.contexts().map((context) => context.close()));
 });
-afterAll(async () => {
-  await browser.close();
-  demo.stop();
-});
-
 async function open(kind: Kind, address = '/'): Promise<Page> {
   const page = await browser.newPage({
     viewport: PICTURE_SIZES[kind],
@@ -93,11 +83,9 @@ async function captureScreen(page: Page, path: string, name: string, text: strin
   await saveScreenshot(page, `laptop-${name}`, text);
 }
 
-it('takes pictures of the roll import and trustee setup, which the demo has already completed', async ({
-  onTestFinished,
+test('takes pictures of the roll import and trustee setup, which the demo has already completed', async ({
+  program,
 }) => {
-  const program = await Program.start();
-  onTestFinished(() => program.stop());
   const stage = await Stage.new(program);
   const { page } = await sitDown(browser, program, stage.chair);
   await page.setViewportSize(PICTURE_SIZES.laptop);
@@ -117,16 +105,14 @@ it('takes pictures of the roll import and trustee setup, which the demo has alre
   await saveScreenshot(await open('laptop', links[0]?.link), 'laptop-trustee', '请您答应三件事');
 });
 
-it('takes pictures of the operator’s checks', async ({ onTestFinished }) => {
-  const program = await Program.start();
-  onTestFinished(() => program.stop());
+test('takes pictures of the operator’s checks', async ({ program }) => {
   const { page } = await sitDown(browser, program, await program.operator());
   await page.setViewportSize(PICTURE_SIZES.laptop);
   await page.getByRole('link', { name: '系统' }).click();
   await saveScreenshot(page, 'laptop-system', '自动备份');
 });
 
-it('takes pictures of an owner voting', async () => {
+test('takes pictures of an owner voting', async () => {
   const page = await open('phone', demo.slip());
   const pressNext = (): Promise<void> => page.locator('.foot .button.main').click();
   await saveScreenshot(page, 'phone-ballot', '这是您家的选票');
@@ -147,7 +133,7 @@ it('takes pictures of an owner voting', async () => {
   await saveScreenshot(await open('phone', `/p/${poll}#/check`), 'phone-check', '或者输入查票码');
 });
 
-it('takes pictures of the community page and My Home', async () => {
+test('takes pictures of the community page and My Home', async () => {
   await saveScreenshot(await open('phone', `/e/${estate}`), 'phone-estate', '正在投票');
   const page = await open('phone');
   await press(page, '换角色');
@@ -155,7 +141,7 @@ it('takes pictures of the community page and My Home', async () => {
   await saveScreenshot(page, 'phone-home', '投没投过，这里不显示');
 });
 
-it('takes pictures of the canvasser’s page', async () => {
+test('takes pictures of the canvasser’s page', async () => {
   const page = await signIn('phone', /^三长/);
   await press(page, /还有 \d+ 户/);
   await saveScreenshot(page, 'phone-stair', '已送');
@@ -163,7 +149,7 @@ it('takes pictures of the canvasser’s page', async () => {
   await saveScreenshot(page, 'phone-door', '交给本人，已签存根');
 });
 
-it('takes pictures of the staff console during voting', async () => {
+test('takes pictures of the staff console during voting', async () => {
   const chair = await signIn('laptop', /^组长/);
   await saveScreenshot(chair, 'laptop-today', /急的在前|都不急/);
   await captureScreen(chair, `p/${poll}`, 'steps', '全部日程');
@@ -174,28 +160,19 @@ it('takes pictures of the staff console during voting', async () => {
   await captureScreen(await signIn('laptop', /^计票人/), `p/${poll}/envelopes`, 'envelopes', '下一个信封');
 });
 
-it(
-  'takes pictures of the count and the result',
-  async () => {
-    const chair = await signIn('laptop', /^组长/);
-    await press(chair, '跳到投票截止');
-    await chair.getByRole('button', { name: '请大家开票计票' }).waitFor();
-    await captureScreen(
-      await signIn('laptop', /^计票人/),
-      `p/${poll}/count`,
-      'count',
-      /^开箱记录$|每个票箱的信封都扫完/,
-    );
-    await press(chair, '请大家开票计票');
-    chair.setDefaultTimeout(TO_MAKE);
-    await saveScreenshot(chair, 'laptop-result', /^表决有效/);
-    await captureScreen(chair, `p/${poll}/filing`, 'filing', '街道怎么说');
+test('takes pictures of the count and the result', async () => {
+  const chair = await signIn('laptop', /^组长/);
+  await press(chair, '跳到投票截止');
+  await chair.getByRole('button', { name: '请大家开票计票' }).waitFor();
+  await captureScreen(await signIn('laptop', /^计票人/), `p/${poll}/count`, 'count', /^开箱记录$|每个票箱的信封都扫完/);
+  await press(chair, '请大家开票计票');
+  chair.setDefaultTimeout(COUNT_TIMEOUT);
+  await saveScreenshot(chair, 'laptop-result', /^表决有效/);
+  await captureScreen(chair, `p/${poll}/filing`, 'filing', '街道怎么说');
 
-    const auditor = await open('laptop', `/verify?poll=${poll}`);
-    // Wait for any outcome, so that a failed download or check is reported instead of timing out.
-    await auditor.locator('main .verdict, main .note.bad').first().waitFor({ timeout: TO_MAKE });
-    expect(await auditor.innerText('main')).toContain('全部检查通过');
-    await saveScreenshot(auditor, 'laptop-verify', '全部检查通过');
-  },
-  TO_MAKE,
-);
+  const auditor = await open('laptop', `/verify?poll=${poll}`);
+  // Wait for any outcome, so that a failed download or check is reported instead of timing out.
+  await auditor.locator('main .verdict, main .note.bad').first().waitFor({ timeout: COUNT_TIMEOUT });
+  expect(await auditor.innerText('main')).toContain('全部检查通过');
+  await saveScreenshot(auditor, 'laptop-verify', '全部检查通过');
+});

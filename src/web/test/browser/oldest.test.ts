@@ -2,10 +2,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Server } from 'node:http';
 import { parse, type Token } from 'acorn';
-import type { Browser, Page, Route } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { Browser, Page, Route } from '@playwright/test';
+import { expect, test } from './fixtures.ts';
 import { asOldSafariReads, makeOld, withoutWorkerSrc } from './oldest.ts';
-import { launch, open, serve, shoot, singleFile, vectorFile } from './site.ts';
+import { open, serve, shoot, singleFile, vectorFile } from './site.ts';
 
 const dist = new URL('../../dist/', import.meta.url);
 const textOf = (name: string): string => readFileSync(new URL(name, dist), 'utf8');
@@ -24,8 +24,8 @@ function readAs(text: string, ecmaVersion: 5 | 2020, sourceType: 'script' | 'mod
   return found;
 }
 
-describe('the files', () => {
-  it('are written as ECMAScript 2020 at most', () => {
+test.describe('the files', { tag: '@core' }, () => {
+  test('are written as ECMAScript 2020 at most', () => {
     expect(scripts.length).toBeGreaterThan(15);
     for (const name of scripts) expect(readAs(textOf(`assets/${name}`), 2020, 'module'), name).toEqual([]);
     const [, single = ''] = /<script>([^]*)<\/script>/.exec(readFileSync(new URL(singleFile), 'utf8')) ?? [];
@@ -36,7 +36,7 @@ describe('the files', () => {
     expect(readAs('x = /(?<=a)b/', 2020, 'script')).toEqual(['/(?<=a)b/']);
   });
 
-  it('of which the first is read by every browser, and runs where no other does', () => {
+  test('of which the first is read by every browser, and runs where no other does', () => {
     expect(first.length).toBe(1);
     expect(readAs(textOf(`assets/${first[0]}`), 5, 'script')).toEqual([]);
     for (const page of ['vote', 'public', 'estate', 'start', 'desk', 'doors', 'trustee', 'verify'].map((name) => `${name}.html`)) {
@@ -45,14 +45,14 @@ describe('the files', () => {
     }
   });
 
-  it('admit workers by a directive that Safari 14 knows', () => {
+  test('admit workers by a directive that Safari 14 knows', () => {
     for (const page of ['verify.html', 'trustee.html', 'yepiao-verify.html', 'yepiao-trustee.html']) {
       const [policy = ''] = /default-src 'none';[^"]*worker-src[^"]*/.exec(textOf(page).replace(/&#39;/g, "'")) ?? [];
       expect([policy !== '', asOldSafariReads(policy)], page).toEqual([true, policy]);
     }
   });
 
-  it('have styles that such browsers know', () => {
+  test('have styles that such browsers know', () => {
     const styles = assets.filter((name) => name.endsWith('.css')).map((name) => textOf(`assets/${name}`)).join('\n');
     expect(styles.length).toBeGreaterThan(5_000);
     // A property that is not known is passed over; a rule whose selector is not known is lost.
@@ -61,19 +61,18 @@ describe('the files', () => {
   });
 });
 
-describe('in a browser', () => {
+test.describe('in a browser', { tag: '@core' }, () => {
   let browser: Browser;
   let site: { server: Server; origin: string; asked: string[] };
-  beforeAll(async () => {
-    browser = await launch();
+  test.beforeAll(async ({ browser: sharedBrowser }) => {
+    browser = sharedBrowser;
     site = await serve(new Map());
   });
-  afterAll(async () => {
-    await browser?.close();
+  test.afterAll(async () => {
     site?.server.close();
   });
 
-  it("as old as that the auditor's page judges a record as in any other", async () => {
+  test("as old as that the auditor's page judges a record as in any other", async () => {
     let workers = (): number => 0;
     const { page, context, complaints } = await open(browser, `${site.origin}/verify`, {}, async (own) => {
       workers = await makeOld(own);
@@ -114,7 +113,7 @@ describe('in a browser', () => {
   };
   const script = /\/assets\/vote-[\w-]+\.js$/;
 
-  it('that knows no modules the words stand there at once', async () => {
+  test('that knows no modules the words stand there at once', async () => {
     await meet(
       async (page) => {
         await page.addInitScript(() => Reflect.deleteProperty(HTMLScriptElement.prototype, 'noModule'));
@@ -127,16 +126,18 @@ describe('in a browser', () => {
     );
   });
 
-  it.each([
+  for (const [name, answer] of [
     ['cannot read the script', (route: Route) => route.fulfill({ contentType: 'text/javascript', body: 'a ?= 1' })],
     ['does not get the script', (route: Route) => route.abort()],
-  ] as const)('that %s, too', async (_, answer) => {
-    await meet(async (page) => {
-      await page.route(script, answer);
-    }, saysSo);
-  });
+  ] as const) {
+    test(`that ${name}, too`, async () => {
+      await meet(async (page) => {
+        await page.route(script, answer);
+      }, saysSo);
+    });
+  }
 
-  it('that has to wait long for the script the key of the ballot does not wait in the address', async () => {
+  test('that has to wait long for the script the key of the ballot does not wait in the address', async () => {
     let letGo = (): void => undefined;
     const held = new Promise<void>((resolve) => (letGo = resolve));
     await meet(

@@ -2,7 +2,7 @@
  * The oldest browsers that the pages are built for, Chrome 80 and Safari 14, as far as a young one can play them: what came later is taken
  * away, in pages and in workers, and a worker is never a module. Syntax is another matter: `oldest.test.ts` reads the files.
  */
-import type { BrowserContext } from 'playwright-core';
+import type { BrowserContext } from '@playwright/test';
 
 /** By the object that has them; `*` are prototypes of all typed arrays. From MDN's table of what came when. */
 const YOUNGER: Readonly<Record<string, string>> = {

@@ -1,69 +1,61 @@
 /** A widow whose late husband is still on the roll gets to vote, on a service without SMS. */
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
 import { inspect, sitDown } from './desk.ts';
+import { expect, onTestFinished, test } from './fixtures.ts';
 import { confirmOwner, requestCheck } from './identity-check.ts';
-import { Program } from './program.ts';
-import { launch, shoot } from './site.ts';
+import { shoot } from './site.ts';
 import { HELPER, Stage } from './stage.ts';
 import { castIt, chooseAll, main, openSlip, seeTitle } from './voter.ts';
 import { Voting } from './voting.ts';
 
-let browser: Browser;
-let program: Program;
-let stage: Stage;
-let voting: Voting;
-let teller: Page;
-
-beforeAll(async () => {
-  [browser, program] = await Promise.all([launch(), Program.start(['--test-without', 'sms'])]);
-  stage = await Stage.new(program, [], [{ type: 'matter', subject: 'property_company', title: '是否选聘绿园物业' }]);
+test('shows a widow and her teller each step, and accepts the ballot that it promised', async ({
+  browser,
+  startProgram,
+}) => {
+  const program = await startProgram({ options: ['--test-without', 'sms'] });
+  const stage = await Stage.new(
+    program,
+    [],
+    [{ type: 'matter', subject: 'property_company', title: '是否选聘绿园物业' }],
+  );
   await stage.publishRoll();
   await stage.waitFor('roll');
   await stage.announce();
   await stage.says(HELPER);
-  voting = new Voting(stage);
+  const voting = new Voting(stage);
+  onTestFinished(() => voting.close());
   await voting.prepare();
 
   const account = await stage.chair.brings(stage.community, 'teller');
   const { id } = await account.ok<{ id: string }>('GET', '/api/v1/me');
   await stage.chair.ok('PUT', `${stage.path}/staff/${id}/roles/teller`);
-  teller = (await sitDown(browser, program, account, `/c/${stage.community}/p/${stage.poll}/witness`)).page;
-});
+  const teller = (await sitDown(browser, program, account, `/c/${stage.community}/p/${stage.poll}/witness`)).page;
 
-afterAll(async () => {
-  await browser?.close();
-  voting?.close();
-  program?.stop();
-});
+  async function enterWidow(): Promise<void> {
+    const { page } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${stage.poll}/heirs`);
+    await page.locator('main').getByLabel('房号').fill('3-2-101');
+    await page.getByRole('button', { name: '找到这一户' }).click();
+    await page.getByLabel('业主，一行一位').fill('何淑芬');
+    await page.getByLabel('依据').fill('死亡证明、结婚证、房产证');
+    await inspect(page, 'owner-change-entry');
+    await page.getByRole('button', { name: '更正', exact: true }).click();
+    await page.getByRole('button', { name: '仍然更正' }).click();
 
-async function enterWidow(): Promise<void> {
-  const { page } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${stage.poll}/heirs`);
-  await page.locator('main').getByLabel('房号').fill('3-2-101');
-  await page.getByRole('button', { name: '找到这一户' }).click();
-  await page.getByLabel('业主，一行一位').fill('何淑芬');
-  await page.getByLabel('依据').fill('死亡证明、结婚证、房产证');
-  await inspect(page, 'owner-change-entry');
-  await page.getByRole('button', { name: '更正', exact: true }).click();
-  await page.getByRole('button', { name: '仍然更正' }).click();
+    await page.getByText('还要请另一位同事用自己的账号登录').waitFor();
+    expect(await page.getByRole('button', { name: '准予投票' }).count()).toBe(0);
+  }
 
-  await page.getByText('还要请另一位同事用自己的账号登录').waitFor();
-  expect(await page.getByRole('button', { name: '准予投票' }).count()).toBe(0);
-}
+  async function approveWidow(): Promise<void> {
+    const [member] = stage.members;
+    if (!member) throw new Error('the stage has no member');
 
-async function approveWidow(): Promise<void> {
-  const [member] = stage.members;
-  if (!member) throw new Error('the stage has no member');
+    const { page } = await sitDown(browser, program, member);
+    await page.getByRole('link', { name: /去复核/ }).click();
+    await page.getByText('不再是业主：丁建国').waitFor();
+    await inspect(page, 'owner-change-review');
+    await page.getByRole('button', { name: '证明属实，准予投票' }).click();
+    await page.getByRole('link', { name: '去给这一户发选票' }).waitFor();
+  }
 
-  const { page } = await sitDown(browser, program, member);
-  await page.getByRole('link', { name: /去复核/ }).click();
-  await page.getByText('不再是业主：丁建国').waitFor();
-  await inspect(page, 'owner-change-review');
-  await page.getByRole('button', { name: '证明属实，准予投票' }).click();
-  await page.getByRole('link', { name: '去给这一户发选票' }).waitFor();
-}
-
-it('shows a widow and her teller each step, and accepts the ballot that it promised', async () => {
   const voter = await openSlip(browser, voting.slip(1), { width: 360, height: 640 });
   const { page } = voter;
   await seeTitle(page, /还没有开始投票/);

@@ -2,30 +2,28 @@
  * Measures voting on a slow phone: time to the first button, screens, taps and words. Run it manually, as described in
  * docs/reference/performance.md.
  */
-import type { Browser } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { expect, test } from './fixtures.ts';
 import { Program } from './program.ts';
-import { launch } from './site.ts';
 import { OWNERS, Stage } from './stage.ts';
 import { likeWeChat, main, openSlip, seeTitle } from './voter.ts';
 import { Voting } from './voting.ts';
 
 const PHONE = { width: 360, height: 640 };
 
-describe.runIf(process.env['YEPIAO_BENCH'])('voting on a slow phone', () => {
-  let browser: Browser;
+test.describe('voting on a slow phone', { tag: '@bench' }, () => {
+  test.skip(!process.env['YEPIAO_BENCH'], 'a benchmark, which needs YEPIAO_BENCH');
+
   let program: Program;
   let voting: Voting;
 
-  beforeAll(async () => {
-    [browser, program] = await Promise.all([launch(), Program.start()]);
+  test.beforeAll(async () => {
+    program = await Program.start();
     const stage = await Stage.new(program);
     voting = new Voting(stage);
     await stage.toAnnouncement();
     await voting.open();
   });
-  afterAll(async () => {
-    await browser.close();
+  test.afterAll(async () => {
     voting.close();
     program.stop();
   });
@@ -60,14 +58,14 @@ describe.runIf(process.env['YEPIAO_BENCH'])('voting on a slow phone', () => {
     return times.sort((one, other) => one - other);
   }
 
-  it('shows the first button within 3 s', async () => {
+  test('shows the first button within 3 s', async () => {
     const once = await timeFirstButton(false);
     const twice = await timeFirstButton(true);
     console.log(`first button: ${once.join(', ')} ms; loaded twice, as in WeChat on iPhones: ${twice.join(', ')} ms`);
     expect(once[2]).toBeLessThan(3000);
   });
 
-  it('takes 13 taps for five candidates and two proposals', async () => {
+  test('takes 13 taps for five candidates and two proposals', async ({ browser }) => {
     const { page } = await openSlip(browser, voting.slip(8), PHONE);
     const characters: number[] = [];
     const read = async (shown: string): Promise<void> => {

@@ -1,6 +1,5 @@
 /** Helpers for two tellers who issue, collect and count paper ballots in the browser. */
-import type { Locator, Page } from 'playwright-core';
-import { expect } from 'vitest';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { openTab } from './desk.ts';
 import { findLink, pressButton, printSheet, SCAN } from './story.ts';
 

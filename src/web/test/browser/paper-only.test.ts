@@ -1,14 +1,12 @@
 /** An election on a laptop that has neither SMS nor a public address, and that sleeps while voting is open. */
-import type { Browser, Page } from 'playwright-core';
-import { expect, it, onTestFinished } from 'vitest';
+import type { Browser, Page } from '@playwright/test';
 import type { Schema } from '../../src/base/asked.ts';
 import { goTo, openTab } from './desk.ts';
-import { SPRING } from './engines.ts';
 import { fileResult, setUpCommunity } from './first-election.ts';
+import { expect, SPRING, test } from './fixtures.ts';
 import { acceptForms } from './forms.ts';
 import { countPapers, emptyBox, enter, handOver, printPapers, type Paper } from './paper-count.ts';
-import { Program } from './program.ts';
-import { launch } from './site.ts';
+import type { Program } from './program.ts';
 import { FORM, OWNERS, type Stage } from './stage.ts';
 import { findLink, pressButton, Story } from './story.ts';
 import { joinTeam, nameTeam, openTask } from './team.ts';
@@ -184,15 +182,11 @@ async function expectNoticesWithoutLinks({ story }: Election): Promise<void> {
   expect(OWNERS.filter(([, name]) => list.includes(`>${name.charAt(0)}`))).toEqual(OWNERS.slice(0, VOTER_COUNT));
 }
 
-it('a paper-only election needs no key, SMS or links, and its record verifies', { timeout: 900_000 }, async () => {
-  const [browser, program] = await Promise.all([
-    launch(),
-    Program.start([...SPRING, '--test-without', 'sms,public-url']),
-  ]);
-  onTestFinished(async () => {
-    await browser.close();
-    program.stop();
-  });
+test('a paper-only election needs no key, SMS or links, and its record verifies', { tag: '@core' }, async ({
+  browser,
+  startProgram,
+}) => {
+  const program = await startProgram({ options: [...SPRING, '--test-without', 'sms,public-url'] });
   expect((await program.ask('GET', '/api/test-outbox')).status).toBe(404);
 
   const story = new Story(browser, program);

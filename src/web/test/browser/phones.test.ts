@@ -1,9 +1,9 @@
 /** Pages on a shared phone, with links from chat apps, with a wrong clock and without a signal. */
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import type { Browser, Page } from '@playwright/test';
 import { sitDown } from './desk.ts';
+import { expect, test } from './fixtures.ts';
 import { Program } from './program.ts';
-import { axeViolations, launch, shoot } from './site.ts';
+import { axeViolations, shoot } from './site.ts';
 import { OWNERS, Stage } from './stage.ts';
 import { castIt, chooseAll, main, openSlip, seeTitle, type Voter } from './voter.ts';
 import { Voting } from './voting.ts';
@@ -16,19 +16,16 @@ let program: Program;
 let stage: Stage;
 let voting: Voting;
 
-beforeAll(async () => {
-  [browser, program] = await Promise.all([launch(), Program.start()]);
+test.beforeAll(async ({ browser: sharedBrowser }) => {
+  browser = sharedBrowser;
+  program = await Program.start();
   stage = await Stage.new(program);
   voting = new Voting(stage);
   await stage.toAnnouncement();
   await voting.open();
   await stage.chair.signIn();
 });
-afterEach(async () => {
-  for (const context of browser.contexts()) await context.close();
-});
-afterAll(async () => {
-  await browser?.close();
+test.afterAll(async () => {
   voting?.close();
   program?.stop();
 });
@@ -59,7 +56,7 @@ async function recover(page: Page): Promise<void> {
   await Promise.all([page.waitForEvent('domcontentloaded'), button.click()]);
 }
 
-it("a second slip in the same tab casts its own flat's ballot", async () => {
+test("a second slip in the same tab casts its own flat's ballot", async () => {
   const voter = await visit(voting.slip(1));
   const { page } = voter;
   await fillInBallot(voter, OWNERS[0][2]);
@@ -87,28 +84,30 @@ it("a second slip in the same tab casts its own flat's ballot", async () => {
   await seeTitle(page, /您已经投过票了/);
 });
 
-it.each(['。', '?from=groupmessage'])('links open with %s appended', async (appended) => {
-  const { page } = await visit(voting.slip(3) + appended);
-  await seeTitle(page, /这是您家的选票/);
+for (const appended of ['。', '?from=groupmessage']) {
+  test(`links open with ${appended} appended`, async () => {
+    const { page } = await visit(voting.slip(3) + appended);
+    await seeTitle(page, /这是您家的选票/);
 
-  const invitation = await stage.chair.ok<{ link: string }>(
-    'POST',
-    `/api/v1/communities/${stage.community}/invitations`,
-    { body: { role: 'member' } },
-  );
-  const targets = [
-    [invitation.link, page.getByLabel('登录名')],
-    [voting.trusteeLink(), page.getByText('街道赵书记')],
-    [`${program.url}${stage.page}#/candidates`, page.getByText('丁建国')],
-    [`${program.url}/e/${stage.community}`, page.locator('a[href="#/board"]')],
-  ] as const;
-  for (const [link, content] of targets) {
-    await page.goto(link + appended);
-    await content.first().waitFor();
-  }
-});
+    const invitation = await stage.chair.ok<{ link: string }>(
+      'POST',
+      `/api/v1/communities/${stage.community}/invitations`,
+      { body: { role: 'member' } },
+    );
+    const targets = [
+      [invitation.link, page.getByLabel('登录名')],
+      [voting.trusteeLink(), page.getByText('街道赵书记')],
+      [`${program.url}${stage.page}#/candidates`, page.getByText('丁建国')],
+      [`${program.url}/e/${stage.community}`, page.locator('a[href="#/board"]')],
+    ] as const;
+    for (const [link, content] of targets) {
+      await page.goto(link + appended);
+      await content.first().waitFor();
+    }
+  });
+}
 
-it('the public pages offer a reload when a screen fails to load', async () => {
+test('the public pages offer a reload when a screen fails to load', async () => {
   for (const [path, screen, content] of [
     [stage.page, '#/candidates', 'text=丁建国'],
     [`/e/${stage.community}`, '#/issues', 'a[href="#/issues/new"]'],
@@ -130,7 +129,7 @@ it('the public pages offer a reload when a screen fails to load', async () => {
   }
 });
 
-it('the staff console reloads into the screen that failed to load', async () => {
+test('the staff console reloads into the screen that failed to load', async () => {
   const { page } = await sitDown(browser, program, stage.chair);
   const link = page.getByRole('link', { name: '业主名册' }).first();
   await link.waitFor();
@@ -144,18 +143,20 @@ it('the staff console reloads into the screen that failed to load', async () => 
   await page.locator('.page-title', { hasText: '业主名册' }).waitFor();
 });
 
-it.each([
+for (const [name, files] of [
   ['script', /\/assets\/vote-.*\.js$/],
   ['cryptography', /\/assets\/(?:sealer|engine)-/],
-])("a slip survives the reload when the voting page's %s fails to load", async (_, files) => {
-  const { page } = await visit(voting.slip(4), (blank) => block(blank, files));
-  await recover(page);
+] as const) {
+  test(`a slip survives the reload when the voting page's ${name} fails to load`, async () => {
+    const { page } = await visit(voting.slip(4), (blank) => block(blank, files));
+    await recover(page);
 
-  await seeTitle(page, /这是您家的选票/);
-  expect(page.url()).not.toContain('#');
-});
+    await seeTitle(page, /这是您家的选票/);
+    expect(page.url()).not.toContain('#');
+  });
+}
 
-it('the countdown is the same on a phone that is ten days ahead', async () => {
+test('the countdown is the same on a phone that is ten days ahead', async () => {
   const now = await program.now();
 
   async function readCountdown(phoneTime: number): Promise<string> {

@@ -1,16 +1,9 @@
 /** Checks that printouts fit on A4 without clipped content, bad page breaks or wasted pages. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import type { Browser, Page } from '@playwright/test';
 import { readCodes } from './copier.ts';
-import { launch } from './site.ts';
-
-let browser: Browser;
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser.close());
+import { expect, test } from './fixtures.ts';
 
 interface Block {
   /** In millimetres. */
@@ -22,7 +15,7 @@ interface Block {
 /** The ballot link on the slips in these files. */
 const LINK = 'https://vote.example.cn/v/o3JHbEwRLoXJh1o3JHbEwR#My9nJ-ruuhJC-Dt8gP-ZhGg1C.ABCD1234';
 
-async function load(name: string): Promise<Page> {
+async function load(browser: Browser, name: string): Promise<Page> {
   const page = await browser.newPage({ viewport: { width: Math.round((210 / 25.4) * 96), height: 1000 } });
   await page.emulateMedia({ media: 'print' });
   await page.setContent(
@@ -35,8 +28,8 @@ async function load(name: string): Promise<Page> {
  * Prints a file from `tests/data/printed`. Returns the page count and the printed sizes of the blocks that match
  * `kind`.
  */
-async function print(name: string, kind: string): Promise<{ pages: number; blocks: Block[] }> {
-  const page = await load(name);
+async function print(browser: Browser, name: string, kind: string): Promise<{ pages: number; blocks: Block[] }> {
+  const page = await load(browser, name);
   const blocks = await page.locator(kind).evaluateAll((all) => {
     const millimetres = (pixels: number): number => (pixels / 96) * 25.4;
     return all.map((own) => {
@@ -64,13 +57,13 @@ function countPagesNeeded(blocks: readonly Block[], page: number): number {
   return pages;
 }
 
-it('every printout starts with the issuer in red, and notices end with space for the seal', async () => {
+test('every printout starts with the issuer in red, and notices end with space for the seal', async ({ browser }) => {
   const names = readdirSync(new URL('../../../../tests/data/printed/', import.meta.url)).filter((name) =>
     name.endsWith('.html'),
   );
   expect(names.length).toBeGreaterThan(10);
   for (const name of names) {
-    const page = await load(name);
+    const page = await load(browser, name);
     const isCut = /^(?:slips|ballots)/.test(name);
     const sheets = await page.locator(isCut ? '.slip, .whole, .paper' : '.page').evaluateAll((all) =>
       all.map((sheet) => ({
@@ -84,11 +77,11 @@ it('every printout starts with the issuer in red, and notices end with space for
   }
 });
 
-it('prints four slips on a page, and fewer where their texts are longer', async () => {
-  const usual = await print('slips.html', '.slip');
+test('prints four slips on a page, and fewer where their texts are longer', async ({ browser }) => {
+  const usual = await print(browser, 'slips.html', '.slip');
   expect(usual.blocks.map(({ height }) => Math.round(height))).toEqual([74, 74, 74, 74, 74]);
   expect(usual.pages).toBe(2);
-  const longest = await print('slips_longest.html', '.slip');
+  const longest = await print(browser, 'slips_longest.html', '.slip');
   expect(longest.pages).toBe(countPagesNeeded(longest.blocks, 297));
   for (const { height, over } of [...usual.blocks, ...longest.blocks]) {
     expect(over).toBeLessThan(0.1);
@@ -96,18 +89,18 @@ it('prints four slips on a page, and fewer where their texts are longer', async 
   }
 });
 
-it('prints each sheet of a ballot on a page of its own', async () => {
+test('prints each sheet of a ballot on a page of its own', async ({ browser }) => {
   for (const name of ['ballots.html', 'ballots_long.html', 'ballots_two_offers.html', 'ballots_nine_offers.html']) {
-    const { pages, blocks } = await print(name, '.paper');
+    const { pages, blocks } = await print(browser, name, '.paper');
     expect(pages).toBe(blocks.length);
     for (const { height } of blocks) expect(height).toBeLessThan(277);
     // The label has a fixed height, so its content must not cross the cut line.
-    const labels = await print(name, '.label');
+    const labels = await print(browser, name, '.label');
     for (const { over } of labels.blocks) expect(over).toBeLessThan(0.1);
   }
 });
 
-it('prints each large slip and poster on one page, and the roll by building', async () => {
+test('prints each large slip and poster on one page, and the roll by building', async ({ browser }) => {
   for (const [name, kind, count] of [
     ['slips_whole.html', '.whole', 2],
     ['roll.html', '.page', 4],
@@ -115,13 +108,15 @@ it('prints each large slip and poster on one page, and the roll by building', as
     ['poster_offers.html', '.page', 1],
     ['offers.html', '.page', 3],
   ] as const) {
-    const { pages, blocks } = await print(name, kind);
+    const { pages, blocks } = await print(browser, name, kind);
     expect([pages, blocks.length], name).toEqual([count, count]);
   }
 });
 
-it('prints a notice on one page if it fits, and never puts the signature on a page by itself', async () => {
-  const page = await load('notices.html');
+test('prints a notice on one page if it fits, and never puts the signature on a page by itself', async ({
+  browser,
+}) => {
+  const page = await load(browser, 'notices.html');
   const notices = await page.locator('.notice').evaluateAll((all) =>
     all.map((own) => ({
       height: (own.getBoundingClientRect().height / 96) * 25.4,
@@ -132,10 +127,10 @@ it('prints a notice on one page if it fits, and never puts the signature on a pa
   // The last notice is too long for one page at any font size.
   expect(notices.map(({ height }) => height < 277)).toEqual([true, true, true, true, true, true, true, false]);
   expect(notices.filter(({ kept }) => kept < 2)).toEqual([]);
-  expect((await print('notices.html', '.notice')).pages).toBe(notices.length + 1);
+  expect((await print(browser, 'notices.html', '.notice')).pages).toBe(notices.length + 1);
 });
 
-it('QR codes on a notice, a roll, a poster and a large slip survive a poor photocopy', async () => {
+test('QR codes on a notice, a roll, a poster and a large slip survive a poor photocopy', async ({ browser }) => {
   const poll = 'https://vote.example.cn/p/o3JHbEwRLoXJh1o3JHbEwR';
   for (const [name, kind, codes] of [
     ['notices', '.notice', [`${poll}#/items`]],
@@ -143,20 +138,20 @@ it('QR codes on a notice, a roll, a poster and a large slip survive a poor photo
     ['posters', '.page + .page', [`${poll}#/result`]],
     ['slips_whole', '.whole', [LINK, 'ABCD-EFGH']],
   ] as const) {
-    const page = await load(`${name}.html`);
+    const page = await load(browser, `${name}.html`);
     expect(await readCodes(page.locator(kind).first(), name, 'copy'), name).toEqual(codes);
     await page.close();
   }
 });
 
-it('every QR code can be scanned from a poor photocopy', async () => {
+test('every QR code can be scanned from a poor photocopy', async ({ browser }) => {
   for (const [name, kind] of [
     ['slips', '.page'],
     ['slips_longest', '.slip'],
     ['ballots', '.paper:has(svg)'],
     ['ballots_long', '.paper:has(svg)'],
   ] as const) {
-    const page = await load(`${name}.html`);
+    const page = await load(browser, `${name}.html`);
     const sheets = await page.locator(kind).all();
     expect(sheets.length, name).toBeGreaterThan(0);
     for (const sheet of sheets) {

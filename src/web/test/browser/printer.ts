@@ -1,5 +1,5 @@
 /** Stands in for the browser's print dialog, which a headless browser dismisses before a test can read the pages. */
-import type { Page } from 'playwright-core';
+import type { Page } from '@playwright/test';
 
 const pagesWithPrinter = new WeakSet<Page>();
 

@@ -1,12 +1,12 @@
 /** Checks that forms keep their input when a phone discards the page, without the owner having to save a secret. */
-import type { Browser, BrowserContext } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import type { Browser, BrowserContext } from '@playwright/test';
 import type { Schema } from '../../src/base/asked.ts';
 import { sitDown } from './desk.ts';
+import { expect, test } from './fixtures.ts';
 import { askForCode, fillFlat, findCodeField, readOtherWays } from './identity.ts';
-import { Program } from './program.ts';
+import type { Program } from './program.ts';
 import { inSight } from './sight.ts';
-import { axeViolations, launch, open, shoot, tooSmall } from './site.ts';
+import { axeViolations, open, shoot, tooSmall } from './site.ts';
 import { FORM, OWNERS, Stage } from './stage.ts';
 import { addressLoaded, likeWeChat } from './voter.ts';
 
@@ -15,20 +15,17 @@ let program: Program;
 let stage: Stage;
 const SMALL = { width: 360, height: 640 };
 
-beforeAll(async () => {
-  [browser, program] = await Promise.all([launch(), Program.start()]);
+test.beforeEach(async ({ browser: sharedBrowser, startProgram }) => {
+  browser = sharedBrowser;
+  program = await startProgram();
   stage = await Stage.new(program);
   await stage.publishRoll();
-});
-afterAll(async () => {
-  await browser?.close();
-  program?.stop();
 });
 
 const visit = (part: string, before?: (context: BrowserContext) => Promise<void>): ReturnType<typeof open> =>
   open(browser, `${program.url}${stage.page}${part}`, SMALL, before);
 
-it('a registration survives a reload, and a link from an earlier release still opens one', async () => {
+test('a registration survives a reload, and a link from an earlier release still opens one', async () => {
   const { page, context } = await visit('#/claims', likeWeChat);
   await page.getByLabel('您的姓名').fill('吴新来');
   await fillFlat(page, { building: '3', room: '501' });
@@ -55,7 +52,7 @@ it('a registration survives a reload, and a link from an earlier release still o
   await other.context.close();
 });
 
-it('an owner requests a phone number change from the code screen, and staff approve it with one click', async () => {
+test('an owner requests a phone number change from the code screen, and staff approve it with one click', async () => {
   await program.avoidMidnight();
   const [room, name] = OWNERS[1];
   const { page, context } = await open(browser, `${program.url}/e/${stage.community}#/me`, SMALL);
@@ -116,7 +113,7 @@ it('an owner requests a phone number change from the code screen, and staff appr
   await context.close();
 });
 
-it('a nomination form and its final step survive a reload', async () => {
+test('a nomination form and its final step survive a reload', async () => {
   await stage.waitFor('roll');
   await stage.step('open-nomination', {});
   const { page, context } = await visit('#/nominate');

@@ -1,6 +1,5 @@
 /** Somebody who reads the public page of a poll, on a small phone or a laptop; as the program serves it, with its own headers. */
-import type { Browser, BrowserContext, Page } from 'playwright-core';
-import { expect } from 'vitest';
+import { expect, type Browser, type BrowserContext, type Page } from '@playwright/test';
 import { inSight } from './sight.ts';
 import { axeViolations, canBeHeard, open, shoot, tooSmall, untranslated, type Look } from './site.ts';
 

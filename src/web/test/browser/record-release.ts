@@ -3,25 +3,21 @@
  * tests/released/README.md describes.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
-import type { Browser, Locator, Page } from 'playwright-core';
-import { afterAll, beforeAll, it } from 'vitest';
+import type { Browser, Locator, Page } from '@playwright/test';
 import { readSavedBallot } from '../../src/audit/saved-ballot.ts';
 import { enterStair, openDoor, tap, TO_THE_OWNER, visit, waitUntilQueued } from './doors.ts';
+import { test } from './fixtures.ts';
 import { fillFlat } from './identity.ts';
 import { answerAtDoor, drawSignature } from './lists.ts';
 import { fillSessionStorage, openPhone, Release, signInAsChair, type SavedPhone } from './released.ts';
-import { launch } from './site.ts';
 import { chooseAll, main, openSlip } from './voter.ts';
 import { PHOTO } from './voting.ts';
 
 const release = new Release(process.env['YEPIAO_RECORD_RELEASE'] ?? '');
-let browser: Browser;
 
-beforeAll(async () => {
+test.beforeAll(() => {
   mkdirSync(release.path('phones'), { recursive: true });
-  browser = await launch();
 });
-afterAll(() => browser.close());
 
 async function savePhone(page: Page, name: string): Promise<void> {
   const { origins } = await page.context().storageState({ indexedDB: true });
@@ -35,7 +31,7 @@ async function savePicture(image: Locator, name: string): Promise<void> {
   writeFileSync(release.path(`phones/${name}.png`), dataUrl.slice(dataUrl.indexOf(',') + 1), 'base64');
 }
 
-async function goToDoorsOffline(state: string): Promise<Page> {
+async function goToDoorsOffline(browser: Browser, state: string): Promise<Page> {
   const { program } = await release.start(state);
   const page = await openPhone(browser, program);
   await page.goto(`${program.url}/doors`);
@@ -47,8 +43,8 @@ async function goToDoorsOffline(state: string): Promise<Page> {
   return page;
 }
 
-it('records two visits that are waiting for a signal', async () => {
-  const page = await goToDoorsOffline('open');
+test('records two visits that are waiting for a signal', async ({ browser }) => {
+  const page = await goToDoorsOffline(browser, 'open');
   await visit(page, '601', TO_THE_OWNER);
 
   await openDoor(page, '602');
@@ -63,15 +59,15 @@ it('records two visits that are waiting for a signal', async () => {
   await savePhone(page, 'visits');
 });
 
-it('records a response that is waiting for a signal', async () => {
-  const page = await goToDoorsOffline('estate');
+test('records a response that is waiting for a signal', async ({ browser }) => {
+  const page = await goToDoorsOffline(browser, 'estate');
   await answerAtDoor(page, '402', ['同意']);
 
   await waitUntilQueued(page, 1);
   await savePhone(page, 'response');
 });
 
-it('records a petition signature that is waiting for a signal', async () => {
+test('records a petition signature that is waiting for a signal', async ({ browser }) => {
   const { program, community } = await release.start('estate');
   const page = await openPhone(browser, program);
   await release.addCookie(page, program, 'initiator');
@@ -88,7 +84,7 @@ it('records a petition signature that is waiting for a signal', async () => {
   await savePhone(page, 'signature');
 });
 
-it('records a ballot that is filled in but not cast', async () => {
+test('records a ballot that is filled in but not cast', async ({ browser }) => {
   const { program } = await release.start('team_open', ['--test-without', 'sms']);
   const phone = await openPhone(browser, program);
   await release.addCookie(phone, program, 'checked');
@@ -99,7 +95,7 @@ it('records a ballot that is filled in but not cast', async () => {
   await savePhone(voter.page, 'ballot');
 });
 
-it('records the picture of a ballot receipt', async () => {
+test('records the picture of a ballot receipt', async ({ browser }) => {
   const { program, poll } = await release.start('open');
   const page = await openPhone(browser, program);
 
@@ -113,7 +109,7 @@ it('records the picture of a ballot receipt', async () => {
   await savePicture(page.locator('.receipt img'), 'ballot-receipt');
 });
 
-it('records the picture of a survey receipt', async () => {
+test('records the picture of a survey receipt', async ({ browser }) => {
   const { program, community } = await release.start('estate');
   const page = await openPhone(browser, program);
   await release.addCookie(page, program, 'owner');

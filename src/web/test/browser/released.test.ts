@@ -1,117 +1,116 @@
 /** Checks that what a release left on people's phones and in other apps still works after an upgrade. */
 import { readFileSync } from 'node:fs';
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { Page } from '@playwright/test';
 import type * as BallotModule from '../../src/ballot-module/public.d.ts';
 import type { Schema } from '../../src/base/asked.ts';
 import type { PetitionDetails } from '../../src/base/petition.ts';
 import { waitUntilSent } from './doors.ts';
+import { expect, test } from './fixtures.ts';
 import type { Program } from './program.ts';
 import { openPhone, Release, signInAsChair, type SavedPhone } from './released.ts';
-import { launch } from './site.ts';
 import { main, seeTitle } from './voter.ts';
 
 const RELEASES = ['ca8683cd'];
 
-let browser: Browser;
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser.close());
+for (const commit of RELEASES) {
+  test.describe(`after an upgrade from ${commit}`, { tag: '@core' }, () => {
+    const release = new Release(commit);
 
-describe.each(RELEASES)('after an upgrade from %s', (commit) => {
-  const release = new Release(commit);
+    async function restorePhone(program: Program, name: string): Promise<Page> {
+      // The phone's entries are newer than the stored database, and must not lie in the service's future.
+      await program.wait(300);
 
-  async function restorePhone(program: Program, name: string): Promise<Page> {
-    // The phone's entries are newer than the stored database, and must not lie in the service's future.
-    await program.wait(300);
+      const saved = JSON.parse(readFileSync(release.path(`phones/${name}.json`), 'utf8')) as SavedPhone;
+      return openPhone(browser, program, saved);
+    }
 
-    const saved = JSON.parse(readFileSync(release.path(`phones/${name}.json`), 'utf8')) as SavedPhone;
-    return openPhone(browser, program, saved);
-  }
+    async function verifyPicture(state: string, name: string): Promise<Page> {
+      const { program } = await release.start(state);
+      const page = await openPhone(browser, program);
+      await page.goto(`${program.url}/verify`);
+      await page.locator('input[type=file]').setInputFiles(release.path(`phones/${name}.png`));
+      return page;
+    }
 
-  async function verifyPicture(state: string, name: string): Promise<Page> {
-    const { program } = await release.start(state);
-    const page = await openPhone(browser, program);
-    await page.goto(`${program.url}/verify`);
-    await page.locator('input[type=file]').setInputFiles(release.path(`phones/${name}.png`));
-    return page;
-  }
+    test('uploads waiting visits with their photo', async () => {
+      const { program, poll, read } = await release.start('open');
+      const page = await restorePhone(program, 'visits');
+      await page.goto(`${program.url}/doors`);
+      await page.getByText('要上传，请再登录一次').click();
+      await signInAsChair(page);
+      await waitUntilSent(page);
 
-  it('uploads waiting visits with their photo', async () => {
-    const { program, poll, read } = await release.start('open');
-    const page = await restorePhone(program, 'visits');
-    await page.goto(`${program.url}/doors`);
-    await page.getByText('要上传，请再登录一次').click();
-    await signInAsChair(page);
-    await waitUntilSent(page);
+      const { doors } = await read<{ doors: Schema<'Door'>[] }>(`polls/${poll}/doors`);
+      expect(doors.filter(({ building, room }) => building === '1' && room.startsWith('6'))).toMatchObject([
+        { state: 'handed_over', visits: [{ outcome: 'in_person' }] },
+        { state: 'handed_over', visits: [{ outcome: 'letterbox', has_photo: true }] },
+      ]);
+    });
 
-    const { doors } = await read<{ doors: Schema<'Door'>[] }>(`polls/${poll}/doors`);
-    expect(doors.filter(({ building, room }) => building === '1' && room.startsWith('6'))).toMatchObject([
-      { state: 'handed_over', visits: [{ outcome: 'in_person' }] },
-      { state: 'handed_over', visits: [{ outcome: 'letterbox', has_photo: true }] },
-    ]);
+    test('uploads a waiting response to a recorded vote', async () => {
+      const { program, read } = await release.start('estate');
+      const page = await restorePhone(program, 'response');
+      await page.goto(`${program.url}/doors`);
+      await page.getByText('要上传，请再登录一次').click();
+      await signInAsChair(page);
+      await waitUntilSent(page);
+
+      const { items } = await read<{ items: { name: string }[] }>(`lists/${release.ids.vote}/lines`);
+      expect(items.find(({ name }) => name === '赵文华')).toMatchObject({
+        way: 'door',
+        status: 'counts',
+        answers: [0],
+      });
+    });
+
+    test('uploads a waiting petition signature', async () => {
+      const { program, community } = await release.start('estate');
+      const page = await restorePhone(program, 'signature');
+      await release.addCookie(page, program, 'initiator');
+      await page.goto(`${program.url}/e/${community}#/petitions/${release.ids.petition}/enter`);
+      await page.getByText('刚上传了 1 个签名').waitFor();
+
+      const path = `/api/v1/public/communities/${community}/initiator/petitions/${release.ids.petition}`;
+      const headers = { 'Yepiao-Secret': release.text('passes/initiator') };
+      const { signatures } = await program.ok<PetitionDetails>('GET', path, { headers });
+      expect(signatures.find(({ name }) => name === '林秀兰')).toMatchObject({ way: 'door' });
+    });
+
+    test('casts the interrupted ballot of an owner who was checked in advance', async () => {
+      const { program, poll } = await release.start('team_open', ['--test-without', 'sms']);
+      const page = await restorePhone(program, 'ballot');
+      await release.addCookie(page, program, 'checked');
+      await page.goto(`${program.url}/v/${poll}`);
+
+      await seeTitle(page, /这是您家的选票/);
+      await main(page).click();
+      await seeTitle(page, /请核对/);
+      await page.locator('main code').waitFor();
+      expect(await page.innerText('main')).toContain('丁文华');
+
+      await main(page).click();
+      await seeTitle(page, /已投票/);
+    });
+
+    test('verifies the picture of a ballot receipt', async () => {
+      const page = await verifyPicture('published', 'ballot-receipt');
+      await page.getByText('找到了您的票，已计入结果').waitFor();
+    });
+
+    test('verifies the picture of a survey receipt', async () => {
+      const page = await verifyPicture('estate', 'survey-receipt');
+      expect(await page.locator('.verdict.passed .own').innerText()).toContain('回执：第 1 条');
+    });
+
+    test('accepts a ballot from an app that has a copy of the released module', async () => {
+      const { program } = await release.start('open');
+      const source = `data:text/javascript;base64,${Buffer.from(release.bytes('ballot.mjs')).toString('base64')}`;
+      const { openBallot } = (await import(source)) as typeof BallotModule;
+
+      const ballot = await openBallot(release.slip('slip', program));
+      await ballot.sendCode();
+      await ballot.confirm(await program.code('19900000020'));
+      expect(await ballot.cast(ballot.questions.map(() => [0]))).toMatchObject({ inLog: true });
+    });
   });
-
-  it('uploads a waiting response to a recorded vote', async () => {
-    const { program, read } = await release.start('estate');
-    const page = await restorePhone(program, 'response');
-    await page.goto(`${program.url}/doors`);
-    await page.getByText('要上传，请再登录一次').click();
-    await signInAsChair(page);
-    await waitUntilSent(page);
-
-    const { items } = await read<{ items: { name: string }[] }>(`lists/${release.ids.vote}/lines`);
-    expect(items.find(({ name }) => name === '赵文华')).toMatchObject({ way: 'door', status: 'counts', answers: [0] });
-  });
-
-  it('uploads a waiting petition signature', async () => {
-    const { program, community } = await release.start('estate');
-    const page = await restorePhone(program, 'signature');
-    await release.addCookie(page, program, 'initiator');
-    await page.goto(`${program.url}/e/${community}#/petitions/${release.ids.petition}/enter`);
-    await page.getByText('刚上传了 1 个签名').waitFor();
-
-    const path = `/api/v1/public/communities/${community}/initiator/petitions/${release.ids.petition}`;
-    const headers = { 'Yepiao-Secret': release.text('passes/initiator') };
-    const { signatures } = await program.ok<PetitionDetails>('GET', path, { headers });
-    expect(signatures.find(({ name }) => name === '林秀兰')).toMatchObject({ way: 'door' });
-  });
-
-  it('casts the interrupted ballot of an owner who was checked in advance', async () => {
-    const { program, poll } = await release.start('team_open', ['--test-without', 'sms']);
-    const page = await restorePhone(program, 'ballot');
-    await release.addCookie(page, program, 'checked');
-    await page.goto(`${program.url}/v/${poll}`);
-
-    await seeTitle(page, /这是您家的选票/);
-    await main(page).click();
-    await seeTitle(page, /请核对/);
-    await page.locator('main code').waitFor();
-    expect(await page.innerText('main')).toContain('丁文华');
-
-    await main(page).click();
-    await seeTitle(page, /已投票/);
-  });
-
-  it('verifies the picture of a ballot receipt', async () => {
-    const page = await verifyPicture('published', 'ballot-receipt');
-    await page.getByText('找到了您的票，已计入结果').waitFor();
-  });
-
-  it('verifies the picture of a survey receipt', async () => {
-    const page = await verifyPicture('estate', 'survey-receipt');
-    expect(await page.locator('.verdict.passed .own').innerText()).toContain('回执：第 1 条');
-  });
-
-  it('accepts a ballot from an app that has a copy of the released module', async () => {
-    const { program } = await release.start('open');
-    const source = `data:text/javascript;base64,${Buffer.from(release.bytes('ballot.mjs')).toString('base64')}`;
-    const { openBallot } = (await import(/* @vite-ignore */ source)) as typeof BallotModule;
-
-    const ballot = await openBallot(release.slip('slip', program));
-    await ballot.sendCode();
-    await ballot.confirm(await program.code('19900000020'));
-    expect(await ballot.cast(ballot.questions.map(() => [0]))).toMatchObject({ inLog: true });
-  });
-});
+}

@@ -1,9 +1,9 @@
 /** Runs the service on a release's stored data. See tests/released/README.md. */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import type { Browser, BrowserContext, Page } from 'playwright-core';
-import { onTestFinished } from 'vitest';
-import { unpack } from '../archives.ts';
+import type { Browser, BrowserContext, Page } from '@playwright/test';
+import { unpack } from '../unpack.ts';
+import { onTestFinished } from './fixtures.ts';
 import { PHONE, tap } from './doors.ts';
 import { Program } from './program.ts';
 

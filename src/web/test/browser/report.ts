@@ -1,7 +1,6 @@
 /** A helper for printing the verification report. */
 import { writeFileSync } from 'node:fs';
-import type { Page } from 'playwright-core';
-import { expect } from 'vitest';
+import { expect, type Page } from '@playwright/test';
 import { axeViolations, shoot } from './site.ts';
 
 /** Prints the report shown on /verify, checks that it fits on one page, and returns its text. */

@@ -1,6 +1,6 @@
 /** Pictures that owners save, and what chat apps do to them. */
 import jsQR from 'jsqr';
-import type { Locator, Page } from 'playwright-core';
+import type { Locator, Page } from '@playwright/test';
 import { qrOf } from '../../src/base/qr.ts';
 
 export interface PictureFile {

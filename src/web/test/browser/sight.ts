@@ -1,5 +1,5 @@
 /** Checks which elements are visible without scrolling. */
-import type { Locator } from 'playwright-core';
+import type { Locator } from '@playwright/test';
 
 /** Counts the elements that are fully inside the viewport and not covered, for example by a fixed footer. */
 export const inSight = (elements: Locator): Promise<number> =>

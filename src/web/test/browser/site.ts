@@ -5,8 +5,8 @@ import type { AddressInfo } from 'node:net';
 import { createRequire } from 'node:module';
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { chromium, type Browser, type BrowserContext, type Page } from 'playwright-core';
-import { expect } from 'vitest';
+import { expect, chromium, type Browser, type BrowserContext, type Page } from '@playwright/test';
+import { launchOptions } from './chromium.ts';
 
 const dist = new URL('../../dist/', import.meta.url);
 const TYPES: Readonly<Record<string, string>> = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css', '.svg': 'image/svg+xml', '.png': 'image/png' };
@@ -55,31 +55,9 @@ export async function serve(documents: ReadonlyMap<string, Uint8Array | { readon
 /** The address of the page that is one file, on the disk. */
 export const singleFile = new URL('yepiao-verify.html', dist).href;
 
-/** Debian's Chromium, or the one that `CHROMIUM` names. The headless shell opens a page in half the time, because it draws no toolbar. */
-export const executable = [process.env['CHROMIUM'], '/usr/bin/chromium-headless-shell', '/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome'].find(
-  (path): path is string => path !== undefined && existsSync(path),
-);
-
-/** Nothing that a browser does of its own accord: no other host is asked for anything. */
-const QUIET = ['--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync'];
-
-/**
- * Most pages live for a second or two, so optimising their scripts and collecting garbage on threads costs more than it saves.
- * Benches measure the browser as people have it.
- */
-const SHORT_LIVED = process.env['YEPIAO_BENCH'] ? [] : ['--js-flags=--min-semi-space-size=16 --single-threaded-gc --no-maglev --invocation-count-for-turbofan=60000'];
-
-function settings(more: readonly string[] = []) {
-  if (!executable) throw new Error('there is no chromium; its path can be given as CHROMIUM');
-  // A browser that runs as root cannot have its sandbox; nothing but our own pages is opened.
-  return { executablePath: executable, chromiumSandbox: process.getuid?.() !== 0, args: [...QUIET, ...SHORT_LIVED, ...more] };
-}
-
-export const launch = (more: readonly string[] = []): Promise<Browser> => chromium.launch(settings(more));
-
 /** A browser that keeps what pages store in a folder, as a phone does. */
 export const launchWithDisk = (folder: string, options: Parameters<Browser['newContext']>[0], more: readonly string[]): Promise<BrowserContext> =>
-  chromium.launchPersistentContext(folder, { ...options, ...settings(more) });
+  chromium.launchPersistentContext(folder, { ...options, ...launchOptions(more) });
 
 export interface Look {
   readonly width?: number;

@@ -1,10 +1,10 @@
 /** Tests a poll on phones: enlarged text, print previews, staff forms, and a trustee who is in WeChat. */
-import type { Browser, Locator, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import type { Locator, Page } from '@playwright/test';
 import { sitDown } from './desk.ts';
+import { expect, onTestFinished, test } from './fixtures.ts';
 import { offlinePageUrl } from './guest.ts';
-import { Program } from './program.ts';
-import { launch, open, shoot, vectorFile } from './site.ts';
+import type { Program } from './program.ts';
+import { open, shoot, vectorFile } from './site.ts';
 import { OWNERS, Stage } from './stage.ts';
 import { appointTellers } from './tellers.ts';
 import { likeWeChat, main, openSlip, seeTitle } from './voter.ts';
@@ -12,24 +12,14 @@ import { PHOTO, Voting } from './voting.ts';
 
 const PHONE = { width: 375, height: 667 };
 
-let browser: Browser;
-
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser.close());
-
-async function openPoll(): Promise<{ program: Program; stage: Stage; voting: Voting }> {
-  const program = await Program.start();
-  onTestFinished(() => program.stop());
-
+async function openPoll(program: Program): Promise<{ stage: Stage; voting: Voting }> {
   const stage = await Stage.new(program);
   const voting = new Voting(stage);
   onTestFinished(() => voting.close());
 
   await stage.toAnnouncement(Buffer.from(PHOTO, 'base64'));
   await voting.open();
-  return { program, stage, voting };
+  return { stage, voting };
 }
 
 /** The owners' pages normally use 125%. */
@@ -58,8 +48,11 @@ async function expectWholeSheet(sheet: Locator, name: string): Promise<void> {
   await shoot(sheet.page(), `preview-${name}`);
 }
 
-it('with text twice as large, names stay whole and the footer covers less than a third of the screen', async () => {
-  const { program, stage, voting } = await openPoll();
+test('with text twice as large, names stay whole and the footer covers less than a third of the screen', async ({
+  browser,
+  program,
+}) => {
+  const { stage, voting } = await openPoll(program);
   const voter = await openSlip(browser, voting.slip(7), PHONE);
   const { page } = voter;
   await doubleText(page);
@@ -96,8 +89,11 @@ it('with text twice as large, names stay whole and the footer covers less than a
   await voter.context.close();
 });
 
-it('staff fields are large enough that an iPhone does not zoom, and print previews fit the screen', async () => {
-  const { program, stage } = await openPoll();
+test('staff fields are large enough that an iPhone does not zoom, and print previews fit the screen', async ({
+  browser,
+  program,
+}) => {
+  const { stage } = await openPoll(program);
   const [teller] = await appointTellers(stage);
   const { page, close } = await sitDown(browser, program, teller, `/c/${stage.community}/p/${stage.poll}/papers`);
   await page.setViewportSize(PHONE);
@@ -113,8 +109,8 @@ it('staff fields are large enough that an iPhone does not zoom, and print previe
   await close();
 });
 
-it('a trustee in WeChat is sent to another browser before being asked for the key', async () => {
-  const { voting } = await openPoll();
+test('a trustee in WeChat is sent to another browser before being asked for the key', async ({ browser, program }) => {
+  const { voting } = await openPoll(program);
   await voting.end();
   const { page, context } = await open(browser, voting.trusteeLink(), PHONE, likeWeChat);
   await page.locator('.stages [aria-current]', { hasText: '签名' }).waitFor();
@@ -125,7 +121,7 @@ it('a trustee in WeChat is sent to another browser before being asked for the ke
   await context.close();
 });
 
-it('a registrar in WeChat cannot start making credentials', async () => {
+test('a registrar in WeChat cannot start making credentials', async ({ browser }) => {
   const { page, context } = await open(browser, offlinePageUrl('credentials'), PHONE, likeWeChat);
 
   expect(await page.locator('main').innerText()).toContain('微信里存不了文件');
@@ -133,7 +129,7 @@ it('a registrar in WeChat cannot start making credentials', async () => {
   await context.close();
 });
 
-it('the preview of the verification report fits the screen', async () => {
+test('the preview of the verification report fits the screen', async ({ browser }) => {
   const { page, context } = await open(browser, offlinePageUrl('verify'), PHONE);
   await page.getByLabel('选择文件').setInputFiles(vectorFile('record.zip'));
   await page.getByRole('button', { name: '打印核验报告' }).click();

@@ -1,5 +1,5 @@
 /** Counts what staff do in their browsers, and how long each part of a test takes. */
-import type { BrowserContext } from 'playwright-core';
+import type { BrowserContext } from '@playwright/test';
 
 /** `confirmation` is an Enter that ends a field, as a barcode scanner also sends it. */
 type Input = 'action' | 'confirmation';

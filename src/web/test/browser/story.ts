@@ -1,6 +1,5 @@
 /** Simulates the staff of one election. Each has their own browser and knows only what the others send them. */
-import type { Browser, Locator, Page } from 'playwright-core';
-import { expect } from 'vitest';
+import { expect, type Browser, type Locator, type Page } from '@playwright/test';
 import type { Schema } from '../../src/base/asked.ts';
 import { confirmWarnings, open, openTab, type Clerk } from './desk.ts';
 import { connectPrinter, printSheet } from './printer.ts';

@@ -1,13 +1,9 @@
 /** A team of three is named, makes its keys by scanning, and decrypts without one of its members. */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import type { Page } from '@playwright/test';
 import type { Schema } from '../../src/base/asked.ts';
 import { inspect, open, sitDown, type Clerk } from './desk.ts';
-import { Person, Program } from './program.ts';
-import { launch } from './site.ts';
+import { expect, onTestFinished, test } from './fixtures.ts';
+import { Person } from './program.ts';
 import { idNumber, Stage } from './stage.ts';
 import {
   choosePassphrase,
@@ -23,123 +19,114 @@ import {
 } from './team.ts';
 import { Voting } from './voting.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'yepiao-team-'));
-const clerks: Clerk[] = [];
-let browser: Browser;
-let program: Program;
-let stage: Stage;
-let voting: Voting;
-let liu: KeyHolder;
-let chen: KeyHolder;
+test('a team of three makes its keys, and two of them decrypt the tally', async ({ browser, program }) => {
+  const folder = test.info().outputPath();
+  const clerks: Clerk[] = [];
+  let liu: KeyHolder;
+  let chen: KeyHolder;
 
-beforeAll(async () => {
-  [browser, program] = await Promise.all([launch(), Program.start()]);
-  stage = await Stage.new(program);
-  voting = new Voting(stage);
-});
-afterAll(async () => {
-  await browser.close();
-  program.stop();
-  voting.close();
-  rmSync(folder, { recursive: true, force: true });
-});
+  const stage = await Stage.new(program);
+  const voting = new Voting(stage);
+  onTestFinished(() => voting.close());
 
-async function signIn(login: string, screen = '/'): Promise<Page> {
-  const clerk = await sitDown(browser, program, new Person(program, login), screen);
-  clerks.push(clerk);
-  await clerk.page.getByRole('button', { name: /^账号：/ }).waitFor();
-  return clerk.page;
-}
+  async function signIn(login: string, screen = '/'): Promise<Page> {
+    const clerk = await sitDown(browser, program, new Person(program, login), screen);
+    clerks.push(clerk);
+    await clerk.page.getByRole('button', { name: /^账号：/ }).waitFor();
+    return clerk.page;
+  }
 
-it('proposes outside trustees for more than 100 voters', async () => {
-  const large = await Stage.new(program);
-  large.moreFlats = Array.from({ length: 93 }, (_, at) => `5,1,${101 + at},70.00,陈秀兰,${idNumber(100 + at)},\n`).join(
-    '',
-  );
-  await large.importRoll();
+  await test.step('proposes outside trustees for more than 100 voters', async () => {
+    const large = await Stage.new(program);
+    large.moreFlats = Array.from(
+      { length: 93 },
+      (_, at) => `5,1,${101 + at},70.00,陈秀兰,${idNumber(100 + at)},\n`,
+    ).join('');
+    await large.importRoll();
 
-  const page = await signIn(large.chair.login, `/c/${large.community}/p/${large.poll}/team`);
-  await page.getByText('钥匙另请别人保管').waitFor();
-  await page.getByRole('button', { name: '由这三人保管钥匙' }).click();
-  await page.getByText('也能解开单张选票').waitFor();
-  await inspect(page, 'team-form');
-  await page.close();
-});
-
-it('lets colleagues join with one invitation each, even in the chair’s browser', async () => {
-  const chair = await signIn(stage.chair.login);
-  const [link = ''] = await nameTeam(chair, ['刘敏', '陈志远']);
-  const phone = await open(browser, program, link.slice(program.url.length));
-  await joinTeam(phone.page, 'liu');
-  await phone.close();
-
-  await openTask(chair, 'team');
-  await chair.getByRole('button', { name: '出示新的邀请' }).click();
-  const renewed = await readInvitation(chair, '陈志远');
-  await inspect(chair, 'team-invited');
-  await chair.goto(renewed);
-  await joinTeam(chair, 'chen');
-  await chair.close();
-
-  const { members } = await stage.chair.ok<Schema<'Team'>>('GET', `${stage.path}/team`);
-  expect(members.map(({ state }) => state)).toEqual(['joined', 'joined', 'joined']);
-});
-
-it('suggests a computer when memory runs out or the tab is killed', async () => {
-  await stage.toAnnouncement();
-  const page = await signIn('liu');
-  await openTask(page, 'team/key');
-  await choosePassphrase(page);
-  const storageAtFailure = await page.evaluateHandle(() => {
-    const storage: Record<string, string> = {};
-    window.Uint8Array = new Proxy(Uint8Array, {
-      construct(target, args: [number]) {
-        if (typeof args[0] !== 'number' || args[0] < 2 ** 27) return new target(...args);
-        Object.assign(storage, sessionStorage);
-        throw new RangeError('Array buffer allocation failed');
-      },
-    });
-    return storage;
+    const page = await signIn(large.chair.login, `/c/${large.community}/p/${large.poll}/team`);
+    await page.getByText('钥匙另请别人保管').waitFor();
+    await page.getByRole('button', { name: '由这三人保管钥匙' }).click();
+    await page.getByText('也能解开单张选票').waitFor();
+    await inspect(page, 'team-form');
+    await page.close();
   });
 
-  await page.getByRole('button', { name: '做我的钥匙' }).click();
-  expect(await page.getByRole('alert').innerText()).toMatch(/内存不够.*请换一台电脑/);
-  await inspect(page, 'team-memory');
+  await test.step('lets colleagues join with one invitation each, even in the chair’s browser', async () => {
+    const chair = await signIn(stage.chair.login);
+    const [link = ''] = await nameTeam(chair, ['刘敏', '陈志远']);
+    const phone = await open(browser, program, link.slice(program.url.length));
+    await joinTeam(phone.page, 'liu');
+    await phone.close();
 
-  // A killed tab comes back with the storage that it had at that moment.
-  await storageAtFailure.evaluate((storage) => void Object.assign(sessionStorage, storage));
-  await page.reload();
-  expect(await page.getByRole('alert').innerText()).toMatch(/页面中断了.*请换一台电脑/);
-  await page.close();
-});
+    await openTask(chair, 'team');
+    await chair.getByRole('button', { name: '出示新的邀请' }).click();
+    const renewed = await readInvitation(chair, '陈志远');
+    await inspect(chair, 'team-invited');
+    await chair.goto(renewed);
+    await joinTeam(chair, 'chen');
+    await chair.close();
 
-it('generates the key by scanning QR codes, and refuses a code from the wrong person', async () => {
-  const { members } = await stage.chair.ok<Schema<'Team'>>('GET', `${stage.path}/team`);
-  const chair = await makeOwnKey({ page: await signIn(stage.chair.login), name: members[0]?.name ?? '' }, folder);
-  liu = await makeOwnKey({ page: await signIn('liu'), name: '刘敏' }, folder);
-  chen = await makeOwnKey({ page: await signIn('chen'), name: '陈志远' }, folder);
+    const { members } = await stage.chair.ok<Schema<'Team'>>('GET', `${stage.path}/team`);
+    expect(members.map(({ state }) => state)).toEqual(['joined', 'joined', 'joined']);
+  });
 
-  await scanScreen(chair.page, chair.page, '扫刘敏的屏幕');
-  await chair.page.getByText('这是您自己的二维码').waitFor();
-  await scanScreen(chair.page, chen.page, '扫刘敏的屏幕');
-  await chair.page.getByText('是不是扫错了人').waitFor();
-  expect(await chair.page.locator('.ticked').count()).toBe(0);
-  await inspect(chair.page, 'team-scan');
+  await test.step('suggests a computer when memory runs out or the tab is killed', async () => {
+    await stage.toAnnouncement();
+    const page = await signIn('liu');
+    await openTask(page, 'team/key');
+    await choosePassphrase(page);
+    const storageAtFailure = await page.evaluateHandle(() => {
+      const storage: Record<string, string> = {};
+      window.Uint8Array = new Proxy(Uint8Array, {
+        construct(target, args: [number]) {
+          if (typeof args[0] !== 'number' || args[0] < 2 ** 27) return new target(...args);
+          Object.assign(storage, sessionStorage);
+          throw new RangeError('Array buffer allocation failed');
+        },
+      });
+      return storage;
+    });
 
-  await scanEachOther([chair, liu, chen]);
-  for (const { page } of [chair, liu, chen]) await page.close();
-});
+    await page.getByRole('button', { name: '做我的钥匙' }).click();
+    expect(await page.getByRole('alert').innerText()).toMatch(/内存不够.*请换一台电脑/);
+    await inspect(page, 'team-memory');
 
-it('decrypts the tally once two members have scanned each other’s QR codes', async () => {
-  await voting.makeSlips();
-  await voting.opens();
-  await voting.end();
+    // A killed tab comes back with the storage that it had at that moment.
+    await storageAtFailure.evaluate((storage) => void Object.assign(sessionStorage, storage));
+    await page.reload();
+    expect(await page.getByRole('alert').innerText()).toMatch(/页面中断了.*请换一台电脑/);
+    await page.close();
+  });
 
-  await decrypt([
-    { ...liu, page: await signIn('liu') },
-    { ...chen, page: await signIn('chen') },
-  ]);
+  await test.step('generates the key by scanning QR codes, and refuses a code from the wrong person', async () => {
+    const { members } = await stage.chair.ok<Schema<'Team'>>('GET', `${stage.path}/team`);
+    const chair = await makeOwnKey({ page: await signIn(stage.chair.login), name: members[0]?.name ?? '' }, folder);
+    liu = await makeOwnKey({ page: await signIn('liu'), name: '刘敏' }, folder);
+    chen = await makeOwnKey({ page: await signIn('chen'), name: '陈志远' }, folder);
 
-  await stage.comesTo('counted');
-  expect(clerks.flatMap(({ complaints, outside }) => [...complaints, ...outside])).toEqual([]);
+    await scanScreen(chair.page, chair.page, '扫刘敏的屏幕');
+    await chair.page.getByText('这是您自己的二维码').waitFor();
+    await scanScreen(chair.page, chen.page, '扫刘敏的屏幕');
+    await chair.page.getByText('是不是扫错了人').waitFor();
+    expect(await chair.page.locator('.ticked').count()).toBe(0);
+    await inspect(chair.page, 'team-scan');
+
+    await scanEachOther([chair, liu, chen]);
+    for (const { page } of [chair, liu, chen]) await page.close();
+  });
+
+  await test.step('decrypts the tally once two members have scanned each other’s QR codes', async () => {
+    await voting.makeSlips();
+    await voting.opens();
+    await voting.end();
+
+    await decrypt([
+      { ...liu, page: await signIn('liu') },
+      { ...chen, page: await signIn('chen') },
+    ]);
+
+    await stage.comesTo('counted');
+    expect(clerks.flatMap(({ complaints, outside }) => [...complaints, ...outside])).toEqual([]);
+  });
 });

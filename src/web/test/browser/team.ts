@@ -1,6 +1,6 @@
 /** The team of three at work, by clicks only. Each helper starts on any screen of the staff console. */
 import jsQR from 'jsqr';
-import type { Locator, Page } from 'playwright-core';
+import type { Locator, Page } from '@playwright/test';
 import { aimCamera } from './camera.ts';
 import { goTo } from './desk.ts';
 import { lowerWorkFactor, download, PASSPHRASE } from './guest.ts';

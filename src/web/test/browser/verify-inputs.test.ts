@@ -2,26 +2,26 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import type { Browser, Page } from '@playwright/test';
 import { toLinkParameter } from '../../src/audit/evidence/notes.ts';
 import { sourceOf } from '../../src/audit/input.ts';
 import { limitOf } from '../../src/audit/record/files.ts';
 import { Container } from '../../src/audit/zip/container.ts';
 import { hex, utf8 } from '../../src/crypto/bytes.ts';
 import { readKeptNote } from '../../src/audit/evidence/kept.ts';
-import { unpack } from '../archives.ts';
+import { unpack } from '../unpack.ts';
 import { decodeZip, EVIDENCE, type EvidenceCase } from '../evidence-vectors.ts';
+import { expect, test } from './fixtures.ts';
 import { printReport } from './report.ts';
-import { axeViolations, launch, open, serve, shoot, vectorFile } from './site.ts';
+import { axeViolations, open, serve, shoot, vectorFile } from './site.ts';
 
 const record = new Uint8Array(readFileSync(vectorFile('record.zip')));
-const folder = mkdtempSync(join(tmpdir(), 'yepiao-record-'));
 const documents = new Map<string, Uint8Array>();
 const replaced = EVIDENCE.cases.find(({ name }) => name === 'phone votes replaced by the staff') as EvidenceCase;
 
 let browser: Browser;
 let site: Awaited<ReturnType<typeof serve>>;
+let folder: string;
 let poll: string;
 
 function publish(path: string, body: object): void {
@@ -34,7 +34,8 @@ const visit = (path = '/verify'): ReturnType<typeof open> =>
 const choose = (page: Page, bytes: Uint8Array): Promise<void> =>
   page.locator('input[type=file]').setInputFiles({ name: 'file', mimeType: 'text/plain', buffer: Buffer.from(bytes) });
 
-beforeAll(async () => {
+test.beforeAll(async ({ browser: sharedBrowser }) => {
+  folder = mkdtempSync(join(tmpdir(), 'yepiao-record-'));
   const container = Container.open(sourceOf(record), limitOf);
   for (const name of container.names) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
@@ -50,17 +51,16 @@ beforeAll(async () => {
     ],
   });
 
-  browser = await launch();
+  browser = sharedBrowser;
   site = await serve(documents);
 });
 
-afterAll(async () => {
-  await browser.close();
+test.afterAll(async () => {
   site.server.close();
   rmSync(folder, { recursive: true });
 });
 
-it('lists the published results, and does not report another poll’s receipt as forged', async () => {
+test('lists the published results, and does not report another poll’s receipt as forged', async () => {
   const { page, context } = await visit();
   const link = page.locator('.published').getByRole('link');
   expect(await link.innerText()).toContain('首次业主大会');
@@ -77,7 +77,7 @@ it('lists the published results, and does not report another poll’s receipt as
   await context.close();
 });
 
-it('explains that a certificate alone cannot be verified, and verifies a folder or a pasted URL', async () => {
+test('explains that a certificate alone cannot be verified, and verifies a folder or a pasted URL', async () => {
   const { page, context, complaints } = await visit();
   const chooser = page.waitForEvent('filechooser');
 
@@ -99,7 +99,7 @@ it('explains that a certificate alone cannot be verified, and verifies a folder 
   await context.close();
 });
 
-it('shows no green tick for a replaced receipt, or for a vote decided by replaced responses', async () => {
+test('shows no green tick for a replaced receipt, or for a vote decided by replaced responses', async () => {
   const receipt = readKeptNote(replaced.kept[0]?.text ?? '');
   if (receipt?.kind !== 'receipt') throw new Error('The vector has no receipt');
   publish('communities/lakeside/board/checkpoint', { key: EVIDENCE.key });

@@ -1,13 +1,13 @@
 /** The auditor's page and a head of the log that was signed after the record was made: it fetches what the log says since, and judges by it. */
 import { readFileSync } from 'node:fs';
 import type { Server } from 'node:http';
-import type { Browser, Page, Route } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import type { Browser, Page, Route } from '@playwright/test';
 import { base64, utf8 } from '../../src/crypto/bytes.ts';
 import { leafHash, rootOf } from '../../src/crypto/log/merkle.ts';
 import { fileLines, fileText } from '../record-files.ts';
 import { note, noteKey } from '../signed.ts';
-import { axeViolations, launch, open, serve, shoot, singleFile, vectorFile } from './site.ts';
+import { expect, test } from './fixtures.ts';
+import { axeViolations, open, serve, shoot, singleFile, vectorFile } from './site.ts';
 
 const record = new Uint8Array(readFileSync(vectorFile('record.zip')));
 const leaves = fileLines(record, 'log.jsonl');
@@ -25,12 +25,11 @@ const page = (...entries: readonly string[]): string => JSON.stringify({ items: 
 let browser: Browser;
 let site: { server: Server; origin: string; asked: string[] };
 
-beforeAll(async () => {
-  browser = await launch();
+test.beforeAll(async ({ browser: sharedBrowser }) => {
+  browser = sharedBrowser;
   site = await serve(new Map([[`/api/v1/public/polls/${uuid}/record`, record]]));
 });
-afterAll(async () => {
-  await browser?.close();
+test.afterAll(async () => {
   site?.server.close();
 });
 
@@ -62,7 +61,7 @@ async function audited(answer: (start: number) => string | undefined, atFirst = 
   return { tab, asked, end };
 }
 
-it('fetches the entries since, page by page, and finds that the log only grew', async () => {
+test('fetches the entries since, page by page, and finds that the log only grew', async () => {
   const pages = new Map([[leaves.length, page(first)], [leaves.length + 1, page(second)]]);
   const { tab, asked, end } = await audited((start) => pages.get(start));
   await pick(tab, 'checkpoint.txt', head([...leaves, first, second]));
@@ -79,7 +78,7 @@ it('fetches the entries since, page by page, and finds that the log only grew', 
   await end();
 });
 
-it('gives no green tick if the staff have admitted a miscount since the count', async () => {
+test('gives no green tick if the staff have admitted a miscount since the count', async () => {
   const reason = 'yepiao/disclosure/v1 {"corrections":0,"doubts":{},"miscount":true,"periods":[]}';
   const admitted = JSON.stringify({ index: leaves.length, nonce: '0'.repeat(32), reason, state: 'published', time, type: 'state' });
   const { tab, end } = await audited(() => undefined, page(admitted));
@@ -94,13 +93,13 @@ it('gives no green tick if the staff have admitted a miscount since the count', 
   await end();
 });
 
-it('says so if the entries since the count cannot be read', async () => {
+test('says so if the entries since the count cannot be read', async () => {
   const { tab, end } = await audited(() => undefined, '{}');
   expect(await tab.getByRole('alert').innerText()).toContain('没能核对计票以后的公开记录');
   await end();
 });
 
-it('refutes a service that shows another log than was signed', async () => {
+test('refutes a service that shows another log than was signed', async () => {
   const { tab, asked, end } = await audited((start) => (start === leaves.length ? page(since(leaves.length, '2')) : undefined));
   await pick(tab, 'checkpoint.txt', head([...leaves, first]));
   await kept(tab).locator('li.failed').waitFor();
@@ -110,7 +109,7 @@ it('refutes a service that shows another log than was signed', async () => {
   await end();
 });
 
-it('says of a service that does not show them that nothing is compared yet, and where to fetch them by hand', async () => {
+test('says of a service that does not show them that nothing is compared yet, and where to fetch them by hand', async () => {
   const { tab, end } = await audited(() => undefined);
   await pick(tab, 'checkpoint.txt', head([...leaves, first]));
   await kept(tab).locator('li.impossible').waitFor();
@@ -129,7 +128,7 @@ it('says of a service that does not show them that nothing is compared yet, and 
   await end();
 });
 
-it('from the disk, without a network, takes them from a file', async () => {
+test('from the disk, without a network, takes them from a file', async () => {
   const { page: tab, context, complaints } = await open(browser, singleFile, { width: 390 });
   await context.setOffline(true);
   await tab.locator('input[type=file]').first().setInputFiles([{ name: 'record.zip', mimeType: 'application/zip', buffer: Buffer.from(record) }]);

@@ -1,26 +1,23 @@
 /** An owner starts from the stairwell's QR code and ends with a printed report that includes their own response. */
 import { readFileSync } from 'node:fs';
-import type { Browser } from 'playwright-core';
-import { afterAll, beforeAll, expect, onTestFinished } from 'vitest';
 import { readCodes } from './copier.ts';
 import { open } from './desk.ts';
 import { PHONE, tap } from './doors.ts';
-import { itOn } from './engines.ts';
 import { Estate, OWNERS } from './estate.ts';
+import { expect, onTestFinished, SPRING, test } from './fixtures.ts';
 import { proveOwner } from './identity.ts';
 import { publishList } from './lists.ts';
 import { makeOld } from './oldest.ts';
 import { PASSWORD } from './program.ts';
 import { printReport } from './report.ts';
-import { axeViolations, launch, shoot, tooSmall } from './site.ts';
+import { axeViolations, shoot, tooSmall } from './site.ts';
 
-let browser: Browser;
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser.close());
+test.use({ serveOptions: SPRING });
 
-itOn('SQLite', 'an owner can get from the poster to a printed report that includes their response', async (program) => {
+test('an owner can get from the poster to a printed report that includes their response', async ({
+  browser,
+  program,
+}) => {
   const estate = await Estate.create(program, { owners: OWNERS.slice(0, 1) });
   const title = '3栋加装电梯';
   const vote = {

@@ -5,8 +5,7 @@ import type { Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { Browser, Page } from '@playwright/test';
 import { readReveal, writeReveal } from '../../src/crypto/ballot/reveal.ts';
 import { fromHex, hex, utf8 } from '../../src/crypto/bytes.ts';
 import { Election } from '../../src/crypto/election.ts';
@@ -18,14 +17,15 @@ import { Container } from '../../src/audit/zip/container.ts';
 import { sourceOf } from '../../src/audit/input.ts';
 import { limitOf } from '../../src/audit/record/files.ts';
 import { shortCode } from '../../src/base/short-code.ts';
-import { unpack } from '../archives.ts';
+import { unpack } from '../unpack.ts';
 import { decodeZip, EVIDENCE, type EvidenceCase } from '../evidence-vectors.ts';
 import { note, noteKey } from '../signed.ts';
 import { selectionsOf, vectors } from '../support.ts';
+import { expect, test } from './fixtures.ts';
 import { withoutWorkerSrc } from './oldest.ts';
 import { printReport } from './report.ts';
 import { inSight } from './sight.ts';
-import { axeViolations, expectWebAssembly, launch, open, readAloud, serve, shoot, singleFile, tooSmall, untranslated, vectorFile, type Look } from './site.ts';
+import { axeViolations, expectWebAssembly, open, readAloud, serve, shoot, singleFile, tooSmall, untranslated, vectorFile, type Look } from './site.ts';
 
 const record = new Uint8Array(readFileSync(vectorFile('record.zip')));
 const forged = unpack('forged.tar.zst');
@@ -67,8 +67,8 @@ const halting: { inPart: Uint8Array; letGo?: () => void } = { inPart: record };
 const HALTING = '2u7ms3ENMoqM4QLuhWD1Ad';
 let site: { server: Server; origin: string; asked: string[] };
 
-beforeAll(async () => {
-  browser = await launch();
+test.beforeAll(async ({ browser: sharedBrowser }) => {
+  browser = sharedBrowser;
   site = await serve(
     new Map<string, Uint8Array | typeof halting>([
       [`/api/v1/public/polls/${opening.uuid}/record`, record],
@@ -77,8 +77,7 @@ beforeAll(async () => {
     ]),
   );
 });
-afterAll(async () => {
-  await browser?.close();
+test.afterAll(async () => {
   site?.server.close();
 });
 
@@ -99,39 +98,41 @@ const SIZES = [
   { width: 1366, height: 768 },
 ] as const;
 
-describe('a good record', () => {
-  it.each(SIZES)('is green, readable and without barriers at $width pixels', async (size) => {
-    const { page, context, complaints } = await visit('/verify', size);
-    expect([...(await axeViolations(page)), ...(await tooSmall(page))]).toEqual([]);
-    expect(await inSight(page.locator('.button.main'))).toBe(1);
-    await shoot(page, `start-${size.width}`);
-    await audit(page, 'record.zip', record);
-    expect(await conclusion(page).textContent()).toContain('各项检查都通过');
-    expect(await page.locator('.band.passed').count()).toBe(2);
-    expect(await page.locator('.failed, .impossible').count()).toBe(0);
-    // 20 of the record, 16 of each archive.
-    expect(await page.locator('.checks > li.passed').count()).toBe(52);
-    expect(await inSight(page.locator('.verdict'))).toBe(1);
-    expect(await page.locator('.verdict').innerText()).toMatch(/全部检查通过[^]*表决有效：1 项通过/);
-    expect(await page.locator('.checks > li:visible, table:visible').count()).toBe(0);
-    await shoot(page, `folded-${size.width}`);
-    for (const fold of await page.locator('summary').all()) await fold.click();
-    expect(await page.locator('.sentences').first().innerText()).toContain('通过（民法典第二百七十八条）');
-    // The conclusion points at nothing that is folded away, and what is unfolded says first that it is no finding.
-    expect(await conclusion(page).innerText()).not.toMatch(/以上|上面/);
-    expect(await page.innerText('main')).toMatch(/不是查出的错误[^]*只针对档案里的内容[^]*不是查出的问题/);
-    expect([...(await axeViolations(page)), ...(await tooSmall(page))]).toEqual([]);
-    await shoot(page, `good-${size.width}`);
-    await page.getByRole('button', { name: '大字' }).click();
-    expect([...(await axeViolations(page)), ...(await tooSmall(page))]).toEqual([]);
-    await shoot(page, `large-${size.width}`);
-    await page.getByRole('button', { name: 'EN English' }).click();
-    expect(await page.locator('h1').evaluate((own) => own.scrollWidth <= own.clientWidth && own.scrollHeight <= 48)).toBe(true);
-    expect(complaints).toEqual([]);
-    await context.close();
-  });
+test.describe('a good record', () => {
+  for (const size of SIZES) {
+    test(`is green, readable and without barriers at ${size.width} pixels`, async () => {
+      const { page, context, complaints } = await visit('/verify', size);
+      expect([...(await axeViolations(page)), ...(await tooSmall(page))]).toEqual([]);
+      expect(await inSight(page.locator('.button.main'))).toBe(1);
+      await shoot(page, `start-${size.width}`);
+      await audit(page, 'record.zip', record);
+      expect(await conclusion(page).textContent()).toContain('各项检查都通过');
+      expect(await page.locator('.band.passed').count()).toBe(2);
+      expect(await page.locator('.failed, .impossible').count()).toBe(0);
+      // 20 of the record, 16 of each archive.
+      expect(await page.locator('.checks > li.passed').count()).toBe(52);
+      expect(await inSight(page.locator('.verdict'))).toBe(1);
+      expect(await page.locator('.verdict').innerText()).toMatch(/全部检查通过[^]*表决有效：1 项通过/);
+      expect(await page.locator('.checks > li:visible, table:visible').count()).toBe(0);
+      await shoot(page, `folded-${size.width}`);
+      for (const fold of await page.locator('summary').all()) await fold.click();
+      expect(await page.locator('.sentences').first().innerText()).toContain('通过（民法典第二百七十八条）');
+      // The conclusion points at nothing that is folded away, and what is unfolded says first that it is no finding.
+      expect(await conclusion(page).innerText()).not.toMatch(/以上|上面/);
+      expect(await page.innerText('main')).toMatch(/不是查出的错误[^]*只针对档案里的内容[^]*不是查出的问题/);
+      expect([...(await axeViolations(page)), ...(await tooSmall(page))]).toEqual([]);
+      await shoot(page, `good-${size.width}`);
+      await page.getByRole('button', { name: '大字' }).click();
+      expect([...(await axeViolations(page)), ...(await tooSmall(page))]).toEqual([]);
+      await shoot(page, `large-${size.width}`);
+      await page.getByRole('button', { name: 'EN English' }).click();
+      expect(await page.locator('h1').evaluate((own) => own.scrollWidth <= own.clientWidth && own.scrollHeight <= 48)).toBe(true);
+      expect(complaints).toEqual([]);
+      await context.close();
+    });
+  }
 
-  it('shows who decided, the offer that was chosen and those of a run-off', async () => {
+  test('shows who decided, the offer that was chosen and those of a run-off', async () => {
     const { page, context, complaints } = await visit('/verify', { width: 390, height: 844 });
     await audit(page, 'record.zip', new Uint8Array(readFileSync(vectorFile('record-choice.zip'))));
     expect(await page.locator('.verdict.passed').innerText()).toContain('表决范围：1栋1单元、2号楼');
@@ -144,7 +145,7 @@ describe('a good record', () => {
     await context.close();
   });
 
-  it('is as good in the dark and in English', async () => {
+  test('is as good in the dark and in English', async () => {
     const { page, context } = await visit('/verify', { colorScheme: 'dark', locale: 'en-GB', width: 1280, height: 800 });
     await audit(page, 'record.zip', record);
     expect(await conclusion(page).textContent()).toContain('This record is valid');
@@ -159,7 +160,7 @@ describe('a good record', () => {
     await context.close();
   });
 
-  it('is opened and read by keyboard alone', async () => {
+  test('is opened and read by keyboard alone', async () => {
     const { page, context } = await visit();
     // Asked for early: the browser has to know that the dialog is ours before it is opened.
     const chooser = page.waitForEvent('filechooser');
@@ -178,7 +179,7 @@ describe('a good record', () => {
     await context.close();
   });
 
-  it('is dropped onto the page', async () => {
+  test('is dropped onto the page', async () => {
     const { page, context, complaints } = await visit();
     const dropped = await page.evaluateHandle((text) => {
       const bytes = Uint8Array.from(atob(text), (sign) => sign.charCodeAt(0));
@@ -202,7 +203,7 @@ describe('a good record', () => {
     await context.close();
   });
 
-  it('has names for a screen reader', async () => {
+  test('has names for a screen reader', async () => {
     const { page, context } = await visit();
     expect(await page.locator('input[type=file]').first().evaluate((own) => (own as HTMLInputElement).labels?.[0]?.textContent)).toBe('选择文件');
     await audit(page, 'record.zip', record);
@@ -223,7 +224,7 @@ describe('a good record', () => {
     await context.close();
   });
 
-  it('names each candidate once, by rank, and nobody as elected where no committee came about', async () => {
+  test('names each candidate once, by rank, and nobody as elected where no committee came about', async () => {
     const { page, context } = await visit('/verify', { width: 360, height: 640 });
     await audit(page, 'record.zip', bytesOf('simulated-committee.zip'));
     const [names, shown] = [await page.locator('.candidates > li > b').allInnerTexts(), await page.locator('main').innerText()];
@@ -236,7 +237,7 @@ describe('a good record', () => {
     await context.close();
   });
 
-  it('is fetched from the service by link', async () => {
+  test('is fetched from the service by link', async () => {
     const { page, context, complaints } = await visit(`/verify?poll=${opening.uuid}`);
     await conclusion(page).waitFor();
     await expectWebAssembly(page);
@@ -248,7 +249,7 @@ describe('a good record', () => {
   });
 });
 
-describe('a ballot is looked up in the record', () => {
+test.describe('a ballot is looked up in the record', () => {
   const answer = (page: Page) => page.locator('.lookup [role=status]');
   async function find(page: Page, typed: string): Promise<string> {
     await page.getByLabel('查我的票').fill(typed);
@@ -256,7 +257,7 @@ describe('a ballot is looked up in the record', () => {
     return answer(page).innerText();
   }
 
-  it('by its code, of which the service learns nothing', async () => {
+  test('by its code, of which the service learns nothing', async () => {
     const { page, context } = await visit();
     await audit(page, 'record.zip', record);
     const before = site.asked.length;
@@ -266,7 +267,7 @@ describe('a ballot is looked up in the record', () => {
     await context.close();
   });
 
-  it('but not vouched for by a record that fails', async () => {
+  test('but not vouched for by a record that fails', async () => {
     const { page, context } = await visit();
     await audit(page, 'record.zip', bytesOf('count-a_wrong_outcome_signed_with_the_true_key.zip'));
     expect(await find(page, trackerAt(5))).toMatch(/找到了[^]*不能采信/);
@@ -274,7 +275,7 @@ describe('a ballot is looked up in the record', () => {
     await context.close();
   });
 
-  it('unasked where it was cast in this tab, but only in the record of its own poll', async () => {
+  test('unasked where it was cast in this tab, but only in the record of its own poll', async () => {
     for (const [poll, said] of [[opening.uuid, '找到了您的票'], [HALTING, '']] as const) {
       const { page, context } = await open(browser, `${site.origin}/verify?poll=${opening.uuid}`, undefined, async (own) => {
         await own.addInitScript((kept) => sessionStorage.setItem('yepiao.receipt', kept), JSON.stringify({ poll, tracker: trackerAt(5) }));
@@ -285,37 +286,41 @@ describe('a ballot is looked up in the record', () => {
     }
   });
 
-  it.each(SIZES.slice(1))('unasked for the visitor of the demo, in the first screen of $width pixels', async (size) => {
-    const { page, context } = await open(browser, `${site.origin}/verify?poll=${opening.uuid}`, size, async (own) => {
-      await own.addInitScript((tracker) => sessionStorage.setItem('yepiao.demo.ballot', tracker), trackerAt(5));
+  for (const size of SIZES.slice(1)) {
+    test(`unasked for the visitor of the demo, in the first screen of ${size.width} pixels`, async () => {
+      const { page, context } = await open(browser, `${site.origin}/verify?poll=${opening.uuid}`, size, async (own) => {
+        await own.addInitScript((tracker) => sessionStorage.setItem('yepiao.demo.ballot', tracker), trackerAt(5));
+      });
+      await conclusion(page).waitFor();
+      expect(await answer(page).innerText()).toContain('找到了您的票，已计入结果');
+      // The room that the demo's banner takes.
+      await page.setViewportSize({ ...size, height: size.height - 45 });
+      expect(await inSight(page.locator('.verdict, .lookup [role=status]'))).toBe(2);
+      expect([...(await axeViolations(page)), ...(await tooSmall(page))]).toEqual([]);
+      await context.close();
     });
-    await conclusion(page).waitFor();
-    expect(await answer(page).innerText()).toContain('找到了您的票，已计入结果');
-    // The room that the demo's banner takes.
-    await page.setViewportSize({ ...size, height: size.height - 45 });
-    expect(await inSight(page.locator('.verdict, .lookup [role=status]'))).toBe(2);
-    expect([...(await axeViolations(page)), ...(await tooSmall(page))]).toEqual([]);
-    await context.close();
-  });
+  }
 });
 
-describe('what does not come to an end', () => {
-  it.each([
+test.describe('what does not come to an end', () => {
+  for (const [name, lost, words] of [
     ['the connection is lost', true, '下载不到'],
     ['somebody stops', false, undefined],
-  ])('%s', async (_, lost, words) => {
-    const { page, context } = await visit(`/verify?poll=${HALTING}`);
-    await page.getByText(/49%|50%/).waitFor();
-    if (lost) halting.letGo?.();
-    else await page.getByRole('button', { name: '停止' }).click();
-    await page.getByText('选择文件', { exact: true }).waitFor();
-    expect(await page.getByRole('alert').allTextContents()).toEqual(words === undefined ? [] : [expect.stringContaining(words)]);
-    await audit(page, 'record.zip', record);
-    expect(await page.locator('.band.passed').count()).toBe(2);
-    await context.close();
-  });
+  ] as const) {
+    test(name, async () => {
+      const { page, context } = await visit(`/verify?poll=${HALTING}`);
+      await page.getByText(/49%|50%/).waitFor();
+      if (lost) halting.letGo?.();
+      else await page.getByRole('button', { name: '停止' }).click();
+      await page.getByText('选择文件', { exact: true }).waitFor();
+      expect(await page.getByRole('alert').allTextContents()).toEqual(words === undefined ? [] : [expect.stringContaining(words)]);
+      await audit(page, 'record.zip', record);
+      expect(await page.locator('.band.passed').count()).toBe(2);
+      await context.close();
+    });
+  }
 
-  it('an audit that is stopped', async () => {
+  test('an audit that is stopped', async () => {
     const { page, context, complaints } = await visit();
     // Workers that never answer: real ones might be done before the click.
     await context.route('**/assets/worker-*', (route) => route.fulfill({ contentType: 'text/javascript', body: '' }));
@@ -329,30 +334,32 @@ describe('what does not come to an end', () => {
   });
 });
 
-describe('a bad one is red and says why:', () => {
-  it.each([
+test.describe('a bad one is red and says why:', () => {
+  for (const [name, check, words] of [
     ['log-a_ballot_left_out_of_both_archives.zip', '重新生成', 'people.bel'],
     ['count-the_weak_proof_forgery.zip', '解密证明', '加强证明是假的'],
     ['container-a_path_trick.zip', '压缩包', '文件名暗藏路径'],
     ['count-a_wrong_outcome_signed_with_the_true_key.zip', '表决结果', '由档案算得'],
-  ])('%s', async (name, check, words) => {
-    const { page, context } = await visit('/verify', { width: 390 });
-    await audit(page, 'record.zip', bytesOf(name));
-    expect(await conclusion(page).textContent()).toContain('里面的数字不能采信');
-    expect(await page.locator('.band.passed').count()).toBe(0);
-    const failed = page.locator('.checks > li.failed', { hasText: check });
-    expect(await failed.textContent()).toContain(words);
-    expect(await inSight(page.locator('.verdict.failed'))).toBe(1);
-    // Only behind damage to the file itself may other failures be folded.
-    if (check !== '压缩包') expect(await page.locator('details .failed, details .impossible').count()).toBe(0);
-    expect(await failed.isVisible()).toBe(true);
-    expect(await axeViolations(page)).toEqual([]);
-    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
-    await shoot(page, `bad-${name.slice(0, 20)}-390`);
-    await context.close();
-  });
+  ] as const) {
+    test(name, async () => {
+      const { page, context } = await visit('/verify', { width: 390 });
+      await audit(page, 'record.zip', bytesOf(name));
+      expect(await conclusion(page).textContent()).toContain('里面的数字不能采信');
+      expect(await page.locator('.band.passed').count()).toBe(0);
+      const failed = page.locator('.checks > li.failed', { hasText: check });
+      expect(await failed.textContent()).toContain(words);
+      expect(await inSight(page.locator('.verdict.failed'))).toBe(1);
+      // Only behind damage to the file itself may other failures be folded.
+      if (check !== '压缩包') expect(await page.locator('details .failed, details .impossible').count()).toBe(0);
+      expect(await failed.isVisible()).toBe(true);
+      expect(await axeViolations(page)).toEqual([]);
+      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
+      await shoot(page, `bad-${name.slice(0, 20)}-390`);
+      await context.close();
+    });
+  }
 
-  it('an archive with an invalid ballot, in the dark', async () => {
+  test('an archive with an invalid ballot, in the dark', async () => {
     const { page, context } = await visit('/verify', { colorScheme: 'dark', width: 1280, height: 800 });
     const archives = unpack('archives.tar.zst');
     await audit(page, 'people.bel', archives.get('tampered/b_value10_closed.bel') as Uint8Array);
@@ -368,23 +375,25 @@ describe('a bad one is red and says why:', () => {
     await context.close();
   });
 
-  it.each([
+  for (const [name, bytes, words] of [
     ['nothing', new Uint8Array(), '空文件'],
     ['a text', utf8('hello'), '这不是选举档案'],
     ['half a record', record.slice(0, record.length / 2), '这不是选举档案'],
-  ])('%s', async (_, bytes, words) => {
-    const { page, context, complaints } = await visit();
-    await choose(page, named('x', bytes));
-    expect(await page.getByRole('alert').textContent()).toContain(words);
-    expect(await conclusion(page).count()).toBe(0);
-    expect(await axeViolations(page)).toEqual([]);
-    expect(complaints).toEqual([]);
-    await context.close();
-  });
+  ] as const) {
+    test(name, async () => {
+      const { page, context, complaints } = await visit();
+      await choose(page, named('x', bytes));
+      expect(await page.getByRole('alert').textContent()).toContain(words);
+      expect(await conclusion(page).count()).toBe(0);
+      expect(await axeViolations(page)).toEqual([]);
+      expect(complaints).toEqual([]);
+      await context.close();
+    });
+  }
 });
 
-describe('what somebody kept', () => {
-  it('is held against the record', async () => {
+test.describe('what somebody kept', () => {
+  test('is held against the record', async () => {
     const { page, context } = await visit();
     await audit(page, 'record.zip', record);
     const kept = page.locator('.kept');
@@ -399,7 +408,7 @@ describe('what somebody kept', () => {
     await context.close();
   });
 
-  it('refutes a record that looks good by itself', async () => {
+  test('refutes a record that looks good by itself', async () => {
     const { page, context } = await visit();
     await audit(page, 'record.zip', bytesOf('log-a_forked_log_shows_only_beside_what_somebody_kept.zip'));
     expect(await conclusion(page).textContent()).toContain('各项检查都通过');
@@ -411,7 +420,7 @@ describe('what somebody kept', () => {
     await context.close();
   });
 
-  it('may be an extract or a time stamp', async () => {
+  test('may be an extract or a time stamp', async () => {
     const { page, context } = await visit();
     await audit(page, 'record.zip', record);
     const certificate = hex(digest(utf8(textOf('certificate.jws'))));
@@ -423,7 +432,7 @@ describe('what somebody kept', () => {
     await context.close();
   });
 
-  it('waits for its record', async () => {
+  test('waits for its record', async () => {
     const { page, context } = await visit();
     await page.route('**/record', (route) => route.fulfill({ status: 404 }));
     await choose(page, named('receipt.txt', receipt(5)));
@@ -435,8 +444,8 @@ describe('what somebody kept', () => {
   });
 });
 
-describe('the report on a record', () => {
-  it('says beside the verdict what is not proved, and is one printed page with the receipt', async () => {
+test.describe('the report on a record', () => {
+  test('says beside the verdict what is not proved, and is one printed page with the receipt', async () => {
     const { page, context, complaints } = await visit('/verify', { width: 1366, height: 768 });
     await choose(page, named('record.zip', record), named('receipt.txt', receipt(5)));
     await page.locator('.kept li.passed').waitFor();
@@ -456,12 +465,12 @@ describe('the report on a record', () => {
   });
 });
 
-describe('an evidence file', () => {
+test.describe('an evidence file', () => {
   const findCase = (name: string): EvidenceCase => EVIDENCE.cases.find((own) => own.name === name) as EvidenceCase;
   const zipOf = (name: string) => named('evidence.zip', decodeZip(findCase(name)));
   const keptOf = (name: string, outcome: string): string => findCase(name).kept.find((own) => own.outcome === outcome)?.text ?? '';
 
-  it('is counted again without a network, and finds a receipt that was pasted before it', async () => {
+  test('is counted again without a network, and finds a receipt that was pasted before it', async () => {
     const { page, context, complaints } = await open(browser, singleFile, { width: 320, height: 568 }, (own) => own.setOffline(true));
     await page.getByLabel('粘贴检查码或回执').fill(findCase('full vote').kept[1]?.text ?? '');
     await page.getByRole('button', { name: '核对' }).click();
@@ -477,7 +486,7 @@ describe('an evidence file', () => {
     await context.close();
   });
 
-  it('tells a changed line, a broken receipt and a restore apart', async () => {
+  test('tells a changed line, a broken receipt and a restore apart', async () => {
     const { page, context, complaints } = await visit('/verify', { width: 1366, height: 768, colorScheme: 'dark' });
     async function check(name: string, outcome?: string): Promise<string> {
       await choose(page, zipOf(name));
@@ -510,8 +519,8 @@ describe('an evidence file', () => {
   });
 });
 
-describe('a checked ballot', () => {
-  it('is rebuilt from its code, also by an old Safari; seed and choices leave neither page nor address', async () => {
+test.describe('a checked ballot', () => {
+  test('is rebuilt from its code, also by an old Safari; seed and choices leave neither page nor address', async () => {
     const { page, context, complaints } = await open(browser, `${site.origin}/verify#${code}`, {}, withoutWorkerSrc);
     await page.locator('.code').waitFor();
     expect((await page.locator('.code').textContent())?.replace(/\s/g, '')).toBe(checked.hash.slice(0, 16));
@@ -527,7 +536,7 @@ describe('a checked ballot', () => {
     await context.close();
   });
 
-  it('that was sealed otherwise is called by its name', async () => {
+  test('that was sealed otherwise is called by its name', async () => {
     const other = readReveal(code);
     const [first, ...rest] = other.revealed.selections;
     const flipped = first === 'blank' || !first ? first : first.map((mark, index) => (index === 0 ? !mark : mark));
@@ -540,7 +549,7 @@ describe('a checked ballot', () => {
     await context.close();
   });
 
-  it('is checked without a network, with the questions from a file', async () => {
+  test('is checked without a network, with the questions from a file', async () => {
     const { page, context } = await open(browser, singleFile);
     await context.setOffline(true);
     await page.getByLabel('粘贴检查码').fill(`https://vote.example.cn/verify#${code}`);
@@ -553,7 +562,7 @@ describe('a checked ballot', () => {
   });
 });
 
-it('a damaged download is called that, and nobody is blamed', async () => {
+test('a damaged download is called that, and nobody is blamed', async () => {
   const { page, context } = await visit('/verify', { width: 390 });
   const damaged = record.slice();
   const middle = damaged.length >> 1;
@@ -567,8 +576,8 @@ it('a damaged download is called that, and nobody is blamed', async () => {
   await context.close();
 });
 
-describe('the page that is one file, opened from the disk without a network', () => {
-  it('says the same, alone in a folder', async () => {
+test.describe('the page that is one file, opened from the disk without a network', () => {
+  test('says the same, alone in a folder', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'yepiao-single-'));
     const alone = join(folder, '核对.html');
     copyFileSync(new URL(singleFile), alone);
@@ -593,7 +602,7 @@ describe('the page that is one file, opened from the disk without a network', ()
     rmSync(folder, { recursive: true, force: true });
   });
 
-  it('works where the service shows it, too, and in an old Safari', async () => {
+  test('works where the service shows it, too, and in an old Safari', async () => {
     const { page, context, complaints } = await open(browser, `${site.origin}/yepiao-verify.html`, {}, withoutWorkerSrc);
     await audit(page, 'record.zip', record);
     expect(await page.locator('.band.passed').count()).toBe(2);
@@ -601,7 +610,7 @@ describe('the page that is one file, opened from the disk without a network', ()
     await context.close();
   });
 
-  it('loads nothing', () => {
+  test('loads nothing', () => {
     const text = readFileSync(new URL(singleFile), 'utf8');
     expect(text.match(/\s(?:src|href)="(?!data:)[^"]*"/g)).toBeNull();
     expect(utf8(text).length).toBeLessThan(900_000);

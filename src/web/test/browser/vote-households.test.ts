@@ -1,11 +1,11 @@
 /** Tests owners who have several flats, are companies, live abroad, or cast a vote that the server lost. */
-import type { Browser } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import type { Browser } from '@playwright/test';
 import { readCodes } from './copier.ts';
 import { inspect, sitDown } from './desk.ts';
-import { Program } from './program.ts';
+import { expect, onTestFinished, test } from './fixtures.ts';
+import type { Program } from './program.ts';
 import { PHONE, Reader, text } from './reader.ts';
-import { axeViolations, launch, shoot } from './site.ts';
+import { axeViolations, shoot } from './site.ts';
 import { idNumber, OWNERS, Stage } from './stage.ts';
 import { isFitForTheOld, main, openSlip, seeTitle } from './voter.ts';
 import { Voting } from './voting.ts';
@@ -16,23 +16,20 @@ let stage: Stage;
 let voting: Voting;
 let reader: Reader;
 
-beforeAll(async () => {
-  [browser, program] = await Promise.all([launch(), Program.start()]);
+test.beforeEach(async ({ browser: sharedBrowser, startProgram }) => {
+  browser = sharedBrowser;
+  program = await startProgram();
   stage = await Stage.new(program);
   const owner = `周德海,${idNumber(8)},13900000008`;
   stage.moreFlats = `3,2,501,100.00,${owner}\n3,2,502,50.00,${owner}\n3,2,601,70.00,长春示范商贸有限公司,91990104MAN1YCM8CM,\n`;
   voting = new Voting(stage);
+  onTestFinished(() => voting.close());
   reader = new Reader(browser, program.url + stage.page);
   await stage.toAnnouncement();
   await voting.open();
 });
-afterAll(async () => {
-  await browser.close();
-  voting.close();
-  program.stop();
-});
 
-it('an owner in New York sees her three flats, their total area and the deadline in Beijing time', async () => {
+test('an owner in New York sees her three flats, their total area and the deadline in Beijing time', async () => {
   const context = await browser.newContext({
     viewport: { width: 360, height: 640 },
     locale: 'zh-CN',
@@ -53,7 +50,7 @@ it('an owner in New York sees her three flats, their total area and the deadline
   await context.close();
 });
 
-it('a company is asked for its licence, not for an ID card', async () => {
+test('a company is asked for its licence, not for an ID card', async () => {
   const { page, context } = await openSlip(browser, voting.slip(9));
   await seeTitle(page, /这是您家的选票/);
   await main(page).click();
@@ -62,7 +59,7 @@ it('a company is asked for its licence, not for an ID card', async () => {
   await context.close();
 });
 
-it('the meeting notice labels the voting period correctly, and prints no heading without its text', async () => {
+test('the meeting notice labels the voting period correctly, and prints no heading without its text', async () => {
   const { items } = await program.ok<{ items: { kind: string; digest: string }[] }>(
     'GET',
     `/api/v1/public/polls/${stage.poll}/notices`,
@@ -93,7 +90,7 @@ it('the meeting notice labels the voting period correctly, and prints no heading
   await page.close();
 });
 
-it('the English page says who withdrew, and that the questions are the Chinese originals', async () => {
+test('the English page says who withdrew, and that the questions are the Chinese originals', async () => {
   await stage.chair.signIn();
   const { items } = await stage.chair.ok<{ items: { candidates: { name: string }[] }[] }>('GET', stage.path);
   await stage.chair.change(
@@ -112,7 +109,7 @@ it('the English page says who withdrew, and that the questions are the Chinese o
   await context.close();
 });
 
-it('submitting the receipt of a lost vote tells the owner and the chair what to do next', async () => {
+test('submitting the receipt of a lost vote tells the owner and the chair what to do next', async () => {
   const choices = [
     [0, 1, 0, 0, 0, 0, 0],
     [1, 0, 0],

@@ -1,8 +1,7 @@
 /** Checks that voters can continue without losing their input after interruptions, late codes and accidental taps. */
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import type { Browser, Page } from '@playwright/test';
+import { expect, test } from './fixtures.ts';
 import { Program } from './program.ts';
-import { launch } from './site.ts';
 import { OWNERS, Stage } from './stage.ts';
 import {
   addressLoaded,
@@ -22,15 +21,15 @@ let browser: Browser;
 let program: Program;
 let voting: Voting;
 
-beforeAll(async () => {
-  [browser, program] = await Promise.all([launch(), Program.start()]);
+test.beforeAll(async ({ browser: sharedBrowser }) => {
+  browser = sharedBrowser;
+  program = await Program.start();
   const stage = await Stage.new(program);
   voting = new Voting(stage);
   await stage.toAnnouncement();
   await voting.open();
 });
-afterAll(async () => {
-  await browser?.close();
+test.afterAll(async () => {
   voting?.close();
   program?.stop();
 });
@@ -71,7 +70,7 @@ async function identifyOwner(owner: number): Promise<Awaited<ReturnType<typeof o
   return own;
 }
 
-it('a code that arrives three minutes late is accepted, even after a reload and a second request', async () => {
+test('a code that arrives three minutes late is accepted, even after a reload and a second request', async () => {
   const before = await program.codes(phoneOf(1));
   const { voter, page, passes } = await openWithFakeClock(1);
   await main(page).click();
@@ -96,7 +95,7 @@ it('a code that arrives three minutes late is accepted, even after a reload and 
   await voter.context.close();
 });
 
-it('rescanning a slip shows the field for the code that was just sent', async () => {
+test('rescanning a slip shows the field for the code that was just sent', async () => {
   const before = await program.codes(phoneOf(2));
   const first = await openSlip(browser, voting.slip(2), SMALL);
   await seeTitle(first.page, /这是您家的选票/);
@@ -115,7 +114,7 @@ it('rescanning a slip shows the field for the code that was just sent', async ()
   await context.close();
 });
 
-it('a wrong code clears and refocuses the field, and five wrong codes do not prevent voting', async () => {
+test('a wrong code clears and refocuses the field, and five wrong codes do not prevent voting', async () => {
   const before = await program.codes(phoneOf(3));
   const { voter, page, passes } = await openWithFakeClock(3);
   await main(page).click();
@@ -139,7 +138,7 @@ it('a wrong code clears and refocuses the field, and five wrong codes do not pre
   await voter.context.close();
 });
 
-it('choices cleared by one tap can be restored, and a double tap counts once', async () => {
+test('choices cleared by one tap can be restored, and a double tap counts once', async () => {
   const { voter, page } = await identifyOwner(4);
   const faces = page.locator('button.person');
   await faces.first().dblclick();
@@ -190,7 +189,7 @@ it('choices cleared by one tap can be restored, and a double tap counts once', a
   await voter.context.close();
 });
 
-it('hours later, the page explains why it needs a new code, and shows the choices for confirmation before casting', async () => {
+test('hours later, the page explains why it needs a new code, and shows the choices for confirmation before casting', async () => {
   const { voter, page, passes } = await identifyOwner(5);
   await chooseAll(voter);
   const before = await program.codes(phoneOf(5));
@@ -209,7 +208,7 @@ it('hours later, the page explains why it needs a new code, and shows the choice
   await voter.context.close();
 });
 
-it('a signed ballot that never arrived is not resent automatically after a new code', async () => {
+test('a signed ballot that never arrived is not resent automatically after a new code', async () => {
   const { voter, page } = await identifyOwner(6);
   const before = await program.codes(phoneOf(6));
   await chooseAll(voter);
@@ -231,7 +230,7 @@ it('a signed ballot that never arrived is not resent automatically after a new c
   await voter.context.close();
 });
 
-it('in WeChat, the shared URL has no secret, a discarded page resumes, and the receipt is an image', async () => {
+test('in WeChat, the shared URL has no secret, a discarded page resumes, and the receipt is an image', async () => {
   const context = await browser.newContext({ viewport: SMALL, locale: 'zh-CN', hasTouch: true });
   await likeWeChat(context);
   const voter = await openSlip(browser, voting.slip(7), {}, context);
@@ -267,7 +266,7 @@ it('in WeChat, the shared URL has no secret, a discarded page resumes, and the r
   await again.context.close();
 });
 
-it('an owner can vote in WeChat on a slow phone, despite a discarded page and a late code', async () => {
+test('an owner can vote in WeChat on a slow phone, despite a discarded page and a late code', async () => {
   const context = await browser.newContext({ viewport: SMALL, locale: 'zh-CN', hasTouch: true });
   await likeWeChat(context);
   let taps = 0;

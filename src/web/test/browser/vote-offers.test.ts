@@ -1,11 +1,11 @@
 /** Tests how the ballot and the public page show competing bids and an owner's share of a repair. */
-import type { Browser, Locator, Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { Browser, Locator, Page } from '@playwright/test';
+import { expect, test } from './fixtures.ts';
 import { fillFlat, findFlatField } from './identity.ts';
 import { Program, type Json } from './program.ts';
 import { Reader, text } from './reader.ts';
 import { inSight } from './sight.ts';
-import { launch, readAloud, shoot, type Look } from './site.ts';
+import { readAloud, shoot, type Look } from './site.ts';
 import { HELPER, idNumber, OWNERS, Stage } from './stage.ts';
 import { castIt, isFitForTheOld, leaksNothing, main, openSlip, readCode, seeTitle, type Voter } from './voter.ts';
 import { PHOTO, Voting } from './voting.ts';
@@ -23,10 +23,9 @@ let stage: Stage;
 let voting: Voting;
 let reader: Reader;
 
-beforeAll(async () => {
-  browser = await launch();
+test.beforeAll(({ browser: sharedBrowser }) => {
+  browser = sharedBrowser;
 });
-afterAll(() => browser.close());
 
 /** Opens a poll for voting. `content` receives a function that refers to an uploaded attachment. */
 async function openPoll(content: (annex: (title: string) => Json) => Record<string, Json>): Promise<void> {
@@ -102,8 +101,8 @@ async function expectReadable(page: Page, name: string): Promise<void> {
   }
 }
 
-describe('three companies', () => {
-  beforeAll(() =>
+test.describe('three companies', () => {
+  test.beforeAll(() =>
     openPoll((annex) => ({
       title: '选聘物业的业主大会会议',
       items: [
@@ -117,115 +116,117 @@ describe('three companies', () => {
       ],
     })),
   );
-  afterAll(closePoll);
+  test.afterAll(closePoll);
 
-  it('an owner compares the bids on one screen, opens a contract and votes', async () => {
-    const voter = await beginBallot(1);
-    const { page, context } = voter;
-    expect(await inSight(page.locator('button.answer'))).toBe(5);
-    expect(await answer(page, '绿园物业').innerText()).toContain('1.80 元');
-    expect(await inSight(page.getByText(/都过半才算选中.*再投一轮/))).toBe(1);
-    await isFitForTheOld(page, 'offers');
+  test('owners choose between the bids, and a run-off follows', async () => {
+    await test.step('an owner compares the bids on one screen, opens a contract and votes', async () => {
+      const voter = await beginBallot(1);
+      const { page, context } = voter;
+      expect(await inSight(page.locator('button.answer'))).toBe(5);
+      expect(await answer(page, '绿园物业').innerText()).toContain('1.80 元');
+      expect(await inSight(page.getByText(/都过半才算选中.*再投一轮/))).toBe(1);
+      await isFitForTheOld(page, 'offers');
 
-    await page.getByText('对比 3 个方案').click();
-    await expect.poll(() => inSight(page.locator('.offer-table .abreast dd, .offer-names > b'))).toBe(15);
-    expect((await readAloud(page)).map((heard) => heard.slice('zh-CN: '.length)).join('|')).toMatch(
-      /物业费\|.*绿园物业\|1\.80 元/,
-    );
-    await expectReadable(page, 'offers-compared');
+      await page.getByText('对比 3 个方案').click();
+      await expect.poll(() => inSight(page.locator('.offer-table .abreast dd, .offer-names > b'))).toBe(15);
+      expect((await readAloud(page)).map((heard) => heard.slice('zh-CN: '.length)).join('|')).toMatch(
+        /物业费\|.*绿园物业\|1\.80 元/,
+      );
+      await expectReadable(page, 'offers-compared');
 
-    await answer(page, '绿园物业').click();
-    voter.chosen.add('绿园物业');
-    const [contract] = await Promise.all([
-      context.waitForEvent('page'),
-      page.getByRole('link', { name: '绿园合同' }).click(),
-    ]);
-    await expect.poll(() => contract.evaluate(() => document.images[0]?.naturalWidth)).toBe(1);
-    await contract.close();
+      await answer(page, '绿园物业').click();
+      voter.chosen.add('绿园物业');
+      const [contract] = await Promise.all([
+        context.waitForEvent('page'),
+        page.getByRole('link', { name: '绿园合同' }).click(),
+      ]);
+      await expect.poll(() => contract.evaluate(() => document.images[0]?.naturalWidth)).toBe(1);
+      await contract.close();
 
-    // WeChat loads the page again on the way back from a document.
-    await page.reload();
-    await page.getByRole('button', { name: '继续投票' }).click();
-    expect(await answer(page, '绿园物业').getAttribute('aria-checked')).toBe('true');
-    await shoot(page, 'offers-chosen');
-    await main(page).click();
-    await page.locator('main code').waitFor();
-    expect(await page.innerText('.answerof')).toContain('绿园物业');
-    await castIt(voter);
-    await leaksNothing(voter);
-    expect(voter.complaints).toEqual([]);
-    await context.close();
-  });
-
-  it('an owner who rejects all bids checks the encryption on a second phone first', async () => {
-    const voter = await beginBallot(2);
-    const { page, context } = voter;
-    await page.getByRole('button', { name: 'EN English' }).click();
-    await isFitForTheOld(page, 'offers-en');
-    await page.getByRole('button', { name: '中文' }).click();
-    await answer(page, '都不同意').click();
-    await main(page).click();
-    await page.locator('main code').waitFor();
-    await page.getByText('用另一部手机核对（可以不做）').click();
-    await page.getByRole('button', { name: '先检查加密' }).click();
-    const second = await context.newPage();
-    await second.goto(await readCode(page, page.locator('.code')));
-    await second.getByText('都不同意').waitFor();
-    expect(await text(second)).not.toContain('绿园物业');
-    await second.close();
-    await main(page).click();
-    await page.locator('main code').waitFor();
-    await castIt(voter);
-    await context.close();
-  });
-
-  it('the public page shows the bids side by side and does not mention candidates', async () => {
-    await reader.visit('#/items', PHONE, async (page) => {
-      expect(await page.locator('.offer-table .abreast dd').count()).toBe(12);
-      expect(await page.getByRole('link', { name: '绿园合同' }).getAttribute('href')).toContain('/annexes/');
+      // WeChat loads the page again on the way back from a document.
+      await page.reload();
+      await page.getByRole('button', { name: '继续投票' }).click();
+      expect(await answer(page, '绿园物业').getAttribute('aria-checked')).toBe('true');
+      await shoot(page, 'offers-chosen');
+      await main(page).click();
+      await page.locator('main code').waitFor();
+      expect(await page.innerText('.answerof')).toContain('绿园物业');
+      await castIt(voter);
+      await leaksNothing(voter);
+      expect(voter.complaints).toEqual([]);
+      await context.close();
     });
-    for (const part of ['', '#/items', '#/objections', '#/calendar', '#/files', '#/notices']) {
-      await reader.visit(part, PHONE, async (page) => {
-        expect(await page.textContent('main'), part).not.toMatch(/候选|报名/);
+
+    await test.step('an owner who rejects all bids checks the encryption on a second phone first', async () => {
+      const voter = await beginBallot(2);
+      const { page, context } = voter;
+      await page.getByRole('button', { name: 'EN English' }).click();
+      await isFitForTheOld(page, 'offers-en');
+      await page.getByRole('button', { name: '中文' }).click();
+      await answer(page, '都不同意').click();
+      await main(page).click();
+      await page.locator('main code').waitFor();
+      await page.getByText('用另一部手机核对（可以不做）').click();
+      await page.getByRole('button', { name: '先检查加密' }).click();
+      const second = await context.newPage();
+      await second.goto(await readCode(page, page.locator('.code')));
+      await second.getByText('都不同意').waitFor();
+      expect(await text(second)).not.toContain('绿园物业');
+      await second.close();
+      await main(page).click();
+      await page.locator('main code').waitFor();
+      await castIt(voter);
+      await context.close();
+    });
+
+    await test.step('the public page shows the bids side by side and does not mention candidates', async () => {
+      await reader.visit('#/items', PHONE, async (page) => {
+        expect(await page.locator('.offer-table .abreast dd').count()).toBe(12);
+        expect(await page.getByRole('link', { name: '绿园合同' }).getAttribute('href')).toContain('/annexes/');
       });
-    }
-    await reader.sound(['#/items'], 'offers-public');
-  });
-
-  it('without a majority, the result and the run-off link to each other', async () => {
-    const { items } = await program.ok<{ items: { offers: { name: string }[] }[] }>(
-      'GET',
-      `/api/v1/public/polls/${stage.poll}`,
-    );
-    const marks = (chosen: string): number[] => [
-      ...(items[0]?.offers.map(({ name }) => Number(name === chosen)) ?? []),
-      0,
-      0,
-    ];
-    for (const [index, name] of ['绿园物业', '绿园物业', '安和物业', '安和物业', '嘉宁物业'].entries())
-      await voting.vote(index + 3, [marks(name)]);
-    await voting.end();
-    await voting.count();
-    await stage.step('publish-result', null);
-    await reader.visit('#/result', PHONE, async (page) => {
-      expect(await text(page)).toMatch(/绿园物业[^]*3 人/);
-      expect(await page.getByRole('link', { name: '去第二轮表决' }).count()).toBe(0);
+      for (const part of ['', '#/items', '#/objections', '#/calendar', '#/files', '#/notices']) {
+        await reader.visit(part, PHONE, async (page) => {
+          expect(await page.textContent('main'), part).not.toMatch(/候选|报名/);
+        });
+      }
+      await reader.sound(['#/items'], 'offers-public');
     });
 
-    const { id } = await stage.chair.ok<{ id: string }>('POST', `${stage.path}/run-off`);
-    await new Stage(program, stage.chair, stage.members, stage.community, id).publishRoll();
-    await reader.sound(['', '#/result', '#/picture'], 'offers-result');
-    await reader.visit('', PHONE, async (page) => {
-      await page.getByRole('link', { name: '去第二轮表决' }).click();
-      await page.locator('.agenda').waitFor();
-      expect(await page.innerText('.agenda')).toMatch(/(?:(?:绿园|安和)物业、?){2}$/);
-      await page.getByRole('link', { name: /看第一轮的结果/ }).click();
-      await page.waitForURL(`**${stage.page}#/result`);
+    await test.step('without a majority, the result and the run-off link to each other', async () => {
+      const { items } = await program.ok<{ items: { offers: { name: string }[] }[] }>(
+        'GET',
+        `/api/v1/public/polls/${stage.poll}`,
+      );
+      const marks = (chosen: string): number[] => [
+        ...(items[0]?.offers.map(({ name }) => Number(name === chosen)) ?? []),
+        0,
+        0,
+      ];
+      for (const [index, name] of ['绿园物业', '绿园物业', '安和物业', '安和物业', '嘉宁物业'].entries())
+        await voting.vote(index + 3, [marks(name)]);
+      await voting.end();
+      await voting.count();
+      await stage.step('publish-result', null);
+      await reader.visit('#/result', PHONE, async (page) => {
+        expect(await text(page)).toMatch(/绿园物业[^]*3 人/);
+        expect(await page.getByRole('link', { name: '去第二轮表决' }).count()).toBe(0);
+      });
+
+      const { id } = await stage.chair.ok<{ id: string }>('POST', `${stage.path}/run-off`);
+      await new Stage(program, stage.chair, stage.members, stage.community, id).publishRoll();
+      await reader.sound(['', '#/result', '#/picture'], 'offers-result');
+      await reader.visit('', PHONE, async (page) => {
+        await page.getByRole('link', { name: '去第二轮表决' }).click();
+        await page.locator('.agenda').waitFor();
+        expect(await page.innerText('.agenda')).toMatch(/(?:(?:绿园|安和)物业、?){2}$/);
+        await page.getByRole('link', { name: /看第一轮的结果/ }).click();
+        await page.waitForURL(`**${stage.page}#/result`);
+      });
     });
   });
 });
 
-describe('the roof of one building', () => {
+test.describe('the roof of one building', () => {
   const METHOD =
     '拆除原有防水层和保温层，重做找平层，铺两道改性沥青卷材，女儿墙和落水口另做加强，完工后蓄水四十八小时验收。';
   const builders = (count: number): Json[] =>
@@ -242,7 +243,7 @@ describe('the roof of one building', () => {
     offers: builders(count),
   });
 
-  beforeAll(() =>
+  test.beforeAll(() =>
     openPoll((annex) => ({
       title: '3栋屋面维修',
       extent: [{ building: '3' }],
@@ -260,10 +261,10 @@ describe('the roof of one building', () => {
       ],
     })),
   );
-  afterAll(closePoll);
+  test.afterAll(closePoll);
 
   // A flat with 80.56 of the 672.48 m² pays 1,197.95 of 10,000 yuan, or 9,583.63 of 80,000.
-  it('an owner sees who may vote and her share of each amount, with two bids and with nine', async () => {
+  test('an owner sees who may vote and her share of each amount, with two bids and with nine', async () => {
     const voter = await beginBallot(1, async (page) => {
       expect(await page.innerText('.ticket')).toMatch(/哪些业主表决\s*3栋/);
       await isFitForTheOld(page, 'roof-whose');
@@ -294,7 +295,7 @@ describe('the roof of one building', () => {
     await voter.context.close();
   });
 
-  it('the public page shows the poll’s scope and looks up a flat’s share', async () => {
+  test('the public page shows the poll’s scope and looks up a flat’s share', async () => {
     await reader.visit('', PHONE, async (page) => {
       expect(await page.innerText('.cover')).toContain('只由3栋的业主表决');
     });

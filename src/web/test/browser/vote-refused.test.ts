@@ -1,10 +1,9 @@
 /** The owner's page where the service refuses, lies or is silent, where two tabs vote, and where somebody leaves the ballot lying. */
 import { readFileSync } from 'node:fs';
-import type { Browser, Page, Route } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { Browser, Page, Route } from '@playwright/test';
+import { expect, test } from './fixtures.ts';
 import { makeOld } from './oldest.ts';
 import { Program } from './program.ts';
-import { launch } from './site.ts';
 import { HELPER, lastFour, OWNERS, Stage } from './stage.ts';
 import { castIt, chooseAll, isFitForTheOld, leaksNothing, main, openSlip, recogniseByDigits, see, seeTitle, type Voter } from './voter.ts';
 import { Voting } from './voting.ts';
@@ -14,15 +13,15 @@ let program: Program;
 let stage: Stage;
 let voting: Voting;
 
-beforeAll(async () => {
-  [browser, program] = await Promise.all([launch(), Program.start()]);
+test.beforeAll(async ({ browser: sharedBrowser }) => {
+  browser = sharedBrowser;
+  program = await Program.start();
   stage = await Stage.new(program, [{ key: 'identity_level', value: ['sms', 'witness', 'digits'], basis: 'S', source: '议事规则' }]);
   voting = new Voting(stage);
   await stage.toAnnouncement();
   await voting.open();
 });
-afterAll(async () => {
-  await browser?.close();
+test.afterAll(async () => {
   voting?.close();
   program?.stop();
 });
@@ -49,12 +48,12 @@ async function atReview(owner: number, before?: (page: Page) => Promise<void>): 
   return voter;
 }
 
-describe('no ballot of this voter would be taken:', () => {
+test.describe('no ballot of this voter would be taken:', () => {
   const hindered = (hindrance: string, more: Json = {}) => async (page: Page) => {
     await page.route('**/cast-sessions', changed((told) => ({ ...told, hindrance, ...more })));
   };
 
-  it('electronic votes are cast elsewhere', async () => {
+  test('electronic votes are cast elsewhere', async () => {
     await see(
       browser,
       voting.slip(8),
@@ -70,7 +69,7 @@ describe('no ballot of this voter would be taken:', () => {
     );
   });
 
-  it('there is one on paper, which can be denied', async () => {
+  test('there is one on paper, which can be denied', async () => {
     await see(
       browser,
       voting.slip(8),
@@ -86,7 +85,7 @@ describe('no ballot of this voter would be taken:', () => {
     );
   });
 
-  it('code and serial do not belong together, or something that this page does not know', async () => {
+  test('code and serial do not belong together, or something that this page does not know', async () => {
     const refused = (code: string) => async (page: Page) => {
       await page.route('**/cast-sessions', (route) => route.fulfill(problem(409, code)));
     };
@@ -103,49 +102,53 @@ describe('no ballot of this voter would be taken:', () => {
   });
 });
 
-describe('what the service shows contradicts itself: nobody votes', () => {
+test.describe('what the service shows contradicts itself: nobody votes', () => {
   const text = async (route: Route): Promise<string> => (await route.fetch()).text();
-  it.each([
+  for (const [name, path, answer] of [
     ['another question than the poll shows', '**/opening/election.json', async (route: Route) => route.fulfill({ body: (await text(route)).replace('丁建国', '丁建图') })],
     ['another opening than the election names', '**/opening/opening.json', async (route: Route) => route.fulfill({ body: (await text(route)).replace(/"at":(\d)/, (_, digit: string) => `"at":${(Number(digit) % 9) + 1}`) })],
     ['other candidates than are sealed', '**/api/v1/public/polls/*', changed((told) => JSON.parse(JSON.stringify(told).replace('丁建国', '丁建图')) as Json)],
-  ])('%s', async (name, path, answer) => {
-    const voter = await openSlip(browser, voting.slip(8), {}, undefined, async (page) => {
-      await page.route(path, answer);
+  ] as const) {
+    test(name, async () => {
+      const voter = await openSlip(browser, voting.slip(8), {}, undefined, async (page) => {
+        await page.route(path, answer);
+      });
+      await seeTitle(voter.page, /先不要投票/);
+      await isFitForTheOld(voter.page, `vote-differs-${name.length}`);
+      // Nothing of the slip is sent: only the empty request for a challenge, which goes out with the first ones.
+      const sent = voter.requests.filter((request) => request.method() !== 'GET');
+      expect(sent.map((request) => [request.url().split('/').pop(), request.postData()])).toEqual([['challenges', '{}']]);
+      await voter.context.close();
     });
-    await seeTitle(voter.page, /先不要投票/);
-    await isFitForTheOld(voter.page, `vote-differs-${name.length}`);
-    // Nothing of the slip is sent: only the empty request for a challenge, which goes out with the first ones.
-    const sent = voter.requests.filter((request) => request.method() !== 'GET');
-    expect(sent.map((request) => [request.url().split('/').pop(), request.postData()])).toEqual([['challenges', '{}']]);
-    await voter.context.close();
-  });
+  }
 });
 
-describe('the ballot is on its way:', () => {
-  it.each([
+test.describe('the ballot is on its way:', () => {
+  for (const [name, owner, path, answer] of [
     ['a receipt with a false signature', 1, '**/ballots', changed((told) => ({ ...told, receipt: (told['receipt'] as string).replace(/(.)(=*\n)$/, (_, sign: string, end: string) => (sign === 'A' ? 'E' : 'A') + end) }))],
     ['a log that does not hold it', 2, '**/log/inclusion*', changed((told) => ({ ...told, proof: ['0'.repeat(64)] }))],
-  ] as const)('%s is called so', async (name, owner, path, answer) => {
-    const voter = await atReview(owner, async (page) => {
-      await page.route(path, answer);
+  ] as const) {
+    test(`${name} is called so`, async () => {
+      const voter = await atReview(owner, async (page) => {
+        await page.route(path, answer);
+      });
+      await main(voter.page).click();
+      await seeTitle(voter.page, /回执不对，请告诉计票人/);
+      expect(await voter.page.locator('main').innerText()).not.toContain('已计入');
+      // What proves it can be kept; and nobody is sent to vote a second time before it is known whether this ballot counts.
+      const tracker = ((await voter.page.locator('main code').textContent()) ?? 'none').replace(/\s/g, '');
+      await voter.page.locator('.receipt img').waitFor();
+      const download = voter.page.waitForEvent('download');
+      await voter.page.getByRole('button', { name: '保存回执文件' }).click();
+      expect(readFileSync(await (await download).path(), 'utf8')).toContain(tracker);
+      expect(await voter.page.getByRole('button', { name: '我要纸质选票' }).count()).toBe(0);
+      await isFitForTheOld(voter.page, `vote-receipt-false-${name.length}`);
+      await voter.context.close();
     });
-    await main(voter.page).click();
-    await seeTitle(voter.page, /回执不对，请告诉计票人/);
-    expect(await voter.page.locator('main').innerText()).not.toContain('已计入');
-    // What proves it can be kept; and nobody is sent to vote a second time before it is known whether this ballot counts.
-    const tracker = ((await voter.page.locator('main code').textContent()) ?? 'none').replace(/\s/g, '');
-    await voter.page.locator('.receipt img').waitFor();
-    const download = voter.page.waitForEvent('download');
-    await voter.page.getByRole('button', { name: '保存回执文件' }).click();
-    expect(readFileSync(await (await download).path(), 'utf8')).toContain(tracker);
-    expect(await voter.page.getByRole('button', { name: '我要纸质选票' }).count()).toBe(0);
-    await isFitForTheOld(voter.page, `vote-receipt-false-${name.length}`);
-    await voter.context.close();
-  });
+  }
 
-  it('refused as false: nothing counts, and paper is still there', async () => {
-    const voter = await atReview(3, async (page) => {
+  test('refused as false: nothing counts, and paper is still there', async () => {
+    const voter = await atReview(8, async (page) => {
       await page.route('**/ballots', (route) => route.fulfill(problem(422, 'ballot_false')));
     });
     await main(voter.page).click();
@@ -155,7 +158,7 @@ describe('the ballot is on its way:', () => {
     await voter.context.close();
   });
 
-  it('what happens is shown meanwhile', async () => {
+  test('what happens is shown meanwhile', async () => {
     let letGo = (): void => undefined;
     const held = new Promise<void>((resolve) => (letGo = resolve));
     const voter = await atReview(3, async (page) => {
@@ -180,7 +183,7 @@ describe('the ballot is on its way:', () => {
   });
 });
 
-it('two tabs, both at the end: one ballot counts, and the other tab is told so', async () => {
+test('two tabs, both at the end: one ballot counts, and the other tab is told so', async () => {
   const first = await atReview(4);
   const second = await openSlip(browser, voting.slip(4), {}, first.context);
   await recogniseByDigits(second, lastFour(4));
@@ -195,7 +198,7 @@ it('two tabs, both at the end: one ballot counts, and the other tab is told so',
   await first.context.close();
 });
 
-it('without a connection from the beginning: said so, and gone on with once it is back', async () => {
+test('without a connection from the beginning: said so, and gone on with once it is back', async () => {
   await see(
     browser,
     voting.slip(8),
@@ -212,7 +215,7 @@ it('without a connection from the beginning: said so, and gone on with once it i
   );
 });
 
-it('a ballot that is left lying is kept for half an hour since the last touch, and then forgotten', async () => {
+test('a ballot that is left lying is kept for half an hour since the last touch, and then forgotten', async () => {
   const voter = await openSlip(browser, 'about:blank');
   const { page } = voter;
   await page.clock.install();
@@ -240,27 +243,29 @@ it('a ballot that is left lying is kept for half an hour since the last touch, a
   await voter.context.close();
 });
 
-it.each([
+for (const [name, hours] of [
   ['behind', -26],
   ['ahead', 26],
-])('a phone whose clock is a day %s votes all the same', async (_, hours) => {
-  const owner = hours < 0 ? 5 : 6;
-  const voter = await openSlip(browser, 'about:blank');
-  await voter.page.clock.install({ time: Date.now() + hours * 3_600_000 });
-  const link = voting.slip(owner);
-  await voter.page.goto(link);
-  const own: Voter = { ...voter, link };
-  await recogniseByDigits(own, lastFour(owner));
-  await chooseAll(own);
-  await castIt(own);
-  // The time is the service's, not the phone's.
-  const day = new Intl.DateTimeFormat('zh-CN', { year: 'numeric', month: 'long', day: 'numeric', timeZone: 'Asia/Shanghai' }).format(await program.now());
-  expect(await voter.page.locator('main').innerText()).toContain(day);
-  await leaksNothing(own);
-  await voter.context.close();
-});
+] as const) {
+  test(`a phone whose clock is a day ${name} votes all the same`, async () => {
+    const owner = hours < 0 ? 5 : 6;
+    const voter = await openSlip(browser, 'about:blank');
+    await voter.page.clock.install({ time: Date.now() + hours * 3_600_000 });
+    const link = voting.slip(owner);
+    await voter.page.goto(link);
+    const own: Voter = { ...voter, link };
+    await recogniseByDigits(own, lastFour(owner));
+    await chooseAll(own);
+    await castIt(own);
+    // The time is the service's, not the phone's.
+    const day = new Intl.DateTimeFormat('zh-CN', { year: 'numeric', month: 'long', day: 'numeric', timeZone: 'Asia/Shanghai' }).format(await program.now());
+    expect(await voter.page.locator('main').innerText()).toContain(day);
+    await leaksNothing(own);
+    await voter.context.close();
+  });
+}
 
-it('the oldest browser that the pages are built for votes, and reads the log', async () => {
+test('the oldest browser that the pages are built for votes, and reads the log', async () => {
   const context = await browser.newContext({ viewport: { width: 390, height: 844 }, locale: 'zh-CN', hasTouch: true });
   const workers = await makeOld(context);
   const voter = await openSlip(browser, voting.slip(7), {}, context);
@@ -280,7 +285,7 @@ it('the oldest browser that the pages are built for votes, and reads the log', a
   await context.close();
 });
 
-it('another code is sent after a minute, not before', async () => {
+test('another code is sent after a minute, not before', async () => {
   const voter = await openSlip(browser, 'about:blank');
   const { page } = voter;
   await page.clock.install();

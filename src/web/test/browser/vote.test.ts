@@ -1,27 +1,24 @@
 /** The owner's page against the real program: the whole vote, and everything that can come in between. */
-import type { Browser } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readSavedBallot } from '../../src/audit/saved-ballot.ts';
+import { expect, test } from './fixtures.ts';
 import { readSavedCode } from './saved-picture.ts';
 import { shortCode } from '../../src/base/short-code.ts';
 import { Election, readReveal, rebuildHash } from '../../src/crypto/index.ts';
-import { hasDemo, startDemo, TO_MAKE, type Demo } from './demo.ts';
+import { startDemo, type Demo } from './demo.ts';
 import { inSight } from './sight.ts';
-import { executable, launch, shoot, untranslated } from './site.ts';
+import { shoot, untranslated } from './site.ts';
 import { castIt, chooseAll, hearFocus, isFitForTheOld, leaksNothing, main, openSlip, readCode, recognise, seeTitle, title } from './voter.ts';
 
-describe.skipIf(!hasDemo || !executable)("the owner's page", () => {
+test.describe("the owner's page", () => {
   let demo: Demo;
-  let browser: Browser;
-  beforeAll(async () => {
-    [demo, browser] = await Promise.all([startDemo(), launch()]);
-  }, TO_MAKE);
-  afterAll(async () => {
-    await browser?.close();
+  test.beforeAll(async () => {
+    demo = await startDemo();
+  });
+  test.afterAll(async () => {
     demo?.stop();
   });
 
-  it("the demo's front page lists its poll, and one click signs in as its chair", async () => {
+  test("the demo's front page lists its poll, and one click signs in as its chair", async ({ browser }) => {
     const page = await browser.newPage({ locale: 'zh-CN' });
     await page.goto(demo.origin);
     await page.locator('a[href^="/p/"]').first().waitFor();
@@ -31,7 +28,7 @@ describe.skipIf(!hasDemo || !executable)("the owner's page", () => {
     await page.close();
   });
 
-  it('says on every page that nothing here counts', async () => {
+  test('says on every page that nothing here counts', async ({ browser }) => {
     const page = await browser.newPage({ locale: 'zh-CN' });
     const { pathname } = new URL(demo.slip());
     for (const path of [pathname, pathname.replace('/v/', '/p/'), '/verify', '/r']) {
@@ -45,7 +42,7 @@ describe.skipIf(!hasDemo || !executable)("the owner's page", () => {
     [360, 640],
     [320, 568],
   ] as const) {
-    it(`a whole vote at ${width}×${height}, fit for the old on every screen`, async () => {
+    test(`a whole vote at ${width}×${height}, fit for the old on every screen`, async ({ browser }) => {
       const voter = await openSlip(browser, demo.slip(), { width, height });
       const { page } = voter;
       const look = (name: string): Promise<void> => isFitForTheOld(page, `vote-${width}-${name}`);
@@ -139,7 +136,7 @@ describe.skipIf(!hasDemo || !executable)("the owner's page", () => {
     });
   }
 
-  it('a sixth candidate is explained and takes nobody else’s place; blank is a choice of its own', async () => {
+  test('a sixth candidate is explained and takes nobody else’s place; blank is a choice of its own', async ({ browser }) => {
     const voter = await openSlip(browser, demo.slip());
     const { page } = voter;
     await recognise(demo, voter);
@@ -155,7 +152,7 @@ describe.skipIf(!hasDemo || !executable)("the owner's page", () => {
     await voter.context.close();
   });
 
-  it('at 200 % text nothing is lost at 320 pixels', async () => {
+  test('at 200 % text nothing is lost at 320 pixels', async ({ browser }) => {
     const voter = await openSlip(browser, 'about:blank', { width: 320, height: 568 });
     const { page } = voter;
     const session = await voter.context.newCDPSession(page);
@@ -175,7 +172,7 @@ describe.skipIf(!hasDemo || !executable)("the owner's page", () => {
     await voter.context.close();
   });
 
-  it('by keyboard alone', async () => {
+  test('by keyboard alone', async ({ browser }) => {
     const voter = await openSlip(browser, demo.slip());
     const { page } = voter;
     /** Tabs to what has these words and presses it; as somebody does who sees no pointer. */
@@ -219,7 +216,7 @@ describe.skipIf(!hasDemo || !executable)("the owner's page", () => {
     await voter.context.close();
   });
 
-  it('a reload in the middle loses nothing and asks for no second code; 离开 leaves nothing', async () => {
+  test('a reload in the middle loses nothing and asks for no second code; 离开 leaves nothing', async ({ browser }) => {
     const voter = await openSlip(browser, demo.slip());
     const { page } = voter;
     await recognise(demo, voter);
@@ -251,7 +248,7 @@ describe.skipIf(!hasDemo || !executable)("the owner's page", () => {
     await voter.context.close();
   });
 
-  it('the browser’s way back leads one screen back, and never out of a ballot that was cast', async () => {
+  test('the browser’s way back leads one screen back, and never out of a ballot that was cast', async ({ browser }) => {
     const voter = await openSlip(browser, demo.slip());
     const { page } = voter;
     await recognise(demo, voter);
@@ -275,7 +272,7 @@ describe.skipIf(!hasDemo || !executable)("the owner's page", () => {
     await voter.context.close();
   });
 
-  it('a double tap, and an answer that is lost on its way: it is found again and counts once', async () => {
+  test('a double tap, and an answer that is lost on its way: it is found again and counts once', async ({ browser }) => {
     const voter = await openSlip(browser, demo.slip());
     const { page } = voter;
     await recognise(demo, voter);
@@ -294,7 +291,7 @@ describe.skipIf(!hasDemo || !executable)("the owner's page", () => {
     await voter.context.close();
   });
 
-  it('a connection that breaks before the ballot is out: said plainly, and sent once it is back, also after a reload', async () => {
+  test('a connection that breaks before the ballot is out: said plainly, and sent once it is back, also after a reload', async ({ browser }) => {
     const voter = await openSlip(browser, demo.slip());
     const { page, context } = voter;
     await recognise(demo, voter);
@@ -314,7 +311,7 @@ describe.skipIf(!hasDemo || !executable)("the owner's page", () => {
     await voter.context.close();
   });
 
-  it('without a phone on the roll a teller looks at the document, and the page goes on by itself', async () => {
+  test('without a phone on the roll a teller looks at the document, and the page goes on by itself', async ({ browser }) => {
     const voter = await openSlip(browser, demo.slip());
     const { page } = voter;
     await seeTitle(page, /这是您家的选票/);
@@ -336,7 +333,7 @@ describe.skipIf(!hasDemo || !executable)("the owner's page", () => {
     await voter.context.close();
   });
 
-  it('a slow connection only takes longer', async () => {
+  test('a slow connection only takes longer', async ({ browser }) => {
     const voter = await openSlip(browser, demo.slip());
     const session = await voter.context.newCDPSession(voter.page);
     await session.send('Network.emulateNetworkConditions', { offline: false, latency: 1500, downloadThroughput: 20_000, uploadThroughput: 10_000 });
@@ -346,7 +343,7 @@ describe.skipIf(!hasDemo || !executable)("the owner's page", () => {
     await voter.context.close();
   });
 
-  it('two tabs, one vote; whoever did not vote objects', async () => {
+  test('two tabs, one vote; whoever did not vote objects', async ({ browser }) => {
     const link = demo.slip();
     const first = await openSlip(browser, link);
     await recognise(demo, first);
@@ -375,7 +372,7 @@ describe.skipIf(!hasDemo || !executable)("the owner's page", () => {
     await first.context.close();
   });
 
-  it('cast or check: a second device rebuilds just what was sealed, and it is never cast', async () => {
+  test('cast or check: a second device rebuilds just what was sealed, and it is never cast', async ({ browser }) => {
     const voter = await openSlip(browser, demo.slip());
     const { page } = voter;
     await recognise(demo, voter);
@@ -410,7 +407,7 @@ describe.skipIf(!hasDemo || !executable)("the owner's page", () => {
     await voter.context.close();
   });
 
-  it('in English, large, and where a slip lacks its secret', async () => {
+  test('in English, large, and where a slip lacks its secret', async ({ browser }) => {
     const link = demo.slip();
     const without = await openSlip(browser, link.split('#')[0] as string, { locale: 'en-GB' });
     await seeTitle(without.page, /Scan the code/);

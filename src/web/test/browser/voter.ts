@@ -1,7 +1,6 @@
 /** A voter in a browser: what is pressed, what leaves the phone, and what stays in it. */
-import { expect } from 'vitest';
 import { encodeAll, GENERATOR, GENERATOR_EIGHTH, IDENTITY } from '../../src/crypto/group.ts';
-import type { Browser, BrowserContext, Locator, Page, Request } from 'playwright-core';
+import { expect, type Browser, type BrowserContext, type Locator, type Page, type Request } from '@playwright/test';
 import type { Demo } from './demo.ts';
 import { inSight } from './sight.ts';
 import { axeViolations, canBeHeard, giveVoices, shoot, untranslated, type Look } from './site.ts';

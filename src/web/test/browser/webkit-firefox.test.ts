@@ -1,5 +1,5 @@
 /** Holds an election in WebKitGTK and Firefox ESR. A browser that is missing is skipped locally and fails in CI. */
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { expect, onTestFinished, test } from './fixtures.ts';
 import { PASSWORD, Program, type Json } from './program.ts';
 import { HELPER, OWNERS, Stage } from './stage.ts';
 import { appointTellers } from './tellers.ts';
@@ -51,29 +51,29 @@ function fillSheets(): void {
   }
 }
 
-async function startPoll(options: string[] = []): Promise<{ program: Program; stage: Stage; voting: Voting }> {
-  const program = await Program.start(options);
-  onTestFinished(() => program.stop());
-
+async function startPoll(program: Program): Promise<{ stage: Stage; voting: Voting }> {
   const stage = await Stage.new(program, [], AGENDA);
   const voting = new Voting(stage);
   onTestFinished(() => voting.close());
-  return { program, stage, voting };
+  return { stage, voting };
 }
 
 for (const engine of [WEBKIT, FIREFOX]) {
   const isInstalled = [...engine.programs, 'pdftotext'].every(findProgram);
 
-  describe.skipIf(!isInstalled && !process.env['CI'])(engine.name, () => {
+  test.describe(engine.name, { tag: '@webkit-firefox' }, () => {
+    test.skip(!isInstalled && !process.env['CI'], `needs ${engine.name} and pdftotext`);
+
     let visitor: Visitor;
 
-    beforeAll(async () => {
+    test.beforeAll(async () => {
       visitor = await Visitor.start(engine);
     });
-    afterAll(() => visitor.leave());
+    test.afterAll(() => visitor.leave());
 
-    it('owners register and stand for election', async () => {
-      const { program, stage } = await startPoll(['--test-without', 'sms']);
+    test('owners register and stand for election', async ({ startProgram }) => {
+      const program = await startProgram({ options: ['--test-without', 'sms'] });
+      const { stage } = await startPoll(program);
       await stage.says(HELPER);
       await stage.publishRoll();
 
@@ -88,8 +88,10 @@ for (const engine of [WEBKIT, FIREFOX]) {
       expect(forms).toMatchObject({ items: [{ state: 'ready', nomination: { name: '丁建国' } }] });
     });
 
-    it('an owner votes, an offline trustee decrypts, and the offline verifier confirms the receipt', async () => {
-      const { program, stage, voting } = await startPoll();
+    test('an owner votes, an offline trustee decrypts, and the offline verifier confirms the receipt', async ({
+      program,
+    }) => {
+      const { stage, voting } = await startPoll(program);
       const trustee = new OfflineTrustee(visitor, stage);
       await stage.toAnnouncement();
       await trustee.makeKey();
@@ -124,8 +126,8 @@ for (const engine of [WEBKIT, FIREFOX]) {
       expect(await visitor.print()).toHaveLength(1);
     });
 
-    it('the staff console prints each paper ballot on one sheet', async () => {
-      const { program, stage, voting } = await startPoll();
+    test('the staff console prints each paper ballot on one sheet', async ({ program }) => {
+      const { stage, voting } = await startPoll(program);
       await stage.toAnnouncement();
       await voting.prepare();
       const [teller] = await appointTellers(stage);
@@ -145,14 +147,14 @@ for (const engine of [WEBKIT, FIREFOX]) {
       expect(boxCounts).toEqual([0, ...OWNERS.map(() => BOXES_PER_BALLOT)]);
     });
 
-    it('a ballot whose sheets are completely full takes no extra sheet', async () => {
+    test('a ballot whose sheets are completely full takes no extra sheet', async () => {
       await visitor.driver.get(printoutUrl('ballots_long'));
       await visitor.driver.executeScript(fillSheets);
 
       expect(await visitor.print()).toHaveLength(SHEET_COUNTS.ballots_long);
     });
 
-    it('printouts take as many sheets as in Chromium', async () => {
+    test('printouts take as many sheets as in Chromium', async () => {
       const counts: Record<string, number> = {};
       for (const name of Object.keys(SHEET_COUNTS)) {
         await visitor.driver.get(printoutUrl(name));

@@ -1,18 +1,13 @@
 /** Between polls and without SMS, an owner does everything that would otherwise need a fresh code. */
-import { expect, it } from 'vitest';
 import { inspect, sitDown } from './desk.ts';
+import { expect, test } from './fixtures.ts';
 import { checkOwner, openScanner } from './identity-check.ts';
-import { Program } from './program.ts';
-import { axeViolations, launch, shoot } from './site.ts';
+import { axeViolations, shoot } from './site.ts';
 import { Stage } from './stage.ts';
 import { openSlip } from './voter.ts';
 
-it('a fresh ID check replaces an SMS code', async ({ onTestFinished }) => {
-  const [browser, program] = await Promise.all([launch(), Program.start(['--test-without', 'sms'])]);
-  onTestFinished(async () => {
-    await browser.close();
-    program.stop();
-  });
+test('a fresh ID check replaces an SMS code', async ({ browser, startProgram }) => {
+  const program = await startProgram({ options: ['--test-without', 'sms'] });
   const stage = await Stage.new(program, [], undefined, 'national');
   const { chair, community } = stage;
   await stage.publishRoll();
