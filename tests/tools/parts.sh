@@ -92,11 +92,11 @@ check_fuzz_targets() {
 
 check_times() {
   local -x YEPIAO_PROGRAM=$built/release/yepiao
-  build_release
+  local profile=release
   find_tools
   meet "measures time"
   meet "needs a release build"
-  run_rust_tests timed cargo_test_release
+  run_rust_tests timed
   run_browser_tests timed
 }
 

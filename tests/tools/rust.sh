@@ -1,17 +1,23 @@
 # shellcheck shell=bash disable=SC2154 # steps.sh sets the variables.
 # Builds the program and runs its Rust tests. Sourced by parts.sh.
 
-compile_program() { plain cargo build --locked --message-format json-render-diagnostics > "$scratch/build.json"; }
+# The quick profile is the build of the README's first command. A part that sets this to `release` does not need that build at all.
+profile=quick
 
-# This is the build of the README's first command.
-build_program() { once "building the program" compile_program; }
+compile_program() { plain cargo build --locked "$@" --message-format json-render-diagnostics > "$scratch/build.json"; }
 
-# cargo_test ARGUMENT…: integration tests often wait, so twice as many as there are cores run at once. The routes have no unit tests,
+build_program() { "build_$profile"; }
+
+build_quick() { once "building the program" compile_program; }
+
+# cargo_test_quick ARGUMENT…: integration tests often wait, so twice as many as there are cores run at once. The routes have no unit tests,
 # but `--lib` would compile them a second time anyway.
-cargo_test() {
+cargo_test_quick() {
   TMPDIR=$databases RUST_TEST_THREADS=${RUST_TEST_THREADS:-$(($(nproc) * 2))} \
     cargo test --locked --workspace --exclude yepiao-api-routes --no-fail-fast "$@"
 }
+
+cargo_test() { "cargo_test_$profile" "$@"; }
 
 compile_tests() { # LIST TARGET…
   local list=$1
@@ -19,7 +25,7 @@ compile_tests() { # LIST TARGET…
   touch "$scratch/before-compiling"
   plain cargo_test --no-run "$@" || return
 
-  if [ -n "$(find "$built/debug/deps" -name 'libyepiao*.rlib' -newer "$scratch/before-compiling")" ]; then
+  if [ -n "$(find "$built"/*/deps -name 'libyepiao*.rlib' -newer "$scratch/before-compiling")" ]; then
     echo "A library was compiled again for the tests. If a dev-dependency turns on a feature of a dependency, name that feature under" \
       "[dependencies] in Cargo.toml." >&2
     return 1
@@ -29,10 +35,10 @@ compile_tests() { # LIST TARGET…
   cargo_test "$@" -- --bench 2>&1 | tests/tools/list-tests > "$scratch/list-$list"
 }
 
-# build_tests quick|all: the quick part needs only the suites from which select-tests takes its tests.
+# build_tests quick|timed|all: the quick and timed parts need only the suites from which select-tests takes their tests.
 build_tests() {
   local targets=(--tests)
-  [ "$1" != quick ] || read -ra targets < <(tests/tools/select-tests --quick-targets)
+  [ "$1" = all ] || read -ra targets < <(tests/tools/select-tests "--$1-targets")
 
   build_program
   once "building the tests: $1" compile_tests "$1" "${targets[@]}"
@@ -53,13 +59,13 @@ as_packaged() {
 
 build_release() {
   [ -e "$scratch/old-glibc" ] || step "glibc 2.28" fetch_old_glibc
-  once "building the release" as_packaged plain cargo build --release --locked
+  once "building the release" as_packaged compile_program --release
 }
 
 # These tests measure time, so they run one by one.
 cargo_test_release() {
   RUST_TEST_THREADS=1 YEPIAO_UNOPTIMISED_TESTS=1 RUSTC_WRAPPER=${RUSTC_WRAPPER:-$PWD/tests/tools/rustc-for-tests} \
-    as_packaged cargo_test --release "$@"
+    as_packaged cargo_test_quick --release "$@"
 }
 
 # count_tests COMMAND…: counts the results of cargo's test runner. A run that fails without a failed test, because it did not compile or
@@ -74,18 +80,18 @@ count_tests() {
   [ "$code" -eq 0 ] && [ "$failed" -eq 0 ] && [ "$passed" -gt 0 ]
 }
 
-# run_rust_tests NAME [RUNNER]: runs the tests of a part or an area, and counts those whose conditions are not met as skipped.
+# run_rust_tests NAME: runs the tests of a part or an area, and counts those whose conditions are not met as skipped.
 run_rust_tests() {
   local selected=$scratch/selected-$1 list=all names targets
-  [ "$1" != quick ] || list=quick
+  case $1 in quick | timed) list=$1 ;; esac
   build_tests "$list"
 
-  tests/tools/select-tests "$1" < "$scratch/list-$list" > "$selected"
+  tests/tools/select-tests "$1" < "$scratch/list-$list" > "$selected" || { step "Rust tests belong to a part" false; return; }
   [ -s "$selected" ] || { step "Rust tests of $1 exist" false; return; }
 
   mapfile -t targets < <(cut -f 1 "$selected" | sort -u | sed 's/^unit$/--lib/; t; s/^/--test=/')
   mapfile -t names < <(tests/tools/runnable-tests "$scratch/conditions" "$scratch/skipped" < "$selected")
   [ ${#names[@]} -gt 0 ] || return 0
 
-  step "Rust tests: $1" count_tests "${2:-cargo_test}" "${targets[@]}" -- --include-ignored --exact "${names[@]}"
+  step "Rust tests: $1" count_tests cargo_test "${targets[@]}" -- --include-ignored --exact "${names[@]}"
 }
