@@ -98,8 +98,8 @@ const TEXTS = {
     'If the SMS does not arrive or your number has changed, ask the operator for a code. Never share your code, even with the chair.',
   ),
   operatorCode: bilingual(
-    '您就是系统管理员：在服务器上运行 sudo yepiaoctl admin sign-in-code 登录名，把它显示的验证码填在这里。短信欠费时也能用。',
-    'If you are the operator, run sudo yepiaoctl admin sign-in-code LOGIN on the server and enter the code here. This works even when SMS is unavailable.',
+    '您就是系统管理员：在服务器上运行 yepiao admin sign-in-code 登录名，把它显示的验证码填在这里。短信欠费时也能用。用安装包装的，把 yepiao 换成 sudo yepiaoctl。',
+    'If you are the operator, run yepiao admin sign-in-code LOGIN on the server and enter the code here. This works even when SMS is unavailable. If you installed the package, replace yepiao with sudo yepiaoctl.',
   ),
   lostApp: bilingual(
     '手机和备用码都丢了：请系统管理员运行 yepiao admin remove-authenticator 登录名。重设密码没有用。',

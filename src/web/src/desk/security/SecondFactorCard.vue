@@ -76,8 +76,8 @@ const TEXTS = {
     'Enter the code sent to your phone. This confirms your identity and that SMS delivery works.',
   ),
   risk: bilingual(
-    '开启以后，每台电脑和手机第一次登录都要验证码，现在这台也一样：请马上退出，再登录一次。短信欠费或者出故障时，没有这样登录过的就进不来。那时要请管服务器的人运行 sudo yepiaoctl admin sign-in-code，后面写上登录名，得到临时验证码。找不到这个人的，请先不要开启。',
-    'Every device will need a code at its next sign-in, so sign out and back in here straight away. If SMS stops working, unverified devices are locked out until a server administrator runs sudo yepiaoctl admin sign-in-code LOGIN. If nobody can do that, leave codes off.',
+    '开启以后，每台电脑和手机第一次登录都要验证码，现在这台也一样：请马上退出，再登录一次。短信欠费或者出故障时，没有这样登录过的就进不来。那时要请管服务器的人运行 yepiao admin sign-in-code，后面写上登录名，得到临时验证码。找不到这个人的，请先不要开启。',
+    'Every device will need a code at its next sign-in, so sign out and back in here straight away. If SMS stops working, unverified devices are locked out until a server administrator runs yepiao admin sign-in-code LOGIN. If nobody can do that, leave codes off.',
   ),
   confirmOn: bilingual('确定开启', 'Turn on'),
   confirmOff: bilingual('确定关闭', 'Turn off'),
@@ -87,8 +87,8 @@ const TEXTS = {
   ),
   turnedOff: bilingual('已关闭。工作人员只凭密码就能登录。', 'Codes are off. Staff can sign in with just a password.'),
   help: bilingual(
-    '有人收不到短信：在服务器上运行 sudo yepiaoctl admin sign-in-code 登录名。丢了手机：把 sign-in-code 换成 set-phone。大家都收不到：运行 sudo yepiaoctl admin second-factor off。',
-    'If someone cannot receive a code, run sudo yepiaoctl admin sign-in-code LOGIN on the server. For a lost phone, use set-phone instead of sign-in-code. If nobody can receive codes, run sudo yepiaoctl admin second-factor off.',
+    '有人收不到短信：在服务器上运行 yepiao admin sign-in-code 登录名。丢了手机：把 sign-in-code 换成 set-phone。大家都收不到：运行 yepiao admin second-factor off。用安装包装的，把 yepiao 换成 sudo yepiaoctl。',
+    'If someone cannot receive a code, run yepiao admin sign-in-code LOGIN on the server. For a lost phone, use set-phone instead of sign-in-code. If nobody can receive codes, run yepiao admin second-factor off. If you installed the package, replace yepiao with sudo yepiaoctl.',
   ),
 };
 </script>
