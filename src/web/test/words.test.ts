@@ -47,7 +47,7 @@ it('the staff are addressed in written Chinese, by the glossary’s words', () =
 
 /** Lines in Chinese that choose their language themselves, or that are Chinese for everybody. */
 const MEANT = [
-  /lang(?:\.value)? === 'zh'|\bzh \?/,
+  /(?:lang|locale)(?:\.value)? === 'zh'|\bzh \?/,
   // Of the ballot, which has its answers in Chinese in both languages.
   /THREE = |BESIDE_OFFERS = |ENGLISH: |label.*（\$\{building\}）|question: `\$\{title\}：/,
   // An objection that goes to the staff.
