@@ -31,7 +31,7 @@ function findBallots(ballots: readonly LoggedBallot[], input: string): LoggedBal
 
 const INVALID_CODE: Answer = {
   tone: 'warn',
-  headline: bilingual('这不是查票码', 'This is not a valid tracker'),
+  headline: bilingual('这不是查票码', 'This is not a valid tracking code'),
   detail: bilingual('查票码在回执上，是 12 位字母和数字。', 'It is on your receipt: 12 letters and digits.'),
 };
 

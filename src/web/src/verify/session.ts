@@ -243,7 +243,7 @@ export function useSession(evidence?: EvidenceState) {
     const found = await team.hold(bytes, later);
     // The tracker ties a printed report to the picture.
     const code = shortCode(tracker);
-    const words = said(`${found.said.zh}（查票码 ${code}）`, `${found.said.en} (tracker ${code})`);
+    const words = said(`${found.said.zh}（查票码 ${code}）`, `${found.said.en} (tracking code ${code})`);
 
     if (found.unreadable) state.problem = W.noNote;
     else held.value = [...held.value, { ...found, said: words, name, bytes }];

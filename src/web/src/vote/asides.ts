@@ -42,7 +42,7 @@ export const ASIDES = {
   checking: {
     title: said('怎样查我的票', 'How to check my ballot'),
     parts: [
-      said('再扫一次投票通知单，或扫回执图片上的二维码，就能看到您的票在不在公开记录里。查票码只说明票收到了，看不出选了谁。', 'Scan your slip or receipt to see whether your ballot is in the public log. The tracker shows that it was received, never your choices.'),
+      said('再扫一次投票通知单，或扫回执图片上的二维码，就能看到您的票在不在公开记录里。查票码只说明票收到了，看不出选了谁。', 'Scan your slip or receipt to see whether your ballot is in the public log. The tracking code shows that it was received, never your choices.'),
       said('计票后，任何人都能下载选举档案，从头核对一遍。', 'After the count, anyone can download and verify the record.'),
       TOTALS_MAY_SHOW,
       said('如果记录里没有您的票，请带着回执提出异议。回执上有签名，抵赖不了。', 'If your ballot is missing, object and show your signed receipt as proof.'),

@@ -82,10 +82,10 @@ export const W = {
 
   done: said('已投票，已计入', 'Your vote is recorded'),
   at: said('时间', 'Time'),
-  tracker: said('查票码', 'Tracker'),
+  tracker: said('查票码', 'Tracking code'),
   scanAgain: said('不用抄写。想查这一票，再扫一次投票通知单就行。', 'No need to copy it: scan your slip again to see this ballot.'),
-  wholeTracker: said('完整的查票码', 'Full tracker'),
-  fileAndTracker: said('回执文件和完整的查票码', 'Receipt file and full tracker'),
+  wholeTracker: said('完整的查票码', 'Full tracking code'),
+  fileAndTracker: said('回执文件和完整的查票码', 'Receipt file and full tracking code'),
   seen: said('公开记录里已经有您的票，不写您选了什么。', 'Your ballot is in the public log, which does not show your choices.'),
   notSeen: said('回执签名正确。网络不好，公开记录请稍后再查。', 'Your receipt is valid, but the public log could not be reached. Please check it later.'),
   picture: said('保存回执图片', 'Save the receipt as a picture'),

@@ -32,7 +32,7 @@ export const W = {
   hashes: said('投票结束前只显示每条的记录校验码，结束以后显示每条记的是什么事，也不显示选择。', 'Until voting ends, entries show only a fingerprint. They then show what happened, but never anyone’s choices.'),
   number: said('第', 'Entry '),
   numberEnd: said('条', ''),
-  tracker: said('查票码', 'Tracker'),
+  tracker: said('查票码', 'Tracking code'),
   phi: said('选举校验码', 'Election digest'),
   note: said('防改码原文', 'The signed text'),
 } satisfies Record<string, Said>;

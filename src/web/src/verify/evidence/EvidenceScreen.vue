@@ -9,14 +9,13 @@ import type { Evidence } from '../../audit/evidence/audit.ts';
 import { formatFingerprint } from '../../audit/evidence/notes.ts';
 import { toOpensslCommand } from '../../audit/stamp.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
-import { saveBytes } from '../../base/save.ts';
 import { bilingual, langOf, t } from '../../i18n/index.ts';
 import { area, people } from '../figures.ts';
 import FilePick from '../parts/FilePick.vue';
 import MajorityBars from '../parts/MajorityBars.vue';
 import PasteForm from '../parts/PasteForm.vue';
 import CodeList from '../sheet/CodeList.vue';
-import PrintButton from '../sheet/PrintButton.vue';
+import ReportActions from '../parts/ReportActions.vue';
 import RowList from '../sheet/RowList.vue';
 import { SHEET_TEXTS, type Sheet } from '../sheet/sheet.ts';
 import WarningList from '../sheet/WarningList.vue';
@@ -69,14 +68,10 @@ const commands = computed(() => evidence?.stamps.map((stamp) => toOpensslCommand
       <WarningList :warnings="sheet.warnings" />
       <p class="hint caveat">{{ t(sheet.caveat) }}</p>
     </VerdictBand>
-    <PrintButton :sheet="sheet" main />
+    <ReportActions :sheet="sheet" :fetched="fetched" :file-name="sheet.file" :save-label="EVIDENCE_TEXTS.save" main />
     <template v-if="ownPage">
       <a class="button" :href="ownPage">{{ t(EVIDENCE_TEXTS.ownPage) }}</a>
       <p class="hint">{{ t(EVIDENCE_TEXTS.ownPageHint) }}</p>
-    </template>
-    <template v-if="fetched">
-      <button type="button" class="button" @click="saveBytes(fetched, sheet.file)">{{ t(EVIDENCE_TEXTS.save) }}</button>
-      <p class="hint">{{ t(EVIDENCE_TEXTS.saveHint) }}</p>
     </template>
     <FingerprintCard v-if="evidence" :fingerprint="formatFingerprint(evidence.key)" />
 

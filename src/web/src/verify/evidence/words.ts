@@ -41,7 +41,7 @@ export const EVIDENCE_TEXTS = {
     'Verify your identity, then press “Check this receipt” to come back here.',
   ),
   save: bilingual('保存这份证据文件', 'Save this evidence file'),
-  saveHint: bilingual('交核验报告时，要连这份文件一起交。', 'Hand it in with the report.'),
+  saveHint: bilingual('交核验报告时，要连这份文件一起交。', 'Submit the saved file with the report.'),
   keepChoose: bilingual('打开回执图片或文件', 'Open a picture or a file'),
   paste: bilingual('或者粘贴回执的链接、文字', 'Or paste its link or text'),
   fingerprint: bilingual('小区印记', 'Community fingerprint'),

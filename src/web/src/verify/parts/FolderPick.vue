@@ -32,6 +32,8 @@ async function takeDropped(event: DragEvent): Promise<void> {
 <template>
   <div @drop.capture="takeDropped">
     <slot />
-    <p v-if="canChoose"><button type="button" class="button" @click="dialog.click()">{{ t(CHOOSE) }}</button></p>
+    <p v-if="canChoose" class="folder-pick">
+      <button type="button" class="quiet" @click="dialog.click()">{{ t(CHOOSE) }}</button>
+    </p>
   </div>
 </template>

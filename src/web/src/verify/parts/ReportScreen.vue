@@ -10,10 +10,8 @@ import { saveBytes } from '../../base/save.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { ownTracker } from '../../public/check/own.ts';
 import { nameChecks, sortChecks } from '../checks.ts';
-import { EVIDENCE_TEXTS } from '../evidence/words.ts';
 import { exposureOf } from '../remarks.ts';
 import { describePoll } from '../sheet/poll.ts';
-import PrintButton from '../sheet/PrintButton.vue';
 import WarningList from '../sheet/WarningList.vue';
 import { W as VERIFY_TEXTS } from '../words.ts';
 import type { Audited, Held } from '../work/messages.ts';
@@ -26,6 +24,7 @@ import HeldPart from './HeldPart.vue';
 import IndependentPart from './IndependentPart.vue';
 import LimitsPart from './LimitsPart.vue';
 import RemarksPart from './RemarksPart.vue';
+import ReportActions from './ReportActions.vue';
 import ResultCards from './ResultCards.vue';
 import VerdictCard from './VerdictCard.vue';
 
@@ -99,11 +98,7 @@ function save(): void {
     :valid="opened.valid"
   />
   <WarningList v-if="hasOwnBallot" :warnings="warnings" />
-  <PrintButton v-if="sheet" :sheet="sheet" />
-  <template v-if="fetched">
-    <p><button type="button" class="button" @click="saveBytes(fetched, file)">{{ t(SAVE_RECORD) }}</button></p>
-    <p class="hint">{{ t(EVIDENCE_TEXTS.saveHint) }}</p>
-  </template>
+  <ReportActions :sheet="sheet" :fetched="fetched" :file-name="file" :save-label="SAVE_RECORD" />
   <template v-if="record">
     <ResultCards v-if="opened.valid && record.items" :items="record.items" />
     <p v-for="(line, index) in listDisclosureNotes(record)" :key="`disclosure${index}`" class="hint">{{ t(line) }}</p>

@@ -13,7 +13,7 @@ const isShown = ref(false);
 </script>
 
 <template>
-  <div class="print">
+  <div>
     <button type="button" class="button" :class="{ main }" @click="isShown = true">
       <AppIcon :icon="Printer" />{{ t(SHEET_TEXTS.print) }}
     </button>

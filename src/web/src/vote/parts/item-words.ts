@@ -10,7 +10,7 @@ export const TEXTS = {
   blank: bilingual('一个也不选（空白票）', 'Nobody (a blank vote)'),
   blankHint: bilingual('算参加投票，不投给任何人。', 'Counts towards turnout, but for no candidate.'),
   // A longer word does not fit beside the candidate on a phone.
-  resume: bilingual('简历', 'CV'),
+  resume: bilingual('简历', 'Résumé'),
   plans: bilingual('任职打算', 'Plans'),
   wholeText: bilingual('看全文', 'Read the full text'),
   age: bilingual('岁', 'years'),
