@@ -3,12 +3,15 @@ import type { Schema } from '../base/query.ts';
 import { bilingual, type Bilingual } from '../i18n/text.ts';
 import { dayNamed } from './calendar.ts';
 
+export const citationPrefix = (basis: Schema<'Citation'>['basis']): Bilingual =>
+  basis === 'S' ? bilingual('参考：', 'See ') : bilingual('依据：', 'Under ');
+
 /** Basis `A` marks a Yepiao default rather than a legal requirement. The Chinese source text already explains that. */
 export function citeLaw({ basis, source }: Schema<'Citation'>): Bilingual {
   if (basis === 'A') return bilingual(source, 'A Yepiao default, not a legal requirement');
-  return basis === 'S'
-    ? bilingual(`参考：${source}`, `See ${source}`)
-    : bilingual(`依据：${source}`, `Under ${source}`);
+
+  const { zh, en } = citationPrefix(basis);
+  return bilingual(zh + source, en + source);
 }
 
 /** Cites a deadline that is shown elsewhere. It mentions the date, so that the duty itself does not sound optional. */

@@ -29,7 +29,7 @@ const ticked = computed({
 <template>
   <fieldset class="field">
     <legend :class="{ unseen: isLabelHidden }">
-      {{ label }}{{ question.multiple ? t(TEXTS.several) : '' }}<span v-if="question.options.length > 3" class="hint keep">
+      <span lang="zh-CN">{{ label }}</span>{{ question.multiple ? t(TEXTS.several) : '' }}<span v-if="question.options.length > 3" class="hint keep">
         {{ ' ' }}{{ t(countOptions(question.options.length)) }}
       </span>
     </legend>

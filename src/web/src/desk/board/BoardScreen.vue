@@ -76,7 +76,11 @@ const loadPage = (cursor: string | undefined): Promise<Page<BoardItem>> =>
         <ul class="list">
           <li v-for="entry in rows" :key="entry.digest">
             <div class="grow">
-              <RouterLink v-if="entry.id" :to="linkTo(`board/${entry.id}`, community)">
+              <RouterLink
+                v-if="entry.id"
+                :to="linkTo(`board/${entry.id}`, community)"
+                :lang="entry.title ? 'zh-CN' : undefined"
+              >
                 {{ entry.title || t(TAKEN_DOWN) }}
               </RouterLink>
               <a v-else :href="pollNoticeUrl(entry)" target="_blank" rel="noopener" lang="zh-CN">

@@ -61,7 +61,9 @@ const entryQuery = useQuery(async () => {
 <template>
   <p class="back"><RouterLink :to="linkTo('board', community)">← {{ t(TEXTS.board) }}</RouterLink></p>
   <AskedPart v-slot="{ value: entry }" :asked="entryQuery">
-    <h1>{{ (entry.content ?? entry.remainder)?.title || t(TAKEN_DOWN) }}</h1>
+    <h1 :lang="(entry.content ?? entry.remainder)?.title ? 'zh-CN' : undefined">
+      {{ (entry.content ?? entry.remainder)?.title || t(TAKEN_DOWN) }}
+    </h1>
     <VerdictCard
       :icon="Megaphone"
       :heading="t(describeState(entry))"

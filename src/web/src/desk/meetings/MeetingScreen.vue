@@ -8,7 +8,8 @@ import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import PrintButton from '../board/PrintButton.vue';
 import { dayNamed } from '../calendar.ts';
-import { byDay, citeLaw } from '../law.ts';
+import { byDay } from '../law.ts';
+import LawCitation from '../parts/LawCitation.vue';
 import { linkTo } from '../link.ts';
 import NextFrame from '../timeline/NextFrame.vue';
 import VerdictCard from '../term/VerdictCard.vue';
@@ -181,7 +182,7 @@ const showsQuorum = computed(() => {
     />
     <section class="card">
       <h2>{{ t(TEXTS.agenda) }}</h2>
-      <p>{{ t(dayNamed(meeting.day)) }} {{ meeting.time }} · {{ meeting.place }}</p>
+      <p>{{ t(dayNamed(meeting.day)) }} {{ meeting.time }} · <span lang="zh-CN">{{ meeting.place }}</span></p>
       <ol lang="zh-CN">
         <li v-for="(item, index) in meeting.agenda" :key="index">{{ item }}</li>
       </ol>
@@ -225,7 +226,7 @@ const showsQuorum = computed(() => {
       <ul class="list">
         <li v-for="{ duty, due, law } in meeting.deadlines" :key="duty">
           <div class="grow">
-            <b>{{ t(DEADLINES[duty] ?? TEXTS.meeting) }}</b> <span class="soft small">{{ t(citeLaw(law)) }}</span>
+            <b>{{ t(DEADLINES[duty] ?? TEXTS.meeting) }}</b> <span class="soft small"><LawCitation :law="law" /></span>
           </div>
           <span class="tag">{{ t(byDay(due)) }}</span>
         </li>

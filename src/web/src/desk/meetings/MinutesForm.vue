@@ -9,7 +9,7 @@ import TextField from '../../base/parts/TextField.vue';
 import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import { useDraft } from '../draft.ts';
-import { citeLaw } from '../law.ts';
+import LawCitation from '../parts/LawCitation.vue';
 import { linkTo } from '../link.ts';
 import { DESK_TEXTS, labelled } from '../words.ts';
 import { loadWork } from '../work.ts';
@@ -18,7 +18,6 @@ import { toUpdateParams } from './requests.ts';
 import './meetings.css';
 import QuorumNote from './QuorumNote.vue';
 import {
-  addVoteLabel,
   ANSWERS,
   describeAttendance,
   describeDepartedMember,
@@ -127,13 +126,14 @@ const save = (): Promise<void> =>
     <fieldset class="field inline">
       <legend>{{ t(TEXTS.membersPresent) }}</legend>
       <p v-if="meeting.needed.absent_votes" class="hint">
-        {{ t(TEXTS.absentMayVote) }}<br />{{ t(citeLaw(meeting.needed.absent_votes)) }}
+        {{ t(TEXTS.absentMayVote) }}<br />
+        <LawCitation :law="meeting.needed.absent_votes" />
       </p>
       <p v-else class="hint">{{ t(TEXTS.noProxy) }}</p>
       <p v-for="{ id, name } in formerMembers" :key="id" class="panel warn">{{ t(describeDepartedMember(name)) }}</p>
       <label v-for="{ id, name } in eligibleMembers" :key="id" class="choice">
         <input v-model="fields.present" type="checkbox" :value="id" />
-        <span>{{ name }}</span>
+        <span lang="zh-CN">{{ name }}</span>
       </label>
       <p>
         <button
@@ -225,8 +225,8 @@ const save = (): Promise<void> =>
     <p class="hint">{{ t(TEXTS.votesHint) }}</p>
     <p>
       <button v-for="item in itemsWithoutVote" :key="item" type="button" class="small-button" @click="addVote(item)">
-        {{ '+' }}
-        {{ t(addVoteLabel(item)) }}
+        <span>+ {{ t(TEXTS.voteOn) }}<span lang="zh-CN">{{ item }}</span>
+        </span>
       </button>
       <button type="button" class="small-button" @click="addVote('')">+ {{ t(TEXTS.otherVote) }}</button>
     </p>

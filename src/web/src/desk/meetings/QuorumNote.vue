@@ -4,7 +4,7 @@
  */
 import { computed } from 'vue';
 import { t } from '../../i18n/index.ts';
-import { citeLaw } from '../law.ts';
+import LawCitation from '../parts/LawCitation.vue';
 import type { Meeting } from './meeting.ts';
 import { describeEmptySeats, describeQuorum, TEXTS, TOO_FEW } from './words.ts';
 
@@ -23,7 +23,7 @@ const laws = computed(() => {
 <template>
   <p>
     {{ t(describeQuorum(meeting)) }}<small v-for="{ law, label } in laws" :key="law.source">
-      <br />{{ label && t(label) }}{{ t(citeLaw(law)) }}
+      <br />{{ label && t(label) }}<LawCitation :law="law" />
     </small>
   </p>
   <p v-if="meeting.has_too_few" class="panel bad">{{ t(TOO_FEW) }}</p>

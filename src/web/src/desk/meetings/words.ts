@@ -141,6 +141,7 @@ export const TEXTS = {
     '会上表决了哪一项，就点哪一项；只是讨论的不用点。',
     'Add each item that was put to a vote. Leave out items that were only discussed.',
   ),
+  voteOn: bilingual('表决：', 'Vote: '),
   otherVote: bilingual('表决别的事', 'A vote on something else'),
   resolutionHint: bilingual(
     '写清楚谁、在哪天以前、做什么，例如：请物业在 1 月 20 日前修好 8 栋屋顶。这段话会公开，请不要写业主的姓名、房号和电话。',
@@ -232,7 +233,6 @@ export const describeVerdict = (verdict: Verdict, isOwnersMatter: boolean): Verd
   isOwnersMatter && hasPassed(verdict) ? { ...VERDICTS[verdict], name: TEXTS.putToOwners } : VERDICTS[verdict];
 export const resolutionLabel = (number: number): Bilingual =>
   bilingual(`第 ${number} 项决定的内容`, `Resolution ${number}`);
-export const addVoteLabel = (item: string): Bilingual => bilingual(`表决：${item}`, `Vote: ${item}`);
 export const describeVoteCount = (agreed: number, needed: number): Bilingual =>
   bilingual(`${agreed} 人同意，须有 ${needed} 人`, `${agreed} agreed; ${needed} needed`);
 export const describeAttendance = (present: number, needed: number): Bilingual =>

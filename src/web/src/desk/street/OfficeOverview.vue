@@ -134,7 +134,8 @@ const saveSpreadsheet = (): Promise<void> =>
     <NextFrame
       v-if="mostUrgent && nextStep"
       class="office-step"
-      :heading="`${mostUrgent.name} · ${t(nextStep.task.title)}`"
+      :community-name="mostUrgent.name"
+      :heading="t(nextStep.task.title)"
     >
       <p>
         <b v-if="nextStep.task.when">{{ t(nextStep.task.when) }} · </b>

@@ -7,7 +7,7 @@ import FoldPart from '../../base/parts/FoldPart.vue';
 import { t } from '../../i18n/index.ts';
 import PrintButton from '../board/PrintButton.vue';
 import { dayNamed } from '../calendar.ts';
-import { citeLaw } from '../law.ts';
+import LawCitation from '../parts/LawCitation.vue';
 import { linkTo } from '../link.ts';
 import {
   findMember,
@@ -73,7 +73,10 @@ const RULE_NAMES = ['seat_ends', 'recall', 'after_term'] as const;
     <FoldPart :title="t(TEXTS.rules)" :icon="Scale">
       <p>{{ t(describeTerm(term)) }}</p>
       <p>{{ t(RULES.vacancy) }}</p>
-      <p v-for="name in RULE_NAMES" :key="name">{{ t(RULES[name]) }} <small>{{ t(citeLaw(outlook[name])) }}</small></p>
+      <p v-for="name in RULE_NAMES" :key="name">
+        {{ t(RULES[name]) }}
+        <small><LawCitation :law="outlook[name]" /></small>
+      </p>
     </FoldPart>
     <FoldPart
       v-if="alternates.length > 0"

@@ -6,6 +6,8 @@ import { TEXTS } from './words.ts';
 
 defineProps<{
   heading: string;
+  /** Precedes the heading on a screen that covers several communities. */
+  communityName?: string | undefined;
   when?: string | undefined;
   /** Whether the user has nothing to do but wait. */
   isWait?: boolean | undefined;
@@ -19,7 +21,9 @@ defineSlots<{ default(): unknown; buttons(): unknown; beside?(): unknown }>();
       <p>
         <span class="tag lamp">{{ t(isWait ? TEXTS.now : TEXTS.next) }}</span>{{ when }}
       </p>
-      <h2>{{ heading }}</h2>
+      <h2>
+        <span v-if="communityName" lang="zh-CN">{{ `${communityName} · ` }}</span>{{ heading }}
+      </h2>
       <slot />
       <div class="buttons"><slot name="buttons" /></div>
     </div>

@@ -67,22 +67,24 @@ function reload(): void {
       </section>
       <section class="card">
         <header><h2>{{ t(TEXTS.today) }}</h2></header>
-        <table class="list">
-          <thead>
-            <tr>
-              <th scope="col">{{ t(TEXTS.purpose) }}</th>
-              <th scope="col" class="number">{{ t(TEXTS.sent) }}</th>
-              <th scope="col" class="number">{{ t(TEXTS.limit) }}</th>
-            </tr>
-          </thead>
-          <tbody>
-            <tr v-for="{ share, sent, limit } in value.today" :key="share">
-              <td>{{ t(SHARES[share]) }}</td>
-              <td class="number">{{ count(sent) }}</td>
-              <td class="number">{{ limit === undefined ? t(TEXTS.noLimit) : count(limit) }}</td>
-            </tr>
-          </tbody>
-        </table>
+        <div class="scroll" role="region" tabindex="0" :aria-label="t(TEXTS.today)">
+          <table class="list">
+            <thead>
+              <tr>
+                <th scope="col">{{ t(TEXTS.purpose) }}</th>
+                <th scope="col" class="number">{{ t(TEXTS.sent) }}</th>
+                <th scope="col" class="number">{{ t(TEXTS.limit) }}</th>
+              </tr>
+            </thead>
+            <tbody>
+              <tr v-for="{ share, sent, limit } in value.today" :key="share">
+                <td>{{ t(SHARES[share]) }}</td>
+                <td class="number">{{ count(sent) }}</td>
+                <td class="number">{{ limit === undefined ? t(TEXTS.noLimit) : count(limit) }}</td>
+              </tr>
+            </tbody>
+          </table>
+        </div>
       </section>
     </div>
     <CommunityUsage :current-month="value.month" :revision="revision" @change="editedLimit = $event" />
