@@ -4,6 +4,16 @@
 //! Run it manually in release mode on an idle machine, as described in
 //! benches/README.md. It sends a fixed number of ballots over loopback to the real
 //! binary, which shares its cores with the load generator.
+//!
+//! It prepares 1,000 ballots at a time and sends them over persistent connections. It casts the
+//! last ones at half the measured rate, and measures latency from when each was scheduled.
+//!
+//! `CAST_VOTERS` sets the number of voters (600 by default), and `CAST_AT_ONCE` the number of
+//! connections (64). `CAST_COMPACT=1` leaves out the hints.
+//!
+//! SQLite runs with `synchronous=FULL`, and PostgreSQL with its default durability over a Unix
+//! socket. TCP, through `TEST_DATABASE_URL`, costs slightly more, because Yepiao relays each
+//! connection so that it can close one that stops responding.
 
 use std::io::{Read as _, Write as _};
 use std::net::TcpStream;

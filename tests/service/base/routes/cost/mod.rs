@@ -1,5 +1,9 @@
 //! What each route costs with ten times the data. `benches/README.md` says how to run it.
 //!
+//! It compares 800 with 8,000 flats, and 200 with 2,000 communities. `kinds.rs` classifies the
+//! routes. CPU times come from `/proc`, so the database must run on the same Linux machine. After
+//! changing the benchmark, run `every_benchmarked_route_responds`, which uses small sizes.
+//!
 //! `PARTS` selects some of these parts, as in `PARTS=estate,service`:
 //!
 //! - `estate`: everything used between polls, an import and a published roll.

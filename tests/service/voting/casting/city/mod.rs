@@ -1,5 +1,5 @@
 //! Compares the cost of hosting many communities with that of hosting a few. Run it manually with
-//! `benches/city`. See benches/README.md for what it measures.
+//! `benches/city`, which describes the method.
 
 mod gauges;
 mod large;
