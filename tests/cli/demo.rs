@@ -115,6 +115,19 @@ impl Demo {
         codes.map(|message| message["text"].as_str().unwrap().to_owned()).collect()
     }
 
+    /// Waits for a newer message than `earlier`, and returns its code.
+    fn wait_for_code(&self, earlier: Option<&str>) -> String {
+        let started = Instant::now();
+        loop {
+            assert!(started.elapsed() < HANG_LIMIT, "no code came");
+            if let Some(text) = self.codes().pop().filter(|text| Some(text.as_str()) != earlier) {
+                let code = text.split(|c: char| !c.is_ascii_digit()).find(|part| part.len() == 6);
+                return code.unwrap().to_owned();
+            }
+            std::thread::sleep(Duration::from_millis(50));
+        }
+    }
+
     /// Checks that slips, notices, forms and the poster are all marked as demo material.
     fn assert_printouts_are_marked_as_demo(&self, folder: &Path) {
         let known: Value =
@@ -206,21 +219,7 @@ impl Demo {
         let mut input = voter.stdin.take().unwrap();
         input.write_all("1 3 5\n1\n2\n3\n".as_bytes()).unwrap();
 
-        let started = Instant::now();
-        let code = loop {
-            assert!(started.elapsed() < HANG_LIMIT, "no code came");
-            match self.codes().pop().filter(|newest| Some(newest) != before.as_ref()) {
-                Some(text) => {
-                    break text
-                        .split(|c: char| !c.is_ascii_digit())
-                        .find(|part| part.len() == 6)
-                        .unwrap()
-                        .to_owned();
-                }
-                None => std::thread::sleep(Duration::from_millis(50)),
-            }
-        };
-
+        let code = self.wait_for_code(before.as_deref());
         let sms = self.json("api/demo/sms");
         assert!(sms["code"] == code && sms["text"].as_str().unwrap().contains(&code), "{sms}");
         input.write_all(format!("{code}\n").as_bytes()).unwrap();

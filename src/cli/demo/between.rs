@@ -11,6 +11,8 @@ use crate::cli::Unusable;
 
 /// The detailed accounts, as a scan.
 const ACCOUNTS: &[u8] = include_bytes!("accounts.png");
+/// A petition needs a fifth of the owners and of the area.
+const PETITIONERS: usize = 49;
 
 /// Populates the main community's page. It has no committee yet, so notices are issued by its
 /// preparatory group.
@@ -68,11 +70,12 @@ pub(super) fn fill_neighbour_page(
 ) -> Result<(), Unusable> {
     let director = next_door.chair()?;
     let community = &next_door.community;
-    let owners = neighbour::list_owners();
+    let petitioners: Vec<Owner> =
+        neighbour::list_owners().into_iter().skip(MEMBERS.len()).take(PETITIONERS).collect();
 
     post_all(stage, director, community, "owners_committee", "")?;
     publish_lift_and_draft(director, community)?;
-    submit_petition(stage, community, owners.get(MEMBERS.len()..).unwrap_or_default())?;
+    submit_petition(stage, community, &petitioners)?;
     create_subdistrict_office(stage, [&stage.community, community])?;
 
     stage.report_event(
@@ -138,7 +141,7 @@ fn post_accounts(
     Ok(())
 }
 
-/// Opens a survey that lasts beyond the end of the tour.
+/// Opens a survey that lasts beyond the main community's count.
 fn open_survey(chair: &Person<'_>, community: &str, convener: &str) -> Result<String, Unusable> {
     let survey = json!({
         "purpose": "opinion", "title": "电动车充电棚建在哪里", "convener": convener, "days": 30,

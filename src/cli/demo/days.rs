@@ -12,8 +12,8 @@ const REVIEWS: Period = Period { count: 10, unit: DayUnit::Days };
 const VOTING_DAYS: i64 = 14;
 /// The longest preparation considered, which allows for a whole year's holidays.
 const MAX_PREPARATION_DAYS: i64 = 120;
-/// The days from the start of voting until the count, publication and objections are finished.
-const DAYS_AFTER_OPENING: i64 = 38;
+/// The days from the start of voting until the visitor's own election, which follows it, is over.
+const DAYS_AFTER_OPENING: i64 = 100;
 
 /// The dates of the steps in Unix milliseconds, each at 10:00 local time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -9,7 +9,8 @@ use super::days::Days;
 use super::folder::{Slip, Trustee};
 use super::stage::Stage;
 use super::turnout::{self, Turnout};
-use super::{deliveries, objections, opening, paper, roll, voting};
+use super::voting::{self, CANDIDATE_SUPPORT};
+use super::{deliveries, objections, opening, paper, roll};
 use crate::cli::Unusable;
 
 /// The milliseconds between 10:00, when voting opens, and 19:00, when owners are at home.
@@ -34,7 +35,7 @@ pub(super) fn hold_voting(
 
     // Deliveries are recorded sequentially, so encrypt the ballots on another core in the meantime.
     let ballots = std::thread::scope(|scope| {
-        let sealing = scope.spawn(|| voting::seal(&election, &electronic, rng));
+        let sealing = scope.spawn(|| voting::seal(&election, &electronic, &CANDIDATE_SUPPORT, rng));
         deliveries::deliver(stage, &slips, &turnout.not_reached, days.opening)?;
         sealing.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
     })?;
@@ -67,13 +68,7 @@ pub(super) fn hold_voting(
         "an owner objects to the notice and is waiting for an answer",
     )?;
 
-    let to_saved_slip = |slip: &voting::Slip| Slip {
-        room: slip.room.clone(),
-        name: slip.name.clone(),
-        serial: slip.serial.clone(),
-        link: slip.link.clone(),
-    };
-    Ok((waiting.map(to_saved_slip).collect(), trustees))
+    Ok((waiting.map(voting::Slip::to_saved).collect(), trustees))
 }
 
 /// Casts each day's votes in the evening.
@@ -86,6 +81,7 @@ fn vote(
     mut ballots: voting::Ballots,
 ) -> Result<(), Unusable> {
     paper::print(stage)?;
+    let phones = roll::phones();
     let mut evening = days.opening.saturating_add(TO_EVENING);
     let mut by_code = 0_usize;
     for day in &turnout.days {
@@ -95,6 +91,7 @@ fn vote(
             origin,
             election,
             &day.electronic,
+            &phones,
             &mut ballots,
         )?);
         paper::vote(stage, &day.paper, "sound")?;

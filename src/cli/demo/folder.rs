@@ -65,6 +65,18 @@ pub(super) struct Neighbour {
     pub(super) community: String,
     /// The poll's id.
     pub(super) poll: String,
+    #[serde(default)]
+    pub(super) trustees: Vec<Trustee>,
+    /// The slips left for visitors, starting with their own. Empty until they can vote.
+    #[serde(default)]
+    pub(super) slips: Vec<Slip>,
+}
+
+impl Neighbour {
+    /// Whether the tour votes in this election rather than in the main community's.
+    pub(super) const fn hosts_vote(&self) -> bool {
+        !self.slips.is_empty()
+    }
 }
 
 /// A trustee's local state.
@@ -115,6 +127,11 @@ impl State {
             slip: Slip::default(),
             trustees: Vec::new(),
         }
+    }
+
+    /// Whether the printed slip is worth offering. Its poll closes before the neighbour's opens.
+    pub(super) fn is_slip_usable(&self) -> bool {
+        self.reached == DemoPhase::Open && !self.neighbour.hosts_vote()
     }
 }
 

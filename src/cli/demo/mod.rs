@@ -10,6 +10,7 @@ mod companies;
 mod count;
 mod days;
 mod deliveries;
+mod election;
 mod empty;
 mod estate;
 mod folder;
@@ -24,6 +25,7 @@ mod progress;
 mod road;
 mod roll;
 mod show;
+mod skip;
 mod stage;
 mod trustees;
 mod turnout;
@@ -348,16 +350,19 @@ impl Demo {
                 room: slip.room,
             })
         };
-        let slips = estate::with_phones(self.folder.slips())
-            .filter(|slip| slip.serial != self.state.slip.serial)
-            .filter_map(spare)
-            .collect();
+        let State { community, poll, neighbour, slip: printed, .. } = &self.state;
+        let (community, poll, slips) = if neighbour.hosts_vote() {
+            (&neighbour.community, &neighbour.poll, neighbour.slips.clone())
+        } else {
+            let slips = estate::with_phones(self.folder.slips());
+            (community, poll, slips.filter(|slip| slip.serial != printed.serial).collect())
+        };
 
-        self.tour.set_nomination_poll(&self.state.neighbour.poll);
+        self.tour.set_nomination_poll(&neighbour.poll);
         self.tour.set_poll(
-            self.state.community.rsplit('/').next().unwrap_or_default(),
-            &self.state.poll,
-            slips,
+            community.rsplit('/').next().unwrap_or_default(),
+            poll,
+            slips.into_iter().filter_map(spare).collect(),
         );
     }
 
@@ -376,6 +381,27 @@ impl Demo {
         self.folder.write("record.zip", &count::record(stage)?)?;
         self.state.reached = DemoPhase::Counted;
         self.folder.save_state(&self.state)
+    }
+
+    fn count_next_door(&mut self, stage: &Stage<'_>) -> Result<(), Unusable> {
+        count::count(stage, &mut self.state.neighbour.trustees, &mut random(stage.lang)?)?;
+        self.folder.write("record.zip", &count::record(stage)?)
+    }
+
+    /// Approves registrations. If the visitor has been nominated, this also opens their election
+    /// and moves the tour's vote there.
+    fn do_paperwork(&mut self, stage: &Stage<'_>) -> Result<(), Unusable> {
+        paperwork::approve_registrations(stage)?;
+        if self.state.neighbour.hosts_vote() || !paperwork::is_visitor_ready(stage)? {
+            return Ok(());
+        }
+
+        let url = self.address.local_url();
+        let outcome = election::open(stage, &url, &self.address.origin, &mut self.state.neighbour);
+        // Save the state after a failure too, because the trustees' keys cannot be generated again.
+        self.folder.save_state(&self.state)?;
+        self.update_tour();
+        outcome
     }
 
     fn count_and_print_result(&mut self) -> Result<(), Unusable> {
@@ -430,8 +456,13 @@ impl Demo {
     fn run_job(&mut self, job: Job, lang: Language) -> Result<(), Unusable> {
         let client = self.client(lang);
         let stage = self.stage(&client, lang, false);
+        let next_door = neighbour::staff(&stage, &self.state.neighbour);
+        let is_next_door = self.state.neighbour.hosts_vote();
+
         match job {
-            Job::Paperwork => paperwork::catch_up(&neighbour::staff(&stage, &self.state.neighbour)),
+            Job::Paperwork => self.do_paperwork(&next_door),
+            Job::Close if is_next_door => count::close(&next_door),
+            Job::Count if is_next_door => self.count_next_door(&next_door),
             Job::Close => count::close(&stage),
             Job::Count => self.count(&stage),
             // A restart invalidates the slip and links that were printed earlier.

@@ -1,5 +1,7 @@
-//! A small neighbouring community whose committee's term is about to end. Visitors can register and
-//! stand for election here. Neither advances the clock, so the main community's poll stays open.
+//! A neighbouring community whose committee's term is about to end. Visitors register, stand for
+//! election and vote for themselves here.
+
+use std::collections::BTreeSet;
 
 use jiff::ToSpan as _;
 use serde_json::{Value, json};
@@ -30,17 +32,36 @@ const RIVALS: [(&str, &str, u16, &str, &str); 5] = [
     ("叶东雪", "female", 1984, "律师", "义务调解邻里纠纷。"),
 ];
 
-/// An owner in the community's only stairwell.
+/// The number of floors in building 2. It houses enough owners that the election's totals do not
+/// reveal anyone's choices.
+const TOWER_FLOORS: u8 = 28;
+/// The areas of the flats on each landing of building 2.
+const TOWER_AREAS: [&str; 4] = ["97.89", "81.33", "81.33", "97.89"];
+
 pub(super) struct Owner {
-    room: &'static str,
+    building: &'static str,
+    stair: &'static str,
+    room: String,
     area: &'static str,
     name: &'static str,
     id_number: &'static str,
 }
 
 impl Owner {
+    /// Reads a line of the main community's roll, unless its owner is a company.
+    fn parse(line: &'static str) -> Option<Self> {
+        let cells: Vec<&str> = line.split(',').collect();
+        let &[building, stair, room, _, area, _, _, name, "居民身份证", id_number, ..] =
+            cells.as_slice()
+        else {
+            return None;
+        };
+
+        Some(Self { building, stair, room: room.to_owned(), area, name, id_number })
+    }
+
     fn unit(&self) -> Value {
-        json!({ "building": "1", "stair": "1", "room": self.room })
+        json!({ "building": self.building, "stair": self.stair, "room": self.room })
     }
 
     pub(super) fn identity(&self) -> Value {
@@ -48,44 +69,61 @@ impl Owner {
     }
 
     pub(super) fn phone(&self) -> String {
-        format!("19900010{}", self.room)
+        let prefix = if self.building == "1" { "199000" } else { "199002" };
+        format!("{prefix}{}{:0>4}", self.stair, self.room)
     }
 }
 
-/// Reuses the individual owners from one stairwell of the main community. This omits flat 501,
-/// which the tour suggests to the visitor.
+/// Reuses people from the main community's roll. Building 1 is a copy of its first stairwell
+/// without flat 501, which the tour suggests to the visitor.
 pub(super) fn list_owners() -> Vec<Owner> {
-    let mut member_names = MEMBERS.iter().map(|(name, _)| *name);
-    let to_owner = |line: &'static str| {
-        let cells: Vec<&str> = line.split(',').collect();
-        let &["1", "1", room, _, area, _, _, name, "居民身份证", id_number, ..] = cells.as_slice()
-        else {
-            return None;
-        };
+    let mut names = BTreeSet::new();
+    let (mut owners, others): (Vec<Owner>, Vec<Owner>) = FILE
+        .lines()
+        .filter_map(Owner::parse)
+        .filter(|owner| names.insert(owner.name))
+        .partition(|owner| owner.building == "1" && owner.stair == "1");
 
-        Some(Owner { room, area, name: member_names.next().unwrap_or(name), id_number })
-    };
+    for (owner, (name, _)) in owners.iter_mut().zip(MEMBERS) {
+        owner.name = name;
+    }
 
-    FILE.lines().filter_map(to_owner).collect()
+    let mut others = others.into_iter();
+    for stair in ["1", "2"] {
+        for floor in 1..=TOWER_FLOORS {
+            for ((area, door), person) in TOWER_AREAS.into_iter().zip(1_u8..).zip(&mut others) {
+                let room = format!("{floor}{door:02}");
+                owners.push(Owner { building: "2", stair, room, area, ..person });
+            }
+        }
+    }
+
+    owners
+}
+
+pub(super) fn is_rival(candidate: &str) -> bool {
+    RIVALS.iter().any(|(name, ..)| *name == candidate)
 }
 
 fn write_roll() -> String {
     let mut lines = vec!["楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号".to_owned()];
     for owner in list_owners() {
-        let Owner { room, area, name, id_number } = owner;
-        lines.push(format!("1,1,{room},{area},{name},{id_number},{}", owner.phone()));
+        let phone = owner.phone();
+        let Owner { building, stair, room, area, name, id_number } = owner;
+        lines.push(format!("{building},{stair},{room},{area},{name},{id_number},{phone}"));
     }
 
     lines.join("\n")
 }
 
-/// The neighbouring community's staff. The director is both the chair and the second reviewer.
+/// The neighbouring community's staff. The director is both the chair and the second reviewer. The
+/// remaining roles are filled by the main community's staff when they are needed.
 pub(super) fn staff<'c>(main: &Stage<'c>, neighbour: &Neighbour) -> Stage<'c> {
-    let [operator, ..] = &STAFF;
-    let offices = [operator, &NEIGHBOUR, &DEPUTY, &NEIGHBOUR];
+    let [operator, _, _, _, others @ ..] = &STAFF;
+    let offices = [operator, &NEIGHBOUR, &DEPUTY, &NEIGHBOUR].into_iter().chain(others);
 
     let mut stage = Stage::new(main.client, main.lang, false);
-    stage.people = offices.into_iter().map(|office| Person::new(main.client, office)).collect();
+    stage.people = offices.map(|office| Person::new(main.client, office)).collect();
     stage.community.clone_from(&neighbour.community);
     stage.poll.clone_from(&neighbour.poll);
 
@@ -95,7 +133,7 @@ pub(super) fn staff<'c>(main: &Stage<'c>, neighbour: &Neighbour) -> Stage<'c> {
 /// Creates the community and publishes the roll for its next election.
 pub(super) fn set_up_community(main: &Stage<'_>, password: &str) -> Result<Neighbour, Unusable> {
     let community = create_community(main, "南湖示范小区", "吉林省长春市朝阳区南湖大路")?;
-    let mut stage = staff(main, &Neighbour { community, poll: String::new() });
+    let mut stage = staff(main, &Neighbour { community, ..Neighbour::default() });
     for office in [&NEIGHBOUR, &DEPUTY] {
         let link = text(&stage.invitation(office)?, "link");
         Person::join(stage.client, office, password, &link)?;
@@ -121,7 +159,7 @@ pub(super) fn set_up_community(main: &Stage<'_>, password: &str) -> Result<Neigh
     stage.step("publish-roll", &json!({ "roll_version": version }))?;
     road::notice(&stage, "roll", &[])?;
 
-    Ok(Neighbour { community: stage.community, poll: stage.poll })
+    Ok(Neighbour { community: stage.community, poll: stage.poll, ..Neighbour::default() })
 }
 
 fn record_term(stage: &Stage<'_>) -> Result<(), Unusable> {

@@ -1,23 +1,35 @@
 //! Reads the demo's simulated SMS messages.
 
-use serde_json::Value;
+use std::collections::BTreeMap;
 
-use super::people::text;
+use serde::Deserialize;
+
 use crate::cli::client::{Client, Refused};
+
+#[derive(Deserialize)]
+struct Message {
+    phone: String,
+    template: String,
+    text: String,
+}
+
+/// The one-time codes sent to each phone, oldest first.
+pub(super) fn codes_by_phone(client: &Client) -> Result<BTreeMap<String, Vec<String>>, Refused> {
+    let outbox: Vec<Message> =
+        serde_json::from_str(&client.get("api/test-outbox")?).unwrap_or_default();
+
+    let mut codes: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    for Message { phone, template, text } in outbox {
+        if template == "code" {
+            let code = text.split(|c: char| !c.is_ascii_digit()).find(|digits| digits.len() == 6);
+            codes.entry(phone).or_default().extend(code.map(str::to_owned));
+        }
+    }
+
+    Ok(codes)
+}
 
 /// The one-time codes sent to a phone, oldest first.
 pub(super) fn codes(client: &Client, phone: &str) -> Result<Vec<String>, Refused> {
-    let outbox: Vec<Value> =
-        serde_json::from_str(&client.get("api/test-outbox")?).unwrap_or_default();
-    let ours = outbox
-        .iter()
-        .filter(|message| text(message, "phone") == phone && text(message, "template") == "code");
-    let code = |message: &Value| {
-        let content = text(message, "text");
-        content
-            .split(|c: char| !c.is_ascii_digit())
-            .find(|digits| digits.len() == 6)
-            .map(str::to_owned)
-    };
-    Ok(ours.filter_map(code).collect())
+    Ok(codes_by_phone(client)?.remove(phone).unwrap_or_default())
 }

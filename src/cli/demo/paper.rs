@@ -12,7 +12,7 @@ use yepiao_election::parameters::Question;
 
 use super::people::{Person, list, number, text};
 use super::stage::{Stage, rfc3339};
-use super::voting::{self, Slip};
+use super::voting::{self, CANDIDATE_SUPPORT, Slip};
 use crate::cli::Unusable;
 use crate::cli::client::Refused;
 
@@ -204,7 +204,8 @@ fn read_papers(stage: &Stage<'_>, teller: &Person<'_>) -> Result<Vec<Counted>, U
             number(mandate, "number") == voter && text(mandate, "state") == "used"
         });
         let authority = used.filter_map(|mandate| mandate.get("authority")).next_back();
-        let choices = voting::choice(questions, &mut ChaCha20Rng::seed_from_u64(voter));
+        let mut rng = ChaCha20Rng::seed_from_u64(voter);
+        let choices = voting::choice(questions, &CANDIDATE_SUPPORT, &mut rng);
         for ((counted, choice), item) in totals.iter_mut().zip(choices).zip(0_u64..) {
             // A proxy leaves an item blank unless the owner authorised them to vote on it.
             let is_authorised =
@@ -258,6 +259,11 @@ fn seal(stage: &Stage<'_>, first: &Person<'_>, second: &Person<'_>) -> Result<()
 
 /// Completes the tellers' remaining work after voting closes.
 pub(super) fn count(stage: &Stage<'_>) -> Result<(), Unusable> {
+    let (papers, _) = stage.chair()?.get(&stage.path("papers"))?;
+    if number(papers.get("balance").unwrap_or(&Value::Null), "printed") == 0 {
+        return Ok(());
+    }
+
     stage.reinstate("teller")?;
     stage.appoint("teller")?;
     let [first, second] = stage.tellers()?;

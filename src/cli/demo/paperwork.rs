@@ -2,26 +2,21 @@
 //! pending work, because the visitor may have done some in the staff console.
 
 use serde_json::{Value, json};
-use yepiao_assembly::course::Phase;
 
-use super::people::{list, text};
-use super::road;
+use super::people::{list, number, text};
 use super::stage::Stage;
+use super::{objections, road};
 use crate::cli::Unusable;
 
-pub(super) fn catch_up(stage: &Stage<'_>) -> Result<(), Unusable> {
-    let (_, phase) = stage.fetch_poll()?;
-    approve_registrations(stage)?;
-    give_first_reviews(stage)?;
+/// Whether the visitor has nothing left to do before the vote.
+pub(super) fn is_visitor_ready(stage: &Stage<'_>) -> Result<bool, Unusable> {
+    let (tour, _) = stage.chair()?.get("api/demo/tour")?;
+    let step = tour.pointer("/candidacy/step").and_then(Value::as_str);
 
-    if phase == Phase::CandidatesPublished {
-        post_candidates(stage)?;
-    }
-
-    Ok(())
+    Ok(matches!(step, Some("review" | "publish" | "done")))
 }
 
-fn approve_registrations(stage: &Stage<'_>) -> Result<(), Unusable> {
+pub(super) fn approve_registrations(stage: &Stage<'_>) -> Result<(), Unusable> {
     let chair = stage.chair()?;
     let claims = format!("{}/claims", stage.community);
 
@@ -54,45 +49,47 @@ fn to_approval(details: &Value) -> Value {
     })
 }
 
-/// Each nomination needs two reviews. The second is left to the visitor, who acts as the chair.
-fn give_first_reviews(stage: &Stage<'_>) -> Result<(), Unusable> {
-    let [deputy, _] = stage.reviewers()?;
-    let nominations = deputy.all(&stage.path("nominations"))?;
+/// Deals with the loose ends that a visitor may have left, which would block the announcement.
+pub(super) fn clear_obstacles(stage: &Stage<'_>) -> Result<(), Unusable> {
+    let versions = stage.chair()?.all(&format!("{}/roll/versions", stage.community))?;
+    if let Some(newest) = versions.iter().max_by_key(|version| number(version, "number")) {
+        road::resolve_overlaps(stage, &text(newest, "id"))?;
+    }
+
+    objections::answer_all(stage)?;
+    reopen_unfinished_reviews(stage)
+}
+
+/// After a split decision, there would be no third reviewer to settle it.
+fn reopen_unfinished_reviews(stage: &Stage<'_>) -> Result<(), Unusable> {
+    let chair = stage.chair()?;
+    let nominations = chair.all(&stage.path("nominations"))?;
 
     for nomination in nominations.iter().filter(|row| text(row, "standing") == "in_review") {
         let path = stage.path(&format!("nominations/{}", text(nomination, "id")));
-        let response = deputy.ask("POST", &format!("{path}/look"), "", None)?;
+        let response = chair.ask("POST", &format!("{path}/look"), "", None)?;
         let details = stage.client.json(&response)?;
         let nominee = details.get("nominee").unwrap_or(&Value::Null);
 
-        // A paper nomination cannot be reviewed until staff have seen the nominee's ID.
-        if nominee.get("identified_by_code") != Some(&Value::Bool(true)) {
-            continue;
+        if !list(nominee, "reviews").is_empty() {
+            chair.ask("POST", &format!("{path}/reopen"), &response.etag, None)?;
         }
-
-        // Start again if the visitor has reviewed it already. After a split decision, there would
-        // be no third reviewer to settle it.
-        let version = if list(nominee, "reviews").is_empty() {
-            response.etag
-        } else {
-            stage.chair()?.ask("POST", &format!("{path}/reopen"), &response.etag, None)?.etag
-        };
-        deputy.send(
-            "POST",
-            &format!("{path}/reviews"),
-            &version,
-            &json!({ "verdict": "accept" }),
-        )?;
     }
 
     Ok(())
 }
 
-fn post_candidates(stage: &Stage<'_>) -> Result<(), Unusable> {
-    let notices = stage.chair()?.all(&stage.path("notices"))?;
-    if notices.iter().any(|notice| text(notice, "kind") == "candidates") {
-        return Ok(());
+/// Marks the committee's other duties as done, because they fell due in the skipped weeks.
+pub(super) fn tick_duties(stage: &Stage<'_>) -> Result<(), Unusable> {
+    let chair = stage.chair()?;
+    let (today, _) = chair.get(&format!("{}/tasks", stage.community))?;
+    let is_own = |task: &&Value| task.get("mine") == Some(&Value::Bool(true));
+
+    for task in list(&today, "tasks").iter().filter(is_own) {
+        let Some(duty) = task.get("tickable_duty").and_then(Value::as_str) else { continue };
+        let path = format!("{}/duties/{duty}/{}/tick", stage.community, text(task, "subject"));
+        chair.ask("PUT", &path, "", None)?;
     }
 
-    road::notice(stage, "candidates", &[])
+    Ok(())
 }

@@ -86,20 +86,17 @@ pub(super) fn import_roll(
     Ok(text(taken.get("version").unwrap_or(&Value::Null), "id"))
 }
 
-/// Imports the demo's roll and resolves its overlaps. Returns the version's ID.
-fn import_demo_roll(stage: &Stage<'_>) -> Result<String, Unusable> {
+/// Decides that voters with a common owner are separate in this version of the roll.
+pub(super) fn resolve_overlaps(stage: &Stage<'_>, version: &str) -> Result<(), Unusable> {
     let chair = stage.chair()?;
-    let rolls = format!("{}/roll", stage.community);
-    let id = import_roll(stage, chair, &stage.community, FILE)?;
+    let path = format!("{}/roll/versions/{version}/overlaps", stage.community);
+    let decision = json!({ "reason": OVERLAP_REASON });
 
-    let (overlaps, _) = chair.get(&format!("{rolls}/versions/{id}/overlaps"))?;
-    for overlap in list(&overlaps, "items") {
-        chair.post(
-            &format!("{rolls}/versions/{id}/overlaps/{}", text(overlap, "pair")),
-            &json!({ "reason": OVERLAP_REASON }),
-        )?;
+    let (overlaps, _) = chair.get(&path)?;
+    for overlap in list(&overlaps, "items").iter().filter(|row| row.get("decision").is_none()) {
+        chair.post(&format!("{path}/{}", text(overlap, "pair")), &decision)?;
     }
-    Ok(id)
+    Ok(())
 }
 
 /// Formats a date for a notice.
@@ -139,6 +136,14 @@ fn package() -> Value {
             ),
         ],
     })
+}
+
+/// Whether the poll has a notice of this kind that is no longer a draft.
+pub(super) fn has_notice(stage: &Stage<'_>, kind: &str) -> Result<bool, Unusable> {
+    let notices = stage.chair()?.all(&stage.path("notices"))?;
+    let is_frozen = |notice: &Value| notice.get("frozen_at").is_some();
+
+    Ok(notices.iter().any(|notice| text(notice, "kind") == kind && is_frozen(notice)))
 }
 
 /// Drafts a notice, fills in its blanks, freezes it and posts it on every board. `gaps` pairs each
@@ -266,7 +271,8 @@ pub(super) fn set_contact(stage: &Stage<'_>) -> Result<(), Unusable> {
 
 /// Runs every step up to the announcement.
 pub(super) fn run_until_announcement(stage: &mut Stage<'_>, days: &Days) -> Result<(), Unusable> {
-    let version = import_demo_roll(stage)?;
+    let version = import_roll(stage, stage.chair()?, &stage.community, FILE)?;
+    resolve_overlaps(stage, &version)?;
     let created = stage.chair()?.post(&format!("{}/polls", stage.community), &package())?;
     stage.poll = text(&created, "id");
     set_contact(stage)?;

@@ -8,7 +8,7 @@ use yepiao_election::language::Language;
 use yepiao_platform::shell;
 
 use super::address::Address;
-use super::folder::{DemoPhase, Folder, Slip, State};
+use super::folder::{Folder, Slip, State};
 use super::people::{DEPUTY, NEIGHBOUR, STAFF};
 use crate::cli::client::{Client, Refused};
 use crate::cli::files::as_argument;
@@ -46,7 +46,7 @@ pub(super) fn all(
     text.push_str(&list_urls(origin, &state.poll, lang));
     text.push_str(&missing_pages(client, lang));
     text.push_str(&list_accounts(&state.password, lang));
-    if state.reached == DemoPhase::Open {
+    if state.is_slip_usable() {
         text.push_str(&voting_instructions(&state.slip, folder, lang));
         text.push_str(&counting_instructions(folder, lang));
     }
@@ -75,7 +75,7 @@ pub(super) fn summary(client: &Client, address: &Address, state: &State, lang: L
     text.push('\n');
     text.push_str(&missing_pages(client, lang));
 
-    if state.reached == DemoPhase::Open {
+    if state.is_slip_usable() {
         let head = lang.pick("在另一个终端里投一票：", "To vote from another terminal:");
         let _ = writeln!(text, "{head}\n  {program} vote '{}'\n", state.slip.link);
     }

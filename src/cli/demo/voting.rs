@@ -18,13 +18,14 @@ use zeroize::Zeroizing;
 
 use super::people::{list, number, text};
 use super::stage::Stage;
-use super::{outbox, roll};
+use super::{folder, outbox};
 use crate::cli::Unusable;
 use crate::cli::client::{Client, Refused};
 use crate::cli::vote::link::Link;
 
-/// The percentage of owners who support each candidate, in ballot order. Five have a majority.
-const CANDIDATE_SUPPORT: [u32; 9] = [78, 20, 84, 12, 72, 88, 16, 75, 24];
+/// The percentage of owners who support each of the main community's candidates, in ballot order.
+/// Five have a majority.
+pub(super) const CANDIDATE_SUPPORT: [u32; 9] = [78, 20, 84, 12, 72, 88, 16, 75, 24];
 /// The percentages for and against each proposal. The rest abstain.
 const OPINIONS: [[u32; 2]; 3] = [[86, 8], [71, 21], [58, 37]];
 /// The percentage of blank votes in the election.
@@ -69,6 +70,15 @@ impl Slip {
         }
     }
 
+    pub(super) fn to_saved(&self) -> folder::Slip {
+        folder::Slip {
+            room: self.room.clone(),
+            name: self.name.clone(),
+            serial: self.serial.clone(),
+            link: self.link.clone(),
+        }
+    }
+
     /// Whether the voter is a person and can use an SMS code. Company names are not masked, and
     /// their documents must be checked by staff.
     pub(super) fn is_personal(&self) -> bool {
@@ -93,12 +103,16 @@ fn random_percent(rng: &mut ChaCha20Rng) -> u32 {
     rng.next_u32().rem_euclid(100)
 }
 
-/// Makes a voter's random choices, following the percentages above.
-pub(super) fn choice(questions: &[Question], rng: &mut ChaCha20Rng) -> Vec<Selection> {
+/// Makes a voter's random choices. `support` is the percentage who vote for each candidate.
+pub(super) fn choice(
+    questions: &[Question],
+    support: &[u32],
+    rng: &mut ChaCha20Rng,
+) -> Vec<Selection> {
     let mut matters = OPINIONS.iter();
     let choose = |question: &Question| {
         if question.allows_blank() {
-            return choose_candidates(question, rng);
+            return choose_candidates(question, support, rng);
         }
         let [agree, against] = matters.next().copied().unwrap_or([50, 50]);
         let drawn = random_percent(rng);
@@ -109,8 +123,8 @@ pub(super) fn choice(questions: &[Question], rng: &mut ChaCha20Rng) -> Vec<Selec
     questions.iter().map(choose).collect()
 }
 
-fn choose_candidates(question: &Question, rng: &mut ChaCha20Rng) -> Selection {
-    let mut marks: Vec<bool> = CANDIDATE_SUPPORT
+fn choose_candidates(question: &Question, support: &[u32], rng: &mut ChaCha20Rng) -> Selection {
+    let mut marks: Vec<bool> = support
         .iter()
         .take(question.answers.len())
         .map(|wanted| random_percent(rng) < *wanted)
@@ -150,6 +164,7 @@ pub(super) type Ballots = BTreeMap<u64, Ballot>;
 pub(super) fn seal(
     election: &Election,
     slips: &[&Slip],
+    support: &[u32],
     rng: &mut ChaCha20Rng,
 ) -> Result<Ballots, Unusable> {
     let to_error = |what: &dyn std::fmt::Display| Unusable(format!("ballot: {what}"));
@@ -160,7 +175,7 @@ pub(super) fn seal(
             Link::parse(&slip.link).ok_or_else(|| Unusable(format!("slip: {}", slip.serial)))?;
         let secret = link.credential.secret(&link.poll);
 
-        let selections = choice(&election.parameters().questions, &mut rng);
+        let selections = choice(&election.parameters().questions, support, &mut rng);
         let sealed =
             sealer.seal(&Point::generator_times(&secret), &selections, Seed::random(&mut rng));
         let ballot = sealed
@@ -195,6 +210,8 @@ struct Poll<'p> {
     /// The path at which tellers confirm voters.
     attestations: String,
     teller: Zeroizing<String>,
+    /// The codes that each phone had received before these voters started.
+    earlier_codes: BTreeMap<String, Vec<String>>,
 }
 
 /// A voting session that is waiting for its SMS code.
@@ -241,6 +258,11 @@ impl<'v> Voter<'v> {
     /// Casts the ballot after a teller has checked the voter's ID.
     fn cast_with_witness(mut self) -> Result<(), Unusable> {
         let begun = self.begin()?;
+        // The voter may have voted during an earlier attempt that was interrupted.
+        if !text(&begun, "tracker").is_empty() {
+            return Ok(());
+        }
+
         let attested = json!({ "serial": self.slip.serial, "pairing": text(&begun, "pairing") });
         self.poll.client.post(&self.poll.attestations, &attested, Some(&self.poll.teller))?;
 
@@ -252,7 +274,7 @@ impl<'v> Voter<'v> {
     /// Requests a code for the phone number on the roll.
     fn request_code(mut self, phone: &str) -> Result<PendingSession<'v>, Unusable> {
         let session = text(&self.begin()?, "session");
-        let earlier_code_count = outbox::codes(self.poll.client, phone)?.len();
+        let earlier_code_count = self.poll.earlier_codes.get(phone).map_or(0, Vec::len);
         let sent = self.post("cast-sessions/code", &json!({ "session": session }), None)?;
         Ok(PendingSession {
             voter: self,
@@ -286,12 +308,14 @@ impl PendingSession<'_> {
     }
 }
 
-/// Casts these voters' ballots concurrently. Returns how many of them used an SMS code.
+/// Casts these voters' ballots concurrently. Returns how many of them used an SMS code, which is
+/// possible only for the flats in `phones`.
 pub(super) fn cast(
     stage: &Stage<'_>,
     origin: &str,
     election: &Election,
     slips: &[&Slip],
+    phones: &BTreeMap<String, &str>,
     ballots: &mut Ballots,
 ) -> Result<usize, Unusable> {
     let [teller, _] = stage.tellers()?;
@@ -302,9 +326,9 @@ pub(super) fn cast(
         election,
         attestations: stage.path("attestations"),
         teller: teller.fresh_token()?,
+        earlier_codes: outbox::codes_by_phone(stage.client)?,
     };
 
-    let phones = roll::phones();
     let mut by_code = Vec::new();
     let mut witnessed = Vec::new();
     for (at, slip) in slips.iter().enumerate() {

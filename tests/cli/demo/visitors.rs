@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{ANY_PORT, FirstRun, expect_failure};
+use super::{ANY_PORT, Demo, FirstRun, expect_failure, items, yepiao};
 
 #[test]
 fn the_tour_never_hands_out_the_slip_printed_in_the_terminal() {
@@ -70,6 +70,60 @@ fn a_registration_is_approved_whatever_flat_and_name_it_gives() {
         assert_eq!(candidacy()["step"], "nominate");
         assert_eq!(candidacy()["owner"]["name"], name);
     }
+}
+
+/// Registers an owner of flat 501, and nominates them.
+fn stand_for_election(demo: &Demo, name: &str, phone: &str) {
+    let candidacy = demo.json("api/demo/tour")["candidacy"].take();
+    let community = candidacy["community"].as_str().unwrap();
+    let poll = candidacy["poll"].as_str().unwrap();
+    let unit = json!({ "building": "1", "stair": "1", "room": "501" });
+
+    let claim = json!({ "unit": unit, "name": name, "phone": phone, "basis": "certificate" });
+    assert_eq!(demo.post(&format!("api/v1/public/communities/{community}/claims"), &claim).0, 201);
+    demo.reaches("paperwork", "voting");
+
+    let nominations = format!("api/v1/public/polls/{poll}/nominations");
+    let mut nomination = json!({ "unit": unit, "name": name });
+    let earlier = demo.codes().pop();
+    let (_, sent) = demo.post(&format!("{nominations}/code"), &nomination);
+
+    let samples = include_str!("../../../src/cli/demo/nominees.json");
+    nomination["form"] = serde_json::from_str::<Value>(samples).unwrap()[0]["form"].take();
+    nomination["challenge"] = sent["challenge"].clone();
+    nomination["code"] = demo.wait_for_code(earlier.as_deref()).into();
+    assert_eq!(demo.post(&nominations, &nomination).0, 201);
+}
+
+#[test]
+fn two_visitors_are_elected_although_the_demo_is_stopped_during_their_election() {
+    let folder = tempfile::tempdir().unwrap();
+    let demo = FirstRun::shared().start_copy(folder.path(), ANY_PORT);
+    stand_for_election(&demo, "Alex Smith", "19900020001");
+    stand_for_election(&demo, "李小明", "19900020002");
+    assert_eq!(demo.tour("poll"), demo.poll());
+
+    demo.reaches("paperwork", "voting");
+    demo.stop();
+
+    let demo = Demo::start(folder.path(), ANY_PORT);
+    let tour = demo.json("api/demo/tour");
+    assert_eq!(tour["poll"], tour["candidacy"]["poll"]);
+    assert_eq!(demo.post("api/demo/slips", &Value::Null).1["room"], "1-1-501");
+    assert_eq!(demo.link, "", "the sample election's slip has expired");
+
+    demo.reaches("count", "result");
+    let result = demo.public("result");
+    let sentences = items(&result["certified"]["items"][0]["sentences"]);
+    for name in ["Alex Smith", "李小明"] {
+        let mut texts = sentences.iter().map(|sentence| sentence["en"].as_str().unwrap());
+        assert!(texts.any(|text| text.starts_with(name) && text.contains(": elected")), "{result}");
+    }
+
+    let record = folder.path().join("record.zip");
+    let verified = yepiao(&["verify", record.to_str().unwrap()]).output().unwrap();
+    let report = String::from_utf8(verified.stdout).unwrap();
+    assert!(verified.status.success() && report.contains("Alex Smith"), "{report}");
 }
 
 /// The pseudo-terminal comes from util-linux's `script`.

@@ -10,7 +10,7 @@ use yepiao_election::serial::Serial;
 /// highest priority.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Job {
-    /// Approve registrations, give nominations their first review and post the candidates.
+    /// Approve registrations and, once the visitor is nominated, open voting in their election.
     Paperwork,
     /// Skip ahead to the end of the voting.
     Close,

@@ -2,7 +2,6 @@
 //!
 //! It has a temporary database and its own clock, so skipping ahead cannot disturb the guided tour.
 
-mod neighbours;
 mod shortcut;
 
 use std::sync::Arc;

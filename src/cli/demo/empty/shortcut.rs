@@ -1,27 +1,19 @@
-//! Takes a poll forward through the real API, as its staff and trustees would. Each step first
-//! checks whether it is needed, because the programmer may have done part of the work.
+//! Handles the empty demo's requests to skip ahead in a poll.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, PoisonError};
 
-use serde_json::{Value, json};
-use yepiao_api::state::clock::parse_rfc3339;
-use yepiao_api::state::shortcut::{Shortcut, SkipFailure, SkipReport, SkipRequest, SkipTarget};
-use yepiao_assembly::course::Phase;
-use yepiao_election::language::{Language, Text};
-use yepiao_election::time::HOUR_MS;
+use serde_json::Value;
+use yepiao_api::state::shortcut::{Shortcut, SkipFailure, SkipReport, SkipRequest};
+use yepiao_election::language::Language;
 
-use super::neighbours;
+use crate::cli::Unusable;
 use crate::cli::client::Client;
 use crate::cli::demo::folder::Trustee;
-use crate::cli::demo::people::{Person, STAFF, list, number, text};
-use crate::cli::demo::stage::{Stage, day};
-use crate::cli::demo::{count, road, trustees};
-use crate::cli::{Unusable, random};
-
-/// Periods end at midnight, and the staff continue in the morning.
-const UNTIL_MORNING_MS: i64 = 10 * HOUR_MS;
+use crate::cli::demo::people::{Person, STAFF, number, text};
+use crate::cli::demo::skip::Skip;
+use crate::cli::demo::stage::Stage;
 
 #[derive(Debug)]
 pub(super) struct DemoShortcut {
@@ -54,13 +46,8 @@ impl Shortcut for DemoShortcut {
         let stage = find_poll(&client, request.poll.as_deref(), self.lang)
             .map_err(|Unusable(reason)| SkipFailure(reason))?;
 
-        let mut skip = Skip {
-            stage: &stage,
-            url: &self.url,
-            request,
-            trustees: trustees.entry(stage.poll.clone()).or_default(),
-            did: Vec::new(),
-        };
+        let poll_trustees = trustees.entry(stage.poll.clone()).or_default();
+        let mut skip = Skip::new(&stage, &self.url, request, poll_trustees);
         match skip.run() {
             Ok(poll) => Ok(SkipReport {
                 did: skip.did,
@@ -98,241 +85,4 @@ fn find_poll<'c>(
 
     stage.poll = text(poll, "id");
     Ok(stage)
-}
-
-/// The state of one request to skip ahead.
-struct Skip<'s> {
-    stage: &'s Stage<'s>,
-    url: &'s str,
-    request: &'s SkipRequest,
-    trustees: &'s mut Vec<Trustee>,
-    did: Vec<String>,
-}
-
-impl Skip<'_> {
-    /// Advances the poll to the target stage and returns it.
-    fn run(&mut self) -> Result<Value, Unusable> {
-        let target = self.request.to;
-        loop {
-            let (poll, phase) = self.stage.fetch_poll()?;
-            let election =
-                list(&poll, "items").iter().find(|item| text(item, "type") == "committee");
-
-            match (phase, election) {
-                (Phase::Draft, _) => self.publish_roll()?,
-                (Phase::RollPublished, Some(_)) => self.open_nominations()?,
-                (Phase::Nominating, Some(election)) if target >= SkipTarget::Reviewed => {
-                    self.review_nominations(number(election, "seats"))?;
-                    if target == SkipTarget::Reviewed {
-                        return Ok(self.stage.fetch_poll()?.0);
-                    }
-                    road::candidates(self.stage)?;
-                    self.report(["公示了候选人。", "Published the candidates."]);
-                }
-                _ if target < SkipTarget::Open => return Ok(poll),
-                (Phase::RollPublished, None) => {
-                    self.display("roll", ["名册", "the roll"])?;
-                    self.announce()?;
-                }
-                (Phase::CandidatesPublished, _) => {
-                    self.display("candidates", ["候选人名单", "the candidates"])?;
-                    self.announce()?;
-                }
-                (Phase::Announced, _) => self.open_voting(&poll)?,
-                _ if target < SkipTarget::Published => return Ok(poll),
-                (Phase::Open, _) => self.close_voting()?,
-                (Phase::Closed, _) => self.decrypt()?,
-                (Phase::Counted, _) => {
-                    count::count(self.stage, self.trustees, &mut random(self.stage.lang)?)?;
-                    self.report([
-                        "答复了异议（如有），公示了结果。",
-                        "Answered any objections, and published the result.",
-                    ]);
-                }
-                _ => return Ok(poll),
-            }
-        }
-    }
-
-    fn report(&mut self, sentence: Text<&str>) {
-        self.did.push(self.stage.lang.select(sentence).to_owned());
-    }
-
-    fn fail(&self, advice: Text) -> Unusable {
-        Unusable(self.stage.lang.select(advice).to_owned())
-    }
-
-    /// Whether this sub-resource of the poll exists yet.
-    fn has(&self, part: &str) -> Result<bool, Unusable> {
-        match self.stage.chair()?.get(&self.stage.path(part)) {
-            Ok(_) => Ok(true),
-            Err(refused) if refused.code == "not_found" => Ok(false),
-            Err(refused) => Err(refused.into()),
-        }
-    }
-
-    fn report_date(&mut self) -> Result<(), Unusable> {
-        let date = day(self.stage.now()?);
-        self.report([&format!("把时钟拨到了 {date}。"), &format!("Moved the clock to {date}.")]);
-        Ok(())
-    }
-
-    fn publish_roll(&mut self) -> Result<(), Unusable> {
-        let stage = self.stage;
-        let versions = stage.chair()?.all(&format!("{}/roll/versions", stage.community))?;
-        let Some(newest) = versions.iter().max_by_key(|version| number(version, "number")) else {
-            return Err(self.fail(["请先导入业主名册", "Import the owners first"]));
-        };
-
-        stage.step("publish-roll", &json!({ "roll_version": text(newest, "id") }))?;
-        self.report(["公示了名册。", "Published the roll."]);
-        Ok(())
-    }
-
-    fn post_notice(&mut self, kind: &str, [zh, en]: Text) -> Result<(), Unusable> {
-        let stage = self.stage;
-        let notices = stage.chair()?.all(&stage.path("notices"))?;
-        let is_frozen = |notice: &Value| notice.get("frozen_at").is_some();
-        if notices.iter().any(|notice| text(notice, "kind") == kind && is_frozen(notice)) {
-            return Ok(());
-        }
-
-        if stage.fetch_poll()?.0.get("contact").is_none() {
-            road::set_contact(stage)?;
-            self.report(["填写了联系人。", "Set the contact person for owners."]);
-        }
-
-        road::notice(stage, kind, &[])?;
-        self.report([&format!("张贴了{zh}。"), &format!("Posted {en} on the notice boards.")]);
-        Ok(())
-    }
-
-    /// Posts a notice, and waits until the period of the same name has ended.
-    fn display(&mut self, kind: &str, name: Text) -> Result<(), Unusable> {
-        self.post_notice(kind, name)?;
-
-        let (poll, _) = self.stage.fetch_poll()?;
-        let period = list(&poll, "periods").iter().find(|period| text(period, "period") == kind);
-        // If the end is unknown, the next step fails with the service's own explanation.
-        let Some(end) = period.and_then(|period| parse_rfc3339(&text(period, "ends"))) else {
-            return Ok(());
-        };
-        self.stage.advance_clock_to(end.saturating_add(UNTIL_MORNING_MS))?;
-        self.report_date()
-    }
-
-    fn open_nominations(&mut self) -> Result<(), Unusable> {
-        self.display("roll", ["名册", "the roll"])?;
-        self.stage.step("open-nomination", &json!({}))?;
-        self.report(["开始审查报名。", "Started the review of nominations."]);
-        Ok(())
-    }
-
-    fn review_nominations(&mut self, seats: u64) -> Result<(), Unusable> {
-        let stage = self.stage;
-        if self.request.neighbours {
-            let count = neighbours::nominate(stage, seats.saturating_add(1))?;
-            self.report([
-                &format!("{count} 位邻居交了自荐表。"),
-                &format!("Neighbours who handed in a nomination form: {count}."),
-            ]);
-        }
-
-        let mut reviews = 0_u32;
-        for member in stage.reviewers()? {
-            for nomination in member.all(&stage.path("nominations"))? {
-                if text(&nomination, "standing") != "in_review" {
-                    continue;
-                }
-                let path = stage.path(&format!("nominations/{}/reviews", text(&nomination, "id")));
-                let etag = format!("\"{}\"", number(&nomination, "version"));
-                match member.send("POST", &path, &etag, &json!({ "verdict": "accept" })) {
-                    Ok(_) => reviews = reviews.saturating_add(1),
-                    Err(refused) if refused.code == "reviewed_twice" => {}
-                    Err(refused) => return Err(refused.into()),
-                }
-            }
-        }
-
-        self.report([
-            &format!("筹备组成员补上了 {reviews} 次审核，意见都是通过。"),
-            &format!("Approvals added by other staff: {reviews}."),
-        ]);
-        Ok(())
-    }
-
-    fn announce(&mut self) -> Result<(), Unusable> {
-        let (timeline, _) = self.stage.chair()?.get(&self.stage.path("road"))?;
-        let dates = timeline.get("proposed_voting").unwrap_or(&Value::Null);
-        let body = json!({ "opens": dates.get("opens"), "closes": dates.get("closes") });
-
-        self.stage.step("announce", &body)?;
-        self.report(["公告了投票日期。", "Announced the voting dates."]);
-        Ok(())
-    }
-
-    fn open_voting(&mut self, poll: &Value) -> Result<(), Unusable> {
-        let stage = self.stage;
-        let chair = stage.chair()?;
-        self.post_notice("meeting", ["会议公告", "the announcement"])?;
-
-        if !self.has("voters")? {
-            let because = "演示：业主同意由系统制作投票资格码";
-            chair.post(
-                &stage.path("voters"),
-                &json!({ "made_by": "service", "because": because }),
-            )?;
-            self.report(["为每位表决权人制作了资格码。", "Generated a credential for each voter."]);
-        }
-
-        if !self.has("opening")? {
-            *self.trustees = trustees::make_key(stage, &mut random(stage.lang)?)?;
-            self.report([
-                "三位钥匙保管人共同做好了钥匙。",
-                "Three trustees generated the election key.",
-            ]);
-
-            chair.post(&stage.path("opening"), &json!({}))?;
-            self.report(["锁定了保管人、名册和规则。", "Locked the trustees, roll and rules."]);
-        }
-
-        let opens = poll.pointer("/meeting/opens").and_then(Value::as_str).and_then(parse_rfc3339);
-        stage.advance_clock_to(opens.unwrap_or_default())?;
-        self.report_date()?;
-        stage.wait_for_phase(Phase::Open)
-    }
-
-    fn close_voting(&mut self) -> Result<(), Unusable> {
-        if self.request.neighbours {
-            let count = neighbours::vote(self.stage, self.url)?;
-            self.report([
-                &format!("{count} 位邻居投了票，都选排在最前面的选项。"),
-                &format!("Neighbours who voted for the first answers on the ballot: {count}."),
-            ]);
-        }
-
-        count::close(self.stage)?;
-        self.report_date()
-    }
-
-    fn decrypt(&mut self) -> Result<(), Unusable> {
-        let (opening, _) = self.stage.chair()?.get(&self.stage.path("opening"))?;
-        if opening.get("service_key") == Some(&Value::Bool(true)) {
-            return self.stage.wait_for_phase(Phase::Counted);
-        }
-
-        if self.trustees.is_empty() {
-            return Err(self.fail([
-                "保管人是您自己指定的，请用 yepiao trustee 解密",
-                "You appointed the trustees yourself, so decrypt with yepiao trustee",
-            ]));
-        }
-
-        count::decrypt(self.stage, self.trustees, &mut random(self.stage.lang)?)?;
-        self.report([
-            "两位保管人核对了档案，解密了总数。",
-            "Two trustees checked the record and decrypted the totals.",
-        ]);
-        self.stage.wait_for_phase(Phase::Counted)
-    }
 }

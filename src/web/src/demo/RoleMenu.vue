@@ -4,8 +4,7 @@ import { OFFICES } from '../base/committee.ts';
 import { useQuery } from '../base/query.ts';
 import { ROLES } from '../desk/words.ts';
 import { locale, t } from '../i18n/index.ts';
-import { DIRECTOR } from './candidacy.ts';
-import { actAsAuditor, actAsOwner, openOwnerHome, actAsStaff, loadPeople, restart, tour } from './tour.ts';
+import { actAsAuditor, actAsOwner, openOwnerHome, actAsStaff, DIRECTOR, loadPeople, restart, tour } from './tour.ts';
 import { TEXTS, TRY } from './words.ts';
 
 const people = useQuery(loadPeople);

@@ -1,15 +1,12 @@
 /** The tour's part before the vote. It opens the real screens, with sample answers in their forms. */
-import { signInAs } from '../base/demo.ts';
 import { suggestDraft } from '../base/draft.ts';
 import { saveIdentity, toAddress } from '../base/identity/identity.ts';
 import { t } from '../i18n/index.ts';
 import type { Answers } from '../public/nominations/answers.ts';
 import { forgetSms } from './sms.ts';
-import { lead, runJob, tour, type Candidacy } from './tour.ts';
+import { describePaperwork, lead, runJob, tour, type Candidacy } from './tour.ts';
 import { TEXTS } from './words.ts';
 
-/** The login of the committee's director in the community next door. */
-export const DIRECTOR = 'zhuren';
 /** A flat that is missing from the roll (`src/cli/demo/neighbour.rs`). */
 const FLAT = { building: '1', stair: '1', room: '501' };
 
@@ -47,12 +44,6 @@ async function prepareNomination({ community, poll, owner }: Candidacy): Promise
   return `${page}#/nominate`;
 }
 
-async function prepareStaffConsole({ community, poll }: Candidacy, screen: string): Promise<string> {
-  await signInAs(DIRECTOR);
-
-  return `/desk#/c/${community}/p/${poll}/${screen}`;
-}
-
 /** Returns the address of the next step's screen. */
 function prepareStep(candidacy: Candidacy): Promise<string> | string {
   switch (candidacy.step) {
@@ -62,9 +53,7 @@ function prepareStep(candidacy: Candidacy): Promise<string> | string {
     case 'nominate':
       return prepareNomination(candidacy);
     case 'review':
-      return prepareStaffConsole(candidacy, 'nominations');
     case 'publish':
-      return prepareStaffConsole(candidacy, 'nominations/list');
     case 'done':
       return `/p/${candidacy.poll}#/candidates`;
   }
@@ -72,7 +61,7 @@ function prepareStep(candidacy: Candidacy): Promise<string> | string {
 
 /** Lets the simulated staff do their share of the work, and opens the visitor's next screen. */
 export const continueCandidacy = (): Promise<void> =>
-  lead(TEXTS.opening, async () => {
+  lead(describePaperwork(), async () => {
     if (!(await runJob('paperwork'))) return undefined;
 
     const candidacy = tour.progress?.candidacy;

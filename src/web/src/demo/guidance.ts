@@ -8,11 +8,12 @@ import {
   actAsOwner,
   closeVoting,
   countVotes,
+  isOwnElection,
   restart,
   type Candidacy,
   type Progress,
 } from './tour.ts';
-import { CANDIDACY_ACTIONS, CANDIDACY_HINTS, TEXTS } from './words.ts';
+import { CANDIDACY_ACTIONS, TEXTS } from './words.ts';
 
 export interface Action {
   readonly name: Bilingual;
@@ -27,26 +28,25 @@ export interface Guidance {
 
 export const RESTART: Action = { name: TEXTS.restart, take: restart };
 const TRY_API: Action = { name: TEXTS.nextApi, take: () => location.assign('/api/docs') };
+/** The front page has the slip to scan. */
+const GET_SLIP: Action = { name: TEXTS.nextVote, take: () => location.assign('/') };
 
-/** The screen on which the visitor takes each step. Approval is left to the simulated staff. */
-const SCREENS: Readonly<Partial<Record<Candidacy['step'], RegExp>>> = {
-  register: /^#\/(?:register|claims)/,
-  nominate: /^#\/nominate/,
-  review: /\/nominations(?!\/list)/,
-  publish: /\/nominations\/list/,
-  done: /^#\/candidates/,
-};
-
-function guideCandidacy({ step }: Candidacy, { stage }: Progress, hash: string): Guidance {
-  const hint = CANDIDACY_HINTS[step];
+function guideCandidacy({ step }: Candidacy, hash: string): Guidance {
   const action = { name: CANDIDACY_ACTIONS[step], take: continueCandidacy };
 
-  if (step === 'approve') return { hint, action };
-  if (!SCREENS[step]?.test(hash)) return { action };
-  if (step !== 'done') return { hint };
-
-  // The front page has the slip to scan.
-  return { hint, action: stage === 'result' ? TRY_API : { name: TEXTS.nextVote, take: () => location.assign('/') } };
+  switch (step) {
+    case 'register':
+      return /^#\/(?:register|claims)/.test(hash) ? { hint: TEXTS.registerHint } : { action };
+    case 'approve':
+      return { hint: TEXTS.approvalHint, action };
+    case 'nominate':
+      return hash.startsWith('#/nominate') ? { hint: TEXTS.nominateHint } : { action };
+    case 'review':
+      return { hint: TEXTS.reviewHint, action };
+    case 'publish':
+    case 'done':
+      return { action };
+  }
 }
 
 function findVotingAction({ stage, candidacy }: Progress, page: string, id: string): Action | undefined {
@@ -69,9 +69,16 @@ export function findGuidance(progress: Progress, hash: string): Guidance {
   // The front page shows the whole tour.
   if (page === '' || progress.busy) return {};
 
-  const { candidacy } = progress;
-  if (candidacy && [candidacy.community, candidacy.poll].includes(service.community || id)) {
-    return guideCandidacy(candidacy, progress, hash);
+  const { candidacy, stage } = progress;
+  const isInOwnCommunity = [candidacy?.community, candidacy?.poll].includes(service.community || id);
+  if (isOwnElection(progress)) {
+    if (service.community && !isInOwnCommunity) return { hint: TEXTS.skippedHint, action: RESTART };
+
+    const canVote = stage === 'voting' && !service.ballot;
+    if (canVote && isInOwnCommunity && hash.startsWith('#/candidates'))
+      return { hint: TEXTS.voteHint, action: GET_SLIP };
+  } else if (candidacy && isInOwnCommunity) {
+    return guideCandidacy(candidacy, hash);
   }
 
   // Offer nothing in other communities, where the step would seem to apply to that community.

@@ -9,7 +9,7 @@ import { t, type Bilingual } from '../i18n/index.ts';
 import { forgetSms } from './sms.ts';
 import { TEXTS } from './words.ts';
 
-/** The part of the tour before the vote, which takes place in another community. */
+/** The part of the tour before the vote. */
 export interface Candidacy {
   readonly community: string;
   readonly poll: string;
@@ -24,6 +24,7 @@ export interface Slip {
   readonly serial: string;
 }
 
+/** The tour's poll is a sample election that is already under way, until the visitor's own election opens. */
 export interface Progress {
   readonly community: string;
   readonly poll: string;
@@ -51,6 +52,21 @@ interface Tour {
 
 export const tour = shallowReactive<Tour>({ progress: undefined, waiting: undefined, problem: '' });
 
+/** The login of the committee's director in the visitor's community. */
+export const DIRECTOR = 'zhuren';
+
+export const isOwnElection = ({ poll, candidacy }: Progress): boolean => candidacy?.poll === poll;
+
+/** Whether the visitor has been nominated, and the simulated staff have yet to open that election. */
+export const isAwaitingBallot = (progress: Progress): boolean =>
+  !isOwnElection(progress) && ['review', 'publish', 'done'].includes(progress.candidacy?.step ?? '');
+
+/** A visitor who is not on the roll borrows a slip, and any slip will do. */
+export function isOwnSlip({ room }: Slip): boolean {
+  const unit = tour.progress && isOwnElection(tour.progress) ? tour.progress.candidacy?.owner?.unit : undefined;
+  return !unit || room === [unit.building, unit.stair, unit.room].filter(Boolean).join('-');
+}
+
 const POLL_KEY = 'yepiao.demo.poll';
 const POLL_INTERVAL_MS = 500;
 /** Some requests fail while the demo restarts, so this many consecutive failures are tolerated. */
@@ -61,7 +77,24 @@ const read = async <Body>(path: string, body?: unknown): Promise<Body> =>
 
 export const loadPeople = (): Promise<Person[]> => read('people');
 
-export const takeSlip = (): Promise<Slip> => read('slips', {});
+/** The demo hands out its unused slips in turn, so this asks until it has seen them all. */
+async function findSlip(): Promise<Slip> {
+  const seen = new Set<string>();
+  for (;;) {
+    const slip = await read<Slip>('slips', {});
+    if (isOwnSlip(slip) || seen.has(slip.serial)) return slip;
+    seen.add(slip.serial);
+  }
+}
+
+/** Two searches at once would each see only some of the slips. */
+let slipSearch: Promise<Slip> | undefined;
+
+/** Returns the visitor's slip, or a neighbour's once it is used. */
+export function takeSlip(): Promise<Slip> {
+  slipSearch ??= findSlip().finally(() => (slipSearch = undefined));
+  return slipSearch;
+}
 
 export const isSlipUnused = async ({ serial }: Slip): Promise<boolean> =>
   (await read<{ unused: boolean }>(`slips/${serial}`)).unused;
@@ -76,7 +109,7 @@ async function loadProgress(): Promise<Progress> {
   if (request < newestAnswered) return progress;
   newestAnswered = request;
 
-  // Forget a ballot cast before a restart, because it is not in this poll's record.
+  // Forget a ballot cast in an earlier poll, because it is not in this poll's record.
   if ((remembered(POLL_KEY) ?? progress.poll) !== progress.poll) keepDemoBallot('');
   remember(POLL_KEY, progress.poll);
   tour.progress = progress;
@@ -137,8 +170,10 @@ export async function runJob(job: 'paperwork' | 'close' | 'count' | 'restart'): 
 }
 
 /** Signs in again on each visit to the staff console, because advancing the clock expires sessions. */
-async function openStaffConsole(screen = ''): Promise<string> {
-  await signInAs((await loadPeople()).find(({ role }) => role === 'chair')?.login ?? '');
+async function openStaffConsole(progress: Progress, screen = ''): Promise<string> {
+  const chair = isOwnElection(progress) ? DIRECTOR : (await loadPeople()).find(({ role }) => role === 'chair')?.login;
+  await signInAs(chair ?? '');
+
   return `/desk#/${screen}`;
 }
 
@@ -150,8 +185,15 @@ export async function refreshProgress(): Promise<void> {
   if (busy) await lead(TEXTS.preparing, () => (stage === 'stopped' ? '/' : location.href));
 }
 
+/** The waiting message for a shortcut that may first have to open the visitor's election. */
+export const describePaperwork = (): Bilingual =>
+  tour.progress && isAwaitingBallot(tour.progress) ? TEXTS.openingElection : TEXTS.opening;
+
 export const actAsOwner = (): Promise<void> =>
-  lead(TEXTS.opening, async ({ stage, poll }) => {
+  lead(describePaperwork(), async (progress) => {
+    if (isAwaitingBallot(progress) && !(await runJob('paperwork'))) return undefined;
+
+    const { stage, poll } = tour.progress ?? progress;
     if (stage !== 'voting') return `/p/${poll}`;
     await forgetSms();
     return (await takeSlip()).url;
@@ -164,13 +206,15 @@ export const openSlip = ({ url }: Slip): Promise<void> =>
   });
 
 export const openOwnerHome = (): Promise<void> =>
-  lead(TEXTS.opening, async ({ community }) => {
-    await (await import('./home.ts')).signInOwner(community);
-    return `/e/${community}#/me`;
+  lead(TEXTS.opening, async (progress) => {
+    await (await import('./home.ts')).signInOwner(progress);
+    return `/e/${progress.community}#/me`;
   });
 
 export const actAsChair = (): Promise<void> =>
-  lead(TEXTS.opening, (progress) => openStaffConsole(progress.stage === 'result' ? resultScreen(progress) : ''));
+  lead(TEXTS.opening, (progress) =>
+    openStaffConsole(progress, progress.stage === 'result' ? resultScreen(progress) : ''),
+  );
 
 export const actAsStaff = ({ login, role }: Person): Promise<void> =>
   lead(TEXTS.opening, async () => {
@@ -179,11 +223,11 @@ export const actAsStaff = ({ login, role }: Person): Promise<void> =>
   });
 
 export const closeVoting = (): Promise<void> =>
-  lead(TEXTS.closing, async () => ((await runJob('close')) ? openStaffConsole() : undefined));
+  lead(TEXTS.closing, async (progress) => ((await runJob('close')) ? openStaffConsole(progress) : undefined));
 
 export const countVotes = (): Promise<void> =>
   lead(TEXTS.counting, async (progress) =>
-    (await runJob('count')) ? openStaffConsole(resultScreen(progress)) : undefined,
+    (await runJob('count')) ? openStaffConsole(progress, resultScreen(progress)) : undefined,
   );
 
 /** There is no record before the result, so the demo counts first. */

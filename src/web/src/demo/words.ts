@@ -6,8 +6,8 @@ export const TEXTS = {
   demo: bilingual('演示', 'Demo'),
   noVoteCounts: bilingual('投票不算数', 'Votes do not count'),
   welcome: bilingual(
-    '人都是虚构的，投票不算数。下面两部分，先试哪个都行。',
-    'Everyone here is fictional. Start with either part of the tour.',
+    '人都是虚构的，投票不算数。可以自己参选，也可以直接投票。',
+    'Everyone here is fictional. Run for a seat, or start with a sample vote.',
   ),
   welcomeBack: bilingual('人都是虚构的，投票不算数。', 'Everyone here is fictional, and votes do not count.'),
   clock: bilingual('演示里现在是', 'Demo date:'),
@@ -18,23 +18,49 @@ export const TEXTS = {
   roles: bilingual('换角色', 'Roles'),
   front: bilingual('回首页', 'Home page'),
   restart: bilingual('重新开始演示', 'Start over'),
+  toCandidates: bilingual('看候选人名单', 'See the candidates'),
   toOwner: bilingual('当业主投票', 'Vote as an owner'),
   toChair: bilingual('当组长计票', 'Count as the chair'),
   toAuditor: bilingual('当核对人验结果', 'Verify the result'),
   close: bilingual('跳到投票截止', 'Close voting'),
   count: bilingual('请大家开票计票', 'Count the votes'),
-  nextVote: bilingual('接着试：投票', 'Next: the vote'),
+  nextVote: bilingual('领投票通知单', 'Get your slip'),
   nextCandidacy: bilingual('接着试：参选', 'Next: run for a seat'),
   nextApi: bilingual('接着试：接口', 'Next: the REST API'),
   dismiss: bilingual('知道了', 'Dismiss'),
+  registerHint: bilingual('填个名字就行，别的已经替您填好。', 'Just enter a name. We have filled in the rest.'),
+  approvalHint: bilingual(
+    '点“去报名参选”，工作人员就会通过您的登记。',
+    'Staff will approve your registration when you continue.',
+  ),
+  nominateHint: bilingual(
+    '您已经在名册上了。验证码会显示在这里，报名表也填好了示例。',
+    'You are on the roll. Your SMS code will appear up here, and the form has sample answers.',
+  ),
+  reviewHint: bilingual(
+    '点“看候选人名单”，工作人员就会审查您的报名，演示也会跳到投票的那一天。',
+    'When you continue, staff will review your nomination and the demo will skip ahead to voting day.',
+  ),
+  voteHint: bilingual(
+    '选票上就是这几位候选人。投票已经开始，该您投了。',
+    'These are the candidates on your ballot. Voting has opened, and it is your turn.',
+  ),
+  skippedHint: bilingual(
+    '演示已经跳到您参选的那次选举。想看湖光示范小区投票时的样子，请重新开始。',
+    'The demo has skipped ahead to your election. Start over to see Huguang Estate during its vote.',
+  ),
   sampleResume: bilingual('在小区住了八年，常参加志愿活动。', 'I have lived here for eight years and often volunteer.'),
   samplePlans: bilingual('修好屋顶，每季度公布账目。', 'Fix the roof, and publish the accounts every quarter.'),
   opening: bilingual('正在打开……', 'Opening…'),
+  openingElection: bilingual(
+    '正在跳过几个星期：工作人员审查报名、公布候选人、送投票通知单，邻居们陆续投票，请稍等……',
+    'Skipping ahead a few weeks, while staff review the nominations, publish the candidates and deliver the slips, and your neighbours vote. This can take a minute…',
+  ),
   preparing: bilingual('演示正在准备，请稍等……', 'Setting up the demo. This can take a minute…'),
   closing: bilingual('正在跳到投票截止的那一天……', 'Skipping ahead to the close of voting…'),
   counting: bilingual(
-    '计票人清点纸质选票，保管人用钥匙开票，组长答复剩下的异议并公布结果，请稍等……',
-    'The tellers are counting the paper ballots and the trustees are decrypting the totals. Then the chair answers the remaining objections and publishes the result. This can take a minute…',
+    '正在计票，保管人用钥匙开票以后就公布结果，请稍等……',
+    'The ballots are being counted. The result is published once the trustees have decrypted the totals. This can take a minute…',
   ),
   restarting: bilingual('正在重新准备小区和表决，请稍等……', 'Resetting the demo…'),
   owner: bilingual('业主', 'owner'),
@@ -54,34 +80,9 @@ export const CANDIDACY_ACTIONS: Readonly<Record<Candidacy['step'], Bilingual>> =
   register: bilingual('从登记开始', 'Start by registering'),
   approve: bilingual('去报名参选', 'Nominate yourself'),
   nominate: bilingual('去报名参选', 'Nominate yourself'),
-  review: bilingual('当主任审查报名', 'Review as the director'),
-  publish: bilingual('去公布名单', 'Publish the list'),
-  done: bilingual('看公布的名单', 'See the public list'),
-};
-
-/** The hint that the bar shows on each step's screen. */
-export const CANDIDACY_HINTS: Readonly<Record<Candidacy['step'], Bilingual>> = {
-  register: bilingual('填个名字就行，别的已经替您填好。', 'Just enter a name. We have filled in the rest.'),
-  approve: bilingual(
-    '演示里不用传照片。点“去报名参选”，工作人员就会通过您的登记。',
-    'You do not need photos in the demo. Staff will approve your registration when you continue.',
-  ),
-  nominate: bilingual(
-    '您已经在名册上了。验证码会显示在这里，报名表也填好了示例。',
-    'You are on the roll. Your SMS code will appear up here, and the form has sample answers.',
-  ),
-  review: bilingual(
-    '每份报名要两个人审查。副主任审一次，请您替主任点“通过”。您刚登记了手机号，所以会有一条提醒。',
-    'Each nomination needs two reviews. The deputy does the first review, and you do the second as the director. The phone warning appears because you have only just registered.',
-  ),
-  publish: bilingual(
-    '核对名单，然后公布。演示里不用等报名截止，看到提醒，打个勾就行。',
-    'Check the list and publish it. You can accept the warning that nominations are still open.',
-  ),
-  done: bilingual(
-    '候选人公布了，业主都能看到。这一部分到此完成。',
-    'Every owner can now see the candidates. You have finished this part of the tour.',
-  ),
+  review: TEXTS.toCandidates,
+  publish: TEXTS.toCandidates,
+  done: TEXTS.toCandidates,
 };
 
 /** A suggested activity for each role. */

@@ -1,12 +1,19 @@
 /** A visitor who takes the steps of the demo's tour, in either language. */
-import type { Locator, Page } from 'playwright-core';
-import { expect } from 'vitest';
-import { TO_MAKE } from './demo.ts';
+import type { Locator, Page } from '@playwright/test';
+import { expect } from './fixtures.ts';
 import { shoot } from './site.ts';
 import { readCode } from './voter.ts';
 
+/** Some steps wait for hundreds of ballots to be cast, counted or verified. Only the test's own limit applies to them. */
+export const PATIENTLY = { timeout: 0 };
+
+/** Leaves out tags such as "awaiting review", and the reminder on every ballot's summary that it is not cast yet. */
+const WARNING = ':is(.warn, .bad, .warnings, .results ~ .note, [role=alert]):not(.tag, :has(#not-cast)):visible';
+
 export class Tourist {
   clicks = 0;
+  /** The text of every warning on the screens that the visitor has seen. */
+  readonly warnings = new Set<string>();
   readonly #page: Page;
   readonly #language: 'zh' | 'en';
 
@@ -16,7 +23,20 @@ export class Tourist {
     page.setDefaultTimeout(120_000);
   }
 
+  async #noteWarnings(): Promise<void> {
+    const texts = await this.#page.locator(WARNING, { hasText: /\S/ }).allInnerTexts();
+    for (const text of texts) this.warnings.add(text);
+  }
+
+  async #look(picture: string): Promise<void> {
+    await this.#noteWarnings();
+    await shoot(this.#page, `tour-${picture}-${this.#language}`);
+  }
+
   async #click(target: Locator): Promise<void> {
+    await target.waitFor();
+    await this.#noteWarnings();
+
     this.clicks += 1;
     await target.click();
   }
@@ -31,7 +51,7 @@ export class Tourist {
 
   async #readHint(hint: RegExp, picture: string): Promise<void> {
     await this.#page.locator('.demo-hint', { hasText: hint }).waitFor();
-    await shoot(this.#page, `tour-${picture}-${this.#language}`);
+    await this.#look(picture);
   }
 
   async #enterSmsCode(): Promise<void> {
@@ -41,16 +61,16 @@ export class Tourist {
     await this.#goOn();
   }
 
-  /** Goes from the registration form to the public list of candidates, which must include `name`. */
+  /** Starts at the registration form, and ends when the nomination has been submitted. */
   async standForElection(name: string): Promise<void> {
     await this.#register(name);
     await this.#nominate();
-    await this.#review();
-    await this.#publish();
+  }
 
-    await this.press(/看公布的名单|See the public list/);
-    await this.#page.locator('.candidates h2', { hasText: name }).waitFor();
-    await this.#readHint(/到此完成|finished this part/, 'candidates');
+  async findAmongCandidates(name: string): Promise<void> {
+    await this.press(/看候选人名单|See the candidates/);
+    await this.#page.locator('.candidates h2', { hasText: name }).waitFor(PATIENTLY);
+    await this.#readHint(/该您投了|your turn/, 'candidates');
     expect(await this.#page.locator('.candidates > li').count()).toBe(6);
   }
 
@@ -58,7 +78,7 @@ export class Tourist {
     await this.#page.getByLabel(/您的姓名|Your name/).fill(name);
     await this.#readHint(/填个名字|enter a name/, 'register');
     await this.#goOn();
-    await this.#readHint(/不用传照片|not need photos/, 'registered');
+    await this.#readHint(/通过您的登记|approve your registration/, 'registered');
   }
 
   async #nominate(): Promise<void> {
@@ -70,25 +90,7 @@ export class Tourist {
     await this.#click(this.#page.getByLabel(/我同意公开|I agree/));
     await this.#readHint(/在名册上了|on the roll/, 'nominate');
     await this.#goOn();
-  }
-
-  async #review(): Promise<void> {
-    await this.press(/当主任审查报名|Review as the director/);
-    await this.#click(this.#page.getByRole('link', { name: /审查下一份|Review the next/ }));
-    await this.#readHint(/两个人审查|two reviews/, 'review');
-    await this.press(/^(?:符合，通过|Yes, accept)/);
-  }
-
-  async #publish(): Promise<void> {
-    await this.press(/去公布名单|Publish the list/);
-    await this.#readHint(/核对名单|Check the list/, 'publish');
-
-    await this.press(/核对名单，准备公布|Check the list, then/);
-    // There is no warning if the other community's voting was extended past the deadline for nominations.
-    await this.#page.getByRole('dialog').locator('.checks').waitFor();
-    for (const tick of await this.#page.locator('.warnings-tick input').all()) await this.#click(tick);
-    await shoot(this.#page, `tour-confirm-${this.#language}`);
-    await this.press(/^(?:公布候选人|Publish the candidates)$/);
+    await this.#readHint(/审查您的报名|review your nomination/, 'nominated');
   }
 
   /** Decodes the QR code on the front page from its pixels. */
@@ -108,7 +110,25 @@ export class Tourist {
       await this.#click(this.#page.locator('button.answer').first());
       await this.#goOn();
     }
-    await this.#page
+    await this.#waitForSummary();
+  }
+
+  /** Marks `name` and four other candidates, on a ballot that has no other questions. */
+  async chooseWithOthers(name: string): Promise<void> {
+    await this.#enterSmsCode();
+    await this.#click(this.#page.locator('button.person', { hasText: name }));
+
+    const others = this.#page.locator('button.person', { hasNotText: name });
+    for (let place = 0; place < 4; place += 1) await this.#click(others.nth(place));
+    await this.#look('ballot');
+
+    await this.#goOn();
+    await this.#waitForSummary();
+    await this.#look('summary');
+  }
+
+  #waitForSummary(): Promise<void> {
+    return this.#page
       .getByText(/还没有投出|not been cast yet/)
       .first()
       .waitFor();
@@ -122,16 +142,24 @@ export class Tourist {
   async openDesk(): Promise<void> {
     await this.press(/当组长计票|Count as the chair/);
     await this.#page.getByRole('button', { name: /跳到投票截止|Close voting/ }).waitFor();
+    await this.#page.waitForLoadState('networkidle');
+    await this.#look('console');
   }
 
   async count(): Promise<void> {
     await this.press(/跳到投票截止|Close voting/);
     await this.press(/请大家开票计票|Count the votes/);
-    await this.#page.waitForURL(/\/result$/, { timeout: TO_MAKE });
+    await this.#page.waitForURL(/\/result$/, PATIENTLY);
+    await this.#page
+      .getByText(/^表决有效|^The poll is valid/)
+      .first()
+      .waitFor();
+    await this.#look('result');
   }
 
   async verify(): Promise<void> {
     await this.press(/当核对人验结果|Verify the result/);
-    await this.#page.getByRole('heading', { name: /全部检查通过|Every check passed/ }).waitFor({ timeout: TO_MAKE });
+    await this.#page.getByRole('heading', { name: /全部检查通过|Every check passed/ }).waitFor(PATIENTLY);
+    await this.#look('verified');
   }
 }

@@ -3,6 +3,7 @@
 import { ChevronRight } from 'lucide';
 import { fetchJson } from '../../base/api.ts';
 import { day, short } from '../../base/figures.ts';
+import { NEVER_BEGAN } from '../../base/lapse.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { toQueryString, useQuery, type Schema } from '../../base/query.ts';
@@ -18,7 +19,9 @@ const polls = useQuery(async () => {
   return Promise.all([...items].reverse().map(({ id }) => fetchJson(`polls/${id}`)));
 });
 
-function describeState({ state, state_name, meeting, periods }: Poll): Bilingual {
+function describeState({ state, state_name, meeting, periods, never_began }: Poll): Bilingual {
+  if (never_began) return NEVER_BEGAN;
+
   const ends = periods.find(({ period }) => period === 'vote_window')?.ends;
   if (state === 'open' && ends) return TEXTS.openUntil(short(day(ends)));
   if (state === 'announced' && meeting) return TEXTS.opens(short(day(meeting.opens)));

@@ -9,7 +9,7 @@ import houses from '../../start/houses.svg?inline';
 import PublicLists from '../../start/PublicLists.vue';
 import { continueCandidacy } from '../candidacy.ts';
 import { RESTART, type Action } from '../guidance.ts';
-import { actAsAuditor, actAsChair, actAsOwner, openSlip, tour } from '../tour.ts';
+import { actAsAuditor, actAsChair, actAsOwner, isAwaitingBallot, openSlip, tour } from '../tour.ts';
 import { CANDIDACY_ACTIONS, TEXTS as DEMO } from '../words.ts';
 import CurrentVotes from './CurrentVotes.vue';
 import './front.css';
@@ -38,6 +38,9 @@ const candidacy = computed((): PartState => {
 });
 
 const voting = computed((): PartState => {
+  const start = { name: TEXTS.startVoting, take: () => (slip.value ? openSlip(slip.value) : actAsOwner()) };
+  if (tour.progress && isAwaitingBallot(tour.progress)) return { done: 0, action: start };
+
   const stage = tour.progress?.stage;
   if (stage === 'stopped') return { done: 0, action: RESTART };
   if (stage === 'result') {
@@ -46,10 +49,7 @@ const voting = computed((): PartState => {
   }
   if (stage === 'closed' || hasVoted.value) return { done: 1, action: { name: DEMO.toChair, take: actAsChair } };
 
-  return {
-    done: 0,
-    action: { name: TEXTS.startVoting, take: () => (slip.value ? openSlip(slip.value) : actAsOwner()) },
-  };
+  return { done: 0, action: start };
 });
 
 const suggestsCandidacy = computed(() => {

@@ -54,8 +54,8 @@ export const CANDIDACY_STEPS = [
     hint: bilingual('告诉邻居您想为小区做什么', "Tell your neighbours why you're standing"),
   },
   {
-    name: bilingual('公布候选人', 'Publish the candidates'),
-    hint: bilingual('审查报名，公布名单', 'Review the nominations and post the list'),
+    name: bilingual('成为候选人', 'Get on the ballot'),
+    hint: bilingual('工作人员审查报名，公布名单', 'Staff review and publish the candidates'),
   },
 ];
 

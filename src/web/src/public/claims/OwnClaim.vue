@@ -8,7 +8,7 @@ import { toAddress } from '../../base/identity/identity.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery } from '../../base/query.ts';
-import { hasSms } from '../../base/service.ts';
+import { hasSms, service } from '../../base/service.ts';
 import { isNotifiedBySms } from '../../base/sms-promise.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { dropSecondTap } from '../../vote/taps.ts';
@@ -109,7 +109,8 @@ const withdraw = (): Promise<void> =>
         <p v-if="value.answer">
           {{ t(TEXTS.answer) }}{{ t(bilingual('：', ': ')) }}<span class="text" lang="zh-CN">{{ value.answer }}</span>
         </p>
-        <p v-if="value.state === 'open' && value.files.length === 0" class="panel warn small">
+        <!-- Nothing in the demo is secret, so it must not press visitors for their documents. -->
+        <p v-if="value.state === 'open' && value.files.length === 0 && !service.demo" class="panel warn small">
           {{ t(TEXTS.lacksPhotos) }}
         </p>
         <p v-if="value.state === 'open' && isNotifiedBySms('claim')" class="small">{{ t(TEXTS.toldBySms) }}</p>
