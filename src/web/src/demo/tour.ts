@@ -1,16 +1,15 @@
 /** Tracks the demo tour's progress and provides its shortcuts, using routes that exist only in the demo. */
 import { shallowReactive } from 'vue';
-import type { Said } from '../audit/said.ts';
-import { asRefused, type Schema } from '../base/asked.ts';
-import { askDemo, signInAs } from '../base/demo.ts';
-import { say } from '../base/lang.ts';
+import { fetchDemo, signInAs } from '../base/demo.ts';
 import { remember, remembered } from '../base/memory.ts';
+import { asRefused, type Schema } from '../base/query.ts';
 import { keepDemoBallot, service } from '../base/service.ts';
 import type { Role } from '../desk/screen.ts';
+import { t, type Bilingual } from '../i18n/index.ts';
 import { forgetSms } from './sms.ts';
-import { T } from './words.ts';
+import { TEXTS } from './words.ts';
 
-/** The part of the tour before the vote, which takes place in another community. */
+/** The part of the tour before the vote. */
 export interface Candidacy {
   readonly community: string;
   readonly poll: string;
@@ -25,6 +24,7 @@ export interface Slip {
   readonly serial: string;
 }
 
+/** The tour's poll is a sample election that is already under way, until the visitor's own election opens. */
 export interface Progress {
   readonly community: string;
   readonly poll: string;
@@ -34,7 +34,7 @@ export interface Progress {
   readonly stage: 'voting' | 'closed' | 'result' | 'stopped';
   readonly candidacy: Candidacy | null;
   readonly busy: boolean;
-  readonly failed: Said | null;
+  readonly failed: Bilingual | null;
 }
 
 export interface Person {
@@ -46,11 +46,26 @@ export interface Person {
 interface Tour {
   progress: Progress | undefined;
   /** The status message shown while the visitor waits. */
-  waiting: Said | undefined;
+  waiting: Bilingual | undefined;
   problem: string;
 }
 
 export const tour = shallowReactive<Tour>({ progress: undefined, waiting: undefined, problem: '' });
+
+/** The login of the committee's director in the visitor's community. */
+export const DIRECTOR = 'zhuren';
+
+export const isOwnElection = ({ poll, candidacy }: Progress): boolean => candidacy?.poll === poll;
+
+/** Whether the visitor has been nominated, and the simulated staff have yet to open that election. */
+export const isAwaitingBallot = (progress: Progress): boolean =>
+  !isOwnElection(progress) && ['review', 'publish', 'done'].includes(progress.candidacy?.step ?? '');
+
+/** A visitor who is not on the roll borrows a slip, and any slip will do. */
+export function isOwnSlip({ room }: Slip): boolean {
+  const unit = tour.progress && isOwnElection(tour.progress) ? tour.progress.candidacy?.owner?.unit : undefined;
+  return !unit || room === [unit.building, unit.stair, unit.room].filter(Boolean).join('-');
+}
 
 const POLL_KEY = 'yepiao.demo.poll';
 const POLL_INTERVAL_MS = 500;
@@ -58,11 +73,28 @@ const POLL_INTERVAL_MS = 500;
 const MAX_FAILURES = 60;
 
 const read = async <Body>(path: string, body?: unknown): Promise<Body> =>
-  (await (await askDemo(`demo/${path}`, body)).json()) as Body;
+  (await (await fetchDemo(`demo/${path}`, body)).json()) as Body;
 
 export const loadPeople = (): Promise<Person[]> => read('people');
 
-export const takeSlip = (): Promise<Slip> => read('slips', {});
+/** The demo hands out its unused slips in turn, so this asks until it has seen them all. */
+async function findSlip(): Promise<Slip> {
+  const seen = new Set<string>();
+  for (;;) {
+    const slip = await read<Slip>('slips', {});
+    if (isOwnSlip(slip) || seen.has(slip.serial)) return slip;
+    seen.add(slip.serial);
+  }
+}
+
+/** Two searches at once would each see only some of the slips. */
+let slipSearch: Promise<Slip> | undefined;
+
+/** Returns the visitor's slip, or a neighbour's once it is used. */
+export function takeSlip(): Promise<Slip> {
+  slipSearch ??= findSlip().finally(() => (slipSearch = undefined));
+  return slipSearch;
+}
 
 export const isSlipUnused = async ({ serial }: Slip): Promise<boolean> =>
   (await read<{ unused: boolean }>(`slips/${serial}`)).unused;
@@ -77,7 +109,7 @@ async function loadProgress(): Promise<Progress> {
   if (request < newestAnswered) return progress;
   newestAnswered = request;
 
-  // Forget a ballot cast before a restart, because it is not in this poll's record.
+  // Forget a ballot cast in an earlier poll, because it is not in this poll's record.
   if ((remembered(POLL_KEY) ?? progress.poll) !== progress.poll) keepDemoBallot('');
   remember(POLL_KEY, progress.poll);
   tour.progress = progress;
@@ -110,7 +142,7 @@ function visit(address: string): void {
 
 /** Runs one shortcut at a time. `findAddress` returns the URL to open, or `undefined` to stay on the page. */
 export async function lead(
-  waiting: Said,
+  waiting: Bilingual,
   findAddress: (progress: Progress) => Promise<string | undefined> | string,
 ): Promise<void> {
   if (tour.waiting) return;
@@ -131,15 +163,17 @@ addEventListener('pageshow', () => (tour.waiting = undefined));
 
 /** Runs a demo job and returns whether it succeeded. */
 export async function runJob(job: 'paperwork' | 'close' | 'count' | 'restart'): Promise<boolean> {
-  await askDemo(`demo/${job}`, {});
+  await fetchDemo(`demo/${job}`, {});
   const { failed } = await waitUntilIdle();
-  if (failed) tour.problem = say(failed);
+  if (failed) tour.problem = t(failed);
   return !failed;
 }
 
 /** Signs in again on each visit to the staff console, because advancing the clock expires sessions. */
-async function openStaffConsole(screen = ''): Promise<string> {
-  await signInAs((await loadPeople()).find(({ role }) => role === 'chair')?.login ?? '');
+async function openStaffConsole(progress: Progress, screen = ''): Promise<string> {
+  const chair = isOwnElection(progress) ? DIRECTOR : (await loadPeople()).find(({ role }) => role === 'chair')?.login;
+  await signInAs(chair ?? '');
+
   return `/desk#/${screen}`;
 }
 
@@ -148,50 +182,59 @@ const resultScreen = ({ community, poll }: Progress): string => `c/${community}/
 /** Reloads the tour's progress. If the demo is busy, waits for it and then reloads the page. */
 export async function refreshProgress(): Promise<void> {
   const { busy, stage } = await loadProgress();
-  if (busy) await lead(T.preparing, () => (stage === 'stopped' ? '/' : location.href));
+  if (busy) await lead(TEXTS.preparing, () => (stage === 'stopped' ? '/' : location.href));
 }
 
+/** The waiting message for a shortcut that may first have to open the visitor's election. */
+export const describePaperwork = (): Bilingual =>
+  tour.progress && isAwaitingBallot(tour.progress) ? TEXTS.openingElection : TEXTS.opening;
+
 export const actAsOwner = (): Promise<void> =>
-  lead(T.opening, async ({ stage, poll }) => {
+  lead(describePaperwork(), async (progress) => {
+    if (isAwaitingBallot(progress) && !(await runJob('paperwork'))) return undefined;
+
+    const { stage, poll } = tour.progress ?? progress;
     if (stage !== 'voting') return `/p/${poll}`;
     await forgetSms();
     return (await takeSlip()).url;
   });
 
 export const openSlip = ({ url }: Slip): Promise<void> =>
-  lead(T.opening, async () => {
+  lead(TEXTS.opening, async () => {
     await forgetSms();
     return url;
   });
 
 export const openOwnerHome = (): Promise<void> =>
-  lead(T.opening, async ({ community }) => {
-    await (await import('./home.ts')).signInOwner(community);
-    return `/e/${community}#/me`;
+  lead(TEXTS.opening, async (progress) => {
+    await (await import('./home.ts')).signInOwner(progress);
+    return `/e/${progress.community}#/me`;
   });
 
 export const actAsChair = (): Promise<void> =>
-  lead(T.opening, (progress) => openStaffConsole(progress.stage === 'result' ? resultScreen(progress) : ''));
+  lead(TEXTS.opening, (progress) =>
+    openStaffConsole(progress, progress.stage === 'result' ? resultScreen(progress) : ''),
+  );
 
 export const actAsStaff = ({ login, role }: Person): Promise<void> =>
-  lead(T.opening, async () => {
+  lead(TEXTS.opening, async () => {
     await signInAs(login);
     return role === 'canvasser' ? '/doors' : '/desk#/';
   });
 
 export const closeVoting = (): Promise<void> =>
-  lead(T.closing, async () => ((await runJob('close')) ? openStaffConsole() : undefined));
+  lead(TEXTS.closing, async (progress) => ((await runJob('close')) ? openStaffConsole(progress) : undefined));
 
 export const countVotes = (): Promise<void> =>
-  lead(T.counting, async (progress) =>
-    (await runJob('count')) ? openStaffConsole(resultScreen(progress)) : undefined,
+  lead(TEXTS.counting, async (progress) =>
+    (await runJob('count')) ? openStaffConsole(progress, resultScreen(progress)) : undefined,
   );
 
 /** There is no record before the result, so the demo counts first. */
 export const actAsAuditor = (): Promise<void> =>
-  lead(tour.progress?.stage === 'result' ? T.opening : T.counting, async ({ stage, poll }) =>
+  lead(tour.progress?.stage === 'result' ? TEXTS.opening : TEXTS.counting, async ({ stage, poll }) =>
     stage === 'result' || (await runJob('count')) ? `/verify?poll=${poll}` : undefined,
   );
 
 export const restart = (): Promise<void> =>
-  lead(T.restarting, async () => ((await runJob('restart')) ? '/' : undefined));
+  lead(TEXTS.restarting, async () => ((await runJob('restart')) ? '/' : undefined));
