@@ -79,7 +79,7 @@ export const TEXTS = {
     ),
   ),
   paperOnly: bilingual(
-    '这次只用纸质选票。送到了的，请计票人在截止以前到“收票台”登记；没送到的，记在这里。',
+    '这次只用纸质选票。送到了的，请计票人在截止以前到“印发纸质选票”登记；没送到的，记在这里。',
     'This poll is on paper only. A teller must record each hand-over in the staff console before voting ends. Note failed visits here.',
   ),
   witnessWarning: bilingual(

@@ -92,8 +92,8 @@ function describeIssuedPaper(request: OwnRequest, issuedAt: string): Progress {
   const next = request.voting_over
     ? OVER
     : bilingual(
-        `要在截止前交回；补发过的，只有这一张算数。没有收到，请打电话问${contact.zh}。`,
-        `It replaces any earlier ballot and must be returned before voting closes. If it does not arrive, call ${contact.en}.`,
+        `要在截止前交回；手里有两张的，只交一张。没有收到，请打电话问${contact.zh}。`,
+        `Return it before voting closes. If you have two ballots, return only one. If it does not arrive, call ${contact.en}.`,
       );
   return {
     tag: bilingual('已发出', 'Issued'),

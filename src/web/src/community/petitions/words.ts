@@ -75,8 +75,8 @@ export const TEXTS = {
     'Try again later, or ask whoever began the petition to let you sign on paper.',
   ),
   codeLimits: bilingual(
-    '再看看手机有没有拦截短信。同一个人一分钟只能收一条，一天最多十条。',
-    'Check whether your phone blocked the SMS. Codes are limited to one a minute and at most ten a day.',
+    '再看看手机有没有拦截短信。同一个人一分钟只能收一条，一天最多七条。',
+    'Check whether your phone blocked the SMS. Codes are limited to one a minute and at most seven a day.',
   ),
   noCodeToSign: bilingual(
     '还不行，请找发起人在纸上签名。联名发起以后才换的号码收不到。',

@@ -48,8 +48,8 @@ export const TEXTS = {
   revoke: bilingual('撤销', 'Revoke'),
   revokeCheck: bilingual('撤销核验', 'Revoke the check'),
   revokeEffect: bilingual(
-    '业主要重新核验，才能再用那部手机投票。他会看到是您撤销的。已经投出的票仍然算数；是冒名投的，要另外作废。',
-    'The owner will need a new ID check, and will see that you revoked this one. A ballot that has been cast still counts unless you void it.',
+    '业主要重新核验，才能再用那部手机投票。他会看到是您撤销的。已经投出的票仍然算数；是冒名投的，请录入异议。',
+    'The owner will need a new ID check, and will see that you revoked this one. A ballot that has been cast still counts. If somebody else cast it, record an objection.',
   ),
   revokeAll: (witness: string): Bilingual =>
     bilingual(`${witness}做的核验全部撤销`, `Revoke every check by ${witness}`),

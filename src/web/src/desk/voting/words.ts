@@ -208,8 +208,8 @@ export const DOOR_TEXTS = {
   notice: bilingual('起草送达公告', 'Draft the public notice'),
   care: bilingual('要处理的', 'To follow up'),
   paperWay: bilingual(
-    '要纸质选票的：由计票人在“印发纸质选票”里印好，送到业主手里，再在“收票台”登记为“交给业主的票”。',
-    'If an owner wants a paper ballot, a teller prints it under “Print paper ballots”, has it delivered, and records the hand-over at the envelope desk.',
+    '要纸质选票的：由计票人在“印发纸质选票”里印好，送到业主手里，再在同一页登记。',
+    'If an owner wants a paper ballot, a teller prints it under “Print paper ballots”, has it delivered, and records the hand-over on the same page.',
   ),
   visits: bilingual('上门记录', 'Visits'),
   photo: bilingual('照片', 'Photo'),

@@ -73,7 +73,7 @@ export const KEYS: Readonly<Record<string, Said>> = {
   notice_days: said('会议提前公告', 'Notice before the meeting'),
   vote_window_days: said('投票时间', 'Voting period'),
   extension: said('延期', 'Extension'),
-  result_publish_days: said('结果公布，截止后', 'Result published within'),
+  result_publish_days: said('结果公布，计票后', 'Result published within'),
   result_comment_days: said('结果公示', 'Result display period'),
   filing_days: said('备案期限', 'Filed within'),
   seats: said('委员人数', 'Committee seats'),
