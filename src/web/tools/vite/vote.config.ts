@@ -40,6 +40,8 @@ export default defineConfig({
     emptyOutDir: false,
     rolldownOptions: {
       input: { vote: 'vote.html' },
+      // These modules only re-export names, and would otherwise cost a request for an empty file.
+      treeshake: { moduleSideEffects: [{ test: /src[\\/]i18n[\\/]/, sideEffects: false }] },
       output: {
         chunkFileNames: ({ name }) => `assets/${name === 'engine' ? '' : 'ballot-'}[name]-[hash].js`,
       },

@@ -54,7 +54,7 @@ export function describeDecidedRows(decision: Parameters<typeof nameOf>[0] & { r
 }
 
 /** Builds a question from a template with the placeholders `{flat}`, `{line}`, `{names}` and `{found}`. */
-function questionTemplate({ zh, en }: Bilingual): Question['ask'] {
+function questionTemplate({ zh, en }: Bilingual): Question['question'] {
   return (row) => {
     const fill = (text: string, flat: string): string => {
       const values: Record<string, string> = { flat, line: String(row.line), names: row.names, found: row.found };
