@@ -2,6 +2,7 @@
  * Measures voting on a slow phone: time to the first button, screens, taps and words. Run it manually, as described in
  * docs/reference/performance.md.
  */
+import type { Browser } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
 import { Program } from './program.ts';
 import { OWNERS, Stage } from './stage.ts';
@@ -29,7 +30,7 @@ test.describe('voting on a slow phone', { tag: '@bench' }, () => {
   });
 
   /** Returns the milliseconds from the scan to the first button in five visits with an empty cache, ascending. */
-  async function timeFirstButton(isWeChat: boolean): Promise<number[]> {
+  async function timeFirstButton(browser: Browser, isWeChat: boolean): Promise<number[]> {
     const times = [];
     while (times.length < 5) {
       const context = await browser.newContext({ viewport: PHONE, locale: 'zh-CN' });
@@ -58,9 +59,9 @@ test.describe('voting on a slow phone', { tag: '@bench' }, () => {
     return times.sort((one, other) => one - other);
   }
 
-  test('shows the first button within 3 s', async () => {
-    const once = await timeFirstButton(false);
-    const twice = await timeFirstButton(true);
+  test('shows the first button within 3 s', async ({ browser }) => {
+    const once = await timeFirstButton(browser, false);
+    const twice = await timeFirstButton(browser, true);
     console.log(`first button: ${once.join(', ')} ms; loaded twice, as in WeChat on iPhones: ${twice.join(', ')} ms`);
     expect(once[2]).toBeLessThan(3000);
   });

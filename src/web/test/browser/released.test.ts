@@ -1,6 +1,6 @@
 /** Checks that what a release left on people's phones and in other apps still works after an upgrade. */
 import { readFileSync } from 'node:fs';
-import type { Page } from '@playwright/test';
+import type { Browser, Page } from '@playwright/test';
 import type * as BallotModule from '../../src/ballot-module/public.d.ts';
 import type { Schema } from '../../src/base/asked.ts';
 import type { PetitionDetails } from '../../src/base/petition.ts';
@@ -16,7 +16,7 @@ for (const commit of RELEASES) {
   test.describe(`after an upgrade from ${commit}`, { tag: '@core' }, () => {
     const release = new Release(commit);
 
-    async function restorePhone(program: Program, name: string): Promise<Page> {
+    async function restorePhone(browser: Browser, program: Program, name: string): Promise<Page> {
       // The phone's entries are newer than the stored database, and must not lie in the service's future.
       await program.wait(300);
 
@@ -24,7 +24,7 @@ for (const commit of RELEASES) {
       return openPhone(browser, program, saved);
     }
 
-    async function verifyPicture(state: string, name: string): Promise<Page> {
+    async function verifyPicture(browser: Browser, state: string, name: string): Promise<Page> {
       const { program } = await release.start(state);
       const page = await openPhone(browser, program);
       await page.goto(`${program.url}/verify`);
@@ -32,9 +32,9 @@ for (const commit of RELEASES) {
       return page;
     }
 
-    test('uploads waiting visits with their photo', async () => {
+    test('uploads waiting visits with their photo', async ({ browser }) => {
       const { program, poll, read } = await release.start('open');
-      const page = await restorePhone(program, 'visits');
+      const page = await restorePhone(browser, program, 'visits');
       await page.goto(`${program.url}/doors`);
       await page.getByText('要上传，请再登录一次').click();
       await signInAsChair(page);
@@ -47,9 +47,9 @@ for (const commit of RELEASES) {
       ]);
     });
 
-    test('uploads a waiting response to a recorded vote', async () => {
+    test('uploads a waiting response to a recorded vote', async ({ browser }) => {
       const { program, read } = await release.start('estate');
-      const page = await restorePhone(program, 'response');
+      const page = await restorePhone(browser, program, 'response');
       await page.goto(`${program.url}/doors`);
       await page.getByText('要上传，请再登录一次').click();
       await signInAsChair(page);
@@ -63,9 +63,9 @@ for (const commit of RELEASES) {
       });
     });
 
-    test('uploads a waiting petition signature', async () => {
+    test('uploads a waiting petition signature', async ({ browser }) => {
       const { program, community } = await release.start('estate');
-      const page = await restorePhone(program, 'signature');
+      const page = await restorePhone(browser, program, 'signature');
       await release.addCookie(page, program, 'initiator');
       await page.goto(`${program.url}/e/${community}#/petitions/${release.ids.petition}/enter`);
       await page.getByText('刚上传了 1 个签名').waitFor();
@@ -76,9 +76,9 @@ for (const commit of RELEASES) {
       expect(signatures.find(({ name }) => name === '林秀兰')).toMatchObject({ way: 'door' });
     });
 
-    test('casts the interrupted ballot of an owner who was checked in advance', async () => {
+    test('casts the interrupted ballot of an owner who was checked in advance', async ({ browser }) => {
       const { program, poll } = await release.start('team_open', ['--test-without', 'sms']);
-      const page = await restorePhone(program, 'ballot');
+      const page = await restorePhone(browser, program, 'ballot');
       await release.addCookie(page, program, 'checked');
       await page.goto(`${program.url}/v/${poll}`);
 
@@ -92,13 +92,13 @@ for (const commit of RELEASES) {
       await seeTitle(page, /已投票/);
     });
 
-    test('verifies the picture of a ballot receipt', async () => {
-      const page = await verifyPicture('published', 'ballot-receipt');
+    test('verifies the picture of a ballot receipt', async ({ browser }) => {
+      const page = await verifyPicture(browser, 'published', 'ballot-receipt');
       await page.getByText('找到了您的票，已计入结果').waitFor();
     });
 
-    test('verifies the picture of a survey receipt', async () => {
-      const page = await verifyPicture('estate', 'survey-receipt');
+    test('verifies the picture of a survey receipt', async ({ browser }) => {
+      const page = await verifyPicture(browser, 'estate', 'survey-receipt');
       expect(await page.locator('.verdict.passed .own').innerText()).toContain('回执：第 1 条');
     });
 
