@@ -16,7 +16,7 @@ export default defineConfig({
   testDir: 'test/browser',
   testMatch: [
     '*.test.ts',
-    ...(process.env['YEPIAO_README_PICTURES'] ? ['manual-pictures.ts'] : []),
+    ...(process.env['YEPIAO_PICTURES'] ? ['manual-pictures.ts'] : []),
     ...(process.env['YEPIAO_RECORD_RELEASE'] ? ['record-release.ts'] : []),
   ],
   outputDir: `test-results/${run}`,

@@ -1,4 +1,7 @@
-/** Takes the manual's screenshots from the demo. This is not a test, and only `npm run pictures` runs it. */
+/**
+ * Takes the screenshots for the Chinese manual, the English guides and both READMEs. This is not a test, and only
+ * `npm run pictures` runs it.
+ */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser, Page } from '@playwright/test';
@@ -10,6 +13,12 @@ import { expect, test } from './fixtures.ts';
 import { idNumber, Stage } from './stage.ts';
 
 type Kind = keyof typeof PICTURE_SIZES;
+type PictureName = `${Kind}-${string}`;
+
+const MANUAL_FOLDER = join(MANUAL, 'images');
+const ENGLISH_FOLDER = join(MANUAL, '../images');
+/** Chinese pictures that only the README uses, and that the service therefore need not embed. */
+const CHINESE_README_FOLDER = join(ENGLISH_FOLDER, 'zh');
 
 const PHONE_SCALE = 1.5;
 const COUNT_TIMEOUT = 900_000;
@@ -26,11 +35,12 @@ test.beforeEach(async ({ browser: sharedBrowser, demo: freshDemo }) => {
   estate = tour.community;
   poll = tour.poll;
 });
-async function open(kind: Kind, address = '/'): Promise<Page> {
+
+async function open(kind: Kind, address = '/', locale = 'zh-CN'): Promise<Page> {
   const page = await browser.newPage({
     viewport: PICTURE_SIZES[kind],
     deviceScaleFactor: kind === 'phone' ? PHONE_SCALE : 1,
-    locale: 'zh-CN',
+    locale,
     timezoneId: 'Asia/Shanghai',
     baseURL: demo.origin,
   });
@@ -40,6 +50,14 @@ async function open(kind: Kind, address = '/'): Promise<Page> {
 }
 
 const press = (page: Page, name: string | RegExp): Promise<void> => page.getByRole('button', { name }).first().click();
+const pressNext = (page: Page): Promise<void> => page.locator('.foot .button.main').click();
+
+async function enterSmsCode(page: Page): Promise<void> {
+  await page.locator('.demo-bar').waitFor();
+  await pressNext(page);
+  await press(page, /帮我填上|Fill it in/);
+  await pressNext(page);
+}
 
 async function signIn(kind: Kind, role: RegExp): Promise<Page> {
   const page = await open(kind);
@@ -53,12 +71,14 @@ async function signIn(kind: Kind, role: RegExp): Promise<Page> {
 }
 
 /**
- * Waits for `text` and takes a screenshot without the demo's banners. Converts it to WebP, which is a third of the size
- * of a PNG but which Playwright cannot write.
+ * Takes a screenshot without the demo's banners. Converts it to WebP, which is a third of the size of a PNG but which
+ * Playwright cannot write.
  */
-async function saveScreenshot(page: Page, name: `${Kind}-${string}`, text: string | RegExp): Promise<void> {
-  await page.getByText(text).filter({ visible: true }).first().waitFor();
-  await page.getByText('正在读取').first().waitFor({ state: 'hidden' });
+async function writePicture(page: Page, folder: string, name: PictureName): Promise<void> {
+  await page
+    .getByText(/正在读取|^Loading/)
+    .first()
+    .waitFor({ state: 'hidden' });
   const trial = page.locator('.demo-bar, .demo-sms, .banner, .panel:has-text("演示：不用真的等")');
   const showTrial = (display: string): Promise<void> =>
     trial.evaluateAll((parts, to) => parts.forEach(({ style }) => (style.display = to)), display);
@@ -74,8 +94,22 @@ async function saveScreenshot(page: Page, name: `${Kind}-${string}`, text: strin
   const clip = { x: 0, y: 0, scale: name.startsWith('phone') ? PHONE_SCALE : 1, width, height };
   const session = await page.context().newCDPSession(page);
   const { data } = await session.send('Page.captureScreenshot', { format: 'webp', quality: 70, clip });
-  writeFileSync(join(MANUAL, 'images', `${name}.webp`), data, 'base64');
+  writeFileSync(join(folder, `${name}.webp`), data, 'base64');
   await showTrial('');
+}
+
+/** Waits for `text`, and saves a picture for the Chinese manual. */
+async function saveScreenshot(page: Page, name: PictureName, text: string | RegExp): Promise<void> {
+  await page.getByText(text).filter({ visible: true }).first().waitFor();
+  await writePicture(page, MANUAL_FOLDER, name);
+}
+
+/** Saves the current screen in English, and switches back to Chinese. */
+async function saveInEnglish(page: Page, name: PictureName): Promise<void> {
+  // Unlike a real click, this also reaches a button in a closed menu.
+  await page.getByLabel('EN English').dispatchEvent('click');
+  await writePicture(page, ENGLISH_FOLDER, name);
+  await page.getByLabel('中文', { exact: true }).dispatchEvent('click');
 }
 
 async function captureScreen(page: Page, path: string, name: string, text: string | RegExp): Promise<void> {
@@ -98,11 +132,14 @@ test('takes pictures of the roll import and trustee setup, which the demo has al
   const buffer = Buffer.from(['楼栋,单元,房号,专有面积,业主姓名,证件号码', ...rows].join('\n'));
   await page.getByLabel('选择名册文件').setInputFiles({ name: '业主名册.csv', mimeType: 'text/csv', buffer });
   await saveScreenshot(page, 'laptop-import', '没有面积');
+  await saveInEnglish(page, 'laptop-import');
 
   await stage.toAnnouncement();
   const body = { members: ['王阿姨', '李师傅', '赵书记'], threshold: 2 };
   const { links } = await stage.chair.ok<Schema<'TrusteeLinks'>>('POST', `${stage.path}/trustees`, { body });
-  await saveScreenshot(await open('laptop', links[0]?.link), 'laptop-trustee', '请您答应三件事');
+  const trustee = await open('laptop', links[0]?.link);
+  await saveScreenshot(trustee, 'laptop-trustee', '请您答应三件事');
+  await saveInEnglish(trustee, 'laptop-trustee');
 });
 
 test('takes pictures of the operator’s checks', async ({ program }) => {
@@ -110,35 +147,62 @@ test('takes pictures of the operator’s checks', async ({ program }) => {
   await page.setViewportSize(PICTURE_SIZES.laptop);
   await page.getByRole('link', { name: '系统' }).click();
   await saveScreenshot(page, 'laptop-system', '自动备份');
+  await saveInEnglish(page, 'laptop-system');
 });
+
+for (const { locale, name, folder } of [
+  { locale: 'zh-CN', name: '王小明', folder: CHINESE_README_FOLDER },
+  { locale: 'en', name: 'Alex Smith', folder: ENGLISH_FOLDER },
+]) {
+  test(`takes pictures of the front page and a nomination (${locale})`, async () => {
+    const front = await open('laptop', '/', locale);
+    await front.locator('.tour-slip .code').waitFor();
+    await front.locator('.tour-votes a').first().waitFor();
+    await writePicture(front, folder, 'laptop-front');
+
+    const page = await open('phone', '/', locale);
+    await press(page, /从登记开始|Start by registering/);
+    await page.getByLabel(/您的姓名|Your name/).fill(name);
+    await pressNext(page);
+    await press(page, /去报名参选|Nominate yourself/);
+    await page.waitForURL(/#\/nominate/);
+    await enterSmsCode(page);
+    await page.getByLabel(/我承诺|I pledge/).waitFor();
+    await writePicture(page, folder, 'phone-nominate');
+  });
+}
 
 test('takes pictures of an owner voting', async () => {
   const page = await open('phone', demo.slip());
-  const pressNext = (): Promise<void> => page.locator('.foot .button.main').click();
   await saveScreenshot(page, 'phone-ballot', '这是您家的选票');
-  await pressNext();
-  await press(page, '帮我填上');
-  await pressNext();
+  await enterSmsCode(page);
   for (let place = 0; place < 5; place += 1) await page.locator('button.person').nth(place).click();
-  await pressNext();
+  await writePicture(page, CHINESE_README_FOLDER, 'phone-choices');
+  await saveInEnglish(page, 'phone-choices');
+
+  await pressNext(page);
   for (const item of [2, 3, 4]) {
     await page.locator('.step', { hasText: `第 ${item}` }).waitFor();
     await page.getByRole('radio').first().click();
-    await pressNext();
+    await pressNext(page);
   }
   await page.getByText('还没有投出').first().waitFor();
-  await pressNext();
+  await pressNext(page);
   await saveScreenshot(page, 'phone-receipt', '已投票，已计入');
   await saveScreenshot(await open('phone', `/p/${poll}`), 'phone-public', '正在投票');
   await saveScreenshot(await open('phone', `/p/${poll}#/check`), 'phone-check', '或者输入查票码');
 });
 
 test('takes pictures of the community page and My Home', async () => {
-  await saveScreenshot(await open('phone', `/e/${estate}`), 'phone-estate', '正在投票');
+  const communityPage = await open('phone', `/e/${estate}`);
+  await saveScreenshot(communityPage, 'phone-estate', '正在投票');
+  await saveInEnglish(communityPage, 'phone-community');
+
   const page = await open('phone');
   await press(page, '换角色');
   await press(page, /^我家/);
   await saveScreenshot(page, 'phone-home', '投没投过，这里不显示');
+  await saveInEnglish(page, 'phone-home');
 });
 
 test('takes pictures of the canvasser’s page', async () => {
@@ -147,17 +211,22 @@ test('takes pictures of the canvasser’s page', async () => {
   await saveScreenshot(page, 'phone-stair', '已送');
   await page.locator('.door:not(.good)').first().click();
   await saveScreenshot(page, 'phone-door', '交给本人，已签存根');
+  await saveInEnglish(page, 'phone-door');
 });
 
 test('takes pictures of the staff console during voting', async () => {
   const chair = await signIn('laptop', /^组长/);
   await saveScreenshot(chair, 'laptop-today', /急的在前|都不急/);
+  await saveInEnglish(chair, 'laptop-today');
   await captureScreen(chair, `p/${poll}`, 'steps', '全部日程');
   await captureScreen(chair, 'people', 'people', '邀请人员');
   await captureScreen(chair, `p/${poll}/notices`, 'notices', '全部公告，按先后次序');
   await captureScreen(chair, `p/${poll}/opening`, 'opening', '保管人做钥匙');
   await captureScreen(chair, `p/${poll}/turnout`, 'turnout', '每天累计多少人');
-  await captureScreen(await signIn('laptop', /^计票人/), `p/${poll}/envelopes`, 'envelopes', '下一个信封');
+
+  const teller = await signIn('laptop', /^计票人/);
+  await captureScreen(teller, `p/${poll}/envelopes`, 'envelopes', '下一个信封');
+  await saveInEnglish(teller, 'laptop-envelopes');
 });
 
 test('takes pictures of the count and the result', async () => {
@@ -168,6 +237,7 @@ test('takes pictures of the count and the result', async () => {
   await press(chair, '请大家开票计票');
   chair.setDefaultTimeout(COUNT_TIMEOUT);
   await saveScreenshot(chair, 'laptop-result', /^表决有效/);
+  await saveInEnglish(chair, 'laptop-result');
   await captureScreen(chair, `p/${poll}/filing`, 'filing', '街道怎么说');
 
   const auditor = await open('laptop', `/verify?poll=${poll}`);
@@ -175,4 +245,5 @@ test('takes pictures of the count and the result', async () => {
   await auditor.locator('main .verdict, main .note.bad').first().waitFor({ timeout: COUNT_TIMEOUT });
   expect(await auditor.innerText('main')).toContain('全部检查通过');
   await saveScreenshot(auditor, 'laptop-verify', '全部检查通过');
+  await saveInEnglish(auditor, 'laptop-verify');
 });
