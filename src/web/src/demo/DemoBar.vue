@@ -57,7 +57,7 @@ const isNextStep = computed(() => step.value !== RESTART);
     <div class="banner demo" role="note">
       <span class="demo-tag">{{ t(TEXTS.demo) }}</span>
       <span class="grow" :class="{ crowded: step }">
-        {{ t(page === '' && tour.progress ? welcome : TEXTS.noVoteCounts) }}<span v-if="service.clock" class="demo-clock">{{ t(TEXTS.clock) }} {{ t(short(moment(serviceNow()))) }}</span>
+        {{ t(page === '' && tour.progress ? welcome : TEXTS.notReal) }}<span v-if="service.clock" class="demo-clock">{{ t(TEXTS.clock) }} {{ t(short(moment(serviceNow()))) }}</span>
       </span>
       <button v-if="step" type="button" class="demo-button" :class="{ lit: isNextStep }" @click="step.take">
         <span>

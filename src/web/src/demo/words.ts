@@ -4,12 +4,15 @@ import type { Candidacy } from './tour.ts';
 
 export const TEXTS = {
   demo: bilingual('演示', 'Demo'),
-  noVoteCounts: bilingual('投票不算数', 'Votes do not count'),
+  notReal: bilingual('不是真的选举', 'Not a real election'),
   welcome: bilingual(
     '人都是虚构的，投票不算数。可以自己参选，也可以直接投票。',
     'Everyone here is fictional. Run for a seat, or start with a sample vote.',
   ),
-  welcomeBack: bilingual('人都是虚构的，投票不算数。', 'Everyone here is fictional, and votes do not count.'),
+  welcomeBack: bilingual(
+    '人都是虚构的，不是真的选举。',
+    'Everyone here is fictional, and this is not a real election.',
+  ),
   clock: bilingual('演示里现在是', 'Demo date:'),
   nothingSecret: bilingual(
     '演示里的人都是虚构的，所有钥匙都在一个程序里，没有秘密。',
@@ -20,7 +23,7 @@ export const TEXTS = {
   restart: bilingual('重新开始演示', 'Start over'),
   toCandidates: bilingual('看候选人名单', 'See the candidates'),
   toOwner: bilingual('当业主投票', 'Vote as an owner'),
-  toChair: bilingual('当组长计票', 'Count as the chair'),
+  toChair: bilingual('去工作台计票', 'Go to the count'),
   toAuditor: bilingual('当核对人验结果', 'Verify the result'),
   close: bilingual('跳到投票截止', 'Close voting'),
   count: bilingual('请大家开票计票', 'Count the votes'),
@@ -34,8 +37,8 @@ export const TEXTS = {
     'Staff will approve your registration when you continue.',
   ),
   nominateHint: bilingual(
-    '您已经在名册上了。验证码会显示在这里，报名表也填好了示例。',
-    'You are on the roll. Your SMS code will appear up here, and the form has sample answers.',
+    '您已经在名册上了，请用登记时的名字。演示的短信都显示在这里，报名表已填好示例。',
+    'You are on the roll, so use the name you registered. The demo shows SMS codes up here, and the form has sample answers.',
   ),
   reviewHint: bilingual(
     '点“看候选人名单”，工作人员就会审查您的报名，演示也会跳到投票的那一天。',

@@ -140,7 +140,7 @@ export class Tourist {
   }
 
   async openDesk(): Promise<void> {
-    await this.press(/当组长计票|Count as the chair/);
+    await this.press(/去工作台计票|Go to the count/);
     await this.#page.getByRole('button', { name: /跳到投票截止|Close voting/ }).waitFor();
     await this.#page.waitForLoadState('networkidle');
     await this.#look('console');

@@ -33,7 +33,7 @@ test.describe("the owner's page", () => {
     const { pathname } = new URL(demo.slip());
     for (const path of [pathname, pathname.replace('/v/', '/p/'), '/verify', '/r']) {
       await page.goto(demo.origin + path);
-      await page.locator('.banner', { hasText: '投票不算数' }).waitFor();
+      await page.locator('.banner', { hasText: '不是真的选举' }).waitFor();
     }
     await page.close();
   });

@@ -9,7 +9,7 @@ import houses from '../../start/houses.svg?inline';
 import PublicLists from '../../start/PublicLists.vue';
 import { continueCandidacy } from '../candidacy.ts';
 import { RESTART, type Action } from '../guidance.ts';
-import { actAsAuditor, actAsChair, actAsOwner, isAwaitingBallot, openSlip, tour } from '../tour.ts';
+import { actAsAuditor, actAsChair, actAsOwner, isAwaitingBallot, isOwnElection, openSlip, tour } from '../tour.ts';
 import { CANDIDACY_ACTIONS, TEXTS as DEMO } from '../words.ts';
 import CurrentVotes from './CurrentVotes.vue';
 import './front.css';
@@ -52,6 +52,13 @@ const voting = computed((): PartState => {
   return { done: 0, action: start };
 });
 
+const slipCaption = computed(() => {
+  // A registered visitor would expect "your slip" to be for their own flat.
+  if (tour.progress?.candidacy?.owner && !isOwnElection(tour.progress)) return TEXTS.sampleSlip;
+
+  return hasVoted.value ? TEXTS.anotherSlip : TEXTS.slip;
+});
+
 const suggestsCandidacy = computed(() => {
   const { done } = candidacy.value;
   return done < CANDIDACY_STEPS.length && (done > 0 || tour.progress?.stage === 'result');
@@ -88,7 +95,7 @@ const suggestsCandidacy = computed(() => {
         >
           <figure v-if="slip" class="tour-slip">
             <figcaption>
-              <b>{{ t(hasVoted ? TEXTS.anotherSlip : TEXTS.slip) }}</b>
+              <b>{{ t(slipCaption) }}</b>
               <p class="soft">{{ t(TEXTS.flat(slip.room)) }}</p>
             </figcaption>
             <a :href="slip.url" @click.prevent="openSlip(slip)">
@@ -110,7 +117,7 @@ const suggestsCandidacy = computed(() => {
         <CurrentVotes :key="`${tour.progress.stage} ${tour.progress.candidacy?.step}`" />
       </div>
 
-      <p v-if="!canScan" class="soft">{{ t(TEXTS.phoneHint(port)) }}</p>
+      <p v-if="slip && !canScan" class="soft">{{ t(TEXTS.phoneHint(port)) }}</p>
       <PublicLists communities-only />
     </div>
   </main>

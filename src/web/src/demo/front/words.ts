@@ -24,6 +24,7 @@ export const TEXTS = {
     hint: bilingual('二维码里就是您家选票的链接', 'Its QR code links to your ballot'),
   },
   slip: bilingual('您的投票通知单', 'Your voting slip'),
+  sampleSlip: bilingual('别的小区的通知单', 'A sample slip'),
   anotherSlip: bilingual('另一户的通知单', "A neighbour's slip"),
   flat: (room: string) => bilingual(chineseOnly(`房号 ${room}`), translateFlat(room).en),
   qrCode: bilingual('选票的二维码', 'QR code for the ballot'),
