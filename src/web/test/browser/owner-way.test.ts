@@ -24,7 +24,7 @@ test.describe('voting on a slow phone', { tag: '@bench' }, () => {
     await stage.toAnnouncement();
     await voting.open();
   });
-  test.afterAll(async () => {
+  test.afterAll(() => {
     voting.close();
     program.stop();
   });

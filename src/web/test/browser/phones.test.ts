@@ -25,7 +25,7 @@ test.beforeAll(async ({ browser: sharedBrowser }) => {
   await voting.open();
   await stage.chair.signIn();
 });
-test.afterAll(async () => {
+test.afterAll(() => {
   voting?.close();
   program?.stop();
 });

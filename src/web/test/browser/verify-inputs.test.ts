@@ -55,7 +55,7 @@ test.beforeAll(async ({ browser: sharedBrowser }) => {
   site = await serve(documents);
 });
 
-test.afterAll(async () => {
+test.afterAll(() => {
   site.server.close();
   rmSync(folder, { recursive: true });
 });

@@ -29,7 +29,7 @@ test.beforeAll(async ({ browser: sharedBrowser }) => {
   await stage.toAnnouncement();
   await voting.open();
 });
-test.afterAll(async () => {
+test.afterAll(() => {
   voting?.close();
   program?.stop();
 });
