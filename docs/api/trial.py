@@ -51,6 +51,11 @@ class Client:
                 self.etag = response.headers["ETag"]
                 return json.load(response) if response.headers.get_content_type() == "application/json" else response.read()
         except urllib.error.HTTPError as error:
+            if error.code == 429 and (seconds := error.headers["Retry-After"]):
+                print(f"Rate limited. Retrying in {seconds} s.", file=sys.stderr)
+                time.sleep(int(seconds))
+                return self.request(method, path, body, if_match)
+
             sys.exit(f"{method} {path} returned {error.code}: {error.read().decode()}")
         except urllib.error.URLError as error:
             sys.exit(f"Cannot reach {self.origin}: {error.reason}")

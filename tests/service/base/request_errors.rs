@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::stories;
-use crate::support::server::{Request, Server};
+use crate::support::server::{PASSWORD, Request, Server};
 
 const COMMUNITIES: &str = "/api/v1/communities";
 /// Stands for personal data that was sent in the wrong place.
@@ -117,6 +117,41 @@ fn query_and_header_errors_say_what_to_send(server: &Server) {
     assert!(problem["title"].as_str().unwrap().contains("POST /api/v1/sessions"), "{problem}");
 }
 
+fn malformed_dates_and_times_get_an_example(server: &Server) {
+    let operator = server.operator();
+    let community =
+        json!({ "name": "a", "address": "a", "rules": "national", "group_formed_on": "1/2/2027" });
+    let token = json!({ "name": "a", "password": PASSWORD, "expires_at": "2027-02-01" });
+
+    for (path, body, example) in [
+        (COMMUNITIES, community, "2027-03-01"),
+        ("/api/v1/me/tokens", token, "2027-03-01T09:00:00+08:00"),
+    ] {
+        let problem = operator.post(path, &body).problem(422, "field_invalid");
+        let error = &problem["errors"][0];
+        assert_eq!(error["code"], "unknown");
+        assert!(error["detail"].as_str().unwrap().ends_with(example), "{problem}");
+    }
+}
+
+fn permission_errors_name_the_roles_needed(server: &Server) {
+    let operator = server.operator();
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+
+    let by_chair = chair.get("/api/v1/system/tokens");
+    let draft = json!({ "title": "业主大会", "items": [] });
+    let by_operator = operator.post(&format!("{COMMUNITIES}/{community}/polls"), &draft);
+
+    for (answer, needed, held) in
+        [(by_chair, "`operator`", "`chair`"), (by_operator, "`chair`", "`operator`")]
+    {
+        let problem = answer.problem(403, "forbidden");
+        let hint = problem["hint"].as_str().unwrap();
+        assert!(hint.contains(needed) && !hint.contains(held), "{hint}");
+    }
+}
+
 fn every_problem_type_resolves_to_its_description(server: &Server) {
     let problem = server.get("/api/v1/me").problem(401, "not_signed_in");
     let page = server.get(problem["type"].as_str().unwrap());
@@ -133,6 +168,7 @@ fn every_problem_type_resolves_to_its_description(server: &Server) {
     }
 
     assert!(server.get("/problems/period_runs").text.contains("For example"));
+    assert!(server.get("/problems/too_late").text.contains("/cancel</code>"));
     server.get("/problems/unheard_of").problem(404, "not_found");
 }
 
@@ -152,7 +188,9 @@ fn hints_name_only_calls_and_fields_that_exist() {
             let operations = paths.iter().filter(|(path, item)| {
                 path.ends_with(suffix) && item.get(method.to_lowercase()).is_some()
             });
-            assert_eq!(operations.count(), 1, "{name}");
+            let matches: Vec<&String> = operations.map(|(path, _)| path).collect();
+            assert_eq!(matches.len(), 1, "{name}");
+            assert_eq!(matches[0].contains("/public/"), suffix.starts_with("/public/"), "{name}");
         } else {
             for field in name.split('.') {
                 assert!(schemas.contains(&format!("\"{field}\"")), "{name}");
@@ -165,5 +203,7 @@ stories!(
     body_errors_name_the_field_and_what_was_expected,
     body_errors_identify_fields_inside_agenda_items,
     query_and_header_errors_say_what_to_send,
+    malformed_dates_and_times_get_an_example,
+    permission_errors_name_the_roles_needed,
     every_problem_type_resolves_to_its_description,
 );

@@ -516,6 +516,8 @@ fn a_vote_that_never_began_can_only_be_cancelled(server: &Server) {
             .collect::<Vec<_>>(),
         ["too_late"]
     );
+    let advice = timeline["next"]["blockers"][0]["words"]["en"].as_str().unwrap();
+    assert!(advice.contains("cancel the poll"), "{advice}");
 
     let lapsed = read_list(&poll.chair, &community);
     let of_poll =

@@ -336,6 +336,9 @@ fn a_poll_advances_from_draft_to_announcement(server: &Server) {
     stage.step("announce", &soon).problem(409, "period_runs");
     let short = json!({ "opens": rfc3339(now + 30 * DAY), "closes": rfc3339(now + 31 * DAY) });
     stage.step("announce", &short).problem(422, "vote_window");
+    let past = json!({ "opens": rfc3339(now - DAY), "closes": rfc3339(now + 31 * DAY) });
+    let too_late = stage.step("announce", &past).problem(409, "too_late");
+    assert!(too_late["detail"].as_str().unwrap().contains("请改晚一些"), "{too_late}");
     stage
         .step("announce", &json!({ "opens": "bald", "closes": "später" }))
         .problem(422, "field_invalid");

@@ -11,7 +11,7 @@ use yepiao_election::language::{Language, Text};
 use yepiao_flows::{Description, Explanation, FieldError, InvalidField, Refusal, refusals};
 
 use crate::http::limits::{MAX_IDEMPOTENCY_KEY_LEN, MAX_LIMIT};
-use crate::http::problem_hints::find_hint;
+use crate::http::problem_hints::build_hint;
 use crate::http::request_id::request_id;
 use crate::state::clock::to_rfc3339;
 
@@ -229,6 +229,7 @@ pub struct Problem {
     code: Box<Code>,
     invalid_fields: Box<[InvalidField]>,
     explanation: Option<Box<Explanation>>,
+    hint: Option<Box<str>>,
     language: Language,
     request_id: Box<str>,
     now: i64,
@@ -253,11 +254,11 @@ pub struct ProblemBody {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     detail: Option<String>,
-    /// The call or field that resolves the error. It is meant for programmers, so do not show it to
-    /// your users.
+    /// The call, field or role that resolves the error. It is meant for programmers, so do not show
+    /// it to your users.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
-    hint: Option<&'static str>,
+    hint: Option<String>,
     /// The latest allowed time. Present only if a time was rejected as too late.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
@@ -287,11 +288,14 @@ impl Problem {
     pub fn new(request: &HttpRequest, code: Code) -> Self {
         let accept_language =
             request.headers().get(header::ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok());
+        let language = requested_language(accept_language);
+
         Self {
             code: Box::new(code),
             invalid_fields: Box::default(),
             explanation: None,
-            language: requested_language(accept_language),
+            hint: build_hint(request, code).map(|hint| language.select(hint).into()),
+            language,
             request_id: request_id(request).into(),
             now: 0,
             allow_header: None,
@@ -400,7 +404,7 @@ impl ResponseError for Problem {
             code,
             title: self.language.select(text),
             detail,
-            hint: find_hint(code).map(|hint| self.language.select(hint)),
+            hint: self.hint.as_deref().map(str::to_owned),
             latest: self
                 .explanation
                 .as_ref()

@@ -1,7 +1,24 @@
 //! Tells programmers which call or field resolves an error. The hints are separate from an error's
 //! title and detail, because the web app shows those to owners and staff.
 
+use actix_web::HttpRequest;
+use yepiao_assembly::course::CourseRefusal;
 use yepiao_election::language::Text;
+use yepiao_flows::Refusal;
+
+use crate::http::permissions;
+use crate::http::problem::Code;
+use crate::http::router::find_operation_id;
+
+/// Returns the hint for a failed request. For a permission error, it lists the roles needed.
+pub(super) fn build_hint(request: &HttpRequest, code: Code) -> Option<Text<String>> {
+    match code {
+        Code::Refused(Refusal::Forbidden | Refusal::Course(CourseRefusal::WrongRole)) => {
+            permissions::build_hint(&find_operation_id(request)?)
+        }
+        _ => find_hint(code.describe().code).map(|hint| hint.map(str::to_owned)),
+    }
+}
 
 /// Returns the hint for an error code, if it has one.
 pub(super) fn find_hint(code: &str) -> Option<Text> {
@@ -9,7 +26,8 @@ pub(super) fn find_hint(code: &str) -> Option<Text> {
 }
 
 /// Error codes and their hint. Put calls and fields in backticks, so that a test can look them up
-/// in the OpenAPI document. A call needs enough of its path to match only one operation.
+/// in the OpenAPI document. A call needs enough of its path to match only one operation, and a
+/// public call must start at `/public`.
 #[rustfmt::skip]
 const HINTS: &[(&[&str], Text)] = &[
     // Staff.
@@ -17,6 +35,10 @@ const HINTS: &[(&[&str], Text)] = &[
         "新建账号用 `POST …/invitations/accept`，给已有账号添加角色用 `POST …/invitations/join`，重设密码用 `POST …/invitations/reset`。",
         "Use `POST …/invitations/accept` to create an account, `POST …/invitations/join` to add a \
          role to yours, or `POST …/invitations/reset` to reset a password.",
+    ]),
+    (&["invitation_worthless"], [
+        "`secret` 是链接中 # 之后的部分。",
+        "`secret` is the part of the link after #.",
     ]),
     (&["login_taken"], [
         "换一个 `login`。如果这是您的账号，请登录后调用 `POST …/invitations/join`。",
@@ -93,14 +115,15 @@ const HINTS: &[(&[&str], Text)] = &[
          `POST …/overlaps/{pair}`.",
     ]),
     (&["title_document_missing"], [
-        "填写 `certificate`，或由申请人用 `POST …/claims/{number}/files` 上传证明。",
+        "填写 `certificate`，或由申请人用 `POST …/public/claims/{number}/files` 上传证明。",
         "Set `certificate`, or have the claimant upload the document with \
-         `POST …/claims/{number}/files`.",
+         `POST …/public/claims/{number}/files`.",
     ]),
     (&["owner_unknown", "owner_deceased"], [
-        "业主用 `POST …/claims` 登记，再由两位工作人员分别调用 `POST …/claims/{claim}/confirm` 和 `POST …/claims/{claim}/second-review`。",
-        "The owner registers with `POST …/claims`. One member of staff then calls \
-         `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.",
+        "业主用 `POST …/public/communities/{community}/claims` 登记，再由两位工作人员分别调用 `POST …/claims/{claim}/confirm` 和 `POST …/claims/{claim}/second-review`。",
+        "The owner registers with `POST …/public/communities/{community}/claims`. One member of \
+         staff then calls `POST …/claims/{claim}/confirm`, and another \
+         `POST …/claims/{claim}/second-review`.",
     ]),
     (&["owner_change_pending"], [
         "由另一位工作人员调用 `POST …/owner-changes/look` 和 `POST …/owner-changes/review`。",
@@ -112,6 +135,12 @@ const HINTS: &[(&[&str], Text)] = &[
     (&["wrong_state", "too_early", "notice_too_early", "not_open_yet"], [
         "工作人员可以用 `GET …/polls/{poll}/road` 查看下一步及其条件。",
         "Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.",
+    ]),
+    (&["too_late"], [
+        "发布公告时，`opens` 和 `closes` 要填将来的时间。如果已公告的投票时间结束了还没有开始投票，先调用 `POST …/polls/{poll}/cancel`，再调用 `POST …/begin-again`。投票结束后不能延期。",
+        "To announce, choose `opens` and `closes` times in the future. If the poll missed its \
+         voting window, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`. Voting \
+         cannot be extended once it has ended.",
     ]),
     (&["period_runs"], [
         "如果要缩短期限，在 `override_reasons` 中为每个期限填写理由。理由会公开。",
@@ -177,9 +206,9 @@ const HINTS: &[(&[&str], Text)] = &[
          `POST …/nominations/{nomination}/reviews`.",
     ]),
     (&["no_consent"], [
-        "由被推荐人调用 `POST …/nominations/{number}/consent`，或由工作人员把签字的 `form` 提交到 `POST …/nominations/{nomination}/identify`。",
-        "The nominee calls `POST …/nominations/{number}/consent`, or staff send the signed `form` \
-         to `POST …/nominations/{nomination}/identify`.",
+        "由被推荐人调用 `POST …/public/nominations/{number}/consent`，或由工作人员把签字的 `form` 提交到 `POST …/nominations/{nomination}/identify`。",
+        "The nominee calls `POST …/public/nominations/{number}/consent`, or staff send the signed \
+         `form` to `POST …/nominations/{nomination}/identify`.",
     ]),
     (&["nominations_undecided", "no_candidates"], [
         "用 `GET …/nominations` 和 `GET …/nominations/forms` 列出报名，再由两人分别调用 `POST …/nominations/{nomination}/reviews`。",
@@ -214,9 +243,9 @@ const HINTS: &[(&[&str], Text)] = &[
 
     // Keys and slips.
     (&["trustees_missing", "step_too_early"], [
-        "用 `POST …/team` 或 `POST …/trustees` 指定钥匙保管人后，每人都要把每一轮的消息提交到 `POST …/trustee/messages`。",
+        "用 `POST …/team` 或 `POST …/trustees` 指定钥匙保管人后，每人都要把每一轮的消息提交到 `POST …/public/trustee/messages`。",
         "Every trustee, appointed with `POST …/team` or `POST …/trustees`, must send each round's \
-         message to `POST …/trustee/messages`.",
+         message to `POST …/public/trustee/messages`.",
     ]),
     (&["trustees_began"], [
         "如果要作废已生成的钥匙，把 `anew` 设为 true。",
@@ -255,26 +284,26 @@ const HINTS: &[(&[&str], Text)] = &[
 
     // Casting.
     (&["challenge_worthless"], [
-        "从 `POST …/challenges` 获取新的 `nonce`。",
-        "Get a new `nonce` from `POST …/challenges`.",
+        "从 `POST …/public/polls/{poll}/challenges` 获取新的 `nonce`。",
+        "Get a new `nonce` from `POST …/public/polls/{poll}/challenges`.",
     ]),
     (&["cast_session_ended", "nobody_waits"], [
-        "由投票人用 `POST …/cast-sessions` 开始新的会话。",
-        "The voter starts a new session with `POST …/cast-sessions`.",
+        "由投票人用 `POST …/public/polls/{poll}/cast-sessions` 开始新的会话。",
+        "The voter starts a new session with `POST …/public/polls/{poll}/cast-sessions`.",
     ]),
     (&["level_not_allowed"], [
-        "可用的方式见 `POST …/cast-sessions` 返回的 `levels`。",
-        "Use one of the `levels` that `POST …/cast-sessions` returns.",
+        "可用的方式见 `POST …/public/polls/{poll}/cast-sessions` 返回的 `levels`。",
+        "Use one of the `levels` that `POST …/public/polls/{poll}/cast-sessions` returns.",
     ]),
     (&["voter_has_no_phone", "witness_only", "check_missing"], [
-        "工作人员把 `serial` 和 `pairing` 提交到 `POST …/attestations` 后，调用 `POST …/cast-sessions/token`。",
+        "工作人员把 `serial` 和 `pairing` 提交到 `POST …/attestations` 后，调用 `POST …/public/polls/{poll}/cast-sessions/token`。",
         "A witness sends the `serial` and `pairing` to `POST …/attestations`. Then call \
-         `POST …/cast-sessions/token`.",
+         `POST …/public/polls/{poll}/cast-sessions/token`.",
     ]),
     (&["not_recognised"], [
-        "把短信验证码提交到 `POST …/cast-sessions/confirm`，或等工作人员调用 `POST …/attestations` 后重试。",
-        "Send an SMS code to `POST …/cast-sessions/confirm`, or try again after a witness has \
-         called `POST …/attestations`.",
+        "把短信验证码提交到 `POST …/public/polls/{poll}/cast-sessions/confirm`，或等工作人员调用 `POST …/attestations` 后重试。",
+        "Send an SMS code to `POST …/public/polls/{poll}/cast-sessions/confirm`, or try again \
+         after a witness has called `POST …/attestations`.",
     ]),
 
     // Paper ballots.
@@ -342,12 +371,12 @@ const HINTS: &[(&[&str], Text)] = &[
 
     // The result.
     (&["record_not_ready", "not_counted"], [
-        "`GET …/polls/{poll}/count` 的 `stage` 表示计票进行到哪一步。",
-        "The `stage` in `GET …/polls/{poll}/count` shows what the count is waiting for.",
+        "`GET …/public/polls/{poll}/count` 的 `stage` 表示计票进行到哪一步。",
+        "The `stage` in `GET …/public/polls/{poll}/count` shows what the count is waiting for.",
     ]),
     (&["too_few_signed"], [
-        "钥匙保管人先调用 `POST …/trustee/signature`。",
-        "Trustees sign with `POST …/trustee/signature`.",
+        "钥匙保管人先调用 `POST …/public/trustee/signature`。",
+        "Trustees sign with `POST …/public/trustee/signature`.",
     ]),
     (&["tie_by_lot"], [
         "先调用 `POST …/tie-lot`，再调用 `POST …/tie-lot/seed`。",
@@ -366,8 +395,9 @@ const HINTS: &[(&[&str], Text)] = &[
         "Upload it to `PUT …/rulings/{ruling}/scan`.",
     ]),
     (&["record_not_public"], [
-        "业主可以用 `POST …/record/code` 和 `POST …/record/pass` 验证身份。",
-        "Owners can get access with `POST …/record/code` and `POST …/record/pass`.",
+        "业主可以用 `POST …/public/polls/{poll}/record/code` 和 `POST …/public/polls/{poll}/record/pass` 验证身份。",
+        "Owners can get access with `POST …/public/polls/{poll}/record/code` and \
+         `POST …/public/polls/{poll}/record/pass`.",
     ]),
 ];
 

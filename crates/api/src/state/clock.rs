@@ -100,9 +100,9 @@ pub fn parse_rfc3339(text: &str) -> Option<i64> {
     text.parse::<jiff::Timestamp>().ok().map(jiff::Timestamp::as_millisecond)
 }
 
-/// Parses the time in a field of a request body.
+/// Parses the time in a body field or query parameter.
 pub fn parse_time_field(field: &'static str, text: &str) -> Result<i64, Refusal> {
-    parse_rfc3339(text).ok_or(Refusal::Field { field, reason: FieldError::Unknown })
+    parse_rfc3339(text).ok_or(Refusal::Field { field, reason: FieldError::NotATimestamp })
 }
 
 /// Formats a time as RFC 3339, UTC.

@@ -72,7 +72,8 @@ pub struct StepWarning {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     due: Option<String>,
-    /// Whether the deadline has passed.
+    /// Whether the deadline has passed. A notice is also overdue, even before `due`, once the poll
+    /// has left the state in which it should have been posted.
     overdue: bool,
 }
 

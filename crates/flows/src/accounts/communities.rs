@@ -113,7 +113,6 @@ struct CheckedInput {
 
 impl CommunityInput {
     fn validate(self) -> Result<CheckedInput> {
-        let unknown_value = |field| Refusal::Field { field, reason: FieldError::Unknown };
         let rules = if find_place(&self.rules).is_some() {
             Ok(self.rules)
         } else {
@@ -121,13 +120,13 @@ impl CommunityInput {
         };
         let time_zone = Some(self.time_zone)
             .filter(|zone| TIME_ZONES.iter().any(|(name, _)| name == zone))
-            .ok_or(unknown_value("time_zone"));
+            .ok_or(Refusal::Field { field: "time_zone", reason: FieldError::Unknown });
         let parse_day = |text: String| text.parse::<jiff::civil::Date>().map(StoredDate::from);
         let group_formed_on = self
             .group_formed_on
             .map(|day| day.map(parse_day).transpose())
             .transpose()
-            .map_err(|_| unknown_value("group_formed_on"));
+            .map_err(|_| Refusal::Field { field: "group_formed_on", reason: FieldError::NotADate });
         let name = fields::line("name", &self.name, MAX_NAME_LEN);
         let address = fields::line("address", &self.address, 200);
         fields::accept_all!(rules, time_zone, group_formed_on, name, address);

@@ -44,7 +44,7 @@ pub struct Concern {
     pub step: Option<WarnedStep>,
     /// The deadline for fixing the problem.
     pub due: Option<Millis>,
-    /// Whether the deadline has passed.
+    /// Whether the deadline has passed, or the poll has moved on without a required notice.
     pub is_overdue: bool,
 }
 

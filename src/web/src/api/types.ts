@@ -18764,8 +18764,8 @@ export interface components {
             /** @description The invalid fields. */
             errors?: components["schemas"]["FieldProblem"][];
             /**
-             * @description The call or field that resolves the error. It is meant for programmers, so do not show it to
-             *     your users.
+             * @description The call, field or role that resolves the error. It is meant for programmers, so do not show
+             *     it to your users.
              */
             hint?: string;
             /** @description The request id. The operator needs it to find the request in the log. */
@@ -20658,7 +20658,10 @@ export interface components {
              * @enum {string}
              */
             notice?: "group_formed" | "roll" | "draft_rules" | "candidate_method" | "call_for_candidates" | "candidates" | "meeting" | "voting_opens" | "reminder" | "extension" | "counting" | "result" | "first_committee_meeting" | "filing" | "correction";
-            /** @description Whether the deadline has passed. */
+            /**
+             * @description Whether the deadline has passed. A notice is also overdue, even before `due`, once the poll
+             *     has left the state in which it should have been posted.
+             */
             overdue: boolean;
             /**
              * @description The step that the warning applies to. Missing if the warning is about a general duty and
@@ -21821,9 +21824,10 @@ export interface components {
                 /**
                  * @example {
                  *       "code": "forbidden",
+                 *       "hint": "This call needs one of these roles: `operator`. See its description for conditions and exceptions.",
                  *       "instance": "urn:uuid:019f6871-0ac4-7f24-9226-4342672ff3e7",
                  *       "status": 403,
-                 *       "title": "You do not have permission to do this. Ask the chair",
+                 *       "title": "You do not have permission to do this. Ask someone who does",
                  *       "type": "/problems/forbidden"
                  *     }
                  */
@@ -23018,7 +23022,7 @@ export interface operations {
             /**
              * @description - [`claim_decided`](/problems/claim_decided): This registration has already been reviewed or withdrawn. If something is still wrong, register again
              *     - [`roll_contradicts`](/problems/roll_contradicts): This change would give one ID number two names, or give one unit two areas or uses
-             *     - [`title_document_missing`](/problems/title_document_missing): This flat's owner is unknown, so a title document is required. Ask for a photo, or see the original and enter its number. Set `certificate`, or have the claimant upload the document with `POST …/claims/{number}/files`.
+             *     - [`title_document_missing`](/problems/title_document_missing): This flat's owner is unknown, so a title document is required. Ask for a photo, or see the original and enter its number. Set `certificate`, or have the claimant upload the document with `POST …/public/claims/{number}/files`.
              */
             409: {
                 headers: {
@@ -26129,7 +26133,7 @@ export interface operations {
             };
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`too_late`](/problems/too_late), for example: It is too late for this step.
+             * @description - [`too_late`](/problems/too_late), for example: It is too late for this step. To announce, choose `opens` and `closes` times in the future. If the poll missed its voting window, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`. Voting cannot be extended once it has ended.
              *     - [`objections_unanswered`](/problems/objections_unanswered), for example: Answer the remaining objections first (3). List them with `GET …/{community}/polls/{poll}/objections`, and answer each with `PUT …/objections/{objection}/answer`.
              *     - [`newer_roll`](/problems/newer_roll): A new roll has been imported since this one was published. Set `keep_roll` to the published version's ID, or publish the new roll with `POST …/publish-roll`. If nominations have opened, publishing needs `POST …/go-back` first.
              *     - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first. List them with `GET …/versions/{version}/overlaps`, and send a `reason` for each to `POST …/overlaps/{pair}`.
@@ -26245,10 +26249,10 @@ export interface operations {
              * @description - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
              *     - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
              *     - [`staff_namesake`](/problems/staff_namesake): A nominee has your name, and nominees cannot work on their own election. If it is somebody else, ask a colleague to review that nomination and confirm this under Colleague confirmations. Another colleague reads `GET …/staff-questions` and calls `POST …/staff-questions/confirm`.
-             *     - [`level_not_allowed`](/problems/level_not_allowed): This ID method is not accepted for this poll. Choose one on the voting page, or ask a staff member. Use one of the `levels` that `POST …/cast-sessions` returns.
-             *     - [`nobody_waits`](/problems/nobody_waits): Nobody is waiting for an ID check with this slip. Ask the voter to scan it first. The voter starts a new session with `POST …/cast-sessions`.
-             *     - [`owner_unknown`](/problems/owner_unknown): This flat's owner is unknown. They can vote once they have registered with a title document and been approved. The owner registers with `POST …/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
-             *     - [`owner_deceased`](/problems/owner_deceased): This owner has died. An heir can vote once two staff members have checked their ID, the title document and proof of inheritance. The owner registers with `POST …/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
+             *     - [`level_not_allowed`](/problems/level_not_allowed): This ID method is not accepted for this poll. Choose one on the voting page, or ask a staff member. Use one of the `levels` that `POST …/public/polls/{poll}/cast-sessions` returns.
+             *     - [`nobody_waits`](/problems/nobody_waits): Nobody is waiting for an ID check with this slip. Ask the voter to scan it first. The voter starts a new session with `POST …/public/polls/{poll}/cast-sessions`.
+             *     - [`owner_unknown`](/problems/owner_unknown): This flat's owner is unknown. They can vote once they have registered with a title document and been approved. The owner registers with `POST …/public/communities/{community}/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
+             *     - [`owner_deceased`](/problems/owner_deceased): This owner has died. An heir can vote once two staff members have checked their ID, the title document and proof of inheritance. The owner registers with `POST …/public/communities/{community}/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
              *     - [`owner_change_pending`](/problems/owner_change_pending): The change of owners has been entered. A second staff member must approve it under “Changes of owner” before the new owner can vote. A second member of staff calls `POST …/owner-changes/look` and `POST …/owner-changes/review`.
              */
             409: {
@@ -26369,10 +26373,10 @@ export interface operations {
              * @description - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
              *     - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
              *     - [`staff_namesake`](/problems/staff_namesake): A nominee has your name, and nominees cannot work on their own election. If it is somebody else, ask a colleague to review that nomination and confirm this under Colleague confirmations. Another colleague reads `GET …/staff-questions` and calls `POST …/staff-questions/confirm`.
-             *     - [`level_not_allowed`](/problems/level_not_allowed): This ID method is not accepted for this poll. Choose one on the voting page, or ask a staff member. Use one of the `levels` that `POST …/cast-sessions` returns.
-             *     - [`nobody_waits`](/problems/nobody_waits): Nobody is waiting for an ID check with this slip. Ask the voter to scan it first. The voter starts a new session with `POST …/cast-sessions`.
-             *     - [`owner_unknown`](/problems/owner_unknown): This flat's owner is unknown. They can vote once they have registered with a title document and been approved. The owner registers with `POST …/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
-             *     - [`owner_deceased`](/problems/owner_deceased): This owner has died. An heir can vote once two staff members have checked their ID, the title document and proof of inheritance. The owner registers with `POST …/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
+             *     - [`level_not_allowed`](/problems/level_not_allowed): This ID method is not accepted for this poll. Choose one on the voting page, or ask a staff member. Use one of the `levels` that `POST …/public/polls/{poll}/cast-sessions` returns.
+             *     - [`nobody_waits`](/problems/nobody_waits): Nobody is waiting for an ID check with this slip. Ask the voter to scan it first. The voter starts a new session with `POST …/public/polls/{poll}/cast-sessions`.
+             *     - [`owner_unknown`](/problems/owner_unknown): This flat's owner is unknown. They can vote once they have registered with a title document and been approved. The owner registers with `POST …/public/communities/{community}/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
+             *     - [`owner_deceased`](/problems/owner_deceased): This owner has died. An heir can vote once two staff members have checked their ID, the title document and proof of inheritance. The owner registers with `POST …/public/communities/{community}/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
              *     - [`owner_change_pending`](/problems/owner_change_pending): The change of owners has been entered. A second staff member must approve it under “Changes of owner” before the new owner can vote. A second member of staff calls `POST …/owner-changes/look` and `POST …/owner-changes/review`.
              */
             409: {
@@ -28393,7 +28397,7 @@ export interface operations {
             /**
              * @description - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates. Check the stage in `GET …/polls/{poll}/road`. Reviews begin after `POST …/open-nomination`.
              *     - [`nomination_withdrawn`](/problems/nomination_withdrawn): This nomination was withdrawn. If you still want to stand, submit a new one
-             *     - [`no_consent`](/problems/no_consent): The nominee must first accept the nomination or sign the paper form. The nominee calls `POST …/nominations/{number}/consent`, or staff send the signed `form` to `POST …/nominations/{nomination}/identify`.
+             *     - [`no_consent`](/problems/no_consent): The nominee must first accept the nomination or sign the paper form. The nominee calls `POST …/public/nominations/{number}/consent`, or staff send the signed `form` to `POST …/nominations/{nomination}/identify`.
              *     - [`not_identified`](/problems/not_identified): The nominee's identity has not been checked. They need to enter an SMS code or show their ID to two staff members. After seeing the nominee's ID, each reviewer sets `saw_document` to true in `POST …/nominations/{nomination}/reviews`.
              *     - [`not_in_group`](/problems/not_in_group): Only the chair and members can review nominations
              *     - [`nominated_already`](/problems/nominated_already): This person has already been nominated and must withdraw before applying again. If that nomination is forged, tell the reviewers
@@ -28650,7 +28654,7 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             /**
              * @description - The resource does not exist, or you may not know about it (`not_found`).
-             *     - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count. The `stage` in `GET …/polls/{poll}/count` shows what the count is waiting for.
+             *     - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count. The `stage` in `GET …/public/polls/{poll}/count` shows what the count is waiting for.
              */
             404: {
                 headers: {
@@ -29787,7 +29791,7 @@ export interface operations {
              * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
              *     - [`no_opening`](/problems/no_opening), for example: The preparations are not locked yet. Finish the remaining steps under “Prepare for voting”. Call `POST …/polls/{poll}/opening` first.
              *     - [`too_early`](/problems/too_early), for example: It is too early for this step. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
-             *     - [`too_late`](/problems/too_late), for example: It is too late for this step.
+             *     - [`too_late`](/problems/too_late), for example: It is too late for this step. To announce, choose `opens` and `closes` times in the future. If the poll missed its voting window, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`. Voting cannot be extended once it has ended.
              *     - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted. Call `POST …/notices`, `POST …/notices/{notice}/freeze` and, for each place, `POST …/notices/{notice}/postings`. Alternatively, give a public reason in `override_reasons`.
              *     - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To shorten the periods, give a reason for each in `override_reasons`. The reasons are published.
              *     - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue.
@@ -30059,7 +30063,7 @@ export interface operations {
              * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
              *     - [`opening_prepared`](/problems/opening_prepared): The voting setup is locked. To change it, you must cancel this poll and start again. To start again, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`.
              *     - [`voters_not_frozen`](/problems/voters_not_frozen): The chair needs to lock the voter list first. Call `POST …/polls/{poll}/voters` first.
-             *     - [`trustees_missing`](/problems/trustees_missing): The chair needs to appoint the trustees first. Every trustee, appointed with `POST …/team` or `POST …/trustees`, must send each round's message to `POST …/trustee/messages`.
+             *     - [`trustees_missing`](/problems/trustees_missing): The chair needs to appoint the trustees first. Every trustee, appointed with `POST …/team` or `POST …/trustees`, must send each round's message to `POST …/public/trustee/messages`.
              *     - [`points_missing`](/problems/points_missing): Some voters have no credentials yet. Import all the files from the credential authority first. Upload the credential authority's file to `POST …/voters/points`.
              *     - [`no_web_origin`](/problems/no_web_origin): The service has no public https address. The operator must set one
              */
@@ -37857,7 +37861,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description - [`invitation_worthless`](/problems/invitation_worthless): This link has expired, been withdrawn or already been used. Ask for a new one */
+            /** @description - [`invitation_worthless`](/problems/invitation_worthless): This link is incorrect, expired, withdrawn or already used. Check that you copied all of it, or ask for a new one. `secret` is the part of the link after #. */
             410: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -37934,7 +37938,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description - [`invitation_worthless`](/problems/invitation_worthless): This link has expired, been withdrawn or already been used. Ask for a new one */
+            /** @description - [`invitation_worthless`](/problems/invitation_worthless): This link is incorrect, expired, withdrawn or already used. Check that you copied all of it, or ask for a new one. `secret` is the part of the link after #. */
             410: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -42220,7 +42224,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             /**
              * @description - The credential is missing, wrong or expired. For staff, the code is `not_signed_in`, `session_ended`, `token_expired` or `token_revoked`.
-             *     - [`cast_session_ended`](/problems/cast_session_ended): The session has ended. Scan the slip again. The voter starts a new session with `POST …/cast-sessions`.
+             *     - [`cast_session_ended`](/problems/cast_session_ended): The session has ended. Scan the slip again. The voter starts a new session with `POST …/public/polls/{poll}/cast-sessions`.
              */
             401: {
                 headers: {
@@ -42234,7 +42238,7 @@ export interface operations {
             };
             /**
              * @description - [`ballot_of_another`](/problems/ballot_of_another): This ballot does not match your slip. Scan your own slip and vote again
-             *     - [`not_recognised`](/problems/not_recognised): Please verify your identity first. Send an SMS code to `POST …/cast-sessions/confirm`, or try again after a witness has called `POST …/attestations`.
+             *     - [`not_recognised`](/problems/not_recognised): Please verify your identity first. Send an SMS code to `POST …/public/polls/{poll}/cast-sessions/confirm`, or try again after a witness has called `POST …/attestations`.
              */
             403: {
                 headers: {
@@ -42480,7 +42484,7 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`challenge_worthless`](/problems/challenge_worthless): That took too long. Try again. Get a new `nonce` from `POST …/challenges`.
+             * @description - [`challenge_worthless`](/problems/challenge_worthless): That took too long. Try again. Get a new `nonce` from `POST …/public/polls/{poll}/challenges`.
              *     - [`slip_void`](/problems/slip_void): This slip was replaced. Use the new one, or ask a staff member if you have not received it
              *     - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
              */
@@ -42575,7 +42579,7 @@ export interface operations {
                 };
             };
             400: components["responses"]["BadRequest"];
-            /** @description - [`cast_session_ended`](/problems/cast_session_ended): The session has ended. Scan the slip again. The voter starts a new session with `POST …/cast-sessions`. */
+            /** @description - [`cast_session_ended`](/problems/cast_session_ended): The session has ended. Scan the slip again. The voter starts a new session with `POST …/public/polls/{poll}/cast-sessions`. */
             401: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -42588,11 +42592,11 @@ export interface operations {
             };
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`voter_has_no_phone`](/problems/voter_has_no_phone): Your phone number is not on the roll for this poll. Show your ID to a staff member instead. A witness sends the `serial` and `pairing` to `POST …/attestations`. Then call `POST …/cast-sessions/token`.
-             *     - [`level_not_allowed`](/problems/level_not_allowed): This ID method is not accepted for this poll. Choose one on the voting page, or ask a staff member. Use one of the `levels` that `POST …/cast-sessions` returns.
-             *     - [`witness_only`](/problems/witness_only): Companies, the developer and owners with no ID number on the roll must show their documents to a staff member. A witness sends the `serial` and `pairing` to `POST …/attestations`. Then call `POST …/cast-sessions/token`.
-             *     - [`owner_unknown`](/problems/owner_unknown): This flat's owner is unknown. They can vote once they have registered with a title document and been approved. The owner registers with `POST …/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
-             *     - [`owner_deceased`](/problems/owner_deceased): This owner has died. An heir can vote once two staff members have checked their ID, the title document and proof of inheritance. The owner registers with `POST …/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
+             * @description - [`voter_has_no_phone`](/problems/voter_has_no_phone): Your phone number is not on the roll for this poll. Show your ID to a staff member instead. A witness sends the `serial` and `pairing` to `POST …/attestations`. Then call `POST …/public/polls/{poll}/cast-sessions/token`.
+             *     - [`level_not_allowed`](/problems/level_not_allowed): This ID method is not accepted for this poll. Choose one on the voting page, or ask a staff member. Use one of the `levels` that `POST …/public/polls/{poll}/cast-sessions` returns.
+             *     - [`witness_only`](/problems/witness_only): Companies, the developer and owners with no ID number on the roll must show their documents to a staff member. A witness sends the `serial` and `pairing` to `POST …/attestations`. Then call `POST …/public/polls/{poll}/cast-sessions/token`.
+             *     - [`owner_unknown`](/problems/owner_unknown): This flat's owner is unknown. They can vote once they have registered with a title document and been approved. The owner registers with `POST …/public/communities/{community}/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
+             *     - [`owner_deceased`](/problems/owner_deceased): This owner has died. An heir can vote once two staff members have checked their ID, the title document and proof of inheritance. The owner registers with `POST …/public/communities/{community}/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
              *     - [`owner_change_pending`](/problems/owner_change_pending): The change of owners has been entered. A second staff member must approve it under “Changes of owner” before the new owner can vote. A second member of staff calls `POST …/owner-changes/look` and `POST …/owner-changes/review`.
              *     - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
              *     - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
@@ -42685,7 +42689,7 @@ export interface operations {
                 };
             };
             400: components["responses"]["BadRequest"];
-            /** @description - [`cast_session_ended`](/problems/cast_session_ended): The session has ended. Scan the slip again. The voter starts a new session with `POST …/cast-sessions`. */
+            /** @description - [`cast_session_ended`](/problems/cast_session_ended): The session has ended. Scan the slip again. The voter starts a new session with `POST …/public/polls/{poll}/cast-sessions`. */
             401: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -42709,10 +42713,10 @@ export interface operations {
             };
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`level_not_allowed`](/problems/level_not_allowed): This ID method is not accepted for this poll. Choose one on the voting page, or ask a staff member. Use one of the `levels` that `POST …/cast-sessions` returns.
-             *     - [`witness_only`](/problems/witness_only): Companies, the developer and owners with no ID number on the roll must show their documents to a staff member. A witness sends the `serial` and `pairing` to `POST …/attestations`. Then call `POST …/cast-sessions/token`.
-             *     - [`owner_unknown`](/problems/owner_unknown): This flat's owner is unknown. They can vote once they have registered with a title document and been approved. The owner registers with `POST …/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
-             *     - [`owner_deceased`](/problems/owner_deceased): This owner has died. An heir can vote once two staff members have checked their ID, the title document and proof of inheritance. The owner registers with `POST …/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
+             * @description - [`level_not_allowed`](/problems/level_not_allowed): This ID method is not accepted for this poll. Choose one on the voting page, or ask a staff member. Use one of the `levels` that `POST …/public/polls/{poll}/cast-sessions` returns.
+             *     - [`witness_only`](/problems/witness_only): Companies, the developer and owners with no ID number on the roll must show their documents to a staff member. A witness sends the `serial` and `pairing` to `POST …/attestations`. Then call `POST …/public/polls/{poll}/cast-sessions/token`.
+             *     - [`owner_unknown`](/problems/owner_unknown): This flat's owner is unknown. They can vote once they have registered with a title document and been approved. The owner registers with `POST …/public/communities/{community}/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
+             *     - [`owner_deceased`](/problems/owner_deceased): This owner has died. An heir can vote once two staff members have checked their ID, the title document and proof of inheritance. The owner registers with `POST …/public/communities/{community}/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
              *     - [`owner_change_pending`](/problems/owner_change_pending): The change of owners has been entered. A second staff member must approve it under “Changes of owner” before the new owner can vote. A second member of staff calls `POST …/owner-changes/look` and `POST …/owner-changes/review`.
              *     - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
              *     - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
@@ -42920,7 +42924,7 @@ export interface operations {
                 };
             };
             400: components["responses"]["BadRequest"];
-            /** @description - [`cast_session_ended`](/problems/cast_session_ended): The session has ended. Scan the slip again. The voter starts a new session with `POST …/cast-sessions`. */
+            /** @description - [`cast_session_ended`](/problems/cast_session_ended): The session has ended. Scan the slip again. The voter starts a new session with `POST …/public/polls/{poll}/cast-sessions`. */
             401: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -42933,7 +42937,7 @@ export interface operations {
             };
             /**
              * @description - [`not_proven`](/problems/not_proven): This QR code is not valid. Scan the code on your slip again
-             *     - [`not_recognised`](/problems/not_recognised): Please verify your identity first. Send an SMS code to `POST …/cast-sessions/confirm`, or try again after a witness has called `POST …/attestations`.
+             *     - [`not_recognised`](/problems/not_recognised): Please verify your identity first. Send an SMS code to `POST …/public/polls/{poll}/cast-sessions/confirm`, or try again after a witness has called `POST …/attestations`.
              */
             403: {
                 headers: {
@@ -42961,7 +42965,7 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`challenge_worthless`](/problems/challenge_worthless): That took too long. Try again. Get a new `nonce` from `POST …/challenges`.
+             * @description - [`challenge_worthless`](/problems/challenge_worthless): That took too long. Try again. Get a new `nonce` from `POST …/public/polls/{poll}/challenges`.
              *     - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
              *     - [`slip_void`](/problems/slip_void): This slip was replaced. Use the new one, or ask a staff member if you have not received it
              */
@@ -43013,7 +43017,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             /**
              * @description - The resource does not exist, or you may not know about it (`not_found`).
-             *     - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count. The `stage` in `GET …/polls/{poll}/count` shows what the count is waiting for.
+             *     - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count. The `stage` in `GET …/public/polls/{poll}/count` shows what the count is waiting for.
              */
             404: {
                 headers: {
@@ -44160,7 +44164,7 @@ export interface operations {
             };
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member. Owners can get access with `POST …/record/code` and `POST …/record/pass`.
+             * @description - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member. Owners can get access with `POST …/public/polls/{poll}/record/code` and `POST …/public/polls/{poll}/record/pass`.
              *     - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
              */
             410: {
@@ -44385,7 +44389,7 @@ export interface operations {
             };
             /**
              * @description - The resource does not exist, or you may not know about it (`not_found`).
-             *     - [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later. The `stage` in `GET …/polls/{poll}/count` shows what the count is waiting for.
+             *     - [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later. The `stage` in `GET …/public/polls/{poll}/count` shows what the count is waiting for.
              */
             404: {
                 headers: {
@@ -44409,7 +44413,7 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member. Owners can get access with `POST …/record/code` and `POST …/record/pass`.
+             * @description - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member. Owners can get access with `POST …/public/polls/{poll}/record/code` and `POST …/public/polls/{poll}/record/pass`.
              *     - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
              */
             410: {
@@ -44967,7 +44971,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             /**
              * @description - The resource does not exist, or you may not know about it (`not_found`).
-             *     - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count. The `stage` in `GET …/polls/{poll}/count` shows what the count is waiting for.
+             *     - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count. The `stage` in `GET …/public/polls/{poll}/count` shows what the count is waiting for.
              */
             404: {
                 headers: {
@@ -45676,7 +45680,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             /**
-             * @description - [`step_too_early`](/problems/step_too_early): This round of key creation has not started. Wait for the other trustees to finish. Every trustee, appointed with `POST …/team` or `POST …/trustees`, must send each round's message to `POST …/trustee/messages`.
+             * @description - [`step_too_early`](/problems/step_too_early): This round of key creation has not started. Wait for the other trustees to finish. Every trustee, appointed with `POST …/team` or `POST …/trustees`, must send each round's message to `POST …/public/trustee/messages`.
              *     - [`opening_prepared`](/problems/opening_prepared): The voting setup is locked. To change it, you must cancel this poll and start again. To start again, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`.
              *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
              *     - [`message_given`](/problems/message_given): You have already completed this round and cannot change it. If you made a mistake, ask the chair to appoint the trustees again
@@ -45774,7 +45778,7 @@ export interface operations {
                 };
             };
             400: components["responses"]["BadRequest"];
-            /** @description - [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later. The `stage` in `GET …/polls/{poll}/count` shows what the count is waiting for. */
+            /** @description - [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later. The `stage` in `GET …/public/polls/{poll}/count` shows what the count is waiting for. */
             404: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -45786,7 +45790,7 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`too_few_signed`](/problems/too_few_signed): More trustees must sign before the totals can be decrypted. Trustees sign with `POST …/trustee/signature`.
+             * @description - [`too_few_signed`](/problems/too_few_signed): More trustees must sign before the totals can be decrypted. Trustees sign with `POST …/public/trustee/signature`.
              *     - [`shares_complete`](/problems/shares_complete): Enough trustees have done their part. Nothing more is needed
              *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
              *     - [`message_given`](/problems/message_given): You have already completed this round and cannot change it. If you made a mistake, ask the chair to appoint the trustees again
@@ -45881,7 +45885,7 @@ export interface operations {
                 };
             };
             400: components["responses"]["BadRequest"];
-            /** @description - [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later. The `stage` in `GET …/polls/{poll}/count` shows what the count is waiting for. */
+            /** @description - [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later. The `stage` in `GET …/public/polls/{poll}/count` shows what the count is waiting for. */
             404: {
                 headers: {
                     /** @description The request's ID in the service's log */

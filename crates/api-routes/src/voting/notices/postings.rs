@@ -6,7 +6,7 @@ use actix_web::web::{Bytes, Payload};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
-use yepiao_api::state::clock::{parse_rfc3339, to_rfc3339};
+use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_api::state::uploads::Uploader;
 use yepiao_api::{
     Answer, Call, HandlerError, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router,
@@ -158,8 +158,8 @@ async fn record_posting(
 
     let invalid_field =
         |field| call.problem(Refusal::Field { field, reason: FieldError::Unknown }.into());
-    let at =
-        query.at.as_deref().map_or(Some(now), parse_rfc3339).ok_or_else(|| invalid_field("at"))?;
+    let at = query.at.as_deref().map_or(Ok(now), |text| parse_time_field("at", text));
+    let at = at.map_err(|refusal| call.problem(refusal.into()))?;
     let status = query.seen.as_deref().and_then(Seen::of).ok_or_else(|| invalid_field("seen"))?;
     let ObservationQuery { place, at: raw_time, .. } = query.into_inner();
     let place = place.ok_or_else(|| invalid_field("place"))?;

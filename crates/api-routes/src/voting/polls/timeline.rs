@@ -178,28 +178,30 @@ struct Blocker {
     can_be_set_aside: bool,
 }
 
-impl From<Refusal> for Blocker {
-    fn from(refusal: Refusal) -> Self {
-        let (code, messages) = problem::describe_refusal(refusal);
-        Self { code, words: messages.into(), period: None, until: None, can_be_set_aside: false }
-    }
-}
-
 impl Blocker {
+    fn from_refusal(poll: &Poll, refusal: Refusal) -> Self {
+        let (code, messages) = problem::describe_refusal(refusal);
+        let explanation = match refusal {
+            Refusal::Course(refusal) => polls::explanation(poll, refusal),
+            _ => None,
+        };
+
+        let words = explanation.map_or(messages, |explanation| explanation.messages).into();
+        Self { code, words, period: None, until: None, can_be_set_aside: false }
+    }
+
     fn new(poll: &Poll, Obstacle { refusal, until, can_be_set_aside }: Obstacle) -> Self {
-        let base = Self::from(Refusal::Course(refusal));
-        let messages = polls::explanation(poll, refusal)
-            .map_or(base.words, |explanation| explanation.messages.into());
+        let base = Self::from_refusal(poll, Refusal::Course(refusal));
         let period = polls::refused_period(poll, refusal);
-        Self { words: messages, period, until: until.map(to_rfc3339), can_be_set_aside, ..base }
+        Self { period, until: until.map(to_rfc3339), can_be_set_aside, ..base }
     }
 }
 
 impl NextStep {
     fn new(poll: &Poll, next: UpcomingStep) -> Self {
         let obstacles = next.obstacles.into_iter().map(|obstacle| Blocker::new(poll, obstacle));
-        let blockers = next.missing.into_iter().map(Blocker::from).chain(obstacles);
-        let blockers: Vec<Blocker> = blockers.collect();
+        let missing = next.missing.into_iter().map(|refusal| Blocker::from_refusal(poll, refusal));
+        let blockers: Vec<Blocker> = missing.chain(obstacles).collect();
         Self {
             action: next.action,
             ready: blockers.is_empty(),

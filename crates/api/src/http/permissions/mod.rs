@@ -6,6 +6,7 @@
 
 mod table;
 
+use yepiao_election::language::Text;
 use yepiao_flows::accounts::roles::{self, Permission, Role};
 use yepiao_store::TextEnum as _;
 
@@ -50,23 +51,43 @@ pub(super) fn accepts_read_only_tokens(operation: &str) -> bool {
 
 /// The Markdown paragraphs for an operation's description. `None` if it is not in the table.
 pub(super) fn describe(operation: &str) -> Option<String> {
-    let group = GROUPS
-        .iter()
-        .find(|group| group.read_only.contains(&operation) || group.full.contains(&operation))?;
-
-    let roles = describe_callers(group.callers, operation);
+    let roles = describe_callers(find_callers(operation)?, operation);
     let verdict = if accepts_read_only_tokens(operation) { "accepted" } else { "not accepted" };
     Some(format!("**Roles:** {roles}.\n\n**Read-only tokens:** {verdict}."))
 }
 
-fn describe_callers(callers: Callers, operation: &str) -> String {
-    let names = match callers {
-        Callers::AnyAccount => return "any staff account".to_owned(),
+/// The hint for a caller who lacks permission. `None` if the operation needs no particular role.
+pub(super) fn build_hint(operation: &str) -> Option<Text<String>> {
+    let roles = format_names(&list_callers(find_callers(operation)?)?);
+    Some([
+        format!("这个接口需要以下角色之一：{roles}。其他条件和例外见接口说明。"),
+        format!(
+            "This call needs one of these roles: {roles}. See its description for conditions and \
+             exceptions."
+        ),
+    ])
+}
+
+fn find_callers(operation: &str) -> Option<Callers> {
+    GROUPS
+        .iter()
+        .find(|group| group.read_only.contains(&operation) || group.full.contains(&operation))
+        .map(|group| group.callers)
+}
+
+/// The names of the callers' roles. `None` if any account may call.
+fn list_callers(callers: Callers) -> Option<Vec<&'static str>> {
+    Some(match callers {
+        Callers::AnyAccount => return None,
         Callers::With(permission) => list_holders(&[permission]),
         Callers::WithOr(permission, other) => [list_holders(&[permission]), vec![other]].concat(),
         Callers::Supervisors => vec![Role::Supervisor.as_str(), OFFICE_STAFF],
         Callers::Only(names) => names.to_vec(),
-    };
+    })
+}
+
+fn describe_callers(callers: Callers, operation: &str) -> String {
+    let Some(names) = list_callers(callers) else { return "any staff account".to_owned() };
 
     let exception = EXCEPTIONS.iter().find(|exception| exception.operations.contains(&operation));
     let Some(exception) = exception else { return format_names(&names) };

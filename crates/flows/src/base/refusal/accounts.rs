@@ -124,8 +124,9 @@ refusal_table! {
         410,
         "invitation_worthless",
         [
-            "这个链接已经用过、撤回或者过期；请对方重新发一个",
-            "This link has expired, been withdrawn or already been used. Ask for a new one"
+            "这个链接有误，或者已经用过、撤回、过期；请核对是否复制完整，或请对方重新发一个",
+            "This link is incorrect, expired, withdrawn or already used. Check that you copied all \
+             of it, or ask for a new one"
         ]
     ),
     /// The invitation is for a new account but the caller already has one, or vice versa.

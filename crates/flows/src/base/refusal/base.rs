@@ -5,7 +5,10 @@ refusal_table! {
     Forbidden => (
         403,
         "forbidden",
-        ["您的角色不能这样操作；请找负责人", "You do not have permission to do this. Ask the chair"]
+        [
+            "您的角色不能这样操作；请找有权限的人办理",
+            "You do not have permission to do this. Ask someone who does"
+        ]
     ),
     /// Somebody else changed the object since the caller read it.
     Stale => (

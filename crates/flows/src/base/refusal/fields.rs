@@ -44,6 +44,22 @@ refusals! {
         ),
         /// Nothing was selected. For compatibility, it has the same code as [`Self::Unknown`].
         NotChosen => (422, "unknown", ["还没有选，请选一个", "Please choose one"]),
+        /// The value is not a date. For compatibility, it has the same code as [`Self::Unknown`].
+        NotADate => (
+            422,
+            "unknown",
+            ["请填写日期，例如 2027-03-01", "Enter a date such as 2027-03-01"]
+        ),
+        /// The value is not an RFC 3339 timestamp. For compatibility, it has the same code as
+        /// [`Self::Unknown`].
+        NotATimestamp => (
+            422,
+            "unknown",
+            [
+                "请填写日期、时间和时区，例如 2027-03-01T09:00:00+08:00",
+                "Enter a date, time and UTC offset, such as 2027-03-01T09:00:00+08:00"
+            ]
+        ),
         /// The value is too easy to guess.
         Easy => (
             422,

@@ -173,7 +173,7 @@ fn parse_deadline(row: &Issue, text: Option<&str>, today: Date) -> Result<Stored
     match text.parse::<Date>() {
         Ok(day) if day >= today => Ok(day.into()),
         Ok(_) => Err(Refusal::Field { field: "due", reason: FieldError::Past }),
-        Err(_) => Err(Refusal::Field { field: "due", reason: FieldError::Unknown }),
+        Err(_) => Err(Refusal::Field { field: "due", reason: FieldError::NotADate }),
     }
 }
 

@@ -109,6 +109,16 @@ pub(crate) fn explained_error(poll: &Poll, refusal: CourseRefusal) -> Error {
 pub fn explanation(poll: &Poll, refusal: CourseRefusal) -> Option<Explanation> {
     let messages = match refusal {
         CourseRefusal::NoticeNotPosted => poll.notice.as_ref()?.describe_posting_gap()?,
+        CourseRefusal::TooLate if poll.phase() < Phase::Announced => [
+            "投票的开始时间已经过了，请改晚一些。".to_owned(),
+            "The start of voting is in the past. Choose a later time.".to_owned(),
+        ],
+        CourseRefusal::TooLate if poll.phase() == Phase::Announced => [
+            "时间已经过了。如果已经过了投票截止时间，请取消这次表决，再重新发起。".to_owned(),
+            "It is too late for this step. If the voting period has ended, cancel the poll and \
+             start again."
+                .to_owned(),
+        ],
         CourseRefusal::NoExtension => {
             poll.rules.rules().extension.value.days(poll.course.candidates().is_some())?;
             [
