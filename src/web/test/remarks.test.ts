@@ -29,6 +29,12 @@ describe('beside a result', () => {
     told(remarks, '怎样核验是不是本人', 'were identified');
   });
 
+  it('says nothing about unique areas if nobody has one', async () => {
+    const report = await view('simulated-papers.zip');
+    const remarks = remarksOf({ ...report, remarks: { ...report.remarks, uniqueAreas: 0 } });
+    expect(remarks.filter(({ en }) => en.includes('unique floor area'))).toEqual([]);
+  });
+
   it('that entries were lost: as a warning, which is not folded away with the rest', async () => {
     const report = { ...(await view('simulated-papers.zip')), losses: [{ index: 9, kept: 7, size: 9, root: '' }] };
     told(warningsOf(report), '丢了 2 条记录', 'lost 2 entries');

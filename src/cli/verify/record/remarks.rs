@@ -214,6 +214,10 @@ pub(super) const fn level_name(level: Identification, lang: Language) -> &'stati
 fn describe_unique_areas(report: &RecordReport, lang: Language) -> Option<String> {
     let entitled = report.participation?.entitled.people;
     let unique = report.remarks.unique_areas;
+    if unique == 0 {
+        return None;
+    }
+
     let percent = unique.saturating_mul(100).checked_div(entitled)?;
     Some(match lang {
         Language::Chinese => {

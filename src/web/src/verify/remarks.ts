@@ -102,7 +102,7 @@ export function levels({ remarks, log }: RecordView): Said[] {
 
 function unique({ participation, remarks }: RecordView): Said[] {
   const entitled = Number(participation?.entitled.people ?? 0n);
-  if (entitled === 0) return [];
+  if (entitled === 0 || remarks.uniqueAreas === 0) return [];
   const own = remarks.uniqueAreas;
   const percent = Math.floor((own * 100) / entitled);
   return [
