@@ -122,11 +122,10 @@ impl CommunityInput {
             .filter(|zone| TIME_ZONES.iter().any(|(name, _)| name == zone))
             .ok_or(Refusal::Field { field: "time_zone", reason: FieldError::Unknown });
         let parse_day = |text: String| text.parse::<jiff::civil::Date>().map(StoredDate::from);
-        let group_formed_on = self
-            .group_formed_on
-            .map(|day| day.map(parse_day).transpose())
-            .transpose()
-            .map_err(|_| Refusal::Field { field: "group_formed_on", reason: FieldError::NotADate });
+        let group_formed_on =
+            self.group_formed_on.map(|day| day.map(parse_day).transpose()).transpose().map_err(
+                |_| Refusal::Field { field: "group_formed_on", reason: FieldError::NotADate },
+            );
         let name = fields::line("name", &self.name, MAX_NAME_LEN);
         let address = fields::line("address", &self.address, 200);
         fields::accept_all!(rules, time_zone, group_formed_on, name, address);
