@@ -106,7 +106,7 @@ for (const engine of ENGINES) {
     await page.getByLabel('电梯装在哪里').fill('3栋1单元北侧');
     await page.getByLabel('预计总费用是多少元').fill('500000');
     await page.getByLabel('联系人和电话').fill('王师傅 13900000000');
-    await page.getByLabel(/^3栋 整栋只有1单元/).check();
+    await page.getByRole('checkbox', { name: /^3栋 整栋只有1单元/ }).check();
     const { list, link, preview } = await publish(page, estate, 'lift');
     expect(preview).toMatch(/至少提前15天通知业主.*各楼层的分摊，从中可能推算出某一户的选择/);
     expect(link).toBe(`${program.url}${estate.page}#/lists/${list.id}`);
