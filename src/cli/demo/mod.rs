@@ -390,7 +390,7 @@ impl Demo {
 
     /// Approves registrations. If the visitor has been nominated, this also opens their election
     /// and moves the tour's vote there.
-    fn do_paperwork(&mut self, stage: &Stage<'_>) -> Result<(), CommandError> {
+    fn advance_candidacy(&mut self, stage: &Stage<'_>) -> Result<(), CommandError> {
         paperwork::approve_registrations(stage)?;
         if self.state.neighbour.hosts_vote() || !paperwork::is_visitor_ready(stage)? {
             return Ok(());
@@ -460,7 +460,8 @@ impl Demo {
         let is_next_door = self.state.neighbour.hosts_vote();
 
         match job {
-            Job::Paperwork => self.do_paperwork(&next_door),
+            Job::Paperwork => paperwork::catch_up(&next_door),
+            Job::Candidacy => self.advance_candidacy(&next_door),
             Job::Close if is_next_door => count::close(&next_door),
             Job::Count if is_next_door => self.count_next_door(&next_door),
             Job::Close => count::close(&stage),

@@ -2,11 +2,25 @@
 //! pending work, because the visitor may have done some in the staff console.
 
 use serde_json::{Value, json};
+use yepiao_assembly::course::Phase;
 
 use super::people::{list, number, text};
 use super::stage::Stage;
 use super::{objections, timeline};
 use crate::cli::CommandError;
+
+/// Does the pending work without advancing the clock, so the sample election stays open.
+pub(super) fn catch_up(stage: &Stage<'_>) -> Result<(), CommandError> {
+    let (_, phase) = stage.fetch_poll()?;
+    approve_registrations(stage)?;
+    give_first_reviews(stage)?;
+
+    if phase == Phase::CandidatesPublished && !timeline::has_notice(stage, "candidates")? {
+        timeline::notice(stage, "candidates", &[])?;
+    }
+
+    Ok(())
+}
 
 /// Whether the visitor has nothing left to do before the vote.
 pub(super) fn is_visitor_ready(stage: &Stage<'_>) -> Result<bool, CommandError> {
@@ -47,6 +61,40 @@ fn to_approval(details: &Value) -> Value {
         "unit": unit,
         "answer": "演示里不核对证明，登记直接通过。"
     })
+}
+
+/// Each nomination needs two reviews. The second is left to the visitor, who acts as the chair.
+fn give_first_reviews(stage: &Stage<'_>) -> Result<(), CommandError> {
+    let [deputy, _] = stage.reviewers()?;
+    let nominations = deputy.all(&stage.path("nominations"))?;
+
+    for nomination in nominations.iter().filter(|row| text(row, "standing") == "in_review") {
+        let path = stage.path(&format!("nominations/{}", text(nomination, "id")));
+        let response = deputy.request("POST", &format!("{path}/look"), "", None)?;
+        let details = stage.client.json(&response)?;
+        let nominee = details.get("nominee").unwrap_or(&Value::Null);
+
+        // A paper nomination cannot be reviewed until staff have seen the nominee's ID.
+        if nominee.get("identified_by_code") != Some(&Value::Bool(true)) {
+            continue;
+        }
+
+        // Start again if the visitor has reviewed it already. After a split decision, there would
+        // be no third reviewer to settle it.
+        let version = if list(nominee, "reviews").is_empty() {
+            response.etag
+        } else {
+            stage.chair()?.request("POST", &format!("{path}/reopen"), &response.etag, None)?.etag
+        };
+        deputy.send(
+            "POST",
+            &format!("{path}/reviews"),
+            &version,
+            &json!({ "verdict": "accept" }),
+        )?;
+    }
+
+    Ok(())
 }
 
 /// Deals with the loose ends that a visitor may have left, which would block the announcement.

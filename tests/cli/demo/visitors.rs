@@ -81,7 +81,7 @@ fn stand_for_election(demo: &Demo, name: &str, phone: &str) {
 
     let claim = json!({ "unit": unit, "name": name, "phone": phone, "basis": "certificate" });
     assert_eq!(demo.post(&format!("api/v1/public/communities/{community}/claims"), &claim).0, 201);
-    demo.reaches("paperwork", "voting");
+    demo.reaches("candidacy", "voting");
 
     let nominations = format!("api/v1/public/polls/{poll}/nominations");
     let mut nomination = json!({ "unit": unit, "name": name });
@@ -101,9 +101,13 @@ fn two_visitors_are_elected_although_the_demo_is_stopped_during_their_election()
     let demo = FirstRun::shared().start_copy(folder.path(), ANY_PORT);
     stand_for_election(&demo, "Alex Smith", "19900020001");
     stand_for_election(&demo, "李小明", "19900020002");
-    assert_eq!(demo.tour("poll"), demo.poll());
 
+    // As in 0.5.0, this job must leave the sample election open.
     demo.reaches("paperwork", "voting");
+    assert_eq!(demo.tour("poll"), demo.poll());
+    assert_eq!(demo.json("api/demo/tour")["candidacy"]["step"], "review");
+
+    demo.reaches("candidacy", "voting");
     demo.stop();
 
     let demo = Demo::start(folder.path(), ANY_PORT);

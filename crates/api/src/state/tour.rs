@@ -10,8 +10,11 @@ use yepiao_election::serial::Serial;
 /// highest priority.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Job {
-    /// Approve registrations and, once the visitor is nominated, open voting in their election.
+    /// Approve registrations, submit first reviews and post the candidates. Scripts written for
+    /// 0.5.0 use this, and expect the sample election to stay open.
     Paperwork,
+    /// Approve registrations and, once the visitor is nominated, open voting in their election.
+    Candidacy,
     /// Skip ahead to the end of the voting.
     Close,
     /// Close the voting, count the ballots and publish the result.

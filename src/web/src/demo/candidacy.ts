@@ -62,7 +62,7 @@ function prepareStep(candidacy: Candidacy): Promise<string> | string {
 /** Lets the simulated staff do their share of the work, and opens the visitor's next screen. */
 export const continueCandidacy = (): Promise<void> =>
   lead(describePaperwork(), async () => {
-    if (!(await runJob('paperwork'))) return undefined;
+    if (!(await runJob('candidacy'))) return undefined;
 
     const candidacy = tour.progress?.candidacy;
     return candidacy ? prepareStep(candidacy) : '/';

@@ -162,7 +162,7 @@ export async function lead(
 addEventListener('pageshow', () => (tour.waiting = undefined));
 
 /** Runs a demo job and returns whether it succeeded. */
-export async function runJob(job: 'paperwork' | 'close' | 'count' | 'restart'): Promise<boolean> {
+export async function runJob(job: 'candidacy' | 'close' | 'count' | 'restart'): Promise<boolean> {
   await fetchDemo(`demo/${job}`, {});
   const { failed } = await waitUntilIdle();
   if (failed) tour.problem = t(failed);
@@ -191,7 +191,7 @@ export const describePaperwork = (): Bilingual =>
 
 export const actAsOwner = (): Promise<void> =>
   lead(describePaperwork(), async (progress) => {
-    if (isAwaitingBallot(progress) && !(await runJob('paperwork'))) return undefined;
+    if (isAwaitingBallot(progress) && !(await runJob('candidacy'))) return undefined;
 
     const { stage, poll } = tour.progress ?? progress;
     if (stage !== 'voting') return `/p/${poll}`;

@@ -290,7 +290,7 @@ test('survives a reload while skipping ahead, and lets a phone scan the slip ove
 
   await tourist.press(/Start by registering/);
   await tourist.standForElection('Alex Smith');
-  await Promise.all([page.waitForResponse(/\/demo\/paperwork$/), tourist.press(/See the candidates/)]);
+  await Promise.all([page.waitForResponse(/\/demo\/candidacy$/), tourist.press(/See the candidates/)]);
   await page.goto('http://demo.test/');
   await page.getByText('Scan to vote').waitFor(PATIENTLY);
   await expect(page.locator('.demo-veil')).toHaveCount(0);

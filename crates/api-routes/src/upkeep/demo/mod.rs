@@ -11,15 +11,16 @@
 //! | `POST slips` | Returns an unused slip, with its `url` and `serial`. |
 //! | `GET slips/{serial}` | Reports whether the slip is still `unused`. |
 //! | `GET sms` | Returns the latest SMS code. |
-//! | `POST paperwork` | Approves registrations. After a nomination, opens the visitor's election. |
+//! | `POST paperwork` | Approves registrations, submits first reviews and posts the candidates. |
+//! | `POST candidacy` | Approves registrations. After a nomination, opens the visitor's election. |
 //! | `POST close` | Skips to the end of voting. |
 //! | `POST count` | Counts and publishes the result, inventing the choices on paper ballots. |
 //! | `POST restart` | Deletes the database and starts again. |
 //! | `GET tour` | Reports the progress of the tour, which all visitors share. |
 //!
-//! `paperwork`, `close`, `count` and `restart` return 202 and run in the background, until `tour`
-//! reports that `busy` is false. `owner-sessions`, `slips`, `close` and `count` act on the
-//! `community` and `poll` that `tour` reports, which change when the visitor's election opens.
+//! `paperwork`, `candidacy`, `close`, `count` and `restart` return 202 and run in the background,
+//! until `tour` reports that `busy` is false. `owner-sessions`, `slips`, `close` and `count` act on
+//! the `community` and `poll` that `tour` reports, which change when the visitor's election opens.
 
 pub(crate) mod empty;
 
@@ -80,6 +81,7 @@ pub(crate) fn routes(router: &mut Router, tour: Option<&Arc<Tour>>) {
 
     for (path, job) in [
         ("/api/demo/paperwork", Job::Paperwork),
+        ("/api/demo/candidacy", Job::Candidacy),
         ("/api/demo/close", Job::Close),
         ("/api/demo/count", Job::Count),
         ("/api/demo/restart", Job::Restart),
