@@ -14,7 +14,7 @@ use crate::http::router::find_operation_id;
 pub(super) fn build_hint(request: &HttpRequest, code: Code) -> Option<Text<String>> {
     match code {
         Code::Refused(Refusal::Forbidden | Refusal::Course(CourseRefusal::WrongRole)) => {
-            permissions::build_hint(&find_operation_id(request)?)
+            permissions::build_hint(find_operation_id(request)?)
         }
         _ => find_hint(code.describe().code).map(|hint| hint.map(str::to_owned)),
     }

@@ -3,6 +3,7 @@
 //! Handlers are boxed here, so that actix's service types are compiled once. actix's `#[get]` would
 //! compile them for each route.
 
+use std::cell::OnceCell;
 use std::future::Future;
 use std::pin::Pin;
 use std::rc::Rc;
@@ -46,17 +47,28 @@ struct Route {
 }
 
 /// A route's part of the OpenAPI document, if it has one.
-struct RouteDescription(Option<&'static dyn OpenApiFactory>);
+#[derive(Default)]
+struct RouteDescription {
+    factory: Option<&'static dyn OpenApiFactory>,
+    /// Computed on first use, because it takes the route's whole description to find it.
+    operation_id: OnceCell<Option<String>>,
+}
+
+impl RouteDescription {
+    fn build_operation_id(&self, method: &Method) -> Option<String> {
+        let mut item = self.factory?.paths().paths.into_values().next()?;
+        let slots = document::operation_slots(&mut item);
+        let (_, operation) = slots.into_iter().find(|(slot_method, _)| slot_method == method)?;
+
+        document::qualify_operation_id(operation.as_ref()?)
+    }
+}
 
 /// The operation ID of the route that handles a request. `None` if the route is undocumented.
-pub(super) fn find_operation_id(request: &HttpRequest) -> Option<String> {
-    let description = request.app_data::<RouteDescription>()?.0?;
-    let mut item = description.paths().paths.into_values().next()?;
-    let (_, operation) = document::operation_slots(&mut item)
-        .into_iter()
-        .find(|(method, _)| method == request.method())?;
+pub(super) fn find_operation_id(request: &HttpRequest) -> Option<&str> {
+    let route = request.app_data::<RouteDescription>()?;
 
-    document::qualify_operation_id(operation.as_ref()?)
+    route.operation_id.get_or_init(|| route.build_operation_id(request.method())).as_deref()
 }
 
 /// A list of routes. Those below [`SCOPE_PREFIXES`] are tried first. Within each group, routes keep
@@ -94,7 +106,7 @@ impl Router {
             method,
             path: path.to_owned(),
             handler: box_handler(handler),
-            description: RouteDescription(None),
+            description: RouteDescription::default(),
         });
     }
 
@@ -109,7 +121,10 @@ impl Router {
             method: convert_method(method),
             path: path.to_owned(),
             handler: handler.clone(),
-            description: RouteDescription(Some(description)),
+            description: RouteDescription {
+                factory: Some(description),
+                operation_id: OnceCell::new(),
+            },
         };
         self.routes.extend(methods.iter().map(route));
     }

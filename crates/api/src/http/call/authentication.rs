@@ -72,7 +72,6 @@ impl Call {
     }
 
     fn accepts_read_only_tokens(&self) -> bool {
-        router::find_operation_id(&self.request)
-            .is_some_and(|id| permissions::accepts_read_only_tokens(&id))
+        router::find_operation_id(&self.request).is_some_and(permissions::accepts_read_only_tokens)
     }
 }
