@@ -10,12 +10,14 @@ build_program() { "build_$profile"; }
 
 build_quick() { once "building the program" compile_program; }
 
-# cargo_test_quick ARGUMENT…: integration tests often wait, so twice as many as there are cores run at once. The routes have no unit tests,
+# test_workspace ARGUMENT…: integration tests often wait, so twice as many as there are cores run at once. The routes have no unit tests,
 # but `--lib` would compile them a second time anyway.
-cargo_test_quick() {
+test_workspace() {
   TMPDIR=$databases RUST_TEST_THREADS=${RUST_TEST_THREADS:-$(($(nproc) * 2))} \
     cargo test --locked --workspace --exclude yepiao-api-routes --no-fail-fast "$@"
 }
+
+cargo_test_quick() { test_workspace "$@"; }
 
 cargo_test() { "cargo_test_$profile" "$@"; }
 
@@ -65,7 +67,7 @@ build_release() {
 # These tests measure time, so they run one by one.
 cargo_test_release() {
   RUST_TEST_THREADS=1 YEPIAO_UNOPTIMISED_TESTS=1 RUSTC_WRAPPER=${RUSTC_WRAPPER:-$PWD/tests/tools/rustc-for-tests} \
-    as_packaged cargo_test_quick --release "$@"
+    as_packaged test_workspace --release "$@"
 }
 
 # count_tests COMMAND…: counts the results of cargo's test runner. A run that fails without a failed test, because it did not compile or
