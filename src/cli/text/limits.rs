@@ -91,7 +91,7 @@ impl Limit {
             ),
             Self::Credentials => lang.pick(
                 "请看公布的参加名单：没投却在名单上，请马上提出。",
-                "Check the participant list, and object if you are on it but did not vote.",
+                "Check the participation list, and object if you are on it but did not vote.",
             ),
             Self::DecryptionProof => lang.pick(
                 "整套选举档案里有更强的开票证明，请一并检查。",

@@ -197,7 +197,7 @@ impl RecordLimit {
             Self::Roll => lang.pick("请与公示的业主名册核对。", "Compare with the posted roll."),
             Self::Credentials => lang.pick(
                 "请看公布的参加名单：没投却在名单上，请马上提出。",
-                "Check the participant list, and object if you are on it but did not vote.",
+                "Check the participation list, and object if you are on it but did not vote.",
             ),
             Self::Devices => lang.pick(
                 "投票时的“先检查加密”和纸质选票可以防。",

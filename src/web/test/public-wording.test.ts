@@ -82,7 +82,7 @@ it('a poll with phone voting keeps its lookup form', async () => {
   expect(await render(import('../src/public/check/CheckScreen.vue'), { poll: POLL, more: '' })).toContain('<form');
 });
 
-it('the participant list does not assume that a voter has a receipt', async () => {
+it('the participation list does not assume that a voter has a receipt', async () => {
   const { W } = await import('../src/public/participants/words.ts');
   expect(JSON.stringify(W)).not.toMatch(/回执|receipt/);
 });

@@ -81,7 +81,7 @@ fn a_proof_of_participation_shows_only_that_a_ballot_was_counted(server: &Server
         assert_eq!(verify(&extract.replacen(from, to, 1)).code, Some(1), "{to}");
     }
 
-    // The proof is public for as long as the participant list is. After that, a supervisor can
+    // The proof is public for as long as the participation list is. After that, a supervisor can
     // still give it to an objector.
     open.poll.wait(server, 30 * 24 * 3600);
     open.poll.comes_to("final");

@@ -78,7 +78,7 @@ const fn describe_credential_issuer(maker: Maker, lang: Language) -> &'static st
         Maker::Service => lang.pick(
             "投票资格码由投票系统自己制作：管系统的人能替没有投票的业主投票，请核对参加名单。",
             "The service generated the credentials itself, so its operator could cast ballots in \
-             the name of owners who did not vote. Check the participant list.",
+             the name of owners who did not vote. Check the participation list.",
         ),
     }
 }

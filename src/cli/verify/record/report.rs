@@ -155,7 +155,7 @@ fn describe_credentials(report: &RecordReport) -> [Text; 2] {
         [
             [
                 "拿到别人投票通知单的人可能替他投票。须查参加名单。",
-                "Anyone holding an owner's slip could vote with it. Check the participant list.",
+                "Anyone holding an owner's slip could vote with it. Check the participation list.",
             ],
             [
                 "这只说明档案里的票加对了，不证明每一票都是业主本人投的。",
@@ -166,13 +166,13 @@ fn describe_credentials(report: &RecordReport) -> [Text; 2] {
         [
             [
                 "须查公布的参加名单：没投却在名单上，请马上提出。",
-                "Check the participant list, and object if you are on it but did not vote.",
+                "Check the participation list, and object if you are on it but did not vote.",
             ],
             [
                 "这只说明档案里的票加对了，不证明每一票都是业主本人投的：管系统的人在技术上能替没有投票的业主投票，请查参加名单。",
                 "This shows that the votes were added correctly, not that the owners cast them: \
                  whoever runs the service could vote for owners who did not. Check the \
-                 participant list.",
+                 participation list.",
             ],
         ]
     }

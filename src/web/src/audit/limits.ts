@@ -21,7 +21,7 @@ const CREDENTIALS = limit(
   ['投票通知单是不是都在本人手里。', "Whether each credential was held by its owner."],
   [
     '公开页上有参加名单，每户都可以看看自己家；没投却在名单上，请马上提出异议。',
-    'Check the participant list, and object if you are on it but did not vote.',
+    'Check the participation list, and object if you are on it but did not vote.',
   ],
 );
 

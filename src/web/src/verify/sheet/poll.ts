@@ -179,11 +179,11 @@ const listLimits = ({ madeBy }: RecordView, held: readonly Held[]): Row[] => [
       madeBy === 'service'
         ? bilingual(
             '本次表决中，管系统的人在技术上能替没有投票的业主投票。须查参加名单。',
-            'Whoever runs the service could vote for owners who did not. Check the participant list.',
+            'Whoever runs the service could vote for owners who did not. Check the participation list.',
           )
         : bilingual(
             '拿到投票通知单的人就能投票。须查参加名单。',
-            "Anyone holding an owner's slip could vote with it. Check the participant list.",
+            "Anyone holding an owner's slip could vote with it. Check the participation list.",
           ),
   },
   {
