@@ -152,6 +152,13 @@ fn permission_errors_name_the_roles_needed(server: &Server) {
     }
 }
 
+fn an_invalid_value_points_to_the_operations_description(server: &Server) {
+    let community = json!({ "name": "湖光小区", "address": "湖光路1号", "rules": "china" });
+    let problem = server.operator().post(COMMUNITIES, &community).problem(422, "field_invalid");
+
+    assert!(problem["hint"].as_str().unwrap().contains("`communities_found`"), "{problem}");
+}
+
 fn every_problem_type_resolves_to_its_description(server: &Server) {
     let problem = server.get("/api/v1/me").problem(401, "not_signed_in");
     let page = server.get(problem["type"].as_str().unwrap());
@@ -205,5 +212,6 @@ stories!(
     query_and_header_errors_say_what_to_send,
     malformed_dates_and_times_get_an_example,
     permission_errors_name_the_roles_needed,
+    an_invalid_value_points_to_the_operations_description,
     every_problem_type_resolves_to_its_description,
 );

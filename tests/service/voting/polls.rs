@@ -734,6 +734,7 @@ fn polls_of_other_communities_are_not_found(server: &Server) {
         .step("publish-roll", &json!({ "roll_version": theirs }))
         .problem(422, "field_invalid");
     assert_eq!(refused["errors"][0]["pointer"], "/roll_version");
+    assert!(refused["hint"].as_str().unwrap().contains("`polls_publish_roll`"), "{refused}");
 }
 
 fn staff_with_a_conflict_of_interest_cannot_handle_votes(server: &Server) {

@@ -16,6 +16,14 @@ pub(super) fn build_hint(request: &HttpRequest, code: Code) -> Option<Text<Strin
         Code::Refused(Refusal::Forbidden | Refusal::Course(CourseRefusal::WrongRole)) => {
             permissions::build_hint(find_operation_id(request)?)
         }
+        Code::Unfit | Code::Refused(Refusal::Field { .. }) => {
+            let operation = find_operation_id(request)?;
+
+            Some([
+                format!("各字段的说明见 /api/docs 中的 `{operation}`。"),
+                format!("The fields are described under `{operation}` in /api/docs."),
+            ])
+        }
         _ => find_hint(code.describe().code).map(|hint| hint.map(str::to_owned)),
     }
 }
@@ -132,7 +140,12 @@ const HINTS: &[(&[&str], Text)] = &[
     ]),
 
     // A poll's steps and notices.
-    (&["wrong_state", "too_early", "notice_too_early", "not_open_yet"], [
+    (&["wrong_state"], [
+        "工作人员可以用 `GET …/polls/{poll}/road` 查看进度。投票结束后，`GET …/public/polls/{poll}/count` 表示计票在等哪一步。",
+        "Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, \
+         `GET …/public/polls/{poll}/count` shows what the count is waiting for.",
+    ]),
+    (&["too_early", "notice_too_early", "not_open_yet"], [
         "工作人员可以用 `GET …/polls/{poll}/road` 查看下一步及其条件。",
         "Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.",
     ]),

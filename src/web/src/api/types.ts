@@ -19175,7 +19175,7 @@ export interface components {
         };
         /** @description The roll to be published. */
         Publication: {
-            /** @description The id of a version of the community's roll. */
+            /** @description The id of a version of the community's roll, from `GET …/roll/versions`. */
             roll_version: string;
         };
         /** @description The reason for viewing somebody's phone number. */
@@ -26144,7 +26144,7 @@ export interface operations {
              *     - [`too_few_offers`](/problems/too_few_offers): This question needs at least two options. Add another, or make it a yes-or-no question. Change the `items` with `PUT …/polls/{poll}`.
              *     - [`package_unsound`](/problems/package_unsound): Some text in the questions or candidate details cannot be printed on a ballot. Check it, then announce the meeting again
              *     - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Nominations” first. Look for `doubt` in `GET …/nominations`, then call `POST …/nominations/{nomination}/match` or `POST …/nominations/{nomination}/remove`.
-             *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+             *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
              *     - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
              *     - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted. Call `POST …/notices`, `POST …/notices/{notice}/freeze` and, for each place, `POST …/notices/{notice}/postings`. Alternatively, give a public reason in `override_reasons`.
              *     - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To shorten the periods, give a reason for each in `override_reasons`. The reasons are published.
@@ -29788,7 +29788,7 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
              *     - [`no_opening`](/problems/no_opening), for example: The preparations are not locked yet. Finish the remaining steps under “Prepare for voting”. Call `POST …/polls/{poll}/opening` first.
              *     - [`too_early`](/problems/too_early), for example: It is too early for this step. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
              *     - [`too_late`](/problems/too_late), for example: It is too late for this step. To announce, choose `opens` and `closes` times in the future. If the poll missed its voting window, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`. Voting cannot be extended once it has ended.
@@ -29942,7 +29942,7 @@ export interface operations {
              * @description - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations. Change the `items` with `PUT …/polls/{poll}`.
              *     - [`objections_unanswered`](/problems/objections_unanswered), for example: Answer the remaining objections first (3). List them with `GET …/{community}/polls/{poll}/objections`, and answer each with `PUT …/objections/{objection}/answer`.
              *     - [`roll_not_frozen`](/problems/roll_not_frozen), for example: Publish the roll first. Call `POST …/publish-roll`.
-             *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+             *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
              *     - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
              *     - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted. Call `POST …/notices`, `POST …/notices/{notice}/freeze` and, for each place, `POST …/notices/{notice}/postings`. Alternatively, give a public reason in `override_reasons`.
              *     - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To shorten the periods, give a reason for each in `override_reasons`. The reasons are published.
@@ -30060,7 +30060,7 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
              *     - [`opening_prepared`](/problems/opening_prepared): The voting setup is locked. To change it, you must cancel this poll and start again. To start again, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`.
              *     - [`voters_not_frozen`](/problems/voters_not_frozen): The chair needs to lock the voter list first. Call `POST …/polls/{poll}/voters` first.
              *     - [`trustees_missing`](/problems/trustees_missing): The chair needs to appoint the trustees first. Every trustee, appointed with `POST …/team` or `POST …/trustees`, must send each round's message to `POST …/public/trustee/messages`.
@@ -31472,7 +31472,7 @@ export interface operations {
              *     - [`sitting_member`](/problems/sitting_member): A sitting member cannot stand in a by-election. Reject the nomination and give the reason. If this is a different person with the same name, first enter the sitting member's flat under “Committee”
              *     - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who wants to stand for election must give up that role first. Remove the role with `DELETE …/{community}/staff/{account}/roles/{role}`.
              *     - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Nominations” first. Look for `doubt` in `GET …/nominations`, then call `POST …/nominations/{nomination}/match` or `POST …/nominations/{nomination}/remove`.
-             *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+             *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
              *     - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
              */
             409: {
@@ -31735,7 +31735,7 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
              *     - [`objections_unanswered`](/problems/objections_unanswered), for example: Answer the remaining objections first (3). List them with `GET …/{community}/polls/{poll}/objections`, and answer each with `PUT …/objections/{objection}/answer`.
              */
             409: {
@@ -31916,7 +31916,7 @@ export interface operations {
             /**
              * @description - [`rows_waiting`](/problems/rows_waiting), for example: Resolve the roll rows that still need review (3).
              *     - [`same_as_published`](/problems/same_as_published), for example: Nothing has changed since this was published.
-             *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+             *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
              *     - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
              *     - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): The roll and this poll's rules count parking spaces differently. Import the roll again using those rules. Import the roll again, and set `parking_as_area` in `POST …/imports/{import}/take` to match the rules.
              *     - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first. List them with `GET …/versions/{version}/overlaps`, and send a `reason` for each to `POST …/overlaps/{pair}`.
@@ -32905,7 +32905,7 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
              *     - [`voters_not_frozen`](/problems/voters_not_frozen): The chair needs to lock the voter list first. Call `POST …/polls/{poll}/voters` first.
              *     - [`no_slips`](/problems/no_slips): These slips are void or were sent by SMS. Issue replacements if you need to print them. Issue a replacement with `POST …/voters/{number}/slip`.
              *     - [`slip_sent`](/problems/slip_sent): This voter's slip was sent by SMS. Issue a replacement if you need to print it. Issue a replacement with `POST …/voters/{number}/slip`.
@@ -33319,7 +33319,7 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
              *     - [`opening_prepared`](/problems/opening_prepared): The voting setup is locked. To change it, you must cancel this poll and start again. To start again, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`.
              *     - [`trustees_began`](/problems/trustees_began): Some trustees have already started. Confirm that you want them to start again. To discard their keys, set `anew` to true.
              *     - [`team_member_twice`](/problems/team_member_twice): This account is already on the team. Each of the three team members needs their own account
@@ -33613,7 +33613,7 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
              *     - [`opening_prepared`](/problems/opening_prepared): The voting setup is locked. To change it, you must cancel this poll and start again. To start again, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`.
              *     - [`trustees_began`](/problems/trustees_began): Some trustees have already started. Confirm that you want them to start again. To discard their keys, set `anew` to true.
              */
@@ -34095,7 +34095,7 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
              *     - [`voters_frozen`](/problems/voters_frozen): The voter list is already locked
              */
             409: {
@@ -34266,7 +34266,7 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
              *     - [`voters_not_frozen`](/problems/voters_not_frozen): The chair needs to lock the voter list first. Call `POST …/polls/{poll}/voters` first.
              *     - [`no_slips`](/problems/no_slips): These slips are void or were sent by SMS. Issue replacements if you need to print them. Issue a replacement with `POST …/voters/{number}/slip`.
              *     - [`slip_sent`](/problems/slip_sent): This voter's slip was sent by SMS. Issue a replacement if you need to print it. Issue a replacement with `POST …/voters/{number}/slip`.
@@ -45682,7 +45682,7 @@ export interface operations {
             /**
              * @description - [`step_too_early`](/problems/step_too_early): This round of key creation has not started. Wait for the other trustees to finish. Every trustee, appointed with `POST …/team` or `POST …/trustees`, must send each round's message to `POST …/public/trustee/messages`.
              *     - [`opening_prepared`](/problems/opening_prepared): The voting setup is locked. To change it, you must cancel this poll and start again. To start again, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`.
-             *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+             *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
              *     - [`message_given`](/problems/message_given): You have already completed this round and cannot change it. If you made a mistake, ask the chair to appoint the trustees again
              */
             409: {
@@ -45792,7 +45792,7 @@ export interface operations {
             /**
              * @description - [`too_few_signed`](/problems/too_few_signed): More trustees must sign before the totals can be decrypted. Trustees sign with `POST …/public/trustee/signature`.
              *     - [`shares_complete`](/problems/shares_complete): Enough trustees have done their part. Nothing more is needed
-             *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+             *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
              *     - [`message_given`](/problems/message_given): You have already completed this round and cannot change it. If you made a mistake, ask the chair to appoint the trustees again
              */
             409: {
@@ -45897,7 +45897,7 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
              *     - [`message_given`](/problems/message_given): You have already completed this round and cannot change it. If you made a mistake, ask the chair to appoint the trustees again
              */
             409: {

@@ -48,7 +48,7 @@ impl From<AdvanceBody> for WaiverReasons {
 #[serde(deny_unknown_fields)]
 #[schema(as = Publication)]
 struct PublishRollBody {
-    /// The id of a version of the community's roll.
+    /// The id of a version of the community's roll, from `GET …/roll/versions`.
     #[schema(value_type = String, max_length = 64)]
     roll_version: RollId,
 }
