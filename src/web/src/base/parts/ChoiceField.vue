@@ -16,9 +16,10 @@ const id = useId();
   <fieldset class="field" :class="{ wrong }" :aria-describedby="wrong ? `${id}-wrong` : undefined">
     <legend>{{ label }}</legend>
     <p v-if="hint" class="hint">{{ hint }}</p>
+    <!-- Below a long list, the error would be off the screen. -->
+    <p v-if="wrong" :id="`${id}-wrong`" class="complaint"><span aria-hidden="true">✗ </span>{{ wrong }}</p>
     <label v-for="choice in choices" :key="choice.value" class="choice">
       <input v-model="chosen" type="radio" :name="id" :value="choice.value" required /><span>{{ choice.name }}</span>
     </label>
-    <p v-if="wrong" :id="`${id}-wrong`" class="complaint"><span aria-hidden="true">✗ </span>{{ wrong }}</p>
   </fieldset>
 </template>
