@@ -68,6 +68,7 @@ fn warns_when_totals_reveal_individual_choices() {
 
     for words in [
         "The credentials were generated outside the service",
+        "1 person,",
         "6 of 8 owners (75%) have a unique floor area",
         "For at least 6 of the 6 who voted by phone, at least one choice could be deduced from the totals",
         "Voting lasted 0 days and 0 hours, but the rules require 5 to 60 days",

@@ -531,6 +531,7 @@ fn format_weight(weight: Weight, lang: Language) -> String {
     let area = SquareMetres(weight.area);
     match lang {
         Language::Chinese => format!("{} 人，{area} ㎡", weight.people),
+        Language::English if weight.people == 1 => format!("1 person, {area} m²"),
         Language::English => format!("{} people, {area} m²", weight.people),
     }
 }

@@ -355,7 +355,7 @@ test('the public page follows a poll from the first vote to the final result', a
       await page.goBack();
       await page.getByRole('button', { name: '查找' }).waitFor();
       await look(`3-2-${OWNERS[0][0]}`);
-      await page.getByText('这是别人家，不可能投票').click();
+      await page.getByText('这户邻居不可能投过票').click();
       await page.getByText(`异议针对：${flat}`).waitFor();
       expect(await page.getByLabel('您家的房号').inputValue()).toBe('');
       expect(await axeViolations(page)).toEqual([]);

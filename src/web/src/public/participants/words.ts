@@ -12,7 +12,7 @@ export const W = {
   found: said('名单上有：参加了表决', 'On the list: took part'),
   right: said('投过票，就不用做什么了。', 'If you voted, there is nothing to do.'),
   wrong: said('我没投过票', 'I did not vote'),
-  neighbour: said('这是别人家，不可能投票', 'This neighbour cannot have voted'),
+  neighbour: said('这户邻居不可能投过票', 'This neighbour cannot have voted'),
   extract: said('下载参加证明', 'Download proof of participation'),
   extractFile: said('参加证明', 'extract'),
   extractMeaning: said(
