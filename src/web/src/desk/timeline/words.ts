@@ -88,7 +88,10 @@ export const STEP_WORDS: Readonly<Partial<Record<StepAction, StepWords>>> = {
   },
   publish_result: {
     name: bilingual('公布结果', 'Publish the result'),
-    publishes: bilingual('结果、参加名单和选举档案会公开。', 'The result, participation list and record become public.'),
+    publishes: bilingual(
+      '结果、参加名单和选举档案会公开。',
+      'The result, participation list and record become public.',
+    ),
     fixes: bilingual(
       '业主可以提异议。要更正结果，须由两个人作出处理决定。',
       'Owners can object. Correcting the result takes a ruling by two people.',
