@@ -14,7 +14,7 @@ info:
   license:
     name: Apache-2.0
     identifier: Apache-2.0
-  version: 0.6.0
+  version: "0.6.0"
   x-tutorial:
   - operations:
     - communities_list
