@@ -1,6 +1,7 @@
 //! Helpers for running the current binary's commands and calling its service.
 
 use std::cell::RefCell;
+use std::ffi::OsString;
 use std::fs::{self, File};
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
@@ -16,9 +17,14 @@ pub(crate) const PASSWORD: &str = "four-words-nobody-guesses";
 /// Ends a test that hangs. It is far longer than any step takes on a busy machine.
 const HANG_SECONDS: u64 = 600;
 
+/// The path of the binary under test, which `YEPIAO_PROGRAM` can override.
+fn binary() -> OsString {
+    std::env::var_os("YEPIAO_PROGRAM").unwrap_or_else(|| env!("CARGO_BIN_EXE_yepiao").into())
+}
+
 /// Builds a command that runs in `folder`, in English, with an empty environment.
 pub(crate) fn program(folder: &Path, arguments: &[&str]) -> Command {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
+    let mut command = Command::new(binary());
     command
         .current_dir(folder)
         .args(["--lang", "en"])
