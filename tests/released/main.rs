@@ -35,6 +35,7 @@ mod service;
 mod stages;
 mod stored;
 mod team;
+mod verifier;
 
 use std::io::{Cursor, Read as _};
 

@@ -10,6 +10,7 @@ use yepiao::crypto::group::Point;
 use yepiao::election::credential::PrivateCredential;
 
 use super::service::{Person, Service, program, waits, yepiao};
+use super::verifier::assert_released_verifier_accepts;
 
 /// Used as the photo of both the notice board and the signed tally sheet.
 const PHOTO: &[u8] = include_bytes!("../../src/cli/demo/board.png");
@@ -296,6 +297,15 @@ impl<'s> Poll<'s> {
 
     pub(crate) fn downloads_record(&self, name: &str) {
         fs::write(self.folder.join(name), self.public("record")).unwrap();
+    }
+
+    /// Checks the record with the released and current verifiers, and returns the latter's report.
+    #[track_caller]
+    pub(crate) fn verify_record(&self) -> Value {
+        self.downloads_record("result.zip");
+        assert_released_verifier_accepts(&self.folder.join("result.zip"));
+
+        serde_json::from_str(&yepiao(self.folder, &["verify", "result.zip", "--json"])).unwrap()
     }
 
     /// Each trustee gets a new link, checks and signs the record, and submits a partial decryption.

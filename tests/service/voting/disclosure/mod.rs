@@ -12,6 +12,7 @@ use serde_json::{Value, json};
 
 use crate::support::identity_check::announce;
 use crate::support::server::{Person, Server, program};
+use crate::verifier::assert_released_verifier_accepts;
 use crate::voting::casting::world::Open;
 
 /// Opens a poll on one proposal. Each flat has 80 m².
@@ -77,10 +78,12 @@ fn read_sheet(open: &Open<'_>, name: &str) -> String {
     sheet.text
 }
 
-/// Verifies the record and returns the disclosure in the verifier's report.
+/// Checks the record with the released and current verifiers, and returns the latter's disclosure.
 pub(super) fn verify_record(open: &Open<'_>) -> Value {
     let file = open.server.folder().join("record.zip");
     std::fs::write(&file, open.server.get(&open.path("record")).bytes).unwrap();
+    assert_released_verifier_accepts(&file);
+
     let report = program(&["verify", "--json", file.to_str().unwrap()]).ok();
     serde_json::from_str::<Value>(&report).unwrap()["disclosure"].clone()
 }
