@@ -1,12 +1,13 @@
 //! Decides whether two accounts are two different people.
 //!
 //! Whoever creates a password reset link or an invitation can use it themselves. An account is
-//! therefore linked to whoever last reset its password and, if it joined after the meeting notice,
-//! to its inviter. Earlier invitations do not count, because owners can check the posted names. Two
-//! accounts are one person if the same person could be using both.
+//! therefore linked to whoever last reset its password since the poll was created and, if it joined
+//! after the meeting notice, to its inviter. Earlier invitations do not count, because owners can
+//! check the posted names. Two accounts are one person if the same person could be using both.
 //!
 //! A link ends when a colleague confirms who chose the password. Two kinds of link are disclosed
-//! with the result and block only rulings: invitations, and resets that a notice has announced.
+//! with the result and block only rulings: invitations, and resets that were followed by the
+//! meeting notice or by a notice of their own.
 //!
 //! A step that needs two people takes a [`TwoPeople`], which only this module can create.
 
@@ -32,16 +33,21 @@ enum User {
 /// The meeting for which accounts are compared.
 #[derive(Clone, Copy)]
 pub(crate) struct Meeting<'m> {
-    /// `None` for a step that belongs to no poll.
-    pub(crate) community: Option<&'m CommunityId>,
+    pub(crate) community: &'m CommunityId,
+    /// When the poll was created.
+    pub(crate) created_at: Millis,
     /// When the meeting was announced, or `Millis::MAX` if it has not been.
     pub(crate) notice_at: Millis,
 }
 
 impl Meeting<'_> {
     fn includes(self, event: &Event) -> bool {
-        let communities = self.community.zip(event.community_id.as_ref());
-        communities.is_none_or(|(own, other)| own == other)
+        event.community_id.as_ref().is_none_or(|community| community == self.community)
+    }
+
+    /// Whether the meeting has been announced since `at`.
+    pub(crate) const fn was_announced_since(self, at: Millis) -> bool {
+        at < self.notice_at && self.notice_at != Millis::MAX
     }
 
     fn is_late_invitation(self, event: &Event) -> bool {
@@ -62,12 +68,14 @@ impl Meeting<'_> {
         for event in &history.events {
             let subject = links.iter().position(|link| event.subject.as_ref() == Some(&link.id));
 
-            if event.kind == EventKind::Reset {
+            if event.kind == EventKind::Reset && event.at >= self.created_at {
                 // A reset locks out whoever used the previous one.
                 for link in links.iter_mut().filter(|link| link.cause == LinkCause::Reset) {
                     link.end(event.at);
                 }
-                links.push(Link::new(event, LinkCause::Reset));
+
+                let disclosed_from = self.was_announced_since(event.at).then_some(event.at);
+                links.push(Link { disclosed_from, ..Link::new(event, LinkCause::Reset) });
             } else if self.is_late_invitation(event) && event.by_id.is_some() {
                 // An invitation from the command line links nobody. That is how a community whose
                 // accounts are all linked can still get a second person.
@@ -163,14 +171,6 @@ pub struct Person {
 }
 
 impl Person {
-    /// Loads the person behind an act that belongs to no poll. In a poll, use `Poll::identify`.
-    pub fn load(ctx: &mut Context<'_>, account: &AccountId, at: Millis) -> Result<Self> {
-        let history = History::load(ctx, account)?;
-        let meeting = Meeting { community: None, notice_at: Millis::MAX };
-        let name = history.name_at(at).to_owned();
-        Self::trace(ctx, meeting, history, name, Span::instant(at))
-    }
-
     /// Follows an account's links, and the links that their creators had when they created them.
     pub(crate) fn trace(
         ctx: &mut Context<'_>,

@@ -168,3 +168,20 @@ pub fn has_acted(
         .filter(audit_entries::action.ne(ignored_action));
     Ok(rows.select(audit_entries::seq).first::<i64>(conn).optional()?.is_some())
 }
+
+/// Returns the accounts that have taken one of these actions on an object since `from`.
+pub fn list_actors(
+    conn: &mut Connection,
+    community: &CommunityId,
+    actions: &[&str],
+    object: &str,
+    from: Millis,
+) -> Result<Vec<AccountId>> {
+    let rows = audit_entries::table
+        .filter(audit_entries::chain.eq(community))
+        .filter(audit_entries::action.eq_any(actions))
+        .filter(audit_entries::at.ge(from))
+        .filter(audit_entries::object.eq(object))
+        .filter(audit_entries::account_id.is_not_null());
+    Ok(rows.select(audit_entries::account_id.assume_not_null()).distinct().load(conn)?)
+}

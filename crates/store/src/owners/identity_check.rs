@@ -195,15 +195,3 @@ pub fn list_witness_ids(conn: &mut Connection, community: &CommunityId) -> Resul
         .filter(identity_checks::ended.is_null());
     Ok(rows.select(identity_checks::witness_id).distinct().load(conn)?)
 }
-
-/// Whether an account has ever checked an owner of this community.
-pub fn has_witnessed(
-    conn: &mut Connection,
-    community: &CommunityId,
-    account: &AccountId,
-) -> Result<bool> {
-    let rows = identity_checks::table
-        .filter(identity_checks::community_id.eq(community))
-        .filter(identity_checks::witness_id.eq(account));
-    Ok(rows.select(identity_checks::number).first::<i64>(conn).optional()?.is_some())
-}

@@ -35,6 +35,18 @@ test('a teller’s password is reset on counting day with a colleague’s confir
   const [paper] = await handOutPapers(stage, forgetful, OWNERS.length);
   if (!paper) throw new Error('No paper ballot was issued');
   await colleague.ok('POST', `${stage.path}/papers/return`, { body: { serial: paper.serial, envelope: 'sound' } });
+
+  await consoles.step('a task on Today leads to the confirmation of a substitute', async () => {
+    await appointTeller(stage, '赵青');
+    const page = await consoles.open(colleague);
+    await page.getByRole('link', { name: /确认赵青的身份/ }).click();
+    await page.getByText('赵青是会议公告以后才加入的').waitFor();
+    await inspect(page, 'confirmation-task');
+
+    await pressButton(page, '我看着赵青设了密码');
+    await pressButton(page, '我确认');
+    await page.getByText('没有要确认的同事了').waitFor();
+  });
   await voting.end();
 
   const all = { people: 1, area: paper.area };
@@ -85,7 +97,7 @@ test('a teller’s password is reset on counting day with a colleague’s confir
     await inspect(page, 'confirmation');
     await pressButton(page, '我确认');
     await page.getByText('已经确认').waitFor();
-    expect(await page.getByText('刘敏的密码重设过').count()).toBe(0);
+    await expect.poll(() => page.getByText('刘敏的密码重设过').count()).toBe(0);
 
     await forgetful.signIn();
     const { scan } = await forgetful.ok<{ scan: string }>('PUT', `${stage.path}/papers/scan`, { raw: SCAN.buffer });

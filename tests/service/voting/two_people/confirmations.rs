@@ -9,10 +9,13 @@ use super::{
 };
 use crate::accounts::api_tokens::create_client;
 use crate::stories;
+use crate::support::election::{Election, form};
 use crate::support::identity_check::owner;
 use crate::support::owner::Browser;
 use crate::support::server::{PASSWORD, Server};
+use crate::upkeep::tasks::{find_task, read_list};
 use crate::voting::casting::world::alter;
+use crate::voting::disclosure::{read_disclosure, verify_record};
 use crate::voting::notices::begun;
 use crate::voting::opening::DAY;
 use crate::voting::paper::{Desk, tally, weight};
@@ -133,15 +136,15 @@ fn a_confirmation_covers_neither_earlier_acts_nor_later_resets(server: &Server) 
 
 fn a_late_account_cannot_vouch_even_through_a_newer_poll(server: &Server) {
     let mut desk = open_proposal(server);
+    let polls = format!("/api/v1/communities/{}/polls", desk.open.poll.community);
+    let body = json!({ "title": "另一次表决", "items": [matter("是否换物业")] });
+    let draft = desk.open.poll.chair.post(&polls, &body).ok(201);
+    let newer = format!("{polls}/{}", draft["id"].as_str().unwrap());
+
     reset_teller(&mut desk, 0);
     let poll = &desk.open.poll;
     let late = poll.chair.add_staff(&poll.community, "member");
     confirm(&late, &poll.path, "reset", &desk.tellers[0]).problem(409, "same_person");
-
-    let polls = format!("/api/v1/communities/{}/polls", poll.community);
-    let body = json!({ "title": "另一次表决", "items": [matter("是否换物业")] });
-    let draft = poll.chair.post(&polls, &body).ok(201);
-    let newer = format!("{polls}/{}", draft["id"].as_str().unwrap());
     confirm(&late, &newer, "reset", &desk.tellers[0]).ok(200);
 
     let voter = &desk.open.voters[0];
@@ -190,7 +193,8 @@ fn a_late_teller_who_is_confirmed_before_working_causes_no_warning(server: &Serv
 
     desk.closes();
     let notice = publish(&mut desk.open);
-    assert!(notice.contains("赵青") && !warns_about(&notice, "赵青"), "{notice}");
+    assert!(read_disclosure(&desk.open).to_string().contains("赵青"));
+    assert!(!warns_about(&notice, "赵青"), "{notice}");
     assert!(warns_about(&notice, "孙红"), "{notice}");
 }
 
@@ -215,7 +219,85 @@ fn resets_from_before_the_upgrade_link_nobody(server: &Server) {
     receive(&desk.open, &desk.tellers[1], &hand_out(&desk.open, &desk.tellers[0], 0)).ok(200);
 }
 
+fn confirming_a_substitute_is_a_task_that_keeps_the_result_clean(server: &Server) {
+    let mut desk = open_proposal(server);
+    let open = &desk.open;
+    let colleague = &desk.tellers[0];
+    let substitute = invite_teller(open, "赵青");
+
+    let tasks = read_list(colleague, &open.poll.community);
+    assert_eq!(find_task(&tasks, "confirm_colleague")["title"]["zh"], "确认赵青的身份");
+    for person in [&open.poll.chair, &substitute] {
+        let tasks = read_list(person, &open.poll.community);
+        let hint = find_task(&tasks, "ask_for_confirmation")["hint"].to_string();
+        assert!(hint.contains("刘敏或陈志远"), "{hint}");
+        assert!(!open.has_own_task(person, "confirm_colleague"));
+    }
+
+    confirm(colleague, &open.poll.path, "invitation", &substitute).ok(200);
+    assert!(!open.has_own_task(colleague, "confirm_colleague"));
+    for voter in 0..3 {
+        open.votes(&substitute, voter, 0, 1);
+    }
+
+    desk.closes();
+    publish(&mut desk.open);
+    assert_eq!(read_disclosure(&desk.open)["clean"], true);
+    verify_record(&desk.open);
+}
+
+fn after_the_count_a_confirmation_is_a_task_only_in_a_dispute(server: &Server) {
+    let (mut desk, totals) = close_with_one_paper(server);
+    reset_teller(&mut desk, 0);
+    let has_task = |desk: &Desk<'_>| desk.open.has_own_task(&desk.tellers[1], "confirm_colleague");
+    assert!(has_task(&desk));
+
+    desk.open.count_papers(desk.tellers.each_ref(), &totals);
+    publish(&mut desk.open);
+    assert!(!has_task(&desk));
+
+    desk.open.rule([&desk.open.poll.chair, &desk.tellers[1]], &recount());
+    assert!(has_task(&desk));
+}
+
+fn owners_are_sent_only_to_tellers_who_can_check_them(server: &Server) {
+    let mut desk = open_proposal(server);
+    let offer = format!("/api/v1/public/communities/{}/check-offer", desk.open.poll.community);
+    let list_witnesses = || server.get(&offer).ok(200)["witnesses"].take();
+
+    make_chair_a_teller(&desk.open.poll);
+    reset_teller(&mut desk, 0);
+    assert_eq!(list_witnesses(), json!([TELLERS[1]]));
+
+    confirm(&desk.tellers[1], &desk.open.poll.path, "reset", &desk.tellers[0]).ok(200);
+    assert_eq!(list_witnesses(), json!(TELLERS));
+    desk.open.votes(&desk.tellers[0], 0, 0, 1);
+
+    desk.closes();
+    publish(&mut desk.open);
+    verify_record(&desk.open);
+}
+
+fn a_namesake_with_another_phone_number_only_cannot_review_that_nomination(server: &Server) {
+    let election = Election::nominating(server);
+    let link = election.chair.invite(&election.community, "member");
+    let namesake = server.accept_invitation_as(&link, "张三");
+    let [own, other] = ["101", "102"].map(|room| election.nominate(room, &form()));
+
+    let review = json!({ "verdict": "accept" });
+    election.does(&namesake, &other, "reviews", &review).ok(200);
+    election.does(&namesake, &own, "reviews", &review).problem(409, "staff_namesake");
+
+    find_task(&read_list(&election.chair, &election.community), "confirm_colleague");
+    confirm(&election.chair, &election.path(), "namesake", &namesake).ok(200);
+    election.does(&namesake, &own, "reviews", &review).ok(200);
+}
+
 stories!(
+    confirming_a_substitute_is_a_task_that_keeps_the_result_clean,
+    after_the_count_a_confirmation_is_a_task_only_in_a_dispute,
+    owners_are_sent_only_to_tellers_who_can_check_them,
+    a_namesake_with_another_phone_number_only_cannot_review_that_nomination,
     a_token_is_no_second_person_and_ends_with_a_confirmation,
     a_teller_who_forgets_her_password_before_sealing_finishes_that_day,
     a_team_of_three_can_recount_after_a_teller_counted_with_a_reset_password,

@@ -1,7 +1,9 @@
 //! Tests that a step for two people cannot be done by one person with two accounts.
 
 mod confirmations;
+mod early_resets;
 mod faults;
+mod linked_ballots;
 mod random_insider;
 
 use serde_json::{Value, json};
@@ -9,15 +11,22 @@ use serde_json::{Value, json};
 use crate::support::identity_check::write_roll;
 use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
 use crate::voting::casting::world::Open;
+use crate::voting::disclosure::{read_disclosure, verify_record};
 use crate::voting::notices::{begun, encoded, filled, request_freeze, seen};
 use crate::voting::opening::{Announced, BOARDS, DAY, later};
-use crate::voting::paper::Desk;
+use crate::voting::paper::{Desk, tally, weight};
 use crate::voting::polls::{Stage, matter};
 
 const TELLERS: [&str; 2] = ["刘敏", "陈志远"];
 
 /// Opens a poll whose team of three was named before the meeting notice. Each flat has 80 m².
 fn open_with_team<'s>(server: &'s Server, flats: usize, item: Value) -> Desk<'s> {
+    let (poll, tellers) = prepare_with_team(server, flats, item);
+    announce_and_open(server, poll, &tellers)
+}
+
+/// Names the team and publishes the roll.
+fn prepare_with_team(server: &Server, flats: usize, item: Value) -> (Announced<'_>, [Person<'_>; 2]) {
     let stage = Stage::new(server, &[item]);
     let colleagues = TELLERS.map(|name| json!({ "name": name, "side": "owners" }));
     let team = json!({ "chair_side": "office", "colleagues": colleagues, "key_holders": "team" });
@@ -31,7 +40,7 @@ fn open_with_team<'s>(server: &'s Server, flats: usize, item: Value) -> Desk<'s>
     let community = stage.community.rsplit('/').next().unwrap().to_owned();
     let poll =
         Announced { chair: stage.chair, community, poll: stage.id, path: stage.poll, waited: 0 };
-    announce_and_open(server, poll, &tellers)
+    (poll, tellers)
 }
 
 fn open_proposal(server: &Server) -> Desk<'_> {
@@ -158,4 +167,25 @@ fn publish(open: &mut Open<'_>) -> String {
 /// Whether a notice says that somebody else could have used this person's account.
 fn warns_about(notice: &str, name: &str) -> bool {
     notice.lines().any(|line| line.contains("不能排除") && line.contains(name))
+}
+
+/// Has both tellers count this many papers, all of them in favour.
+fn count_in_favour(desk: &Desk<'_>, papers: u64) {
+    let all = weight(papers, papers * 8000);
+    desk.open.count_papers(desk.tellers.each_ref(), &tally([0, papers, 0, 0], &all, &all));
+}
+
+/// Asserts what the verified record of a published poll says about linked accounts.
+#[track_caller]
+fn assert_linked(open: &Open<'_>, names: &[&str], count: u64, level: &str) {
+    let expected = json!([{
+        "kind": "linked_accounts",
+        "names": names,
+        "count": count,
+        "weight": weight(count, count * 8000)
+    }]);
+    assert_eq!(verify_record(open)["addenda"], expected);
+
+    let disclosure = read_disclosure(open);
+    assert_eq!(disclosure["level"], level, "{disclosure}");
 }

@@ -37,7 +37,8 @@ struct StaffQuestion {
     #[schema(format = DateTime)]
     #[serde(skip_serializing_if = "Option::is_none")]
     since: Option<String>,
-    /// When a posted notice lets the account work without a confirmation, except in rulings.
+    /// When a posted notice lets the account work without a confirmation, except in rulings. For a
+    /// reset that preceded the meeting notice, this is when the meeting was announced.
     #[schema(format = DateTime)]
     #[serde(skip_serializing_if = "Option::is_none")]
     announced_from: Option<String>,

@@ -97,7 +97,7 @@ impl Check {
 }
 
 /// Decrypts checks and works out their states, without a query for each one.
-fn open_all(
+pub(crate) fn open_all(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     rows: Vec<CheckRow>,

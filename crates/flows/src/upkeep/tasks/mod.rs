@@ -14,6 +14,7 @@ mod board_notices;
 mod cancellations;
 mod candidates;
 mod community;
+mod confirmations;
 mod days;
 mod delays;
 mod doors;
@@ -121,6 +122,7 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Community
         let is_recalled = recalls.contains(&counted.poll.row.id);
         tasks.extend(rulings::list_ruling_tasks(ctx, &counted.access, &counted.poll)?);
         tasks.extend(polls::list_poll_tasks(ctx, counted, &open_duties, is_recalled)?);
+        tasks.extend(confirmations::list_tasks(ctx, &counted.access, &counted.poll)?);
 
         // These two tasks are community-level actions, so even a candidate or a member facing
         // recall may do them.

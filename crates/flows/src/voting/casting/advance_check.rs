@@ -23,7 +23,7 @@ use crate::voting::polls::{self, Poll, check_offer};
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
 /// A suffix for the witness's name, so that the record does not imply that they saw the vote cast.
-const IN_ADVANCE: &str = "（事先核验）";
+pub(super) const IN_ADVANCE: &str = "（事先核验）";
 
 /// An action that a witness can take on a request.
 #[derive(Clone, Copy)]

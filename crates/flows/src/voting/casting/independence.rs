@@ -4,11 +4,14 @@ use std::collections::hash_map::{Entry, HashMap};
 
 use yepiao_store::ids::AccountId;
 use yepiao_store::owners::identity_check::CheckRow;
+use yepiao_store::voting::voter;
 
 use crate::accounts::history::Histories;
+use crate::accounts::roles::Role;
 use crate::accounts::two_people::{Person, Span, TwoPeople};
 use crate::voting::casting::slip_handlers::SlipHandlers;
 use crate::voting::polls::{self, Poll};
+use crate::voting::team;
 use crate::{Context, Error, Refusal, Result};
 
 /// Loads the witness of a stored check, with the name and links that they had at the time.
@@ -18,10 +21,15 @@ pub(crate) fn identify_witness(
     row: &CheckRow,
 ) -> Result<Person> {
     let mut witness = poll.identify_at(ctx, &row.witness_id, row.checked_at)?;
-    if let Some(resetter) = &row.reset_by {
+    if let Some(resetter) = find_stored_resetter(poll, row) {
         witness.add_resetter(resetter);
     }
     Ok(witness)
+}
+
+/// Version 0.5.0 did not store the time of a reset, but it must have preceded the check.
+fn find_stored_resetter<'r>(poll: &Poll, row: &'r CheckRow) -> Option<&'r AccountId> {
+    row.reset_by.as_ref().filter(|_| row.checked_at >= poll.row.created_at)
 }
 
 /// Refuses a witness who may know the voter's credential.
@@ -35,6 +43,52 @@ pub(crate) fn check_independent(
     match rules.compare_with_handlers(ctx, witness, Some(voter_number))? {
         Some(refusal) => Err(refusal.into()),
         None => Ok(()),
+    }
+}
+
+/// Names up to `limit` of these accounts whose checks would open ballots in this poll.
+pub(crate) fn name_able_witnesses(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    accounts: &[AccountId],
+    limit: usize,
+) -> Result<Vec<String>> {
+    let mut rules = WitnessRules::load(ctx, poll, &[])?;
+    rules.slips.add_for_all(find_issuer(ctx, poll)?);
+
+    let mut names = Vec::new();
+    for account in accounts {
+        let witness = poll.identify(ctx, account)?;
+        if rules.compare_with_handlers(ctx, &witness, None)?.is_none()
+            && is_impartial(ctx, poll, &witness)?
+        {
+            names.push(witness.name().to_owned());
+        }
+        if names.len() == limit {
+            break;
+        }
+    }
+    Ok(names)
+}
+
+/// Finds who issued every voter's first slip or, after the meeting notice, is about to.
+fn find_issuer(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<AccountId>> {
+    if let Some(list) = voter::find_voter_list(ctx.conn, &poll.row.id)? {
+        return Ok(Some(list.frozen_by));
+    }
+    if poll.course.announced().is_none() {
+        return Ok(None);
+    }
+
+    let mut chairs = team::list_accounts(ctx, poll, |role| role == Role::Chair)?;
+    Ok(if chairs.len() == 1 { chairs.pop_first() } else { None })
+}
+
+fn is_impartial(ctx: &mut Context<'_>, poll: &Poll, person: &Person) -> Result<bool> {
+    match polls::check_person_has_no_conflict(ctx, poll, person) {
+        Ok(()) => Ok(true),
+        Err(Error::Refused(_) | Error::Explained(..)) => Ok(false),
+        Err(error) => Err(error),
     }
 }
 
@@ -88,18 +142,14 @@ impl<'p> WitnessRules<'p> {
         let key = WitnessKey {
             account: check.witness_id.clone(),
             earlier_events: events.iter().filter(|event| event.at <= check.checked_at).count(),
-            reset_by: check.reset_by.clone(),
+            reset_by: find_stored_resetter(self.poll, check).cloned(),
         };
         if let Some(known) = self.witnesses.get(&key) {
             return Ok(known.clone());
         }
 
         let person = identify_witness(ctx, self.poll, check)?;
-        let witness = match polls::check_person_has_no_conflict(ctx, self.poll, &person) {
-            Ok(()) => Some(person),
-            Err(Error::Refused(_) | Error::Explained(..)) => None,
-            Err(error) => return Err(error),
-        };
+        let witness = is_impartial(ctx, self.poll, &person)?.then_some(person);
         self.witnesses.insert(key, witness.clone());
         Ok(witness)
     }

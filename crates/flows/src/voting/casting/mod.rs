@@ -24,6 +24,7 @@ pub mod factor;
 pub mod holders;
 pub(crate) mod id_digits;
 pub(crate) mod independence;
+pub(crate) mod linked;
 mod notify;
 pub mod official;
 pub mod participants;

@@ -61,6 +61,11 @@ impl SlipHandlers {
         Ok(Self { exporters: slip::list_exporters(ctx.conn, poll)?, trails })
     }
 
+    /// Adds an account that counts for every voter, as an exporter does.
+    pub(super) fn add_for_all(&mut self, account: Option<AccountId>) {
+        self.exporters.extend(account);
+    }
+
     /// Lists the accounts for one of the loaded voters, or those that count for every voter.
     pub(super) fn list(&self, voter: Option<i64>) -> BTreeSet<&AccountId> {
         let mut accounts: BTreeSet<&AccountId> = self.exporters.iter().collect();

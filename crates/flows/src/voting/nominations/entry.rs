@@ -180,8 +180,10 @@ pub(super) fn lock_nomination_or_form(
             return Err(Refusal::Review(ReviewRefusal::Partial).into());
         }
         nominees.check(ctx, &poll, account)?;
-        // An unchecked form is not among the nominees yet.
-        NomineeNames::of([&stored]).check(ctx, &poll, account)?;
+    }
+
+    if NomineeNames::of([&stored]).may_include(ctx, &poll, &reviewer)? {
+        return Err(Refusal::StaffNamesake.into());
     }
     Ok((stored, poll))
 }

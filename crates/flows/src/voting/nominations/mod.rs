@@ -44,7 +44,9 @@ pub(crate) use offices::is_nominee;
 pub(crate) use order::preview_candidates;
 pub use own::{ListedNomination, find_own, list_own, submit_own};
 pub use publish::{DroppedCandidate, OrderMethod, list, publish, published_photo};
-pub(crate) use publish::{differs_from_published, find_published_content, is_list_outdated};
+pub(crate) use publish::{
+    differs_from_published, find_published_content, is_list_outdated, published_ids,
+};
 pub(crate) use review::count_awaiting_other_reviewer;
 pub use review::{
     ReviewInput, get_details, get_photo, nominee, nominee_name, page, reset_reviews, review,
@@ -319,7 +321,7 @@ impl StoredNomination {
             .map_err(convert_refusal)?;
 
         if let Some(candidate) =
-            publish::published_ids(ctx, poll)?.iter().position(|id| *id == self.row.id)
+            published_ids(ctx, poll)?.iter().position(|id| *id == self.row.id)
         {
             self.save_content(ctx, content)?;
             return if poll.phase() >= Phase::Announced {
@@ -391,7 +393,7 @@ pub(crate) fn remove_withdrawn_candidates(ctx: &mut Context<'_>, poll: &Poll) ->
         return Ok(());
     }
 
-    for (candidate, id) in publish::published_ids(ctx, poll)?.iter().enumerate() {
+    for (candidate, id) in published_ids(ctx, poll)?.iter().enumerate() {
         let row = nomination::by_id(ctx.conn, &poll.row.id, id)?;
         if row.is_some_and(|row| row.standing == NominationStatus::Withdrawn) {
             remove_withdrawn_candidate(ctx, poll, candidate)?;

@@ -78,11 +78,18 @@ pub(super) struct StaffMember {
     pub(super) offices: Vec<Office>,
 }
 
-fn has_phone_of(ctx: &mut Context<'_>, account: &AccountId, people: &[RollPerson]) -> Result<bool> {
+pub(super) fn find_phone(
+    ctx: &mut Context<'_>,
+    account: &AccountId,
+) -> Result<Option<Zeroizing<String>>> {
     let Some(sealed) = account::by_id(ctx.conn, account)?.and_then(|account| account.phone) else {
-        return Ok(false);
+        return Ok(None);
     };
-    let phone = ctx.vault.open_text(StorageLocation(PHONE_COLUMN, account), &sealed)?;
+    Ok(Some(ctx.vault.open_text(StorageLocation(PHONE_COLUMN, account), &sealed)?))
+}
+
+fn has_phone_of(ctx: &mut Context<'_>, account: &AccountId, people: &[RollPerson]) -> Result<bool> {
+    let Some(phone) = find_phone(ctx, account)? else { return Ok(false) };
     Ok(people.iter().any(|person| person.phones.contains(&phone)))
 }
 

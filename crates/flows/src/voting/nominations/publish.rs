@@ -160,7 +160,7 @@ pub fn publish(
 }
 
 /// Ids of the published nominations, in their order.
-pub(super) fn published_ids(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<NominationId>> {
+pub(crate) fn published_ids(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<NominationId>> {
     let Some(order) =
         candidate_order::find(ctx.conn, &poll.row.id)?.filter(|_| poll.row.candidates.is_some())
     else {

@@ -8,12 +8,13 @@ use yepiao_store::accounts::{community, membership};
 use yepiao_store::base::cursor::{StaffCursor, TimeCursor};
 use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::owners::identity_check;
-use yepiao_store::voting::{poll_staff, slip};
+use yepiao_store::voting::poll_staff;
 
 use crate::accounts::offices;
 use crate::accounts::roles::{self, Permission, Role};
 use crate::owners::identity_checks::VALID_FOR_MS;
 use crate::owners::rolls;
+use crate::voting::casting::independence;
 use crate::voting::polls::{self, Contact, Poll, contact};
 use crate::{CommunityAccess, Context, Error, Result};
 
@@ -121,17 +122,12 @@ fn find_between_polls(
 /// Lists the tellers who can check owners. Canvassers are omitted, because they can only work in
 /// their own buildings.
 fn list_witnesses(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<String>> {
-    let mut names = Vec::new();
-    for (appointment, _) in poll_staff::page(ctx.conn, &poll.row.id, StaffCursor::START, i64::MAX)?
-    {
-        if names.len() < MAX_NAMED_WITNESSES
-            && appointment.role == Role::Teller
-            && !slip::has_exported_credentials(ctx.conn, &poll.row.id, &appointment.account_id)?
-        {
-            names.push(poll.identify(ctx, &appointment.account_id)?.name().to_owned());
-        }
-    }
-    Ok(names)
+    let mut staff = poll_staff::page(ctx.conn, &poll.row.id, StaffCursor::START, i64::MAX)?;
+    staff.retain(|(appointment, _)| appointment.role == Role::Teller);
+
+    let tellers: Vec<_> =
+        staff.into_iter().map(|(appointment, _)| appointment.account_id).collect();
+    independence::name_able_witnesses(ctx, poll, &tellers, MAX_NAMED_WITNESSES)
 }
 
 /// Adds a sentence about advance checks to a draft meeting notice.

@@ -12,7 +12,7 @@ use crate::{Context, Result};
 impl Poll {
     pub(crate) fn meeting(&self) -> Meeting<'_> {
         let notice_at = self.course.announced().map_or(Millis::MAX, |meeting| meeting.at);
-        Meeting { community: Some(&self.row.community_id), notice_at }
+        Meeting { community: &self.row.community_id, created_at: self.row.created_at, notice_at }
     }
 
     /// Loads the person behind an account that is acting now.

@@ -7,17 +7,23 @@
 mod changes;
 mod joining;
 mod lock_outs;
+pub(crate) mod namesakes;
 mod naming;
+pub(crate) mod pairs;
 mod questions;
 
-pub(crate) use changes::list_incidents;
+use std::collections::BTreeSet;
+
+pub(crate) use changes::{list_addenda, list_incidents};
 pub(crate) use joining::admit_invited;
 pub use joining::renew_invitation;
-pub(crate) use lock_outs::check_may_lock_out;
+pub(crate) use lock_outs::{check_may_lock_out, disclose_lock_out};
 pub(crate) use naming::copy;
 pub use naming::{Colleague, KeyHolders, Person, TeamInput, appoint};
+pub(crate) use questions::list_due_questions;
 pub use questions::{StaffQuestion, StaffQuestionKind, confirm_question, list_questions};
 use yepiao_store::accounts::membership;
+use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::ids::AccountId;
 use yepiao_store::text_enum;
 use yepiao_store::voting::poll_staff;
@@ -74,6 +80,21 @@ fn has_role(ctx: &mut Context<'_>, poll: &Poll, account: &AccountId, role: Role)
 fn is_teller(ctx: &mut Context<'_>, poll: &Poll, account: &AccountId) -> Result<bool> {
     let appointments = poll_staff::list(ctx.conn, &poll.row.id, account)?;
     Ok(appointments.iter().any(|appointment| appointment.role == Role::Teller))
+}
+
+pub(crate) fn list_accounts(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    is_wanted: fn(Role) -> bool,
+) -> Result<BTreeSet<AccountId>> {
+    let rows = membership::page(ctx.conn, &poll.row.community_id, StaffCursor::START, i64::MAX)?;
+    let wanted = rows.into_iter().filter(|row| is_wanted(row.membership.role));
+    Ok(wanted.map(|row| row.membership.account_id).collect())
+}
+
+/// Lists the staff who do a poll's work, as opposed to overseeing it.
+fn list_workers(ctx: &mut Context<'_>, poll: &Poll) -> Result<BTreeSet<AccountId>> {
+    list_accounts(ctx, poll, |role| !matches!(role, Role::Supervisor | Role::Auditor))
 }
 
 /// Returns the trustee number of an account that holds a key as a member of the team.

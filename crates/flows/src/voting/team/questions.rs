@@ -4,8 +4,7 @@ use std::collections::BTreeSet;
 
 use yepiao_assembly::course::Phase;
 use yepiao_store::accounts::event::{self, Event, EventKind};
-use yepiao_store::accounts::{membership, program_token};
-use yepiao_store::base::cursor::StaffCursor;
+use yepiao_store::accounts::program_token;
 use yepiao_store::ids::AccountId;
 use yepiao_store::{Millis, text_enum};
 
@@ -17,7 +16,7 @@ use crate::accounts::two_people::{LinkCause, Person, TwoPeople};
 use crate::voting::nominations::{self, NomineeNames};
 use crate::voting::polls::Poll;
 use crate::voting::rulings;
-use crate::voting::team::lock_outs;
+use crate::voting::team::{list_accounts, list_workers, lock_outs};
 use crate::{CommunityAccess, Context, Refusal, Result};
 
 text_enum! {
@@ -75,15 +74,41 @@ impl StaffQuestion {
 
 /// Lists the open questions about a poll's staff, each with the people who can answer it.
 pub fn list_questions(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<StaffQuestion>> {
+    let accounts = list_staff_accounts(ctx, poll)?;
+    let mut questions = list_identity_questions(ctx, poll, &accounts)?;
+
+    if lock_outs::is_panel_protected(ctx, poll)? {
+        let colleagues = rulings::list_impartial(ctx, poll)?;
+        questions.extend(list_lock_out_questions(ctx, poll, colleagues)?);
+    }
+    Ok(questions)
+}
+
+/// Lists the questions whose answer can still change the result's remarks or somebody's work.
+pub(crate) fn list_due_questions(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<StaffQuestion>> {
+    let accounts = if rulings::is_pending(ctx, poll)? {
+        list_staff_accounts(ctx, poll)?
+    } else if poll.phase() < Phase::Counted {
+        list_workers(ctx, poll)?
+    } else {
+        return Ok(Vec::new());
+    };
+    list_identity_questions(ctx, poll, &accounts)
+}
+
+/// Lists the questions about who is behind these accounts.
+fn list_identity_questions(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    accounts: &BTreeSet<AccountId>,
+) -> Result<Vec<StaffQuestion>> {
     let nominees = NomineeNames::load(ctx, poll)?;
     let mut questions = Vec::new();
-    for account in list_staff_accounts(ctx, poll)? {
-        questions.extend(find_link_question(ctx, poll, &account)?);
-        questions.extend(find_namesake_question(ctx, poll, &nominees, &account)?);
+    for account in accounts {
+        questions.extend(find_link_question(ctx, poll, account)?);
+        questions.extend(find_namesake_question(ctx, poll, &nominees, account)?);
     }
-
-    let is_protected = lock_outs::is_panel_protected(ctx, poll)?;
-    if questions.is_empty() && !is_protected {
+    if questions.is_empty() {
         return Ok(questions);
     }
 
@@ -91,24 +116,11 @@ pub fn list_questions(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<StaffQue
     for question in &mut questions {
         question.confirmers = list_unlinked(&colleagues, &question.about);
     }
-    if is_protected {
-        questions.extend(list_lock_out_questions(ctx, poll, colleagues)?);
-    }
     Ok(questions)
 }
 
 fn list_unlinked(people: &[Person], other: &Person) -> Vec<Person> {
     people.iter().filter(|person| !person.is_linked_to(other)).cloned().collect()
-}
-
-fn list_accounts(
-    ctx: &mut Context<'_>,
-    poll: &Poll,
-    is_wanted: fn(Role) -> bool,
-) -> Result<BTreeSet<AccountId>> {
-    let rows = membership::page(ctx.conn, &poll.row.community_id, StaffCursor::START, i64::MAX)?;
-    let wanted = rows.into_iter().filter(|row| is_wanted(row.membership.role));
-    Ok(wanted.map(|row| row.membership.account_id).collect())
 }
 
 fn list_staff_accounts(ctx: &mut Context<'_>, poll: &Poll) -> Result<BTreeSet<AccountId>> {
@@ -131,11 +143,18 @@ fn find_link_question(
         LinkCause::Reset => StaffQuestionKind::Reset,
         LinkCause::Invitation => StaffQuestionKind::Invitation,
     };
+    let meeting = poll.meeting();
+    let announced_from = match newest.cause {
+        LinkCause::Reset if meeting.was_announced_since(newest.from) => Some(meeting.notice_at),
+        LinkCause::Reset => newest.disclosed_from,
+        LinkCause::Invitation => None,
+    };
+
     let about = poll.identify(ctx, account)?;
     Ok(Some(StaffQuestion {
         subject: Some(newest.id.clone()),
         since: Some(newest.from),
-        announced_from: newest.disclosed_from.filter(|_| newest.cause == LinkCause::Reset),
+        announced_from,
         is_blocking: poll.phase() < Phase::Counted
             && links.iter().any(|link| !link.is_disclosed(ctx.now)),
         ..StaffQuestion::new(kind, about)
@@ -148,7 +167,8 @@ fn find_namesake_question(
     nominees: &NomineeNames,
     account: &AccountId,
 ) -> Result<Option<StaffQuestion>> {
-    let Some(nominee) = nominees.find_unconfirmed(ctx, poll, account)? else { return Ok(None) };
+    let namesakes = nominees.list_unconfirmed(ctx, poll, account)?;
+    let Some(nominee) = namesakes.first() else { return Ok(None) };
     // There is nothing to ask if a phone number or a seat shows that this is the nominee.
     if nominations::is_nominee(ctx, poll, account)? {
         return Ok(None);
@@ -156,7 +176,7 @@ fn find_namesake_question(
 
     Ok(Some(StaffQuestion {
         subject: Some(nominee.nomination.to_string()),
-        is_blocking: !poll.has_ended(),
+        is_blocking: !poll.has_ended() && nominees.bars(ctx, poll, account)?,
         ..StaffQuestion::new(StaffQuestionKind::Namesake, poll.identify(ctx, account)?)
     }))
 }

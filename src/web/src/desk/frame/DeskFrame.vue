@@ -58,6 +58,7 @@ const ColleagueConfirmations = defineAsyncComponent(() => import('../people/Coll
 const showsConfirmations = computed(
   () =>
     (route.path === '/' || screen.value?.of === 'poll') &&
+    screen.value?.path !== 'confirmations' &&
     community.value?.roles.some((role) => ['chair', 'member', 'teller', 'supervisor'].includes(role)),
 );
 const isAboutStaff = computed(() => ['', 'staff', 'team'].includes(screen.value?.path ?? ''));
@@ -193,8 +194,7 @@ const TEXTS = {
           :key="poll.id"
           :community="community.community"
           :poll="poll.id"
-          :is-chair="roles.includes('chair')"
-          :shows-all="isAboutStaff"
+          :shows-consents="isAboutStaff"
         />
         <slot />
       </main>

@@ -74,8 +74,9 @@ export function isTabRelevant(
       return roles.includes('teller');
     case 'polls/new':
       return poll === undefined;
+    case 'confirmations':
     case 'heirs':
-      // It is rarely needed, so only tasks and the tellers' screens lead to it.
+      // These are rarely needed, so only tasks and the tellers' screens lead to them.
       return false;
     case 'nominations':
       return poll?.elects !== false;

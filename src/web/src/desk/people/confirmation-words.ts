@@ -11,6 +11,11 @@ interface Wording {
   readonly statement: Bilingual;
 }
 
+const UNCONFIRMED = bilingual(
+  '没有确认就办事，结果上会写明；也不能和发链接的人一起作处理决定或者重新计票。',
+  'The result will mention any work that they do before this is confirmed. Nor can they rule or recount with whoever created their link.',
+);
+
 /** `time` is when the reset link or the invitation was used. */
 export function describeQuestion({ kind, name, is_blocking: isBlocking }: Question, time: string): Wording {
   const watched = {
@@ -30,25 +35,30 @@ export function describeQuestion({ kind, name, is_blocking: isBlocking }: Questi
               `${name}’s password was reset. Confirm this before they carry on, or they count as the same person as whoever created the link.`,
             )
           : bilingual(
-              `${name}的密码重设过。要和发链接的人一起作处理决定或者重新计票，才需要确认。`,
-              `${name}’s password was reset. You only need to confirm this if they are to rule or recount together with whoever created the link.`,
+              `${name}的密码重设过。${UNCONFIRMED.zh}`,
+              `${name}’s password was reset. ${UNCONFIRMED.en}`,
             ),
         ...watched,
       };
     case 'invitation':
       return {
         situation: bilingual(
-          `${name}是会议公告以后才加入的。没有确认就办事，结果上会写明：不能排除由邀请人操作。`,
-          `${name} joined after the meeting notice. If they work before this is confirmed, the result will warn that their inviter could have used the account.`,
+          `${name}是会议公告以后才加入的。${UNCONFIRMED.zh}`,
+          `${name} joined after the meeting notice. ${UNCONFIRMED.en}`,
         ),
         ...watched,
       };
     case 'namesake':
       return {
-        situation: bilingual(
-          `${name}和一位参选人同名，暂时不能办理这次选举。如果就是本人参选，请换人，或者退出参选。`,
-          `${name} has a nominee’s name and cannot work on this election for now. If they are that nominee, they must be replaced or withdraw.`,
-        ),
+        situation: isBlocking
+          ? bilingual(
+              `${name}和一位参选人同名，暂时不能办理这次选举。如果就是本人参选，请换人，或者退出参选。`,
+              `${name} has a nominee’s name and cannot work on this election for now. If they are that nominee, they must be replaced or withdraw.`,
+            )
+          : bilingual(
+              `${name}和一位参选人同名。到计票时还没有人确认，这位参选人又当选的，结果上会提醒业主。如果就是本人参选，请换人。`,
+              `${name} has a nominee’s name. If nobody confirms this before the count and that nominee wins, the result carries a warning. If they are that nominee, replace them.`,
+            ),
         button: bilingual(`${name}只是同名`, `${name} is a different person`),
         statement: bilingual(
           `我核对过：工作人员${name}没有参选，和同名的参选人是两个人。`,
@@ -87,7 +97,8 @@ export const describeAnnouncement = (time: string): Bilingual =>
 
 export const TEXTS = {
   heading: bilingual('同事确认', 'Colleague confirmations'),
-  more: bilingual('其他情况', 'Other confirmations'),
+  consents: bilingual('同事确认：有人忘了密码或不再参加', 'Colleague confirmations: allow a reset or a removal'),
+  none: bilingual('没有要确认的同事了。', 'Nobody is waiting for a confirmation.'),
   nobody: bilingual(
     '现在没有同事可以确认。可以请系统管理员用命令邀请一位监督人。',
     'No colleague can confirm this. The operator can invite a supervisor from the command line.',

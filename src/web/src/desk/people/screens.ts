@@ -16,4 +16,11 @@ export const SCREENS: readonly Screen[] = [
     roles: ['chair', 'member', 'supervisor', 'teller', 'auditor'],
     load: () => import('./ServingScreen.vue'),
   },
+  {
+    path: 'confirmations',
+    of: 'poll',
+    name: bilingual('同事确认', 'Confirmations'),
+    roles: ['chair', 'member', 'supervisor', 'teller'],
+    load: () => import('./ConfirmationsScreen.vue'),
+  },
 ];

@@ -49,6 +49,8 @@ const KIND_ICONS: readonly (readonly [IconNode, readonly string[]])[] = [
       'chair_missing',
       'member_missing',
       'name_team',
+      'confirm_colleague',
+      'ask_for_confirmation',
       'name_tellers',
       'invite_director',
       'invite_members',
