@@ -13,11 +13,15 @@
     reason = "a test may panic"
 )]
 
+mod after_publication;
+mod accounts;
 #[path = "../service/support/cluster.rs"]
 #[expect(dead_code, reason = "other tests disturb the database")]
 mod cluster;
 mod community;
 mod content;
+mod envelopes;
+mod counts;
 mod erasure;
 mod exports;
 mod interface;
@@ -32,21 +36,33 @@ mod releases;
 mod restore;
 mod round_trips;
 mod service;
+mod staff;
 mod stages;
 mod stored;
+mod take_downs;
 mod team;
+#[path = "../service/support/totp.rs"]
+mod totp;
 mod verifier;
 
 use std::io::{Cursor, Read as _};
 
 use serde_json::{Value, json};
 
+use accounts::an_authenticator_app_still_guards_its_account;
 use community::governance_work_continues_after_an_upgrade;
+use counts::{
+    a_corrected_result_keeps_its_record_and_becomes_final,
+    a_half_typed_paper_count_can_be_finished, a_proposed_recount_can_be_confirmed_and_held,
+    a_running_recount_keeps_the_first_counters_totals,
+};
 use exports::spreadsheets_keep_their_headings;
 use output::vote_json_output_matches_the_release;
 use paper_only::a_running_paper_only_poll_can_be_completed;
 use poll::{Poll, Trustee};
-use releases::{B8D6329, C2E1700F8, C77508635, C77508635_STAGES, CA8683CD, E0D8F23, RELEASES};
+use releases::{
+    B8D6329, C2E1700F8, C77508635, C77508635_STAGES, CA8683CD, D4BFE4E6, E0D8F23, RELEASES,
+};
 use restore::a_backup_of_an_open_poll_is_restored_with_every_row;
 use service::{Service, program, yepiao};
 use stages::the_poll_elects_its_committee;
@@ -330,6 +346,41 @@ stories! { ca8683cd_announced, CA8683CD: the_poll_elects_its_committee: "announc
 stories! { ca8683cd_closed, CA8683CD: the_poll_elects_its_committee: "closed", }
 stories! { ca8683cd_counted, CA8683CD: the_poll_elects_its_committee: "counted", }
 stories! { ca8683cd_final, CA8683CD: the_poll_elects_its_committee: "final", }
+
+stories! {
+    d4bfe4e6, D4BFE4E6:
+    an_open_poll_can_be_completed_and_counted: "open",
+    a_backup_of_an_open_poll_is_restored_with_every_row: "open",
+    a_poll_with_a_published_roll_can_proceed_to_voting: "roll_published",
+    a_published_result_can_be_finalised_and_filed: "published",
+    a_filed_poll_can_be_exported_and_later_erased: "filed",
+    governance_work_continues_after_an_upgrade: "estate",
+    the_team_reviews_waiting_nomination_forms: "team_nominating",
+    advance_checks_and_the_teams_keys_still_work: "team_open",
+    a_running_paper_only_poll_can_be_completed: "paper_only",
+    spreadsheets_keep_their_headings: "exports",
+    vote_json_output_matches_the_release: "open",
+    a_half_typed_paper_count_can_be_finished: "counting",
+    a_proposed_recount_can_be_confirmed_and_held: "ruling_proposed",
+    a_running_recount_keeps_the_first_counters_totals: "recounting",
+    a_corrected_result_keeps_its_record_and_becomes_final: "recounted",
+    an_authenticator_app_still_guards_its_account: "authenticator",
+}
+
+stories! { d4bfe4e6_draft, D4BFE4E6: the_poll_elects_its_committee: "draft", }
+stories! {
+    d4bfe4e6_roll_published, D4BFE4E6:
+    the_poll_elects_its_committee: "roll_published",
+}
+stories! { d4bfe4e6_nominating, D4BFE4E6: the_poll_elects_its_committee: "nominating", }
+stories! {
+    d4bfe4e6_candidates_published, D4BFE4E6:
+    the_poll_elects_its_committee: "candidates_published",
+}
+stories! { d4bfe4e6_announced, D4BFE4E6: the_poll_elects_its_committee: "announced", }
+stories! { d4bfe4e6_closed, D4BFE4E6: the_poll_elects_its_committee: "closed", }
+stories! { d4bfe4e6_counted, D4BFE4E6: the_poll_elects_its_committee: "counted", }
+stories! { d4bfe4e6_final, D4BFE4E6: the_poll_elects_its_committee: "final", }
 
 #[test]
 fn credentials_made_outside_the_service_are_read() {

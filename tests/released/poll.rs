@@ -259,12 +259,11 @@ impl<'s> Poll<'s> {
     /// Both tellers enter a tally in which every paper ballot chose the first options, and seal the
     /// tally sheet.
     pub(crate) fn counts_papers(&self, people: u64, area: u64) {
-        let [first, second] = &self.tellers;
-        let balance = first.get(&self.path("papers"))["balance"].clone();
+        let balance = self.tellers[0].get(&self.path("papers"))["balance"].clone();
         let pile = json!({
             "unused": balance["unused"],
             "valid": people,
-            "void": 0,
+            "void": balance["void"],
             "duplicate": balance["duplicate"]
         });
 
@@ -286,6 +285,11 @@ impl<'s> Poll<'s> {
                 .post(&self.path("papers/tally"), &json!({ "pile": pile, "questions": questions }));
         }
 
+        self.seal_sheet(self.tellers.each_ref());
+    }
+
+    /// The first counter uploads the signed tally sheet, and the second checks and seals it.
+    pub(crate) fn seal_sheet(&self, [first, second]: [&Person<'_>; 2]) {
         let kept = first.request("PUT", &self.path("papers/scan"), &[], PHOTO).0;
         second.request("GET", &self.path("papers/scan"), &[], b"");
         second.post(&self.path("papers/seal"), &json!({ "scan": kept["scan"] }));

@@ -376,7 +376,7 @@ fn paper_ballots_are_tracked_by_serial_from_issue_to_return(server: &Server) {
     );
     back(0, "sound").problem(409, "paper_returned");
 
-    // A voter can get a replacement ballot. Whichever comes back first counts.
+    // A voter can get a replacement ballot. The old one counts until the new one comes back.
     let serial = |answer: &Value| answer["papers"][0]["serial"].as_str().unwrap().to_owned();
     let again =
         |number: &Value| json!({ "voters": [{ "number": number }], "again": true, "handed": true });
@@ -385,7 +385,8 @@ fn paper_ballots_are_tracked_by_serial_from_issue_to_return(server: &Server) {
         .does(1, "return", &json!({ "serial": papers[1]["serial"], "envelope": "sound" }))
         .ok(200);
     assert_eq!(old["fate"], "valid");
-    assert_eq!(desk.takes(&newer, "sound").ok(200)["fate"], "duplicate");
+    assert_eq!(desk.takes(&newer, "sound").ok(200)["fate"], "valid");
+    assert_eq!(desk.state()["set_aside"], json!([papers[1]["serial"]]));
 
     // A ballot that was never issued cannot be returned.
     let left = desk.tellers[0].get(&desk.path("list")).ok(200);
@@ -546,7 +547,12 @@ fn two_tellers_count_independently_until_they_agree(server: &Server) {
     let before = desk.open.checkpoint().size;
     let sealed = desk.does(0, "seal", &json!({ "scan": scan })).ok(200);
     assert_eq!(sealed["sheet"].as_str().unwrap().len(), 64);
-    assert_eq!(desk.open.checkpoint().size, before + 2, "the disclosure and the sheet");
+    assert_eq!(
+        desk.open.checkpoint().size,
+        before + 3,
+        "the disclosure, its addenda and the sheet"
+    );
+    assert_eq!(desk.open.count_log_entries("linked_accounts"), 1, "the tellers were invited late");
     desk.does(0, "seal", &json!({ "scan": scan })).problem(409, "papers_counted");
     desk.scans(1, &photo(60, 40)).problem(409, "papers_counted");
     assert!(desk.state()["sealed_at"].is_string());

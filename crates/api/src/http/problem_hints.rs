@@ -150,9 +150,10 @@ const HINTS: &[(&[&str], Text)] = &[
         "Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.",
     ]),
     (&["too_late"], [
-        "发布公告时，`opens` 和 `closes` 要填将来的时间。如果已公告的投票时间结束了还没有开始投票，先调用 `POST …/polls/{poll}/cancel`，再调用 `POST …/begin-again`。投票结束后不能延期。",
+        "发布公告时，`opens` 和 `closes` 要填将来的时间。如果已公告的投票时间结束了还没有开始投票，先调用 `POST …/polls/{poll}/cancel`，再调用 `POST …/begin-again`。只用纸质选票、设了票箱并且已经发票的，仍可以调用 `POST …/open`，然后计票。投票结束后不能延期。",
         "To announce, choose `opens` and `closes` times in the future. If the poll missed its \
-         voting window, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`. Voting \
+         voting window, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`. A \
+         paper-only poll with ballots in boxes can still be counted after `POST …/open`. Voting \
          cannot be extended once it has ended.",
     ]),
     (&["period_runs"], [
@@ -252,6 +253,11 @@ const HINTS: &[(&[&str], Text)] = &[
     (&["candidates_changed", "candidates_differ"], [
         "再次调用 `POST …/publish-candidates`。",
         "Call `POST …/publish-candidates` again.",
+    ]),
+    (&["counted_already"], [
+        "当选人可以辞职：结果生效后调用 `POST …/terms/{term}/events`，`kind` 填 `resigned`。",
+        "A winner can resign instead. Once the result is final, record the resignation with \
+         `POST …/terms/{term}/events`, setting `kind` to `resigned`.",
     ]),
 
     // Keys and slips.

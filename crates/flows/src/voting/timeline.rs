@@ -129,9 +129,7 @@ pub fn load_timeline(
             Some(next)
         }
         Phase::Final => Some(build_chair_step(ctx, poll, Action::File)),
-        Phase::Announced if poll.has_lapsed(ctx.now) => {
-            Some(build_blocked_step(StepAction::Open, Refusal::Course(CourseRefusal::TooLate)))
-        }
+        Phase::Announced if poll.has_lapsed(ctx.now) => Some(build_lapsed_step(ctx, poll)?),
         Phase::Announced => {
             // The timer checks the notice period against the announced start time. Once that period
             // is over, the chair can open voting without giving a reason.
@@ -223,7 +221,11 @@ fn build_chair_step(ctx: &Context<'_>, poll: &Poll, action: Action) -> UpcomingS
 }
 
 fn build_step(actor: Actor, ctx: &Context<'_>, poll: &Poll, action: Action) -> UpcomingStep {
-    let act = Act { by: actor, at: ctx.now, action, override_reason: None };
+    build_step_at(actor, ctx.now, poll, action)
+}
+
+fn build_step_at(actor: Actor, at: Millis, poll: &Poll, action: Action) -> UpcomingStep {
+    let act = Act { by: actor, at, action, override_reason: None };
     let action_name = StepAction::from(&act.action);
     let Outlook { obstacles, earliest } =
         poll.course.outlook_with(&act, &poll.notices(), &poll.rules);
@@ -352,6 +354,17 @@ fn build_start_voting_step(
     };
     let action = Action::Open { opening: summary, notice_since: notice_posted_since(poll) };
     Ok(UpcomingStep { missing, ..build_step(actor, ctx, poll, action) })
+}
+
+fn build_lapsed_step(ctx: &mut Context<'_>, poll: &Poll) -> Result<UpcomingStep> {
+    let Some(start) = poll.find_missed_start(ctx)? else {
+        return Ok(build_blocked_step(StepAction::Open, Refusal::Course(CourseRefusal::TooLate)));
+    };
+
+    let setup = opening::find_opening(ctx, &poll.row.id)?;
+    let summary = setup.as_ref().map(opening::summary).transpose()?;
+    let action = poll.build_missed_opening(summary, start);
+    Ok(build_step_at(Actor::Person(Role::Chair), start, poll, action))
 }
 
 /// Lists what currently prevents the voting from beginning at its announced time; empty if nothing

@@ -104,6 +104,11 @@ pub fn find_scan(conn: &mut Connection, paper: &PaperId) -> Result<Option<BoxSca
     Ok(box_scans::table.find(paper).select(BoxScan::as_select()).first(conn).optional()?)
 }
 
+pub fn list_scans(conn: &mut Connection, poll: &PollId) -> Result<Vec<BoxScan>> {
+    let rows = box_scans::table.filter(box_scans::poll_id.eq(poll));
+    Ok(rows.select(BoxScan::as_select()).load(conn)?)
+}
+
 pub fn count_scans(conn: &mut Connection, poll: &PollId, box_name: &str) -> Result<i64> {
     let rows = box_scans::table
         .filter(box_scans::poll_id.eq(poll))

@@ -1,12 +1,14 @@
 /** An election on a laptop that has neither SMS nor a public address, and that sleeps while voting is open. */
 import type { Browser, Page } from '@playwright/test';
 import type { Schema } from '../../src/base/asked.ts';
+import { clock, toLocal } from '../../src/desk/local-time.ts';
 import { goTo, openTab } from './desk.ts';
 import { fileResult, setUpCommunity } from './first-election.ts';
 import { expect, SPRING, test } from './fixtures.ts';
 import { acceptForms } from './forms.ts';
 import { countPapers, emptyBox, enter, handOver, printPapers, type Paper } from './paper-count.ts';
 import type { Program } from './program.ts';
+import { shoot } from './site.ts';
 import { FORM, OWNERS, type Stage } from './stage.ts';
 import { findLink, pressButton, Story } from './story.ts';
 import { joinTeam, nameTeam, openTask } from './team.ts';
@@ -19,6 +21,7 @@ const ROLL = [
 const CANDIDATES = OWNERS.slice(0, 5);
 const VOTER_COUNT = 6;
 
+const MAX_PUBLISHING_CHARACTERS = 500;
 const MAX_FIXED_ACTIONS = 150;
 /** One scan and two typed lines for each ballot, one building's print job and one stairwell's photo. */
 const GROWING_ACTIONS = 3 * VOTER_COUNT + 2;
@@ -171,6 +174,13 @@ async function vote(election: Election): Promise<Paper[]> {
   return papers.slice(0, VOTER_COUNT);
 }
 
+function expectBriefAndClean(dialog: string): void {
+  expect(dialog).toContain('表决有效：5 人当选，2 项通过');
+  for (const [, name] of CANDIDATES) expect(dialog).toContain(name);
+  expect(dialog).not.toMatch(/需要说明的情况|以下情况/);
+  expect(dialog.match(/\p{Script=Han}/gu)?.length).toBeLessThanOrEqual(MAX_PUBLISHING_CHARACTERS);
+}
+
 async function expectNoticesWithoutLinks({ story }: Election): Promise<void> {
   const print = (kind: string): Promise<string> =>
     story.program.ok<string>('GET', `/api/v1/public/notices/${story.notices[kind]?.digest}/print`);
@@ -204,7 +214,7 @@ test('a paper-only election needs no key, SMS or links, and its record verifies'
   await countPapers(first, second, await vote(election), ['12345', '1', '1']);
   await stage.comesTo('counted');
   await story.reopenConsole(chair);
-  await story.takeStep(chair, '公布结果');
+  expectBriefAndClean(await story.takeStep(chair, '公布结果'));
   await postNotices(election);
 
   const record = await program.bytes(`/api/v1/public/polls/${stage.poll}/record`);
@@ -220,4 +230,63 @@ test('a paper-only election needs no key, SMS or links, and its record verifies'
   expect(linesBeforeFiling).toContain('参加名单');
   expect(linesBeforeFiling.filter((line) => FALSE_OFFER.test(line) && !MODEL_ARTICLE.test(line))).toEqual([]);
   expect(fixedActions).toBeLessThanOrEqual(MAX_FIXED_ACTIONS);
+});
+
+/** Both tellers vouch for a box with one envelope that was sealed three minutes late. */
+async function confirmLateBox({ story, first, second }: Election, closesAt: number): Promise<void> {
+  for (const teller of [first, second]) {
+    await story.reopenConsole(teller);
+    await findLink(teller, 'envelopes').click();
+  }
+
+  const { day, minutes } = toLocal(new Date(closesAt + 180_000).toISOString());
+  await first.getByLabel('里面有几个信封').fill('1');
+  await first.getByLabel(/封箱时间 日期/).fill(day);
+  await first.getByLabel(/封箱时间 时刻/).fill(clock(minutes));
+  await first.getByLabel(/^没有，我能确认/).check();
+  await shoot(first, 'late-seal');
+  await pressButton(first, '填好了，请另一位确认');
+
+  await second.getByText('截止以后没有人再投票').waitFor();
+  await pressButton(second, '我是另一位，确认无误');
+  await second.getByText('还差 1 个').waitFor();
+}
+
+test('an envelope counts although voting never opened and its box was sealed late', async ({
+  browser,
+  startProgram,
+}) => {
+  const program = await startProgram({ options: [...SPRING, '--test-without', 'sms,public-url'] });
+  const story = new Story(browser, program);
+  const election = await setUp(story);
+  const { stage, chair, second } = election;
+  await story.takeStep(chair, '公布业主名册');
+  await postNotices(election);
+  await publishCandidates(election);
+
+  // Nobody uploads a photo of the meeting notice.
+  await waitForPlanned(election, 'announced');
+  await story.takeStep(chair, '发布会议公告');
+  const [paper] = await issuePapers(election);
+  const { meeting } = await stage.chair.ok<Schema<'Poll'>>('GET', stage.path);
+  const closesAt = Date.parse(meeting?.closes ?? '');
+  await story.skipTo(new Date(closesAt + 3_600_000).toISOString());
+
+  // The chair could have looked into the box by now.
+  await stage.chair.signIn();
+  const strike = { body: { name: CANDIDATES[0]?.[1] ?? '', cause: 'withdrew' } };
+  await expect(stage.chair.ok('POST', `${stage.path}/candidates/0/strike`, strike)).rejects.toThrow('counted_already');
+
+  await story.reopenConsole(chair);
+  await chair.getByText('票箱里的票仍然可以计').waitFor();
+  await shoot(chair, 'missed-start');
+  await pressButton(chair, '确认投过票，准备计票');
+  await chair.getByRole('dialog').getByRole('textbox').fill('贴了公告，忘了拍照');
+  await shoot(chair, 'missed-start-dialog');
+  await story.confirmStep(chair, '确认投过票，准备计票');
+
+  await confirmLateBox(election, closesAt);
+  await enter(second, [paper?.serial ?? '']);
+  await expect(second.locator('.verdict.good')).toBeVisible();
+  await story.finish();
 });

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use super::{BOX, Team, Who};
+use super::{BOX, Team, Who, find_line, list_levels, verify_record};
 use crate::stories;
 use crate::support::server::Server;
 use crate::voting::polls::rfc3339;
@@ -25,14 +25,25 @@ fn the_opening_waits_for_every_envelope(server: &Server) {
     team.finish(2, &["有 1 个信封没有计入，因为没有签名"]);
 }
 
-fn unnamed_boxes_cannot_be_signed_off_as_nobody_voting(server: &Server) {
+fn unnamed_boxes_that_are_signed_off_as_empty_get_a_warning(server: &Server) {
+    // A teller who discards the boxes need not have recorded the hand-out either.
+    let mut team = Team::announce(server, 3, json!({ "boxes": true }));
+    team.begin_voting();
+    team.end_voting(1);
+    team.record_opening(Who::Issuer).ok(204);
+
+    team.open.count_comes_to("signing");
+    team.open.opens();
+    assert_eq!(find_line(&verify_record(&team.open), "没有核对票箱")["level"], "warning");
+}
+
+fn unnamed_boxes_that_balance_leave_no_remark(server: &Server) {
     let mut team = Team::announce(server, 3, json!({ "boxes": true, "handed": true }));
     team.begin_voting();
     team.end_voting(1);
-    team.record_opening(Who::Issuer).problem(409, "boxes_unbalanced");
 
     team.empty_full_box();
-    team.finish(3, &["没有未计入或有争议的选票"]);
+    assert!(list_levels(&team.finish(3, &[])).is_empty());
 }
 
 fn an_older_client_need_not_confirm_an_empty_box(server: &Server) {
@@ -40,7 +51,9 @@ fn an_older_client_need_not_confirm_an_empty_box(server: &Server) {
     team.begin_voting();
     team.receive(&team.serials[0], "sound").ok(200);
     team.end_voting(1);
-    team.finish(1, &["没有核对票箱里的信封是否全部登记"]);
+
+    let disclosure = team.finish(1, &["没有核对票箱里的信封是否全部登记"]);
+    assert_eq!(find_line(&disclosure, "没有核对票箱")["level"], "warning");
 }
 
 fn boxes_in_the_contact_details_delay_nothing(server: &Server) {
@@ -112,7 +125,8 @@ fn a_late_box_counts_only_if_its_time_is_corrected(server: &Server) {
 
 stories!(
     the_opening_waits_for_every_envelope,
-    unnamed_boxes_cannot_be_signed_off_as_nobody_voting,
+    unnamed_boxes_that_are_signed_off_as_empty_get_a_warning,
+    unnamed_boxes_that_balance_leave_no_remark,
     an_older_client_need_not_confirm_an_empty_box,
     boxes_in_the_contact_details_delay_nothing,
     envelopes_count_after_the_laptop_was_off_for_fifty_hours,

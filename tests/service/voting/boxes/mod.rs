@@ -2,8 +2,11 @@
 
 mod balance;
 mod hand_out;
+mod late_notice;
+mod late_seals;
 mod model;
 mod random_steps;
+mod replacements;
 mod review;
 
 use serde_json::{Value, json};
@@ -17,7 +20,7 @@ use crate::support::pictures::PAPER;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
 use crate::upkeep::laptop::publish_paper_poll;
 use crate::voting::casting::world::Open;
-use crate::voting::opening::{DAY, later, make_key};
+use crate::voting::opening::{Announced, DAY, later, make_key};
 use crate::voting::paper::tally;
 use crate::voting::polls::{rfc3339, time};
 
@@ -44,7 +47,17 @@ struct Team<'s> {
 
 impl<'s> Team<'s> {
     /// Announces a poll and issues its papers, with these further fields in the request.
-    fn announce(server: &'s Server, flats: usize, mut issue: Value) -> Self {
+    fn announce(server: &'s Server, flats: usize, issue: Value) -> Self {
+        Self::announce_with(server, flats, issue, |poll| poll.prepares())
+    }
+
+    /// Like [`Self::announce`], but leaves the notice and the opening to `prepare`.
+    fn announce_with(
+        server: &'s Server,
+        flats: usize,
+        mut issue: Value,
+        prepare: impl FnOnce(&mut Announced<'s>) -> Value,
+    ) -> Self {
         let mut poll = publish_paper_poll(server, &write_roll(flats));
         poll.wait(server, 13 * DAY);
         let tellers = [0, 1].map(|_| poll.appoints("teller"));
@@ -54,7 +67,8 @@ impl<'s> Team<'s> {
         let voters = json!({ "made_by": "service", "because": "没有制作方" });
         poll.chair.post(&format!("{}/voters", poll.path), &voters).ok(201);
         let trustees = make_key(server, &poll);
-        poll.prepares();
+        prepare(&mut poll);
+        let tellers = tellers.map(|teller| server.sign_in(&teller.login, PASSWORD));
         let election = Election::parse(poll.files(server, "election.json").as_bytes()).unwrap();
         let opening = Opening::parse(poll.files(server, "opening.json").as_bytes()).unwrap();
 
@@ -81,8 +95,12 @@ impl<'s> Team<'s> {
 
     /// Moves the clock to this many hours after the end of voting, as if the laptop had been off.
     fn end_voting(&mut self, hours: u32) {
+        self.pass_end(hours, "closed");
+    }
+
+    fn pass_end(&mut self, hours: u32, state: &str) {
         let remaining = (self.end - self.open.server.now().as_millisecond()) / 1000;
-        self.advance(u32::try_from(remaining).unwrap() + hours * 3600 + 60, "closed");
+        self.advance(u32::try_from(remaining).unwrap() + hours * 3600 + 60, state);
     }
 
     fn advance(&mut self, seconds: u32, state: &str) {
@@ -169,8 +187,8 @@ impl<'s> Team<'s> {
         self.post(who, "boxes", &opening)
     }
 
-    /// Completes the count, and checks that the record has a paper from this many voters. Every
-    /// page and the verifier must contain the sentences. Returns the verifier's disclosure.
+    /// Completes the count, and checks that the record has a paper from this many voters. The
+    /// result and the verifier must contain the sentences. Returns the verifier's disclosure.
     #[track_caller]
     fn finish(&mut self, voters: u64, sentences: &[&str]) -> Value {
         self.record_opening(Who::Issuer).ok(204);
@@ -193,4 +211,33 @@ impl<'s> Team<'s> {
         assert_contains(&disclosure.to_string(), sentences);
         disclosure
     }
+
+    /// Takes one of the chair's steps, which may be refused.
+    fn try_step(&self, step: &str, body: &Value) -> Answer {
+        let chair = self.person(Who::Chair);
+        let etag = chair.get(&self.open.poll.path).etag();
+        chair.request("POST", &self.path(step)).header("If-Match", &etag).json(body).send()
+    }
+
+    fn try_finalize(&self) -> Answer {
+        self.open.step("publish-result").ok(200);
+        self.try_step("make-final", &json!({ "override_reason": "街道同意" }))
+    }
+}
+
+#[track_caller]
+fn find_line<'d>(disclosure: &'d Value, words: &str) -> &'d Value {
+    let mut lines = disclosure["lines"].as_array().unwrap().iter();
+    let found = lines.find(|line| line["zh"].as_str().unwrap().contains(words));
+    found.unwrap_or_else(|| panic!("{words} is missing from {disclosure}"))
+}
+
+/// Lists the levels of all notes and warnings.
+fn list_levels(disclosure: &Value) -> Vec<&str> {
+    let lines = disclosure["lines"].as_array().unwrap();
+    lines
+        .iter()
+        .map(|line| line["level"].as_str().unwrap())
+        .filter(|level| *level != "fact")
+        .collect()
 }

@@ -71,13 +71,18 @@ struct NewBoxSeal {
     #[serde(rename = "box")]
     #[schema(min_length = 1, max_length = 64, example = "北门活动室")]
     name: String,
-    /// When the box was sealed. It can be after the end of voting only if `late` is set.
+    /// When the box was sealed. A time after the end of voting needs `no_late_ballots` or `late`.
     #[schema(format = DateTime)]
     sealed_at: String,
     /// The number of envelopes in the box. Exactly this many must be scanned from it.
     #[schema(minimum = 0, maximum = 4_294_967_295_u32)]
     envelopes: u32,
-    /// Confirms that the box was sealed after voting ended, so that its envelopes are void.
+    /// Confirms that a box which was sealed less than an hour late took no ballots after voting
+    /// ended. Its envelopes then count, and the result states the time and both names.
+    #[serde(default)]
+    no_late_ballots: bool,
+    /// Excludes a box that was sealed after voting ended, even if `no_late_ballots` is set. If its
+    /// envelopes could change the outcome, the result needs a ruling.
     #[serde(default)]
     late: bool,
     /// The reason for correcting a confirmed box. It is published with the result.
@@ -136,8 +141,11 @@ struct BoxStatement {
     #[schema(format = DateTime)]
     sealed_at: String,
     envelopes: u32,
-    /// Whether the box was sealed after voting ended.
+    /// Whether the box is excluded because it was sealed after voting ended.
     late: bool,
+    /// Whether the box was sealed late, but counts because it took no ballots after voting ended.
+    #[schema(required = false)]
+    no_late_ballots: bool,
     tellers: Vec<String>,
     /// The reason, if this is a correction.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -152,7 +160,8 @@ impl BallotBox {
         let to_view = |statement: &seals::Statement| BoxStatement {
             sealed_at: to_rfc3339(statement.seal.sealed_at),
             envelopes: statement.seal.envelopes,
-            late: statement.seal.is_late(poll),
+            late: statement.seal.is_excluded(poll),
+            no_late_ballots: statement.seal.no_late_ballots,
             tellers: statement.tellers.clone(),
             reason: statement.seal.reason.clone(),
             mine: statement.account == *account,
@@ -250,9 +259,10 @@ fn confirm_box(call: Call, path: PathParams<PollPath>, body: Body<NewBoxSeal>) -
         )?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
 
-        let NewBoxSeal { name, sealed_at, envelopes, late, reason } = body.read()?;
+        let NewBoxSeal { name, sealed_at, envelopes, no_late_ballots, late, reason } =
+            body.read()?;
         let sealed_at = parse_time_field("sealed_at", &sealed_at)?;
-        let seal = seals::BoxSeal { name, sealed_at, envelopes, reason };
+        let seal = seals::BoxSeal { name, sealed_at, envelopes, no_late_ballots, reason };
         seals::confirm(ctx, &access, &poll, &seal, late)?;
         Ok(reply::no_content())
     })

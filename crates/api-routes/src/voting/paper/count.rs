@@ -21,8 +21,10 @@ use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::accounts::audit::{self, Action};
 use yepiao_flows::base::files;
-use yepiao_flows::voting::paper::{CountStep, drafts, recount};
+use yepiao_flows::voting::paper::{CountStep, counters, drafts, recount};
 use yepiao_flows::voting::{paper, polls};
+
+use crate::voting::rulings::RulingObstacle;
 
 /// The state of a poll's paper ballots.
 #[derive(Serialize, ToSchema)]
@@ -43,6 +45,11 @@ struct Papers {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     own_step: Option<CountStep>,
+    /// The colleagues who could make the other count. Check your pair here before you start. Only
+    /// `GET …/papers` includes it, and only while you may count.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    partners: Option<Vec<PaperPartner>>,
     /// How many unreturned ballots the caller gave out, and therefore cannot receive. Only
     /// `GET …/papers` includes it, and only if there are any.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -62,15 +69,30 @@ struct Papers {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(format = DateTime, nullable = false)]
     sealed_at: Option<String>,
-    /// The serials of envelopes that their voters disowned and replaced. Take them out of the box,
+    /// The serials of envelopes that were lost or disowned, and replaced. Take them out of the box,
     /// keep them sealed and count them as void. Missing if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     set_aside: Vec<String>,
-    /// The restarts of the count that happened after two tellers had agreed on the totals.
+    /// The restarts of the count, oldest first.
     begun_anew: Vec<PaperRestart>,
     /// Whether so few people voted on paper that the totals may reveal a choice.
     shows_choices: bool,
+}
+
+/// A colleague who may count. Once one of them has entered totals, the others are not listed.
+#[derive(Serialize, ToSchema)]
+struct PaperPartner {
+    name: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    obstacle: Option<RulingObstacle>,
+}
+
+impl From<counters::Partner> for PaperPartner {
+    fn from(counters::Partner { name, obstacle }: counters::Partner) -> Self {
+        Self { name, obstacle: obstacle.map(RulingObstacle::from) }
+    }
 }
 
 /// A restart of the count before its sheet was sealed.
@@ -107,6 +129,7 @@ impl From<paper::PaperProgress> for Papers {
             recount: state.is_recount,
             entered: state.tellers.into_iter().map(PaperTeller::from).collect(),
             own_step: None,
+            partners: None,
             own_outstanding: None,
             differences: state.differences,
             begun_anew: state.restarts.into_iter().map(PaperRestart::from).collect(),
@@ -321,8 +344,11 @@ fn show_papers(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
         let given_out = paper::count_own_outstanding(ctx, &access, &poll)?;
         let own_outstanding = (given_out > 0).then_some(given_out);
 
+        let partners = counters::list_partners(ctx, &access, &poll)?
+            .map(|partners| partners.into_iter().map(PaperPartner::from).collect());
+
         let shared = Papers::from(paper::state(ctx, &poll)?);
-        reply::json(200, &Papers { own_step, own_outstanding, ..shared })
+        reply::json(200, &Papers { own_step, partners, own_outstanding, ..shared })
     })
 }
 
@@ -349,6 +375,8 @@ fn list_areas(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 ///
 /// A client can use the key to encrypt the ballots that it stores locally. Each person who may count
 /// has their own key, which the first request creates. Sealing the tally sheet deletes all keys.
+///
+/// The request is refused if every one of your `partners` has an obstacle.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/draft-key",
@@ -574,9 +602,9 @@ fn seal_count(call: Call, path: PathParams<PollPath>, body: Body<PaperScan>) -> 
 
 /// Restart the paper count.
 ///
-/// Use this if two tellers agreed on the totals but one of them cannot confirm the sheet. Any two
-/// tellers then count again. The poll's tellers may do this until the sheet is sealed. The reason
-/// is stored with the count.
+/// Use this to change the counters once one or both have entered totals. Those totals are discarded,
+/// but the draft keys are kept. Anybody who may count can do this until the sheet is sealed. The
+/// reason is stored with the count.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/begin-anew",

@@ -60,8 +60,9 @@ struct NewIssue {
     /// The voters who get a paper ballot.
     #[schema(max_items = 500)]
     voters: Option<Vec<PaperRecipient>>,
-    /// Whether voters who already have a paper ballot get a new one. The old one stays valid, and
-    /// the first to come back counts.
+    /// Whether voters who already have a paper ballot get a new one. The old one still counts if
+    /// it comes back alone. If both come back, the new one wins, provided that it was handed out
+    /// before the old one was recorded. The result discloses both cases.
     #[serde(default)]
     again: bool,
     /// Issue paper ballots to everybody in this building who has none yet. Use either this field or
@@ -175,6 +176,10 @@ struct ReceivedPaperView {
     replaces_ballot: bool,
     /// What the teller has to do with the envelope.
     said: Instruction,
+    /// Whether the teller must act on `said` although the envelope is valid, because the voter has
+    /// both an original and a replacement.
+    #[schema(required = false)]
+    needs_attention: bool,
     /// True if an envelope from a box was already recorded during voting. It keeps its verdict.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -198,7 +203,11 @@ impl From<ReceivedPaper> for ReceivedPaperView {
             address: paper.unit.into(),
             fate: PaperStatus::from_reason(paper.verdict.reason()),
             because: paper.verdict.reason(),
-            replaces_ballot: paper.verdict == Verdict::Valid { replaces_ballot: true },
+            replaces_ballot: paper.verdict.replaces_ballot(),
+            needs_attention: matches!(
+                paper.verdict,
+                Verdict::Original { .. } | Verdict::Replacement
+            ),
             recorded_before: matches!(paper.verdict, Verdict::RecordedBefore(_)).then_some(true),
             scanned: paper.scanned,
             owner_note: paper.owner_note.map(BilingualText::from),

@@ -72,6 +72,9 @@ struct DoubleReturn {
     envelopes: Vec<DoubleEnvelope>,
     /// The two people who decided which envelope counts. Empty until they have done so.
     settled_by: Vec<String>,
+    /// Whether two people still have to choose. They need not if a replacement has won.
+    #[schema(required = false)]
+    unsettled: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     proposal: Option<EnvelopeChoice>,
@@ -109,6 +112,7 @@ impl DoubleReturn {
         account: &AccountId,
     ) -> Result<Self, Error> {
         let unit = double.load_address(ctx, poll)?;
+        let unsettled = double.is_unsettled();
         let envelopes = double.list_contenders(ctx)?.into_iter().map(|contender| DoubleEnvelope {
             serial: contender.serial,
             issued_by: contender.issuer,
@@ -128,6 +132,7 @@ impl DoubleReturn {
             address: unit.into(),
             envelopes: envelopes.collect(),
             settled_by: double.settled_by.map(Vec::from).unwrap_or_default(),
+            unsettled,
             proposal,
         })
     }

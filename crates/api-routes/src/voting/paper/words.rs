@@ -47,8 +47,12 @@ pub(super) fn instruction_for(verdict: Verdict, is_voting_open: bool) -> Instruc
             "截止以前登记过，不计入。不要拆，和不计入的信封放在一起。",
             "Already recorded as not counted. Keep it sealed and put it with the others that do not count.",
         ],
+        Verdict::Original { .. } => [
+            "这一户补发过选票，这个信封却是原来那张，请核对签名。它照常计入：不要拆，放进已登记的票袋。补发的那张也交回来的，改计补发的。",
+            "This is the original of a ballot that was replaced, so check the signature. It counts unless the replacement comes back too. Keep it sealed and put it in the bag of recorded envelopes.",
+        ],
         Verdict::Replacement => [
-            "补投的票已登记，不要拆，放进已登记的票袋。这一户原来那个信封已作废：计票以前按计票页上的编号挑出来，不要拆。",
+            "补发的票已登记，不要拆，放进已登记的票袋。这一户原来那个信封已作废：计票以前按计票页上的编号挑出来，不要拆。",
             "The replacement is recorded. Put it in the bag of recorded envelopes sealed. This voter's earlier envelope is now void. Before the count, find it by the serial on the counting page and keep it sealed.",
         ],
         Verdict::Invalid(InvalidReason::VotedElectronically) => [
@@ -88,8 +92,8 @@ pub(super) fn instruction_for(verdict: Verdict, is_voting_open: bool) -> Instruc
             ["作废：已经过了截止时间。", "Void: it arrived after voting ended."]
         }
         Verdict::Invalid(InvalidReason::Replaced) => [
-            "作废：这一户已经补领了新的纸质选票。",
-            "Void: this voter was given a replacement ballot.",
+            "作废：这一户补发的票已经交回。这个信封不要拆，单独放。",
+            "Void: this voter's replacement ballot has already come back. Keep this envelope sealed and set it aside.",
         ],
         Verdict::Invalid(InvalidReason::Other) => ["作废。", "Void."],
     };

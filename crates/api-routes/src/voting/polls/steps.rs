@@ -298,6 +298,10 @@ fn open_nomination(
 /// `override_reasons.notice`. Before the announced time, the poll then stays `announced` and voting
 /// runs as scheduled. After that time, voting begins immediately. If fewer days remain than the
 /// rules require, a reason in `override_reasons.vote_window` is needed too.
+///
+/// If the ballots of a paper-only poll were issued for boxes, this also works after the announced
+/// end. Voting is then recorded as having begun when the ballots could first be cast, and the poll
+/// becomes `closed`, so that its boxes can be counted.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/open",

@@ -286,6 +286,23 @@ pub(super) const CANCEL_LAPSED: Template = Template {
     },
 };
 
+pub(super) const COUNT_LAPSED: Template = Template {
+    kind: TaskKind::Todo(Todo::CountLapsed),
+    wording: Wording {
+        title: [
+            "投票已经截止：确认以后开箱计票",
+            "Voting has ended: confirm it so that the boxes can be counted",
+        ],
+        hint: [
+            "系统没有按时记下投票开始，票箱里的票仍然可以计。选票没有发下去的，请在“退回或取消”里取消",
+            "The start of voting was not recorded, but the ballots in the boxes can still be counted. If none were handed out, cancel the poll under “Go back or cancel”",
+        ],
+        button: ["去确认", "Confirm"],
+        screen: Screen::Poll(""),
+    },
+    ..CANCEL_LAPSED
+};
+
 pub(super) const DECIDE_OPENING: Template = Template {
     kind: TaskKind::Todo(Todo::DecideOpening),
     area: Area::Poll,

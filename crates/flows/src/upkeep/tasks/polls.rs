@@ -15,6 +15,7 @@ use yepiao_store::Millis;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::duty_tick::DutyHolder;
 use yepiao_store::ids::NoticeId;
+use yepiao_store::voting::poll_step::StepAction;
 
 use crate::accounts::committee::{self, PollPurpose};
 use crate::accounts::roles::Role;
@@ -132,7 +133,7 @@ pub(super) fn list_poll_tasks(
         .history
         .as_ref()
         .and_then(|history| petitions::describe_delay_warning(poll, history, ctx.now));
-    if let Some(mut task) = find_lapse_task(poll, ctx.now)? {
+    if let Some(mut task) = find_lapse_task(ctx, poll)? {
         task.details.extend(petition_note);
         return Ok(vec![task.with_poll(poll).offer_to(if is_recalled {
             &[]
@@ -231,12 +232,18 @@ pub(super) fn list_poll_tasks(
     Ok(tasks.into_iter().map(finish).collect())
 }
 
-/// Returns the task to cancel a poll whose voting period passed without voting being opened. Such a
-/// poll has no other tasks.
-pub(super) fn find_lapse_task(poll: &Poll, now: Millis) -> Result<Option<Task>> {
-    let end = poll.course.ends().filter(|_| poll.has_lapsed(now));
-    let last_day = end.map(|end| find_last_day(poll, end)).transpose()?;
-    Ok(last_day.map(|day| Task { waits_since: Some(day), ..words::CANCEL_LAPSED.build() }))
+/// Returns the task to count or cancel a poll whose voting period passed without voting being
+/// opened. Such a poll has no other tasks.
+pub(super) fn find_lapse_task(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Task>> {
+    let Some(end) = poll.course.ends().filter(|_| poll.has_lapsed(ctx.now)) else {
+        return Ok(None);
+    };
+
+    let task = match poll.find_missed_start(ctx)? {
+        Some(_) => words::COUNT_LAPSED.build().with_step(StepAction::Open),
+        None => words::CANCEL_LAPSED.build(),
+    };
+    Ok(Some(Task { waits_since: Some(find_last_day(poll, end)?), ..task }))
 }
 
 /// Describes any problem with the questions that would block the next step.

@@ -161,7 +161,9 @@ pub(super) fn describe_poll(
                 .iter()
                 .any(|notice| notice.phase == phase && !notice.is_posted());
     let has_lapsed = poll.has_lapsed(ctx.now);
+    let awaits_count = poll.find_missed_start(ctx)?.is_some();
     let note = match day {
+        _ if awaits_count => ["投票已经截止", "Voting has ended"].map(str::to_owned),
         _ if has_lapsed => [
             "投票时间已经过了，投票没有开始",
             "The voting dates have passed, but voting never started",
@@ -232,6 +234,7 @@ pub(super) fn describe_poll(
         stage_count,
         tag: match phase {
             Phase::Open if day.is_some() => note.clone(),
+            _ if awaits_count => note.clone(),
             _ if has_lapsed => ["过期未举行", "never began"].map(str::to_owned),
             _ => tag.map(str::to_owned),
         },

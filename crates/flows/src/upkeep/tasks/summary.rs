@@ -52,7 +52,8 @@ pub(crate) fn summarize_tasks(
 ) -> Result<Vec<Task>> {
     let mut tasks = Vec::new();
     for poll in facts.polls {
-        tasks.extend(summarize_poll(facts, poll)?.into_iter().map(|task| task.with_poll(poll)));
+        tasks
+            .extend(summarize_poll(ctx, facts, poll)?.into_iter().map(|task| task.with_poll(poll)));
     }
 
     // If there is a term, the duty to hold an election already covers this. Drafts are ignored, so
@@ -104,8 +105,12 @@ pub(crate) fn summarize_tasks(
     Ok(tasks.into_iter().map(|task| task.offer_to(&[Role::Supervisor])).collect())
 }
 
-fn summarize_poll(facts: &CommunityFacts<'_>, poll: &Poll) -> Result<Vec<Task>> {
-    if let Some(task) = polls::find_lapse_task(poll, facts.now)? {
+fn summarize_poll(
+    ctx: &mut Context<'_>,
+    facts: &CommunityFacts<'_>,
+    poll: &Poll,
+) -> Result<Vec<Task>> {
+    if let Some(task) = polls::find_lapse_task(ctx, poll)? {
         return Ok(vec![task]);
     }
 

@@ -18,7 +18,7 @@ use yepiao_store::voting::timer::TimerAction;
 use yepiao_store::voting::{opening, timer};
 
 use crate::voting::opening::prepare;
-use crate::voting::paper::{offline, seals};
+use crate::voting::paper::offline;
 use crate::voting::polls::{self, Poll, WaiverReasons};
 use crate::voting::time_stamps::{self, Subject};
 use crate::voting::{log, nominations};
@@ -94,30 +94,13 @@ fn open(ctx: &mut Context<'_>, poll: &mut Poll) -> Result<()> {
         opening: Some(prepare::summary_from_row(&row)?),
         notice_since: polls::notice_posted_since(poll),
     };
-    let now = ctx.now;
-    let began_at = find_unattended_start(ctx, poll, &row)?.unwrap_or(now);
+
+    // A start that differs from the announced one is for the chair to answer for.
+    let unattended_start = poll.find_unattended_start(ctx)?;
+    let began_at =
+        unattended_start.filter(|at| Some(*at) == poll.course.begins()).unwrap_or(ctx.now);
     polls::apply_as_system_at(ctx, poll, action, began_at)?;
-
-    // The log dates its entries by the context's clock.
-    ctx.now = began_at;
-    let begun = begin_log(ctx, poll, &row);
-    ctx.now = now;
-    begun
-}
-
-/// Returns the announced start if voting began then without the service. Owners can use a ballot
-/// box while the laptop is switched off.
-fn find_unattended_start(
-    ctx: &mut Context<'_>,
-    poll: &Poll,
-    row: &opening::Opening,
-) -> Result<Option<Millis>> {
-    if !poll.is_paper_only() || !seals::uses_ballot_boxes(ctx, poll)? {
-        return Ok(None);
-    }
-
-    let opens = poll.course.announced().map(|meeting| meeting.opens);
-    Ok(opens.filter(|opens| row.prepared_at <= *opens))
+    begin_log_at(ctx, poll, &row, began_at)
 }
 
 /// Reports if the log's `open` entry was written well after the time that it carries.
@@ -136,7 +119,7 @@ pub(crate) fn list_incidents(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<I
 ///
 /// Before the announced start, this waives the period of a notice that was posted too late, so that
 /// voting begins on time. After the announced start, voting begins immediately and is shorter than
-/// announced.
+/// announced. After the announced end, it lets the ballots in the boxes be counted.
 pub fn open_voting(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -151,10 +134,36 @@ pub fn open_voting(
 
     let row = opening::find(ctx.conn, &poll.row.id)?;
     let summary = row.as_ref().map(prepare::summary_from_row).transpose()?;
-    let action = Action::Open { opening: summary, notice_since: polls::notice_posted_since(poll) };
-    polls::apply(ctx, access, poll, action, reasons)?;
+    let missed_start = poll.find_missed_start(ctx)?;
+    let action = match missed_start {
+        Some(start) => poll.build_missed_opening(summary, start),
+        None => Action::Open { opening: summary, notice_since: polls::notice_posted_since(poll) },
+    };
+    let began_at = missed_start.unwrap_or(ctx.now);
+    polls::apply_at(ctx, access, poll, action, reasons, began_at)?;
+
+    let row = row.ok_or(InternalError::Impossible("an open poll without an opening"))?;
     timer::claim(ctx.conn, &poll.row.id, TimerAction::Open, ctx.now)?;
-    begin_log(ctx, poll, &row.ok_or(InternalError::Impossible("an open poll without an opening"))?)
+    begin_log_at(ctx, poll, &row, began_at)?;
+
+    // A poll whose voting has ended must not look open until the scheduler's next round.
+    if timer::claim(ctx.conn, &poll.row.id, TimerAction::Close, ctx.now)? {
+        close(ctx, poll)?;
+    }
+    Ok(())
+}
+
+fn begin_log_at(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    row: &opening::Opening,
+    at: Millis,
+) -> Result<()> {
+    // The log dates its entries by the context's clock.
+    let now = std::mem::replace(&mut ctx.now, at);
+    let begun = begin_log(ctx, poll, row);
+    ctx.now = now;
+    begun
 }
 
 /// Starts the log of a poll that has opened, and sets the timer that ends the voting.

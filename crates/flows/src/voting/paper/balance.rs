@@ -5,7 +5,7 @@ use std::collections::HashMap;
 
 use yepiao_election::envelope::Note;
 use yepiao_store::text_enum;
-use yepiao_store::voting::{envelope, log as logs, paper};
+use yepiao_store::voting::{envelope, paper};
 
 use crate::base::column;
 use crate::voting::paper::doubles;
@@ -103,20 +103,19 @@ pub fn find_obstacle(
 
 /// The rule for clients that name no boxes. They neither confirm empty boxes nor scan an envelope
 /// twice, so they are stopped only if the boxes held more envelopes than were ever recorded, or if
-/// nobody at all would have voted. The result discloses that their boxes were not checked.
+/// an excluded box cannot be weighed yet. The result discloses that their boxes were not checked.
 fn are_envelopes_forgotten(
     ctx: &mut Context<'_>,
     poll: &Poll,
     boxes: &[BoxBalance],
 ) -> Result<bool> {
-    let id = &poll.row.id;
-    let returned = paper::all(ctx.conn, id)?.iter().filter(|row| row.returned_at.is_some()).count();
-    if boxes.is_empty() {
-        return Ok(returned == 0
-            && seals::uses_ballot_boxes(ctx, poll)?
-            && logs::list_participations(ctx.conn, id)?.is_empty());
+    let mut excluded = boxes.iter().filter(|one| one.ballot_box.find_exclusion(poll).is_some());
+    if excluded.any(|one| one.count_missing() > 0) {
+        return Ok(true);
     }
 
+    let papers = paper::all(ctx.conn, &poll.row.id)?;
+    let returned = papers.iter().filter(|row| row.returned_at.is_some()).count();
     let expected = boxes.iter().map(BoxBalance::count_expected).fold(0, u32::saturating_add);
     Ok(usize::try_from(expected)? > returned)
 }

@@ -1,8 +1,8 @@
 //! Settles which envelope counts when several valid ones come back in one voter's name.
 //!
-//! The first to arrive is logged. A `paper` leaf names a voter and not an envelope, so two people
-//! can give the leaf to another envelope while all of them are still sealed. Whoever issued the
-//! replacement could have forged it, and so cannot be one of the two.
+//! One of them counts for the time being ([`super::reissue`]). A `paper` leaf names a voter and not
+//! an envelope, so two people can give the leaf to another envelope while all of them are still
+//! sealed. Whoever issued the replacement could have forged it, and so cannot be one of the two.
 
 use std::collections::BTreeSet;
 
@@ -19,6 +19,7 @@ use crate::accounts::two_people::{Person, TwoPeople};
 use crate::voting::memos::{self, MemoContent};
 use crate::voting::opening;
 use crate::voting::paper::receive::Envelope;
+use crate::voting::paper::reissue::is_superseded;
 use crate::voting::paper::{MAX_ACTS, check_teller_or_chair, decrypt_serial, load_voter, offline};
 use crate::voting::polls::Poll;
 use crate::{CommunityAccess, Context, InternalError, Refusal, Result};
@@ -63,6 +64,11 @@ pub struct Contender {
 }
 
 impl Double {
+    /// Whether two people still have to choose. A replacement that has won needs no decision.
+    pub fn is_unsettled(&self) -> bool {
+        self.settled_by.is_none() && self.papers.iter().any(is_second_envelope)
+    }
+
     pub fn load_address(&self, ctx: &mut Context<'_>, poll: &Poll) -> Result<UnitAddress> {
         Ok(opening::to_address(&load_voter(ctx, poll, self.number)?))
     }
@@ -97,7 +103,11 @@ fn read_issue(row: &Paper) -> Result<(&AccountId, Millis)> {
         .ok_or(InternalError::Impossible("a paper of nobody"))?)
 }
 
-fn is_second_envelope(row: &Paper) -> bool {
+fn is_runner_up(row: &Paper) -> bool {
+    is_second_envelope(row) || is_superseded(row)
+}
+
+pub(super) fn is_second_envelope(row: &Paper) -> bool {
     row.because == Some(InvalidReason::VotedOnPaper)
 }
 
@@ -105,13 +115,17 @@ pub(super) fn load_all(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Double>
     let id = &poll.row.id;
     let uncounted = paper::list_uncounted(ctx.conn, id)?.into_iter();
     let numbers: BTreeSet<i64> =
-        uncounted.filter(is_second_envelope).filter_map(|row| row.number).collect();
+        uncounted.filter(is_runner_up).filter_map(|row| row.number).collect();
     let choices = memos::read::<Choice>(ctx, poll)?;
 
     let mut doubles = Vec::new();
     for number in numbers {
         let mut papers = paper::list_by_voter(ctx.conn, id, number)?;
-        papers.retain(|row| row.log_idx.is_some() || is_second_envelope(row));
+        papers.retain(|row| row.log_idx.is_some() || is_runner_up(row));
+        // Releases up to 0.5.0 voided an original even if its replacement never came back.
+        if papers.iter().all(|row| row.log_idx.is_none()) {
+            continue;
+        }
 
         let own_choices: Vec<&Choice> = choices
             .iter()
@@ -126,7 +140,7 @@ pub(super) fn load_all(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Double>
 }
 
 pub fn count_unsettled(ctx: &mut Context<'_>, poll: &Poll) -> Result<usize> {
-    Ok(load_all(ctx, poll)?.iter().filter(|double| double.settled_by.is_none()).count())
+    Ok(load_all(ctx, poll)?.iter().filter(|double| double.is_unsettled()).count())
 }
 
 /// Lists the voters with several envelopes, while the log still accepts envelopes.
@@ -181,6 +195,11 @@ fn give_leaf_to(
 ) -> Result<()> {
     let logged = double.papers.iter().find(|row| row.log_idx.is_some());
     let logged = logged.ok_or(InternalError::Impossible("a duplicate of no paper"))?;
+
+    // The outcome no longer rests on the hand-out, so the other envelopes are plain duplicates.
+    for other in double.papers.iter().filter(|row| row.id != chosen.row.id) {
+        paper::set_aside(ctx.conn, &other.id, InvalidReason::VotedOnPaper)?;
+    }
     if logged.id == chosen.row.id {
         return Ok(());
     }
@@ -196,7 +215,5 @@ fn give_leaf_to(
         serial_digest: Some(chosen.digest_serial(ctx)?),
         attested_by: Some(people.second().name().to_owned()),
     };
-
-    paper::set_aside(ctx.conn, &logged.id, InvalidReason::VotedOnPaper)?;
     Ok(paper::mark_returned(ctx.conn, &chosen.row.id, &change)?)
 }

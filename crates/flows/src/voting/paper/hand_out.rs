@@ -16,7 +16,7 @@ use crate::voting::opening;
 use crate::voting::opening::voters::VoterFilter;
 use crate::voting::paper::{
     SERIAL_COLUMN, check_appointed, check_can_issue_papers, check_teller, decrypt_serial, digest,
-    find,
+    find, wrong_phase_error,
 };
 use crate::voting::polls::Poll;
 use crate::{
@@ -116,7 +116,7 @@ pub enum Recipients {
     /// The voters who are listed in the request.
     Voters {
         list: Vec<PaperRequest>,
-        /// Whether voters who already have a paper get a new one. The old one stays valid.
+        /// Whether voters who already have a paper get a new one ([`super::reissue`]).
         reissue: bool,
     },
     /// All voters of a building who have no paper yet, except flats whose owner is unknown.
@@ -309,6 +309,9 @@ pub fn record_handover(
 ) -> Result<IssuedPaper> {
     let caller = check_appointed(ctx, access, poll, &[Role::Teller, Role::Canvasser])?;
     check_can_issue_papers(poll)?;
+    if poll.has_lapsed(ctx.now) {
+        return Err(wrong_phase_error(poll));
+    }
 
     let (paper, serial) = find(ctx, poll, serial_text)?;
     let number = paper.number.ok_or(Refusal::PaperNotIssued)?;

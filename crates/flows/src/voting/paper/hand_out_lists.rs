@@ -159,6 +159,7 @@ pub fn record(
     let listed = earlier_lists.iter().flat_map(|list| &list.voters);
     let skipped: HashSet<i64> = listed.chain(except).copied().collect();
 
+    let is_in_time = poll.phase() < Phase::Closed && !poll.has_lapsed(ctx.now);
     let mut voters = Vec::new();
     for number in numbers.into_iter().filter(|number| !skipped.contains(number)) {
         let papers = paper::list_by_voter(ctx.conn, id, number)?;
@@ -166,7 +167,7 @@ pub fn record(
         // A building's print job has each voter's first paper. Replacements go out one by one.
         let Some(row) = papers.first().filter(|_| is_due) else { continue };
 
-        if poll.phase() < Phase::Closed && !was_received_by(ctx, poll, row, &caller)? {
+        if is_in_time && !was_received_by(ctx, poll, row, &caller)? {
             paper::mark_handed_over(ctx.conn, &row.id, caller.account(), ctx.now)?;
         }
         requests::end(ctx, access, id, number, RequestKind::Paper, Audience::Callers)?;

@@ -85,7 +85,7 @@ fn find_delay(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Incident>> {
     Ok(Incident::counted(IncidentKind::BoxesDelayed, usize::try_from(delay.div_euclid(HOUR_MS))?))
 }
 
-/// Lists a box's corrections, and whether it was sealed late.
+/// Lists a box's corrections, and whether it is excluded.
 pub fn list_box_incidents(poll: &Poll, ballot_box: &BallotBox) -> Vec<Incident> {
     let to_incident = |kind: IncidentKind, count: u32, statement: &Statement| Incident {
         kind,
@@ -103,12 +103,12 @@ pub fn list_box_incidents(poll: &Poll, ballot_box: &BallotBox) -> Vec<Incident> 
             let kind = if is_raised { IncidentKind::BoxRaised } else { IncidentKind::BoxLowered };
             incidents.push(to_incident(kind, difference, new));
         }
-        if new.seal.sealed_at != old.seal.sealed_at {
+        if !new.seal.has_same_timing(&old.seal) {
             incidents.push(to_incident(IncidentKind::BoxRetimed, 0, new));
         }
     }
 
-    if let Some(late) = ballot_box.confirmed.last().filter(|last| last.seal.is_late(poll)) {
+    if let Some(late) = ballot_box.find_exclusion(poll) {
         let incident = to_incident(IncidentKind::BoxSealedLate, late.seal.envelopes, late);
         incidents.push(Incident { reason: None, ..incident });
     }

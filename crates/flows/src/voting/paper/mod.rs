@@ -14,24 +14,30 @@
 //! If a voter votes on paper and electronically, the rule set decides which vote counts. The log
 //! applies this rule when the envelope is returned ([`yepiao_election::log::stage`]).
 
+mod addenda;
 pub mod balance;
 pub mod boxes;
 mod count;
+pub mod counters;
 pub mod doubles;
 pub mod drafts;
 mod form;
 mod hand_out;
 pub mod hand_out_lists;
 mod incidents;
+pub(crate) mod linked;
 pub mod offline;
 mod receive;
 pub mod recount;
+mod reissue;
 pub mod rejections;
 mod replacement;
 pub mod seals;
 mod sheet;
 mod state;
 
+pub use addenda::find_box_acceptance;
+pub(crate) use addenda::list_addenda;
 pub use count::{
     CountRestart, CountStep, Tally, find_own_step, list_areas, restart_count, submit_tally,
 };

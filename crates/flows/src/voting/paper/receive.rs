@@ -1,5 +1,5 @@
 //! Receives returned envelopes and decides immediately whether each paper counts. A voter's first
-//! valid envelope counts, whichever of their papers it holds.
+//! valid envelope counts, unless its replacement comes back too ([`reissue`]).
 
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::message::kind::Kind;
@@ -19,6 +19,7 @@ use yepiao_store::voting::{envelope as envelopes, log as logs};
 use crate::accounts::audit::{self, Action};
 use crate::accounts::two_people::{Person, TwoPeople};
 use crate::base::column;
+use crate::voting::paper::reissue::{self, Rival};
 use crate::voting::paper::{
     check_teller, find, load_voter, offline, replacement, wrong_phase_error,
 };
@@ -140,7 +141,9 @@ pub struct ReceivedPaper {
 pub enum Verdict {
     /// The paper counts, and may replace an electronic ballot.
     Valid { replaces_ballot: bool },
-    /// The paper counts instead of an envelope that the voter has disowned.
+    /// The paper counts although a replacement was handed out for it.
+    Original { replaces_ballot: bool },
+    /// The paper counts instead of an envelope that the voter had lost or has disowned.
     Replacement,
     /// The paper is void or a duplicate.
     Invalid(InvalidReason),
@@ -149,10 +152,18 @@ pub enum Verdict {
 }
 
 impl Verdict {
+    /// Whether the paper counts instead of an electronic ballot.
+    pub const fn replaces_ballot(self) -> bool {
+        matches!(
+            self,
+            Self::Valid { replaces_ballot: true } | Self::Original { replaces_ballot: true }
+        )
+    }
+
     /// Why the paper does not count.
     pub const fn reason(self) -> Option<InvalidReason> {
         match self {
-            Self::Valid { .. } | Self::Replacement => None,
+            Self::Valid { .. } | Self::Original { .. } | Self::Replacement => None,
             Self::Invalid(reason) => Some(reason),
             Self::RecordedBefore(reason) => reason,
         }
@@ -257,9 +268,8 @@ pub(super) fn record_return(
                 writer.finish(ctx)?;
 
                 log_idx = Some(i64::try_from(appended.leaf.index)?);
-                Verdict::Valid {
-                    replaces_ballot: previous.is_some_and(|previous| previous.ballots > 0),
-                }
+                let replaces_ballot = previous.is_some_and(|previous| previous.ballots > 0);
+                judge_first_envelope(ctx, returned, replaces_ballot)?
             }
             Err(Error::Refused(Refusal::VotedElectronically)) => {
                 Verdict::Invalid(InvalidReason::VotedElectronically)
@@ -270,10 +280,18 @@ pub(super) fn record_return(
                 if is_in_person && row.handed_at.is_some() && envelope != EnvelopeVerdict::ByAgent {
                     log_idx = replacement::set_aside_disowned(ctx, access, poll, number)?;
                 }
-                if log_idx.is_some() {
-                    Verdict::Replacement
-                } else {
-                    Verdict::Invalid(InvalidReason::VotedOnPaper)
+                match reissue::classify(ctx, poll, returned)? {
+                    _ if log_idx.is_some() => Verdict::Replacement,
+                    // The existing leaf cannot gain the note that a mandate needs.
+                    Rival::Replacement(logged) if mandate.is_none() => {
+                        paper::set_aside(ctx.conn, &logged.id, InvalidReason::Replaced)?;
+                        log_idx = logged.log_idx;
+                        Verdict::Replacement
+                    }
+                    Rival::Original => Verdict::Invalid(InvalidReason::Replaced),
+                    Rival::Replacement(_) | Rival::Duplicate => {
+                        Verdict::Invalid(InvalidReason::VotedOnPaper)
+                    }
                 }
             }
             Err(error) => return Err(error),
@@ -304,6 +322,19 @@ pub(super) fn record_return(
     audit::record_in_community(ctx, access, Action::PaperReturned, id, &details)?;
 
     returned.describe(ctx, poll, verdict)
+}
+
+fn judge_first_envelope(
+    ctx: &mut Context<'_>,
+    returned: &Envelope,
+    replaces_ballot: bool,
+) -> Result<Verdict> {
+    let papers = paper::list_by_voter(ctx.conn, &returned.row.poll_id, returned.number)?;
+    Ok(if reissue::was_replaced(ctx, &returned.row, &papers)? {
+        Verdict::Original { replaces_ballot }
+    } else {
+        Verdict::Valid { replaces_ballot }
+    })
 }
 
 /// Stores a note that will be included in the poll's record. Returns the note's digest, which is

@@ -16,6 +16,7 @@ use crate::voting::memos::{self, MemoContent};
 use crate::voting::paper::receive::{
     DelayedRecord, Envelope, EnvelopeVerdict, ReceivedPaper, is_late, record_return,
 };
+use crate::voting::paper::reissue::is_superseded;
 use crate::voting::paper::seals::{self, BallotBox};
 use crate::voting::paper::{
     MAX_ACTS, check_teller_or_chair, decrypt_serial, list_replacements, load_voter, offline,
@@ -84,11 +85,19 @@ impl Background {
             return Ok(None);
         };
 
+        // An original that lost to its replacement is reviewed together with it.
+        if is_superseded(row) {
+            let papers = paper::list_by_voter(ctx.conn, &row.poll_id, number)?;
+            if papers.iter().any(|other| other.log_idx.is_some()) {
+                return Ok(None);
+            }
+        }
+
         // The box's sealing time may have been corrected since the envelope was rejected.
         let scan = envelope::find_scan(ctx.conn, &row.id)?.filter(|scan| !scan.was_recorded);
         let box_record = scan.as_ref().and_then(|scan| {
             let ballot_box = self.boxes.iter().find(|one| one.name == scan.box_name)?;
-            Some(ballot_box.confirmed.last()?.to_record())
+            Some(ballot_box.confirmed.last()?.to_record(poll))
         });
         let arrived_at = box_record.as_ref().map_or(returned_at, DelayedRecord::latest_arrival);
         let rejected_at = scan.map_or(returned_at, |scan| scan.scanned_at);

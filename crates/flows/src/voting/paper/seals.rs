@@ -1,4 +1,4 @@
-//! Ballot boxes that are sealed (封箱) before voting ends and are emptied afterwards.
+//! Ballot boxes that are sealed (封箱) when voting ends and are emptied afterwards.
 //!
 //! Two people confirm when a box was sealed and how many envelopes it held. One of them can then
 //! scan exactly that many envelopes. The log's `close` entry waits for this ([`super::boxes`]).
@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use yepiao_assembly::pasted::clean_line;
 use yepiao_election::channels::line::{MAX_NAME, minute};
 use yepiao_election::envelope::LaterEntry;
+use yepiao_election::time::HOUR_MS;
 use yepiao_store::Millis;
 use yepiao_store::ids::AccountId;
 use yepiao_store::voting::envelope::{self, BoxScan};
@@ -22,11 +23,14 @@ use crate::voting::paper::receive::{
 };
 use crate::voting::paper::{MAX_ACTS, check_teller_or_chair, offline};
 use crate::voting::polls::Poll;
+use crate::voting::team::pairs::Act;
 use crate::{CommunityAccess, Context, FieldError, Refusal, Result};
 
 const MAX_BOXES: usize = 100;
 /// Maximum length of the reason for a correction, in characters.
 const MAX_REASON_LEN: usize = 100;
+/// Tellers need time to walk from box to box, but cannot vouch for one that stood open this long.
+const SEALING_LIMIT_MS: Millis = HOUR_MS;
 
 /// A memo which records that the poll uses ballot boxes. Older clients do not name them.
 #[derive(Serialize, Deserialize)]
@@ -47,14 +51,27 @@ pub struct BoxSeal {
     pub name: String,
     pub sealed_at: Millis,
     pub envelopes: u32,
+    /// Whether the box, although sealed late, took no ballots after voting ended.
+    #[serde(default)]
+    pub no_late_ballots: bool,
     /// The published reason for changing a box that was already confirmed.
     #[serde(default)]
     pub reason: Option<String>,
 }
 
 impl BoxSeal {
-    pub fn is_late(&self, poll: &Poll) -> bool {
-        poll.course.ends().is_none_or(|end| self.sealed_at > end)
+    /// How long after the end of voting the box was sealed. It is zero for a punctual box.
+    pub(super) fn delay(&self, poll: &Poll) -> Millis {
+        poll.course.ends().map_or(Millis::MAX, |end| self.sealed_at.saturating_sub(end).max(0))
+    }
+
+    /// Whether the box could hold late envelopes, so that none of its envelopes count.
+    pub fn is_excluded(&self, poll: &Poll) -> bool {
+        self.delay(poll) > 0 && !self.no_late_ballots
+    }
+
+    pub(super) const fn has_same_timing(&self, other: &Self) -> bool {
+        self.sealed_at == other.sealed_at && self.no_late_ballots == other.no_late_ballots
     }
 }
 
@@ -77,13 +94,16 @@ pub struct Statement {
     pub tellers: Vec<String>,
     /// The account that stated the details first.
     pub account: AccountId,
-    stated_at: Millis,
+    pub(super) stated_at: Millis,
+    /// The second person's confirmation.
+    pub(super) seconded: Option<Act>,
 }
 
 impl Statement {
-    /// Returns the proof that the box's envelopes had arrived by the time it was sealed.
-    pub(super) fn to_record(&self) -> DelayedRecord {
-        let received = self.seal.sealed_at.unsigned_abs();
+    /// Returns the proof that the box's envelopes had arrived by the time it stopped taking them.
+    pub(super) fn to_record(&self, poll: &Poll) -> DelayedRecord {
+        let vouched_end = poll.course.ends().filter(|_| self.seal.no_late_ballots);
+        let received = vouched_end.unwrap_or(self.seal.sealed_at).unsigned_abs();
         DelayedRecord {
             entry: LaterEntry { received, tellers: self.tellers.clone() },
             ballot_box: Some(self.seal.name.clone()),
@@ -113,10 +133,16 @@ impl BallotBox {
         self.confirmed.last().or(self.proposal.as_ref())
     }
 
+    /// Returns the confirmed statement if it keeps the box out of the count.
+    pub(super) fn find_exclusion(&self, poll: &Poll) -> Option<&Statement> {
+        self.confirmed.last().filter(|last| last.seal.is_excluded(poll))
+    }
+
     fn apply(&mut self, SealMemo { account, mut teller, seal }: SealMemo, stated_at: Millis) {
         let Some(mut agreed) = self.proposal.take_if(|first| first.is_seconded_by(&account, &seal))
         else {
-            self.proposal = Some(Statement { seal, tellers: vec![teller], account, stated_at });
+            self.proposal =
+                Some(Statement { seal, tellers: vec![teller], account, stated_at, seconded: None });
             return;
         };
 
@@ -125,6 +151,7 @@ impl BallotBox {
             teller.push_str("（二）");
         }
         agreed.tellers.push(teller);
+        agreed.seconded = Some(Act::new(&account, stated_at));
         self.confirmed.push(agreed);
     }
 }
@@ -194,7 +221,7 @@ pub(super) fn count_scanned(ctx: &mut Context<'_>, poll: &Poll, name: &str) -> R
 /// Records a statement about a box. If it matches somebody else's proposal, the box is confirmed or
 /// corrected. Otherwise it replaces the proposal. The caller must have locked the poll.
 ///
-/// A late sealing voids the whole box, so it is taken for a typing mistake unless `admits_late`.
+/// A time that would exclude the box is taken for a typing mistake unless `admits_late`.
 pub fn confirm(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -206,7 +233,10 @@ pub fn confirm(
     let caller = check_teller_or_chair(ctx, access, poll)?;
 
     let name = fields::line("box", &stated.name, MAX_NAME)?;
+    let no_late_ballots = stated.no_late_ballots && !admits_late && stated.delay(poll) > 0;
+    let stated = &BoxSeal { no_late_ballots, ..stated.clone() };
     check_sealing_time(ctx, poll, stated, admits_late)?;
+
     let ballot_box = find_box(ctx, poll, &name)?.unwrap_or_else(|| BallotBox::new(name.clone()));
     let current = ballot_box.confirmed.last();
     let reason = current.map(|current| validate_correction(&current.seal, stated)).transpose()?;
@@ -238,11 +268,19 @@ fn check_sealing_time(
     seal: &BoxSeal,
     admits_late: bool,
 ) -> Result<()> {
-    if seal.is_late(poll) && !admits_late {
+    if seal.delay(poll) >= SEALING_LIMIT_MS && !admits_late {
         let messages = [
-            "封箱晚于投票截止，分不清哪些信封是按时投的，都不能计入。时间填错了，请照封条改正",
-            "This box was sealed after voting ended, so none of its envelopes can be counted. If \
-             you mistyped the time, correct it",
+            "封箱比投票截止晚了一小时以上，分不清哪些信封是按时投的，都不能计入。时间填错了，请照封条改正",
+            "This box was sealed an hour or more after voting ended, so none of its envelopes can \
+             be counted. If you mistyped the time, correct it",
+        ];
+        return Err(fields::invalid_field("sealed_at", "late", messages));
+    }
+    if seal.is_excluded(poll) && !admits_late {
+        let messages = [
+            "封箱晚于投票截止。两人都确认截止以后没有人再投票的（no_late_ballots），这一箱照常计入；不能确认的（late），不计入",
+            "This box was sealed after voting ended. It counts if two people confirm that it took \
+             no ballots after that (no_late_ballots). Otherwise, exclude it (late)",
         ];
         return Err(fields::invalid_field("sealed_at", "late", messages));
     }
@@ -260,13 +298,13 @@ fn check_sealing_time(
 
 /// Checks that a correction changes something, and returns its reason.
 fn validate_correction(current: &BoxSeal, stated: &BoxSeal) -> Result<String, Refusal> {
-    let is_changed = current.sealed_at != stated.sealed_at || current.envelopes != stated.envelopes;
+    let is_changed = !current.has_same_timing(stated) || current.envelopes != stated.envelopes;
     let reason = stated.reason.as_deref().filter(|_| is_changed).ok_or(Refusal::BoxConfirmed)?;
     fields::line("reason", reason, MAX_REASON_LEN)
 }
 
-/// Records an envelope from a confirmed box. Its time of receipt is the time the box was sealed. An
-/// envelope that was recorded during voting keeps its verdict. The caller must lock the poll.
+/// Records an envelope from a confirmed box. An envelope that was recorded during voting keeps its
+/// verdict. The caller must lock the poll.
 pub fn receive(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -298,16 +336,17 @@ pub fn receive(
         was_recorded: paper.row.returned_at.is_some(),
         scanned_at: ctx.now,
     };
+    envelope::add_scan(ctx.conn, &scan)?;
+
     let received = if scan.was_recorded {
         let details = [("voter", paper.number.into())];
         audit::record_in_community(ctx, access, Action::EnvelopeFound, &poll.row.id, &details)?;
         paper.describe(ctx, poll, Verdict::RecordedBefore(paper.row.because))?
     } else {
         let people = paper.check_receiver(ctx, poll, caller)?;
-        record_return(ctx, access, poll, &people, &paper, condition, Some(statement.to_record()))?
+        let record = statement.to_record(poll);
+        record_return(ctx, access, poll, &people, &paper, condition, Some(record))?
     };
-
-    envelope::add_scan(ctx.conn, &scan)?;
     Ok(ReceivedPaper { scanned: Some(scanned.saturating_add(1)), ..received })
 }
 

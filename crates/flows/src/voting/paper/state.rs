@@ -13,6 +13,7 @@ use yepiao_store::{Millis, text_enum};
 
 use crate::base::column;
 use crate::voting::paper::count::{CountRestart, parse_restarts};
+use crate::voting::paper::reissue::is_superseded;
 use crate::voting::paper::{check_teller, decrypt_serial};
 use crate::voting::polls::Poll;
 use crate::voting::rulings;
@@ -28,7 +29,7 @@ pub struct PaperProgress {
     pub serials: Serials,
     /// The number of returned papers that are not valid, by reason.
     pub reasons: BTreeMap<String, u64>,
-    /// The serials of the disowned envelopes that were replaced, and must stay sealed.
+    /// The serials of the lost or disowned envelopes that were replaced, and must stay sealed.
     pub set_aside: Vec<String>,
     /// The current round of counting, starting at 1.
     pub round: i64,
@@ -89,7 +90,8 @@ pub(super) fn to_teller(tally: &Tally) -> Result<Teller> {
 
 pub fn state(ctx: &mut Context<'_>, poll: &Poll) -> Result<PaperProgress> {
     let id = &poll.row.id;
-    let (serials, reasons) = count_by_state(&paper::all(ctx.conn, id)?);
+    let rows = paper::all(ctx.conn, id)?;
+    let (serials, reasons) = count_by_state(&rows);
     let count = paper::find_count(ctx.conn, id)?;
     let round = count.as_ref().map_or(1, |count| count.round);
     let entered =
@@ -100,7 +102,7 @@ pub fn state(ctx: &mut Context<'_>, poll: &Poll) -> Result<PaperProgress> {
         may_reveal_choices: is_small(serials.valid),
         serials,
         reasons,
-        set_aside: super::list_replacements(ctx, id)?.into_iter().map(|old| old.serial).collect(),
+        set_aside: list_set_aside(ctx, id, &rows)?,
         round,
         is_recount: rulings::find_count_under_review(ctx, poll)?.is_some(),
         tellers: entered,
@@ -110,6 +112,19 @@ pub fn state(ctx: &mut Context<'_>, poll: &Poll) -> Result<PaperProgress> {
         scan: count.as_ref().and_then(|count| count.scan.clone()),
         sealed_at: count.and_then(|count| count.sealed_at),
     })
+}
+
+fn list_set_aside(
+    ctx: &mut Context<'_>,
+    poll: &PollId,
+    rows: &[paper::Paper],
+) -> Result<Vec<String>> {
+    let disowned = super::list_replacements(ctx, poll)?;
+    let mut serials: Vec<String> = disowned.into_iter().map(|old| old.serial).collect();
+    for row in rows.iter().filter(|row| is_superseded(row)) {
+        serials.push(decrypt_serial(ctx, row)?.grouped());
+    }
+    Ok(serials)
 }
 
 /// A paper in the list.

@@ -515,7 +515,20 @@ pub(crate) fn apply(
     access: &CommunityAccess,
     poll: &mut Poll,
     action: Action,
+    reasons: WaiverReasons,
+) -> Result<()> {
+    let now = ctx.now;
+    apply_at(ctx, access, poll, action, reasons, now)
+}
+
+/// Like [`apply`], for a step that took effect earlier. The list of steps has the real time.
+pub(crate) fn apply_at(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &mut Poll,
+    action: Action,
     mut reasons: WaiverReasons,
+    at: Millis,
 ) -> Result<()> {
     let actor = access.actor();
     // Only the chair can override a period.
@@ -527,7 +540,7 @@ pub(crate) fn apply(
         origin::record_mark(ctx, access, poll)?;
     }
 
-    let act = Act { by: actor, at: ctx.now, action, override_reason: reasons.general.clone() };
+    let act = Act { by: actor, at, action, override_reason: reasons.general.clone() };
     let evidence = PeriodEvidence { notices: poll.notices(), reasons: reasons.by_period.clone() };
     match poll.course.apply_with(&act, &evidence, &poll.rules) {
         Ok(next) => {

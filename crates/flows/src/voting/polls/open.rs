@@ -1,10 +1,12 @@
 //! Checks or waives the meeting notice's period before voting begins (投票开始).
 
 use jiff::civil::Date;
-use yepiao_assembly::course::{LegalPeriod, NoticeRecord, Phase};
+use yepiao_assembly::course::{Action, LegalPeriod, NoticeRecord, OpeningSummary, Phase};
 use yepiao_assembly::plan::Planner;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
+use yepiao_store::voting::memo::{self, MemoKind};
+use yepiao_store::voting::opening;
 use yepiao_store::voting::poll_step::StepAction;
 
 use crate::Result;
@@ -15,9 +17,40 @@ use crate::voting::polls::{
 
 impl Poll {
     /// Whether the voting period ended without the poll ever opening. Such a poll stays announced
-    /// until the chair cancels it.
+    /// until the chair cancels it or has its boxes counted ([`Self::find_missed_start`]).
     pub fn has_lapsed(&self, now: Millis) -> bool {
         self.phase() == Phase::Announced && self.course.ends().is_some_and(|end| end <= now)
+    }
+
+    /// Returns the time from which owners could vote without the service. They can use a ballot box
+    /// while the laptop is switched off, once the setup is locked and the ballots are issued.
+    pub(crate) fn find_unattended_start(&self, ctx: &mut Context<'_>) -> Result<Option<Millis>> {
+        let Some(meeting) = self.course.announced().filter(|_| self.is_paper_only()) else {
+            return Ok(None);
+        };
+
+        let id = &self.row.id;
+        let issues = memo::list(ctx.conn, id, MemoKind::BoxesInUse)?;
+        let Some(first_issue) = issues.first() else { return Ok(None) };
+        let Some(setup) = opening::find(ctx.conn, id)? else { return Ok(None) };
+
+        let start = meeting.opens.max(setup.prepared_at).max(first_issue.recorded_at);
+        Ok((start < meeting.closes).then_some(start))
+    }
+
+    /// Returns when voting really began, if the poll has lapsed but its boxes may hold ballots.
+    pub(crate) fn find_missed_start(&self, ctx: &mut Context<'_>) -> Result<Option<Millis>> {
+        if self.has_lapsed(ctx.now) { self.find_unattended_start(ctx) } else { Ok(None) }
+    }
+
+    /// Builds the action that records a missed start. A later photo does not prove the notice.
+    pub(crate) fn build_missed_opening(
+        &self,
+        opening: Option<OpeningSummary>,
+        start: Millis,
+    ) -> Action {
+        let notice_since = notice_posted_since(self).filter(|since| *since <= start);
+        Action::Open { opening, notice_since }
     }
 
     /// Returns the latest time to which voting can be extended, or `None` if an extension is not

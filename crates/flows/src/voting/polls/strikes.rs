@@ -87,7 +87,7 @@ pub(crate) fn remove_candidate(
     if poll.phase() < Phase::Announced {
         return Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into());
     }
-    if poll.are_totals_knowable() {
+    if poll.are_totals_knowable() || poll.find_missed_start(ctx)?.is_some() {
         return Err(Refusal::CountedAlready.into());
     }
 

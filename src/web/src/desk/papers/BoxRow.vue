@@ -2,6 +2,7 @@
 /** Lets two people confirm, or correct, when a ballot box was sealed and how many envelopes it held. */
 import { computed, reactive, ref } from 'vue';
 import { useForm } from '../../base/form.ts';
+import ChoiceField from '../../base/parts/ChoiceField.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
@@ -19,21 +20,30 @@ const { poll, box } = defineProps<{
 }>();
 const emit = defineEmits<{ changed: [] }>();
 
-type Statement = Pick<Schema<'BoxStatement'>, 'sealed_at' | 'envelopes' | 'late' | 'reason'>;
+type Statement = Pick<Schema<'BoxStatement'>, 'sealed_at' | 'envelopes' | 'late' | 'no_late_ballots' | 'reason'>;
+
+/** A box that is sealed this late cannot count. */
+const SEALING_LIMIT_MS = 3_600_000;
 
 const closesAt = closeOf(poll) ?? '';
 const fields = reactive({ name: box?.box ?? '', sealedAt: closesAt, envelopes: '', reason: '' });
 const isCorrecting = ref(false);
 const latest = computed(() => box?.proposal ?? box?.seal);
-const isLate = computed(() => Date.parse(fields.sealedAt) > Date.parse(closesAt));
+const delay = computed(() => Date.parse(fields.sealedAt) - Date.parse(closesAt));
+const canVouch = computed(() => delay.value > 0 && delay.value < SEALING_LIMIT_MS);
+const lateBallots = ref<'none' | 'possible' | ''>('');
+const lateBallotChoices = computed(() => [
+  { value: 'none' as const, name: t(SEALS.noLateBallots) },
+  { value: 'possible' as const, name: t(SEALS.maybeLateBallots) },
+]);
 const count = computed(() => readCount(fields.envelopes));
 const { sending, problem, wrong, send } = useForm();
 
-const confirm = ({ sealed_at, envelopes, late, reason }: Statement): Promise<void> =>
+const confirm = ({ sealed_at, envelopes, late, no_late_ballots = false, reason }: Statement): Promise<void> =>
   send(async () => {
     await api.POST('/api/v1/communities/{community}/polls/{poll}/papers/boxes/seals', {
       params: { path: { community: poll.community, poll: poll.id } },
-      body: { box: fields.name, sealed_at, envelopes, late, ...(reason && { reason }) },
+      body: { box: fields.name, sealed_at, envelopes, late, no_late_ballots, ...(reason && { reason }) },
     });
 
     isCorrecting.value = false;
@@ -43,7 +53,14 @@ const confirm = ({ sealed_at, envelopes, late, reason }: Statement): Promise<voi
 async function propose(): Promise<void> {
   if (count.value === undefined) return;
 
-  await confirm({ sealed_at: fields.sealedAt, envelopes: count.value, late: isLate.value, reason: fields.reason });
+  const isVouched = canVouch.value && lateBallots.value === 'none';
+  await confirm({
+    sealed_at: fields.sealedAt,
+    envelopes: count.value,
+    late: delay.value > 0 && !isVouched,
+    no_late_ballots: isVouched,
+    reason: fields.reason,
+  });
 }
 
 function toggleCorrection({ sealed_at, envelopes }: Statement): void {
@@ -98,7 +115,8 @@ function toggleCorrection({ sealed_at, envelopes }: Statement): void {
           :wrong="wrong['reason']"
         />
       </div>
-      <p v-if="isLate" class="panel warn" role="alert">{{ t(SEALS.lateWarning) }}</p>
+      <ChoiceField v-if="canVouch" v-model="lateBallots" :label="t(SEALS.lateQuestion)" :choices="lateBallotChoices" />
+      <p v-else-if="delay > 0" class="panel warn" role="alert">{{ t(SEALS.lateWarning) }}</p>
       <button type="submit" class="button main" :disabled="sending">{{ t(SEALS.describe) }}</button>
     </form>
     <FormProblem :problem="problem" />

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** Lists the envelopes that need a second look: two from one voter, and those that a teller rejected. */
-import { reactive, shallowRef, watch } from 'vue';
+import { computed, reactive, shallowRef, watch } from 'vue';
 import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
-import { t } from '../../i18n/index.ts';
+import { t, type Bilingual } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import type { PollPath } from './papers.ts';
@@ -34,14 +34,38 @@ const reversing = reactive(new Set<string>());
 const verdict = shallowRef<Verdict & { serial: string }>();
 const { sending, problem, send } = useForm();
 
-const reverse = (serial: string, envelope: Condition): Promise<void> =>
+/** The envelopes that are void only because their box was excluded before it was corrected. */
+const correctedSerials = computed(() =>
+  (review.value?.rejected ?? [])
+    .filter(({ because, reversible, mine }) => because === 'late' && reversible && !mine)
+    .map(({ serial }) => serial),
+);
+
+async function sendReversal(serial: string, envelope: Condition): Promise<Verdict> {
+  const received = await read(
+    api.POST('/api/v1/communities/{community}/polls/{poll}/papers/reversals', { params, body: { serial, envelope } }),
+  );
+  verdict.value = { serial, ...toVerdict(received) };
+  return verdict.value;
+}
+
+/** Stops at the first envelope that the teller has to do something about. */
+const reverse = (serials: readonly string[], envelope: Condition): Promise<void> =>
   send(async () => {
-    const received = await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/papers/reversals', { params, body: { serial, envelope } }),
-    );
-    verdict.value = { serial, ...toVerdict(received) };
-    emit('changed');
+    try {
+      for (const serial of serials) {
+        const { isRoutine } = await sendReversal(serial, envelope);
+        if (!isRoutine) break;
+      }
+    } finally {
+      emit('changed');
+    }
   });
+
+function describeState(isUnsettled: boolean | undefined, settledBy: readonly string[]): Bilingual {
+  if (isUnsettled) return REVIEW.unsettled;
+  return settledBy.length > 0 ? REVIEW.settled : REVIEW.replacementWins;
+}
 
 const settle = (serial: string): Promise<void> =>
   send(async () => {
@@ -56,13 +80,13 @@ const settle = (serial: string): Promise<void> =>
     <h2>{{ t(REVIEW.doubles) }}</h2>
     <p>{{ t(REVIEW.doublesHow) }}</p>
     <div
-      v-for="{ number, address, envelopes, settled_by, proposal } in review.value.doubles"
+      v-for="{ number, address, envelopes, settled_by, unsettled, proposal } in review.value.doubles"
       :key="number"
       class="paper-row"
     >
       <h3>
         {{ t(room(address)) }}
-        <span class="tag">{{ t(settled_by.length > 0 ? REVIEW.settled : REVIEW.unsettled) }}</span>
+        <span class="tag">{{ t(describeState(unsettled, settled_by)) }}</span>
       </h3>
       <ul class="lines">
         <li v-for="{ serial, issued_by, issued_at, replacement, counts } in envelopes" :key="serial">
@@ -70,10 +94,10 @@ const settle = (serial: string): Promise<void> =>
           {{ t(replacement ? REVIEW.replacement : REVIEW.original) }} ·
           <span lang="zh-CN">{{ issued_by }}</span>
           {{ t(moment(issued_at)) }}
-          <b v-if="settled_by.length > 0" class="apart">{{ t(counts ? REVIEW.counts : REVIEW.staysSealed) }}</b>
+          <b v-if="!unsettled" class="apart">{{ t(counts ? REVIEW.counts : REVIEW.staysSealed) }}</b>
           <b v-if="proposal?.serial === serial" class="apart">{{ t(REVIEW.proposed(proposal.by)) }}</b>
           <button
-            v-if="!(proposal?.serial === serial && proposal.mine) && !(settled_by.length > 0 && counts)"
+            v-if="!(proposal?.serial === serial && proposal.mine) && (unsettled || !counts)"
             type="button"
             class="small-button apart"
             :disabled="sending"
@@ -88,6 +112,11 @@ const settle = (serial: string): Promise<void> =>
   <section v-if="review.value?.rejected.length" class="card">
     <h2>{{ t(REVIEW.rejected) }}</h2>
     <p>{{ t(REVIEW.rejectedHow) }}</p>
+    <p v-if="correctedSerials.length > 0">
+      <button type="button" class="button main" :disabled="sending" @click="reverse(correctedSerials, 'sound')">
+        {{ t(REVIEW.acceptCorrected(correctedSerials.length)) }}
+      </button>
+    </p>
     <ul class="lines">
       <li v-for="{ serial, address, because, by, mine, reversible } in review.value.rejected" :key="serial">
         <b>{{ serial }}</b>
@@ -103,7 +132,7 @@ const settle = (serial: string): Promise<void> =>
               type="button"
               class="button"
               :disabled="sending"
-              @click="reverse(serial, condition)"
+              @click="reverse([ serial ], condition)"
             >
               {{ t(ENVELOPES[condition]) }}
             </button>

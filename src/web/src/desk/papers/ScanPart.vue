@@ -119,12 +119,16 @@ function recordTyped(): void {
         <VerdictLine :verdict="unsent.length === 0 ? verdicts[0] : undefined" />
       </div>
     </div>
-    <FoldPart v-if="verdicts.length > 1" :title="t(TEXTS.before)" :open="verdicts.slice(1).some(({ good }) => !good)">
+    <FoldPart
+      v-if="verdicts.length > 1"
+      :title="t(TEXTS.before)"
+      :open="verdicts.slice(1).some(({ isRoutine }) => !isRoutine)"
+    >
       <ul class="lines scan-history" tabindex="0">
         <li v-for="scan in verdicts.slice(1)" :key="scan.key" :class="{ complaint: !scan.good }">
           {{ scan.serial }}
           {{ scan.flat && t(scan.flat) }}
-          {{ t((!scan.good && scan.advice) || scan.word) }}
+          {{ t((!scan.isRoutine && scan.advice) || scan.word) }}
         </li>
       </ul>
     </FoldPart>

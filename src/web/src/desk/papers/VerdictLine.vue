@@ -18,7 +18,11 @@ watch(
 
 <template>
   <div ref="line" role="status">
-    <p v-if="verdict" class="panel verdict" :class="verdict.good ? 'good' : 'bad'">
+    <p
+      v-if="verdict"
+      class="panel verdict"
+      :class="{ good: verdict.isRoutine, warn: verdict.good && !verdict.isRoutine, bad: !verdict.good }"
+    >
       <strong>{{ verdict.good ? '✓' : '✗' }} {{ t(verdict.word) }}</strong>
       {{ verdict.flat && t(verdict.flat) }}
       {{ verdict.serial }}

@@ -22,6 +22,8 @@ interface Scan {
 
 export interface Verdict {
   readonly good: boolean;
+  /** Whether the teller can go on without looking at the screen. */
+  readonly isRoutine?: boolean;
   readonly word: Bilingual;
   /** Missing if the paper was not found. */
   readonly flat?: Bilingual;
@@ -33,8 +35,10 @@ export interface Verdict {
 /** How many earlier scan results stay on the screen. */
 const MAX_HISTORY = 50;
 
-export function toVerdict({ fate, address, said: advice, owner_note }: Schema<'PaperReceived'>): Verdict {
-  return { good: fate === 'valid', word: STATES[fate], flat: room(address), advice, ownerNote: owner_note };
+export function toVerdict({ fate, address, said, owner_note, needs_attention }: Schema<'PaperReceived'>): Verdict {
+  const good = fate === 'valid';
+  const isRoutine = good && !owner_note && !needs_attention;
+  return { good, isRoutine, word: STATES[fate], flat: room(address), advice: said, ownerNote: owner_note };
 }
 
 export function useScans(path: PollPath, onRecorded: () => void) {
@@ -70,7 +74,7 @@ export function useScans(path: PollPath, onRecorded: () => void) {
     sending.value = true;
     for (let scan = fields.waiting[0]; scan; scan = fields.waiting[0]) {
       const verdict = await submitScan(scan);
-      playVerdict(verdict?.good === true && !verdict.ownerNote);
+      playVerdict(verdict?.isRoutine === true);
       if (!verdict) break;
 
       fields.waiting.shift();

@@ -182,8 +182,8 @@ export const TEXTS = {
     'This is a recount. Two people each count the ballots before the witnesses, in bundles of 25 with new covers and new check codes. At least one must be new to the count, and can be the chair.',
   ),
   cannotRecount: bilingual(
-    '这一遍不能由您来数，请找一位上次没有数过的同事。',
-    'You cannot enter this count. Ask a colleague who did not count before.',
+    '重新计票由负责人、成员、计票人或监督人来数，候选人和物业人员要回避。',
+    'The chair, members, tellers and supervisors can recount, unless they are candidates or property staff.',
   ),
   sealRecountHow: bilingual(
     '没有上传的那一位，先点“看上传的计票单”，再封存。封存以后，新结果马上取代原来的，不能再重数。',
@@ -194,8 +194,8 @@ export const TEXTS = {
     'Both counts will be public, and comparing them may reveal how some households voted. Do not try to work this out.',
   ),
   setAside: bilingual(
-    '拆信封以前，请先挑出这些编号的，不要拆，算作“作废”。业主说不是本人投的，已经另投了一张：',
-    'Before opening any envelopes, take these out, keep them sealed and count them as void. Their owners disowned them and have voted again: ',
+    '拆信封以前，请先挑出这些编号的，不要拆，算作“作废”。这几户计的是补发的票：',
+    'Before opening any envelopes, take these out, keep them sealed and count them as void. Their replacements count instead: ',
   ),
   photosFirst: bilingual(
     '还没有开箱照片，备案要用。请先在下面的“开箱记录”里上传。',
@@ -206,9 +206,6 @@ export const TEXTS = {
   seal: bilingual('看过了，封存', 'Confirm and seal'),
   sealed: bilingual('计票单已封存：', 'Tally sheet sealed on '),
   toResult: bilingual('看结果', 'See the result'),
-  anew: bilingual('有一位计票人来不了，重新计票', 'Restart the count if a teller is unavailable'),
-  why: bilingual('原因（会记下来）', 'Reason (logged)'),
-  beginAnew: bilingual('重新计票', 'Count again'),
 };
 
 export const HAND_OUT = {
@@ -244,9 +241,21 @@ export const SEALS = {
   envelopes: bilingual('里面有几个信封（空的填 0）', 'Number of envelopes (0 if empty)'),
   badNumber: bilingual('请只写数字', 'Use digits only'),
   sealed: bilingual('封条上写的封箱时间', 'Time written on the seal'),
+  lateQuestion: bilingual(
+    '封箱比截止晚了一点。截止以后，还有人往这个箱里投票吗？',
+    'This box was sealed a little late. Did it take any ballots after voting ended?',
+  ),
+  noLateBallots: bilingual(
+    '没有，我能确认。这一箱照常计入，结果里写明时间和确认人',
+    'No, I can confirm that. The box counts, and the result states the time and who confirmed it',
+  ),
+  maybeLateBallots: bilingual(
+    '有，或者说不准。这一箱都不计入',
+    'Yes, or I am not sure. None of its envelopes will count',
+  ),
   lateWarning: bilingual(
-    '这个时间在截止以后，这一箱的信封都不能计入。这里填的是贴封条的时间，不是开箱的时间，请再看一遍。',
-    'This is after voting ended, so none of this box’s envelopes will count. Check that you entered when it was sealed, not when it was opened.',
+    '这个时间比截止晚了一小时以上，这一箱的信封都不能计入。这里填的是贴封条的时间，不是开箱的时间，请再看一遍。',
+    'This is an hour or more after voting ended, so none of this box’s envelopes will count. Check that you entered when it was sealed, not when it was opened.',
   ),
   reason: bilingual('为什么要改（会公开）', 'Reason for the correction (published)'),
   describe: bilingual('填好了，请另一位确认', 'Save it for the other teller'),
@@ -265,9 +274,15 @@ export const SEALS = {
     bilingual(`已扫 ${scanned} 个，还差 ${remaining} 个`, `${scanned} scanned, ${remaining} to go`),
 };
 
-export function describeSeal({ sealed_at, envelopes, late }: Schema<'BoxStatement'>): Bilingual {
+export function describeSeal({ sealed_at, envelopes, late, no_late_ballots }: Schema<'BoxStatement'>): Bilingual {
   const time = moment(sealed_at);
   const seal = bilingual(`${time.zh} 封箱，${envelopes} 个信封。`, `Sealed ${time.en}. Envelopes: ${envelopes}. `);
+  if (no_late_ballots)
+    return bilingual(
+      `${seal.zh}截止以后没有人再投票，照常计入。`,
+      `${seal.en}It took no ballots after voting ended, so they count. `,
+    );
+
   return late
     ? bilingual(`${seal.zh}封箱晚了，不能计入。`, `${seal.en}It was sealed too late for them to count. `)
     : seal;
@@ -277,12 +292,13 @@ export const REVIEW = {
   doubles: bilingual('一户交回了两个信封', 'Two envelopes from one voter'),
   doublesHow: withTitles(({ chair }) =>
     bilingual(
-      `两个都找出来，不要拆。对签名或者问业主，由两个人选出同一个，才能计票。补发这张票的人不能选，可以请${chair.zh}来。`,
-      `Find both and keep them sealed. Compare the signatures or ask the owner. Before the count, two people must choose the same envelope. Whoever issued the replacement cannot take part, but the ${chair.en} can.`,
+      `两个都找出来，不要拆。对签名或者问业主。还没有认定的，或者要改计另一个的，由两个人选出同一个。补发这张票的人不能选，可以请${chair.zh}来。`,
+      `Find both and keep them sealed. Compare the signatures or ask the owner. To settle a case or change its outcome, two people choose the same envelope. Whoever issued the replacement cannot take part, but the ${chair.en} can.`,
     ),
   ),
   settled: bilingual('已认定', 'Settled'),
   unsettled: bilingual('还没有认定', 'Not settled'),
+  replacementWins: bilingual('计补发的', 'The replacement counts'),
   original: bilingual('原来的', 'Original'),
   replacement: bilingual('补发的', 'Replacement'),
   counts: bilingual('计入，和有效的放在一起', 'Put it with the valid envelopes'),
@@ -297,6 +313,8 @@ export const REVIEW = {
   ),
   own: bilingual('判错了，请另一位登录来改', 'Only a colleague can reverse your rejection'),
   reverse: bilingual('判错了，改为有效', 'Reverse the rejection'),
+  acceptCorrected: (count: number): Bilingual =>
+    bilingual(`票箱已经更正，把这 ${count} 个改为有效`, `Accept the corrected boxes’ envelopes (${count})`),
   actually: bilingual('这个信封其实是：', 'The envelope is actually:'),
 };
 

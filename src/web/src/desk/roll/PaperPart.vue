@@ -25,8 +25,8 @@ const path = { community, poll };
 const TEXTS = {
   replace: bilingual('选票丢了或没寄到，补发一张', 'Replace a lost ballot'),
   replaceWarning: bilingual(
-    '请先向业主核实。一户只算一张；两张都交回来的，要另外两个人认定。',
-    'Check with the owner first. Only one ballot counts. If both are returned, two other people must settle which.',
+    '请先向业主核实。一户只算一张；两张都交回来的，计补发的这张，结果里会写明。',
+    'Check with the owner first. Only one ballot counts. If both are returned, the replacement wins and the result says so.',
   ),
   disowned: bilingual('业主说不是本人投的，补发一张', 'Replace a ballot that the owner did not cast'),
   disownedWarning: bilingual(

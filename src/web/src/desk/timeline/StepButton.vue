@@ -8,7 +8,8 @@ import { describeModels } from '../items/models.ts';
 import { openDueNotices } from '../notices/open-due.ts';
 import { tell } from '../told.ts';
 import { labelled } from '../words.ts';
-import { usePlace } from '../work.ts';
+import { tasksOf, usePlace } from '../work.ts';
+import { canCountLapsed } from './lapse.ts';
 import type { Progress } from './progress.ts';
 import { STEP_ICONS, STEP_NOTICES } from './steps.ts';
 import StepDialog from './StepDialog.vue';
@@ -22,10 +23,12 @@ const { progress } = defineProps<{
 }>();
 const emit = defineEmits<{ done: [] }>();
 const next = computed(() => progress.timeline.next);
-const name = computed(() => (next.value && findStepWords(next.value)?.name) ?? TEXTS.next);
+const context = usePlace();
+const hasEnded = computed(() => canCountLapsed(tasksOf(context.community.value)?.tasks ?? [], progress.poll.id));
+const words = computed(() => next.value && findStepWords(next.value, hasEnded.value));
+const name = computed(() => words.value?.name ?? TEXTS.next);
 const icon = computed(() => STEP_ICONS[next.value?.action ?? '']);
 const isOpen = ref(false);
-const context = usePlace();
 const router = useRouter();
 
 /**
@@ -69,6 +72,7 @@ function finish(): void {
       :poll="progress.poll.id"
       :version="progress.version"
       :next="next"
+      :words="words"
       :timeline="progress.timeline"
       :is-paper-only="progress.poll.paper_only === true"
       :has-election="progress.poll.items.some(({ type }) => type === 'committee')"

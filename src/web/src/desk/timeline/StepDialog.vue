@@ -1,10 +1,11 @@
 <script setup lang="ts">
 /** Confirms an irreversible step. It explains what will be published and locked, and collects any required reasons. */
-import { TriangleAlert } from 'lucide';
+import { Info, TriangleAlert } from 'lucide';
 import { computed, onBeforeUnmount, reactive, ref, watch } from 'vue';
 import type { Refused } from '../../base/api.ts';
 import { useForm } from '../../base/form.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
+import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
@@ -26,17 +27,19 @@ import { DESK_TEXTS, labelled } from '../words.ts';
 import { followStep } from './follow-ups.ts';
 import './timeline.css';
 import StepChecks from './StepChecks.vue';
+import StepResult from './StepResult.vue';
 import { hasNotice, previewStep, STEP_ICONS, takeStep } from './steps.ts';
 import VotingDays from './VotingDays.vue';
 import { speaksAgainst } from './warnings.ts';
 import WarningsTick from './WarningsTick.vue';
-import { findStepWords, PERIODS, postBy, TEXTS } from './words.ts';
+import { PERIODS, postBy, TEXTS, type StepWords } from './words.ts';
 
 const { community, poll, version, next, timeline, isPaperOnly } = defineProps<{
   community: string;
   poll: string;
   version: string;
   next: Schema<'NextStep'>;
+  words: StepWords | undefined;
   timeline: Schema<'PollRoad'>;
   isPaperOnly: boolean;
   hasElection?: boolean;
@@ -45,7 +48,6 @@ const { community, poll, version, next, timeline, isPaperOnly } = defineProps<{
 }>();
 const emit = defineEmits<{ close: []; done: [] }>();
 
-const words = computed(() => findStepWords(next));
 const REASON_POINTER_PREFIX = '/override_reasons/';
 const runningPeriods = next.blockers.flatMap(({ can_be_set_aside: canOverride, period }) =>
   canOverride && period ? [period] : [],
@@ -151,7 +153,9 @@ watch(() => JSON.stringify([enteredReasons.value, input.value.reason, opens.valu
 onBeforeUnmount(() => clearTimeout(timer));
 
 const isAboutResult = next.action === 'publish_result' || next.action === 'make_final';
-const disclosure = useQuery(async () => (isAboutResult ? (await readResult(poll)).result.disclosure : undefined));
+const counted = useQuery(async () => (isAboutResult ? readResult(poll) : undefined));
+/** A result's notice repeats the summary at length, so it is folded away instead. */
+const isNoticeBeside = hasNotice(next.action) && !isAboutResult;
 
 const notice = computed(() => currentPreview.value?.notice);
 
@@ -198,20 +202,21 @@ const submit = (): Promise<void> =>
     :heading="t(words.name)"
     :hint="t(words.publishes)"
     :icon="STEP_ICONS[next.action]"
-    :wide="hasNotice(next.action)"
+    :wide="isNoticeBeside"
     @close="$emit('close')"
   >
     <form @submit.prevent="submit" @change="refresh">
-      <div :class="{ 'step-columns': hasNotice(next.action) }">
+      <div :class="{ 'step-columns': isNoticeBeside }">
         <div>
-          <FormProblem :problem="problem ?? disclosure.problem" />
+          <FormProblem :problem="problem ?? counted.problem" />
+          <StepResult v-if="counted.value" :result="counted.value.result" :lot="counted.value.lot" />
           <StepChecks
             :warnings="warnings"
             :against="stepWarnings"
             :reminder="reminder"
             :refusal="previewError"
             :shortened="shortenedPeriods.map(namePeriod)"
-            :disclosure="isAboutResult ? (disclosure.value ?? null) : undefined"
+            :hides-all-clear="isAboutResult"
             :is-refused="problem !== undefined"
           />
           <SecrecyNote
@@ -239,7 +244,7 @@ const submit = (): Promise<void> =>
             v-for="name in shortenedPeriods"
             :key="name"
             :model-value="reasons[name] ?? ''"
-            :label="t(labelled(namePeriod(name), TEXTS.why))"
+            :label="t(labelled(namePeriod(name), words.why ?? TEXTS.why))"
             :lines="3"
             :most="1000"
             :wrong="wrong[REASON_POINTER_PREFIX.slice(1) + name] ?? ''"
@@ -253,8 +258,8 @@ const submit = (): Promise<void> =>
             :most="1000"
             :wrong="wrong['reason'] ?? ''"
           />
-          <p class="note warn">
-            <AppIcon :icon="TriangleAlert" />
+          <p class="note" :class="{ warn: next.action !== 'publish_result' }">
+            <AppIcon :icon="next.action === 'publish_result' ? Info : TriangleAlert" />
             <span>{{ t(words.fixes) }} <b v-if="lastDayToPost">{{ t(postBy(dayNamed(lastDayToPost))) }}</b></span>
           </p>
           <p v-for="line in methodLines" :key="line.en" class="panel">{{ t(line) }}</p>
@@ -277,8 +282,11 @@ const submit = (): Promise<void> =>
               <li>{{ t(TEXTS.noticeHang) }}</li>
             </ol>
           </template>
+          <FoldPart v-if="notice && !isNoticeBeside" :title="t(DESK_TEXTS.noticePreview)">
+            <NoticeText :kind="currentPreview?.kind ?? ''" :parts="notice" :relayed-by="currentPreview?.relayed_by" />
+          </FoldPart>
         </div>
-        <section v-if="hasNotice(next.action)" class="step-preview">
+        <section v-if="isNoticeBeside" class="step-preview">
           <h3>{{ t(DESK_TEXTS.noticePreview) }}</h3>
           <p v-if="hasOffers && next.action === 'announce'" class="panel warn">{{ t(TEXTS.offersDrawn) }}</p>
           <NoticeText
@@ -307,7 +315,7 @@ const submit = (): Promise<void> =>
         <button
           type="submit"
           class="button main"
-          :disabled="sending || isStale || preview.waiting || disclosure.waiting || awaitsNote || !areWarningsAccepted"
+          :disabled="sending || isStale || preview.waiting || counted.waiting || awaitsNote || !areWarningsAccepted"
         >
           {{ t(words.name) }}
         </button>

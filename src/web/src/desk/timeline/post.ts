@@ -4,7 +4,7 @@ import { dayNamed, deadline, moment } from '../calendar.ts';
 import type { Post } from '../parts/group-post.ts';
 import type { Task } from '../work.ts';
 import { closeOf } from './dates.ts';
-import { hasLapsed } from './lapse.ts';
+import { canCountLapsed, hasLapsed } from './lapse.ts';
 import type { Progress } from './progress.ts';
 
 const FINAL = chineseOnly('结果已经生效。');
@@ -37,7 +37,7 @@ export function writePollPost(
 ): Post | undefined {
   const stageNews = state === 'open' && poll.paper_only ? OPEN_ON_PAPER : NEWS[state];
   const news = stageNews && poll.decided_nothing ? UNDECIDED : stageNews;
-  if (!news || hasLapsed(tasks, poll.id)) return undefined;
+  if (!news || hasLapsed(tasks, poll.id) || canCountLapsed(tasks, poll.id)) return undefined;
 
   const closes = closeOf(poll);
   const opens = poll.meeting ? moment(poll.meeting.opens).zh : '';

@@ -68,6 +68,7 @@ export const REMEDIES: Readonly<Record<string, Remedy>> = {
 
 /** Maps each kind of task to the blocker that it resolves. */
 const REMOVED_BLOCKERS: Readonly<Record<string, string>> = {
+  count_lapsed: 'period_runs',
   name_trustees: 'trustees_missing',
   make_keys: 'trustees_missing',
   lock_voters: 'voters_not_frozen',

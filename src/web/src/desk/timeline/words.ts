@@ -12,6 +12,8 @@ export interface StepWords {
   readonly publishes: Bilingual;
   /** Describes what the step locks. */
   readonly fixes: Bilingual;
+  /** Asks why a period is short, if it is too late to wait for its end. */
+  readonly why?: Bilingual;
 }
 
 const BEGIN_AFTER_WAIT: StepWords = {
@@ -29,9 +31,23 @@ const BEGIN_AFTER_WAIT: StepWords = {
 /** Says "without waiting" explicitly, because 照常 ("as usual") alone would suggest that this follows the rules. */
 const BEGIN_EARLY = bilingual('不等期满，照常开始投票', 'Open voting without waiting');
 
-export function findStepWords({ action, blockers }: Schema<'NextStep'>): StepWords | undefined {
+const BEGIN_AFTER_END: StepWords = {
+  name: bilingual('确认投过票，准备计票', 'Confirm the voting and go on to the count'),
+  publishes: bilingual(
+    '补记投票的开始和截止。公告期不足或缺照片的，结果上会有警告，并写明您的理由。',
+    'This records the start and end of voting. If the notice was short or lacks photos, the result carries a warning with your reason.',
+  ),
+  fixes: bilingual(
+    '确认以后请计票人开箱。再要取消，须两个人决定。',
+    'The tellers can then open the boxes, and cancelling takes two people.',
+  ),
+  why: bilingual('出了什么情况？原因会公开。', 'what went wrong? The reason is published.'),
+};
+
+export function findStepWords({ action, blockers }: Schema<'NextStep'>, hasEnded: boolean): StepWords | undefined {
   const words = STEP_WORDS[action];
   if (action !== 'open' || !words) return words;
+  if (hasEnded) return BEGIN_AFTER_END;
   if (blockers.length === 0) return BEGIN_AFTER_WAIT;
   return blockers.some(({ code }) => code === 'period_runs') ? { ...words, name: BEGIN_EARLY } : words;
 }

@@ -8,6 +8,7 @@ use yepiao_assembly::list::table::label_unit;
 use yepiao_assembly::notice::draft::spoken;
 use yepiao_election::language::Text;
 use yepiao_election::paper::Serials;
+use yepiao_flows::voting::filing::remarks::list_remarks;
 use yepiao_flows::voting::filing::{self, figures};
 use yepiao_flows::voting::mandates::{self, Mandate, Terms};
 use yepiao_flows::voting::paper::boxes::{self, BoxOpening};
@@ -192,7 +193,9 @@ pub(super) fn build_minutes_report(
     if let Some((_, sentence)) = ties::read_tie_break(ctx, &poll.row.id)? {
         report.add_text(sentence);
     }
-    report.add_text(figures.disclosure.lines.join("\n"));
+    for line in figures.disclosure.figures.iter().chain(&list_remarks(&figures.disclosure)) {
+        report.add_text(line);
+    }
 
     report.add_heading("五、异议和其他");
     let total = objections::page(ctx, poll, None, 0, i64::MAX)?.len();
@@ -259,6 +262,10 @@ fn add_paper_count(
             "票箱“{name}”于{time}封箱，内有信封 {envelopes} 个，{counted_text}。{tellers}{status_text}。"
         ));
 
+        if let Some(acceptance) = paper::find_box_acceptance(source.poll, &balance.ballot_box)? {
+            let [sentence, _] = acceptance.describe();
+            report.add_text(sentence);
+        }
         for incident in paper::list_box_incidents(source.poll, &balance.ballot_box) {
             let [sentence, _] = incident.describe();
             report.add_text(sentence);
@@ -276,7 +283,7 @@ fn add_paper_count(
 
     if !state.set_aside.is_empty() {
         report.add_text(format!(
-            "业主否认投过、已经补投的信封，不拆封，算在作废里：{}。",
+            "已经由补发的票取代的信封，不拆封，算在作废里：{}。",
             state.set_aside.join("、")
         ));
     }
