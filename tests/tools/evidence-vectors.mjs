@@ -30,6 +30,14 @@ function omit(name, built, omitted, kept) {
   cases.at(-1).omitted = omitted;
 }
 
+/** A file with nothing but the board's leaf for a plain post. Only `kept` can stop it from being valid. */
+function omitPlainText(name, built, kept) {
+  pass(name, built, kept);
+  const added = cases.at(-1);
+  added.verdict = findVerdict(added);
+  added.omitted = ["entry"];
+}
+
 /** A file that the service itself signed wrongly. */
 const refuse = (name, built, check, number = null) => add(name, pack(built), { fault: { check, number } });
 
@@ -428,7 +436,19 @@ omit("vote reversed without its post", build(smallVote, keepPost, without("entry
   [defeated.checkpoint(4), "included"],
 ]);
 omit("fork without the post", build(smallVote, keepPost, without("entry.json")), ["entry"], [[defeated.receipt(2), "receipt_fork"]]);
-omit("notice without its text", build(asPublic, set({ opening: null }), without("entry.json")), ["entry"]);
+const withoutText = (kind) => build(asPublic, set({ opening: null, leaf: { kind } }), without("entry.json"));
+for (const kind of ["notice", "service_contract", "contract", "expenses", "accounts"]) {
+  omitPlainText(`${kind} without its text`, withoutText(kind));
+}
+for (const kind of ["decision", "committee", "rules", "fund", "unknown kind"]) {
+  omit(`${kind} without its text`, withoutText(kind), ["entry"]);
+}
+omit("survey without its post", build(asPublic, survey, without("entry.json")), ["entry"]);
+const withOnlyBoard = without("entry.json", "list/opening.json", "list/text.json", "list/hashes.txt", "list/end.txt");
+const relabelled = build(asPublic, set({ leaf: { kind: "notice" } }), withOnlyBoard);
+omitPlainText("decision passed off as a notice", relabelled, [[build().checkpoint(4), "checkpoint_fork"]]);
+const strippedSurvey = build(asPublic, survey, withOnlyBoard);
+omitPlainText("survey passed off as a notice", strippedSurvey, [[strippedSurvey.receipt(1), "unrelated"]]);
 omit("option renamed without the wording", build(asPublic, survey, inResult("绿化", "车位"), withoutWording), ["wording"]);
 const withoutList = without("list/opening.json", "list/text.json", "list/hashes.txt", "list/end.txt");
 omit("false result without its list", build(asPublic, inResult("表决通过", "表决未通过"), withoutList), ["list"]);

@@ -113,7 +113,7 @@ fn a_printed_notice_reveals_a_tampered_entry(server: &Server) {
     let taken_down = download_evidence(server, &first);
     assert!(!list_names(&taken_down).contains(&"entry.json".to_owned()));
     let report = verify(&taken_down, Some(&fourth));
-    assert_eq!([&report["verdict"], &report["kept"][0]["outcome"]], ["incomplete", "included"]);
+    assert_eq!([&report["verdict"], &report["kept"][0]["outcome"]], ["valid", "included"]);
 
     execute(server, &format!("DELETE FROM board_entries WHERE id = '{}';", fourth.id));
     server.wait(120);

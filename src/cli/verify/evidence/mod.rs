@@ -64,8 +64,8 @@ impl Checked {
 
     fn verdict(&self) -> Verdict {
         let of_file = match &self.audited {
-            Ok(evidence) if evidence.list_omissions().is_empty() => Verdict::Valid,
-            Ok(_) => Verdict::Incomplete,
+            Ok(evidence) if evidence.is_incomplete() => Verdict::Incomplete,
+            Ok(_) => Verdict::Valid,
             Err(_) => Verdict::Invalid,
         };
         self.kept.iter().map(|(_, outcome)| outcome.verdict()).fold(of_file, Verdict::max)

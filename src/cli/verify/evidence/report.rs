@@ -245,6 +245,16 @@ fn conclude(verdict: Verdict, checked: &Checked, evidence: &Evidence) -> Text<[&
             ["检查全部通过，与结束时签名的一致", zh],
             ["Every check passed: the file matches the signed tally", en],
         ],
+        (Verdict::Valid, None) if evidence.is_plain_post_without_text() => [
+            [
+                "公告栏上有这条公告的记录，正文不在文件里",
+                "公告撤下以后就是这样。这个文件不能证明任何表决或调查的结果。",
+            ],
+            [
+                "The post is on the signed board, but its text is not in the file",
+                "This is normal after a take-down. The file proves nothing about any vote or survey.",
+            ],
+        ],
         (Verdict::Valid, None) => [
             ["检查全部通过，与签过名的公告栏一致", "这不证明公告说的属实。"],
             [

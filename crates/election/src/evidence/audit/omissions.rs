@@ -6,7 +6,11 @@
 use super::{CheckedBoard, Evidence};
 use crate::evidence::file::Form;
 
-/// A missing part that makes the verdict on a file `incomplete`.
+/// The kinds of post that never carry a vote's outcome. The kind is part of the board's leaf, so
+/// relabelling a decision contradicts every checkpoint printed since.
+const PLAIN_KINDS: [&str; 5] = ["notice", "service_contract", "contract", "expenses", "accounts"];
+
+/// A part that a file leaves out.
 #[doc(hidden)]
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Omission {
@@ -21,7 +25,24 @@ pub enum Omission {
 }
 
 impl Evidence {
-    /// Lists the parts whose checks could not run. Do not rely on the file unless there are none.
+    /// Whether a missing part could concern a vote, which makes the verdict `incomplete`.
+    #[doc(hidden)]
+    pub fn is_incomplete(&self) -> bool {
+        !self.list_omissions().is_empty() && !self.is_plain_post_without_text()
+    }
+
+    /// Whether the file only shows that a plain post was published, as it does after a take-down.
+    ///
+    /// The results of surveys and cancelled votes are notices too, so the file must have no list.
+    /// It then contains no text or figure that could have been forged.
+    #[doc(hidden)]
+    pub fn is_plain_post_without_text(&self) -> bool {
+        let Some(board) = &self.board else { return false };
+
+        self.list.is_none() && board.entry.is_none() && PLAIN_KINDS.contains(&board.kind.as_str())
+    }
+
+    /// Lists the parts whose checks could not run.
     #[doc(hidden)]
     pub fn list_omissions(&self) -> Vec<Omission> {
         let of_board = self.board.as_ref().and_then(|board| self.find_board_omission(board));

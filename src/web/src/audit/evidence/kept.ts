@@ -20,7 +20,7 @@ import {
   type BoardCheckpoint,
   type LineReceipt,
 } from './notes.ts';
-import { listOmissions } from './omissions.ts';
+import { isIncomplete } from './omissions.ts';
 import { isInOrder } from './times.ts';
 
 /** A saved note whose signature has not been verified yet. `note` is its complete original text. */
@@ -134,7 +134,7 @@ export function judgeKeptNote(kept: KeptNote, evidence: Evidence): Judged {
 /** Gives the verdict on a file that has no fault, from its omissions and the outcomes for the saved notes. */
 export function decideVerdict(evidence: Evidence, kept: readonly Pick<Judged, 'outcome'>[]): EvidenceVerdict {
   const unconfirmed = kept.filter(({ outcome }) => outcome !== 'included');
-  if (unconfirmed.length === 0 && listOmissions(evidence).length === 0) return 'valid';
+  if (unconfirmed.length === 0 && !isIncomplete(evidence)) return 'valid';
   return unconfirmed.every(({ outcome }) => ['lost', 'newer', 'unrelated'].includes(outcome))
     ? 'incomplete'
     : 'invalid';

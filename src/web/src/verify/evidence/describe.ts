@@ -4,6 +4,7 @@ import type { EvidenceFault } from '../../audit/evidence/fault.ts';
 import { decideVerdict, type Judged } from '../../audit/evidence/kept.ts';
 import type { Opening } from '../../audit/evidence/list.ts';
 import { formatFingerprint } from '../../audit/evidence/notes.ts';
+import { isPlainPostWithoutText } from '../../audit/evidence/omissions.ts';
 import { majorityOf } from '../../audit/outcome/law.ts';
 import { LOAD_AGAIN } from '../../audit/report.ts';
 import { shown } from '../../audit/said.ts';
@@ -62,6 +63,18 @@ const INCOMPLETE = {
   caveat: bilingual(
     '缺的内容可能是撤下了，也可能是被人故意拿掉了。请对照张贴的公告，或请街道、社区查看原文。',
     'The missing part may have been taken down, or left out to hide a change. Compare the printed notice, or ask the subdistrict office to check the original.',
+  ),
+  summary: undefined,
+};
+
+const WITHOUT_TEXT = {
+  headline: bilingual(
+    '公告栏上有这条公告的记录，正文不在文件里',
+    'The post is on the signed board, but its text is not in the file',
+  ),
+  caveat: bilingual(
+    '公告撤下以后就是这样。这个文件不能证明任何表决或调查的结果。',
+    'This is normal after a take-down. The file proves nothing about any vote or survey.',
   ),
   summary: undefined,
 };
@@ -420,6 +433,7 @@ export function describeEvidence({ report, digest }: AuditedEvidence, kept: read
       ? EVIDENCE_TEXTS.notOwnersWord
       : bilingual('这不证明公告写的属实。', 'This does not prove that the content is true.'),
     ...(isPartMissing && INCOMPLETE),
+    ...(tone === 'passed' && isPlainPostWithoutText(evidence) && WITHOUT_TEXT),
     checked: listChecks(evidence),
     kept: kept.map((note) => describeSavedCopy(note, list?.wording, evidence.form === 'public')),
     result: list?.end.totals && {
