@@ -426,6 +426,66 @@ fn reviewers_see_when_a_nominee_was_verified_with_a_changed_phone_number(server:
     );
 }
 
+/// Has the owner of flat 102 register a phone number, which the chair approves.
+fn register_phone(server: &Server, election: &Election<'_>, phone: &str) {
+    let claim = merge(of("102", "李四", phone), &json!({ "unit": election::unit("102") }));
+    submit(server, &election.community, &claim);
+
+    let community = format!("/api/v1/communities/{}", election.community);
+    let list = |rest| election.chair.get(&format!("{community}/{rest}")).ok(200)["items"].take();
+    let claims = list("claims");
+    let claim = claims.as_array().unwrap().iter().find(|claim| claim["state"] == "open").unwrap();
+
+    let path = format!("{community}/claims/{}/confirm", claim["id"].as_str().unwrap());
+    let base = list("roll/versions")[0]["id"].take();
+    let body = json!({ "base": base, "becomes": "contact", "answer": "已登记" });
+    election.chair.request("POST", &path).header("If-Match", "\"1\"").json(&body).send().ok(200);
+}
+
+/// Nominates the owner of flat 102 with a code, and returns the path at which reviewers read it.
+fn nominate_with_phone(server: &Server, election: &Election<'_>, phone: &str) -> String {
+    let identity = json!({ "unit": election::unit("102"), "name": "李四" });
+    let body = merge(identity.clone(), &json!({ "form": form() }));
+    let proof = with_code(server, &election.public("nominations/code"), &identity, phone, body);
+    let nomination = server.post(&election.public("nominations"), &proof).ok(201);
+
+    format!("{}/nominations/{}/look", election.path(), nomination["id"].as_str().unwrap())
+}
+
+fn reviewers_see_who_approved_a_nominees_registration_instead_of_a_warning(server: &Server) {
+    let election = Election::nominating(server);
+    register_phone(server, &election, "13904318888");
+
+    let path = nominate_with_phone(server, &election, "13904318888");
+    let nominee = election.chair.request("POST", &path).send().ok(200)["nominee"].take();
+
+    let chair = election.chair.get("/api/v1/me").ok(200);
+    assert_eq!(nominee.get("phone_changed_at"), None);
+    assert_eq!(nominee["registration"]["approved_by"], chair["name"].as_str().unwrap());
+    assert!(nominee["registration"]["approved_at"].is_string());
+}
+
+fn a_registration_does_not_vouch_for_a_number_that_staff_entered(server: &Server) {
+    let election = Election::nominating(server);
+    register_phone(server, &election, "13904318888");
+    server.wait(1);
+    let owner = json!({ "name": "李四", "phone": MEMBERS_PHONE });
+    correct(&election.chair, &election.community, 102, &owner);
+
+    let path = nominate_with_phone(server, &election, MEMBERS_PHONE);
+    let assert_warned = || {
+        let nominee = election.chair.request("POST", &path).send().ok(200)["nominee"].take();
+        assert!(nominee["phone_changed_at"].is_string(), "{nominee}");
+        assert_eq!(nominee.get("registration"), None);
+    };
+    assert_warned();
+
+    // The owner notices, and registers the right number again.
+    server.wait(1);
+    register_phone(server, &election, "13904318888");
+    assert_warned();
+}
+
 fn a_poll_publishes_how_many_eligible_voters_have_a_changed_phone_number(server: &Server) {
     let items =
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
@@ -463,6 +523,8 @@ stories!(
     a_former_owner_can_get_a_token_but_cannot_respond,
     staff_cannot_infer_a_petition_code_from_the_times_of_other_codes,
     reviewers_see_when_a_nominee_was_verified_with_a_changed_phone_number,
+    reviewers_see_who_approved_a_nominees_registration_instead_of_a_warning,
+    a_registration_does_not_vouch_for_a_number_that_staff_entered,
     a_poll_publishes_how_many_eligible_voters_have_a_changed_phone_number
 );
 

@@ -14,6 +14,7 @@ use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
 use yepiao_flows::accounts::access;
 use yepiao_flows::accounts::audit::Action;
+use yepiao_flows::owners::claims::Approval;
 use yepiao_flows::voting::nominations::{self, Content, ReviewInput};
 use yepiao_flows::voting::polls;
 use yepiao_flows::{Context, Error, Permission};
@@ -115,6 +116,22 @@ struct StoredPhoto {
     digest: String,
 }
 
+/// The owner registration that supplied the phone number with which the nominee was verified.
+#[derive(Serialize, ToSchema)]
+struct NomineeRegistration {
+    /// The name of the staff member who approved it.
+    approved_by: String,
+    /// When it was approved, which is at most 90 days before the nomination.
+    #[schema(format = DateTime)]
+    approved_at: String,
+}
+
+impl From<Approval> for NomineeRegistration {
+    fn from(approval: Approval) -> Self {
+        Self { approved_by: approval.by, approved_at: to_rfc3339(approval.at) }
+    }
+}
+
 /// The personal data of a nomination.
 #[derive(Serialize, ToSchema)]
 struct Nominee {
@@ -127,10 +144,14 @@ struct Nominee {
     identified_by_code: bool,
     /// When staff last added or changed the nominee's phone number on the roll. Present only if
     /// that was after the nomination or up to 90 days before it, in which case someone else may
-    /// have received the code.
+    /// have received the code. A number that the nominee registered has `registration` instead.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     phone_changed_at: Option<String>,
+    /// Present if the nominee registered as an owner shortly before the nomination.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    registration: Option<NomineeRegistration>,
     /// Accounts of the staff members who checked an identity document.
     identified_by: Vec<String>,
     /// Whether the nominee sent the form online without a code.
@@ -152,7 +173,11 @@ struct Nominee {
 }
 
 impl Nominee {
-    fn new(content: Content, phone_changed_at: Option<Millis>) -> Self {
+    fn new(
+        content: Content,
+        phone_changed_at: Option<Millis>,
+        registration: Option<Approval>,
+    ) -> Self {
         Self {
             form: content.nomination.form().into(),
             phone: content.phone,
@@ -162,6 +187,7 @@ impl Nominee {
             withdrawal_seen_by: content.withdrawal_seen_by.map(String::from),
             identified_by_code: content.identified.by_code,
             phone_changed_at: phone_changed_at.map(to_rfc3339),
+            registration: registration.map(NomineeRegistration::from),
             identified_by: content.identified.by_document.into_iter().map(String::from).collect(),
             reviews: content.nomination.reviews().iter().map(ReviewView::from).collect(),
         }
@@ -345,10 +371,9 @@ fn show_nomination(call: Call, path: PathParams<NominationPath>) -> PendingAnswe
             .map(|file| StoredPhoto { id: file.id.into(), digest: file.digest });
         let view = NominationDetails {
             nomination: details.stored.row.into(),
-            nominee: details
-                .stored
-                .content
-                .map(|content| Nominee::new(content, details.phone_changed_at)),
+            nominee: details.stored.content.map(|content| {
+                Nominee::new(content, details.phone_changed_at, details.registration)
+            }),
             photos: photos.collect(),
             offices: details.offices,
             same_name: details.same_name_roles,

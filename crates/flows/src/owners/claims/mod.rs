@@ -10,11 +10,14 @@
 //! erased at once. A decided claim is kept for a year, the period in which an owner can
 //! challenge decisions based on this roll in court (建筑物区分所有权司法解释 12).
 
+mod approval;
 mod confirm;
 mod late;
 mod own;
 mod review;
 
+pub use approval::Approval;
+pub(crate) use approval::find_approval_at;
 pub use confirm::{DocumentData, RollChange, confirm};
 pub(crate) use late::{LateClaim, raise_objection};
 pub(crate) use own::find_earliest_due_day;

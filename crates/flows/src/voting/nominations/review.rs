@@ -19,6 +19,7 @@ use zeroize::Zeroizing;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::two_people::TwoPeople;
 use crate::base::files::{self, Kind, Owner};
+use crate::owners::claims::{self, Approval};
 use crate::owners::{messages, phone_changes};
 use crate::voting::nominations::admission::{FormState, admit, classify_form};
 use crate::voting::nominations::duplicates::{self, check_accepted_once, withdraw_superseded};
@@ -69,7 +70,10 @@ pub struct NominationDetails {
     pub form_state: Option<FormState>,
     pub has_other_submission: bool,
     pub photos: Vec<File>,
+    /// When staff changed the nominee's phone number, unless `registration` explains the change.
     pub phone_changed_at: Option<Millis>,
+    /// The nominee's own registration, if it supplied the number that received the code.
+    pub registration: Option<Approval>,
 }
 
 /// Returns when staff last changed the phone number of a nominee who was identified by an SMS code.
@@ -86,6 +90,19 @@ pub(super) fn find_phone_change(
     let since = stored.row.created_at.saturating_sub(phone_changes::MARKED_FOR_MS);
     Ok(phone_changes::find_last_change(ctx, community, &stored.row.holder)?
         .filter(|at| *at >= since))
+}
+
+/// Returns the registration that caused a change of the nominee's phone number.
+fn find_registration(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    row: &Row,
+    changed_at: Option<Millis>,
+) -> Result<Option<Approval>> {
+    // After a later change, the code went to another number, which the owner may have disowned.
+    let Some(at) = changed_at.filter(|at| *at <= row.created_at) else { return Ok(None) };
+
+    claims::find_approval_at(ctx, community, &row.holder, at)
 }
 
 /// Returns everything about a nomination. The access is recorded in the audit log.
@@ -120,6 +137,7 @@ pub fn get_details(
 
     let photos = files::list(ctx, Owner(Kind::Nomination, id))?;
     let phone_changed_at = find_phone_change(ctx, access.community(), &stored)?;
+    let registration = find_registration(ctx, access.community(), &stored.row, phone_changed_at)?;
     let doubt = find_doubt(ctx, &poll, &stored)?;
     let nominations = nomination::all(ctx.conn, &poll.row.id)?;
     let form_state = classify_form(ctx, &poll, &stored, &nominations)?;
@@ -134,7 +152,8 @@ pub fn get_details(
         same_name_roles: same_name,
         seat,
         photos,
-        phone_changed_at,
+        phone_changed_at: phone_changed_at.filter(|_| registration.is_none()),
+        registration,
     })
 }
 

@@ -33,7 +33,6 @@ const formatRoles = (roles: readonly string[]): string =>
 const remarks = computed(() => [
   ...(details.has_other_submission ? [t(TEXTS.otherSubmission)] : []),
   ...(details.seat ? [t(SEAT_REMARKS[details.seat])] : []),
-  ...(nominee.phone_changed_at ? [t(TEXTS.phoneWasChanged)] : []),
   ...(details.offices.length > 0 ? [t(TEXTS.holds) + formatRoles(details.offices)] : []),
   ...(details.same_name.length > 0 ? [t(TEXTS.sameName) + formatRoles(details.same_name)] : []),
   ...statements

@@ -22,12 +22,21 @@ function describePhoneChange(at: string): Bilingual {
     `The nomination was confirmed by SMS code, but staff added or changed this owner’s phone number on ${en}. Someone else may have received the code. Ask the owner in person before you review.`,
   );
 }
+
+function describeRegistration({ approved_by: name, approved_at: at }: Schema<'NomineeRegistration'>): Bilingual {
+  const { zh, en } = day(at);
+  return bilingual(
+    `验证码发到了业主登记时填的手机号，登记由${name}在 ${zh}确认。`,
+    `The SMS code went to the number in this owner’s registration, which ${name} approved on ${en}.`,
+  );
+}
 </script>
 
 <template>
   <section class="card">
     <h2>{{ t(TEXTS.identity) }} <span v-if="isVerified && !nominee.phone_changed_at" class="is-good">✓</span></h2>
     <p v-if="nominee.phone_changed_at" class="panel warn">{{ t(describePhoneChange(nominee.phone_changed_at)) }}</p>
+    <p v-else-if="nominee.registration">{{ t(describeRegistration(nominee.registration)) }}</p>
     <p v-else-if="nominee.identified_by_code">{{ t(TEXTS.byCode) }}</p>
     <template v-else>
       <p v-if="!isVerified">{{ t(TEXTS.byDocument) }}</p>

@@ -104,10 +104,6 @@ export const TEXTS = {
   sex: bilingual('性别', 'Sex'),
   check: bilingual('请留意', 'Please check'),
   nothing: bilingual('表上没有要特别核对的地方。', 'Nothing in the form stands out.'),
-  phoneWasChanged: bilingual(
-    '工作人员改过本人的手机号，请另外核对是不是本人。',
-    'Staff changed this person’s phone number. Confirm their identity another way.',
-  ),
   otherSubmission: bilingual(
     '这位业主名下还有别的报名或报名表，可能有人冒名。请把这一份给本人看，问清哪一份是本人交的。不是本人交的，不要通过。',
     'There is another nomination or form in this owner’s name, so one may be forged. Show this one to the owner and ask which is theirs. Accept only that one.',
