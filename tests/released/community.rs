@@ -170,10 +170,11 @@ impl<'s> Community<'s> {
         let token = self.stored.text("passes/program");
         self.service.post("/api/v1/sessions", &json!({ "login": "zuzhang", "password": token }));
 
-        // The upgrade must not turn the token into a bearer token.
+        // The upgrade must not turn an older token into a bearer token.
+        let status = if self.stored.release.version < (0, 6) { 401 } else { 200 };
         let bearer = format!("Bearer {token}");
         let response = self.service.send("GET", "/api/v1/me", &[("Authorization", &bearer)], b"");
-        assert_eq!(response.status_code, 401);
+        assert_eq!(response.status_code, status);
     }
 
     /// The service still knows the release's receipt, and the board's log continues its checkpoint.

@@ -179,12 +179,16 @@ pub(crate) fn years_later_only_the_result_is_left(
         .collect();
     assert_eq!(tree::root(&hashes), head.root);
 
-    // The log gains exactly one entry, which preserves the disclosure.
     let (old_head, _) =
         Checkpoint::open(&Note::parse(&old_checkpoint).unwrap(), &key, &[]).unwrap();
-    assert_eq!(tree::root(hashes.split_last().unwrap().1), old_head.root);
-    let last_entry = entries["items"].as_array().unwrap().last().unwrap().to_string();
-    assert!(last_entry.contains("yepiao/disclosure/v1"), "{last_entry}");
+    if stored.release.version < (0, 6) {
+        // The log gains exactly one entry, which preserves the disclosure.
+        assert_eq!(tree::root(hashes.split_last().unwrap().1), old_head.root);
+        let last_entry = entries["items"].as_array().unwrap().last().unwrap().to_string();
+        assert!(last_entry.contains("yepiao/disclosure/v1"), "{last_entry}");
+    } else {
+        assert_eq!(head.root, old_head.root, "the release has logged its own disclosure");
+    }
 
     let doctor = [
         "doctor",

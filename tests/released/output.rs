@@ -16,6 +16,9 @@ const WORDS: [&str; 5] = ["text", "message", "says", "zh", "en"];
 /// Release e0d8f23 wrongly reported the original closing time of an extended poll.
 const CORRECTED: &str = "/remarks/window/until: was";
 
+/// Release d4bfe4e6 wrongly warned about envelopes that came from a ballot box in the ordinary way.
+const FALSE_ALARM: &str = "entered later by two tellers or taken from sealed boxes";
+
 /// Reports each missing or changed value. Added fields are ignored.
 fn compare(words: &[&str], at: &str, old: &Value, new: &Value, found: &mut Vec<String>) {
     match (old, new) {
@@ -52,12 +55,22 @@ pub(crate) fn differences_except(words: &[&str], old: &Value, new: &Value) -> Ve
 }
 
 /// Runs a command among a release's files. The file `printed` has what that release printed.
-fn check_output(release: &Release, folder: &Path, command: &str, code: i32, printed: &str) {
+pub(crate) fn check_output(
+    release: &Release,
+    folder: &Path,
+    command: &str,
+    code: i32,
+    printed: &str,
+) {
     let arguments: Vec<&str> = command.split(' ').collect();
     let out = program(folder, &arguments).arg("--json").output().unwrap();
     assert_eq!(out.status.code(), Some(code), "{}", String::from_utf8_lossy(&out.stderr));
 
-    let old = serde_json::from_str(&release.output(printed)).unwrap();
+    let mut old: Value = serde_json::from_str(&release.output(printed)).unwrap();
+    if let Some(Value::Array(warnings)) = old.get_mut("warnings") {
+        warnings.retain(|warning| !warning["en"].to_string().contains(FALSE_ALARM));
+    }
+
     let mut found = differences(&old, &serde_json::from_slice(&out.stdout).unwrap());
     found.retain(|line| release.commit != "e0d8f23" || !line.starts_with(CORRECTED));
     assert!(found.is_empty(), "{}, yepiao {command}:\n{}", release.commit, found.join("\n"));

@@ -4,7 +4,6 @@ use serde_json::{Value, json};
 
 use super::opened_with;
 use super::poll::{Poll, Trustee};
-use super::service::yepiao;
 use super::stages::run_until_filed;
 use super::stored::Stored;
 
@@ -49,10 +48,7 @@ pub(crate) fn a_running_paper_only_poll_can_be_completed(stored: &Stored) {
     poll.decrypt(&[chair], &[poll.own_trustee_secret(&poll.chair)]);
     run_until_filed(&service, &poll, TURNOUT);
 
-    poll.downloads_record("result.zip");
-    let report = yepiao(stored.folder(), &["verify", "result.zip", "--json"]);
-    let report: Value = serde_json::from_str(&report).unwrap();
-    assert_eq!(report["participation"]["paper"]["people"], TURNOUT);
+    assert_eq!(poll.verify_record()["participation"]["paper"]["people"], TURNOUT);
 
     let item = &poll.json("result")["certified"]["items"][0];
     assert_eq!(item["readings"]["by_rule"]["verdict"], "carried", "{item}");

@@ -78,6 +78,21 @@ mod library_77508635;
 )]
 #[path = "ca8683cd/library.rs"]
 mod library_ca8683cd;
+/// Compiles only if the release's public items still exist.
+#[rustfmt::skip]
+#[allow(
+    clippy::all,
+    clippy::pedantic,
+    clippy::panic,
+    deprecated,
+    unreachable_patterns,
+    unreachable_pub,
+    unused_imports,
+    unused_qualifications,
+    reason = "generated"
+)]
+#[path = "d4bfe4e6/library.rs"]
+mod library_d4bfe4e6;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -96,7 +111,7 @@ struct Release {
     openapi: &'static [u8],
 }
 
-const RELEASES: [Release; 5] = [
+const RELEASES: [Release; 6] = [
     Release {
         commit: "e0d8f23",
         commands: include_str!("e0d8f23/commands.tsv"),
@@ -131,6 +146,13 @@ const RELEASES: [Release; 5] = [
         command_count: 42,
         problems: include_str!("ca8683cd/problems.tsv"),
         openapi: include_bytes!("ca8683cd/openapi.yaml.zst"),
+    },
+    Release {
+        commit: "d4bfe4e6",
+        commands: include_str!("d4bfe4e6/commands.tsv"),
+        command_count: 44,
+        problems: include_str!("d4bfe4e6/problems.tsv"),
+        openapi: include_bytes!("d4bfe4e6/openapi.yaml.zst"),
     },
 ];
 

@@ -147,9 +147,13 @@ impl<'s> Poll<'s> {
             .collect()
     }
 
-    /// Posts the meeting notice, with a photo of every notice board.
     pub(crate) fn hangs_out_notice(&self) {
-        let mut draft = self.chair.post(&self.path("notices"), &json!({ "kind": "meeting" }));
+        self.post_notice("meeting");
+    }
+
+    /// Posts a notice, with a photo of every notice board.
+    pub(crate) fn post_notice(&self, kind: &str) {
+        let mut draft = self.chair.post(&self.path("notices"), &json!({ "kind": kind }));
         let notice = self.path(&format!("notices/{}", draft["id"].as_str().unwrap()));
         for part in draft["parts"].as_array_mut().unwrap() {
             part["text"] =

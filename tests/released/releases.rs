@@ -8,6 +8,8 @@ use super::pack;
 pub(crate) struct Release {
     /// The folder beside this file.
     pub(crate) commit: &'static str,
+    /// The major and minor version.
+    pub(crate) version: (u8, u8),
     /// The files of `poll.tar.zst`, by name.
     pub(crate) files: LazyLock<BTreeMap<String, Vec<u8>>>,
     /// The states that have a saved database, each with a time just after it was saved. From 0.5.0
@@ -26,6 +28,7 @@ pub(crate) struct Release {
 
 pub(crate) static E0D8F23: Release = Release {
     commit: "e0d8f23",
+    version: (0, 1),
     files: LazyLock::new(|| pack::files(include_bytes!("e0d8f23/poll.tar.zst"))),
     times: &[
         ("roll_published", "2026-06-01T01:00:23Z"),
@@ -41,6 +44,7 @@ pub(crate) static E0D8F23: Release = Release {
 
 pub(crate) static B8D6329: Release = Release {
     commit: "b8d6329",
+    version: (0, 2),
     files: LazyLock::new(|| pack::files(include_bytes!("b8d6329/poll.tar.zst"))),
     times: &[
         ("roll_published", "2026-06-01T01:00:10Z"),
@@ -58,6 +62,7 @@ pub(crate) static B8D6329: Release = Release {
 /// The `C` prefix is needed because an identifier cannot start with a digit.
 pub(crate) static C2E1700F8: Release = Release {
     commit: "2e1700f8",
+    version: (0, 3),
     files: LazyLock::new(|| pack::files(include_bytes!("2e1700f8/poll.tar.zst"))),
     times: &[
         ("roll_published", "2026-06-01T01:00:08Z"),
@@ -75,6 +80,7 @@ pub(crate) static C2E1700F8: Release = Release {
 
 pub(crate) static C77508635: Release = Release {
     commit: "77508635",
+    version: (0, 4),
     files: LazyLock::new(|| pack::files(include_bytes!("77508635/poll.tar.zst"))),
     times: &[
         ("roll_published", "2026-06-01T01:00:08Z"),
@@ -93,6 +99,7 @@ pub(crate) static C77508635: Release = Release {
 /// A second poll of 0.4.0, saved at the stages that the first one lacks.
 pub(crate) static C77508635_STAGES: Release = Release {
     commit: "77508635",
+    version: (0, 4),
     files: LazyLock::new(|| {
         let mut files = BTreeMap::clone(&C77508635.files);
         files.extend(pack::files(include_bytes!("77508635/stages.tar.zst")));
@@ -117,6 +124,7 @@ pub(crate) static C77508635_STAGES: Release = Release {
 
 pub(crate) static CA8683CD: Release = Release {
     commit: "ca8683cd",
+    version: (0, 5),
     files: LazyLock::new(|| pack::files(include_bytes!("ca8683cd/poll.tar.zst"))),
     times: &[],
     voters: 24,
@@ -126,7 +134,20 @@ pub(crate) static CA8683CD: Release = Release {
     has_evidence: true,
 };
 
-pub(crate) static RELEASES: [&Release; 5] = [&E0D8F23, &B8D6329, &C2E1700F8, &C77508635, &CA8683CD];
+pub(crate) static D4BFE4E6: Release = Release {
+    commit: "d4bfe4e6",
+    version: (0, 6),
+    files: LazyLock::new(|| pack::files(include_bytes!("d4bfe4e6/poll.tar.zst"))),
+    times: &[],
+    voters: 24,
+    early_turnout: 3,
+    turnout: 18,
+    absent: [22, 23],
+    has_evidence: true,
+};
+
+pub(crate) static RELEASES: [&Release; 6] =
+    [&E0D8F23, &B8D6329, &C2E1700F8, &C77508635, &CA8683CD, &D4BFE4E6];
 
 impl Release {
     /// Returns the time on the test clock just after this state's database was saved.

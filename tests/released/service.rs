@@ -3,6 +3,7 @@
 use std::cell::RefCell;
 use std::ffi::OsString;
 use std::fs::{self, File};
+use std::io::Write as _;
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
@@ -85,6 +86,30 @@ impl Service {
             Some(url.split_once('\n')?.0.to_owned())
         });
         Self { child, url }
+    }
+
+    /// Starts `yepiao desktop` without data, and accepts its offer of the backup in `drives`.
+    pub(crate) fn restore_on_laptop(folder: &Path) -> Self {
+        let mut command = program(folder, &["desktop", "--no-browser", "--port", "0"]);
+        command.args(["--folder", "laptop", "--drives", "drives"]);
+
+        let log = folder.join("window.log");
+        let window = File::create(&log).unwrap();
+        command.stdin(Stdio::piped()).stdout(window.try_clone().unwrap()).stderr(window);
+        let mut child = command.spawn().unwrap();
+        child.stdin.as_mut().unwrap().write_all(b"\n").unwrap();
+
+        // The first prompt offers the backup, and the second is the main menu's.
+        let screen = waits("the menu", || {
+            let text = fs::read_to_string(&log).ok()?;
+            assert!(child.try_wait().unwrap().is_none(), "the window closed: {text}");
+            (text.matches(")> ").count() >= 2).then_some(text)
+        });
+        assert!(screen.contains("The backup has been restored"), "{screen}");
+
+        let (_, link) = screen.rsplit_once("http://localhost:").unwrap();
+        let (port, _) = link.split_once('/').unwrap();
+        Self { child, url: format!("http://127.0.0.1:{port}") }
     }
 
     pub(crate) fn url(&self) -> &str {

@@ -29,13 +29,16 @@ pub(crate) struct Stored {
     _postgres: Option<Database>,
 }
 
-/// Unpacks everything except the databases with owner-only permissions, and rebuilds the record ZIP
+/// Whether [`Stored`] builds a database from this file. A backup in a folder is an ordinary file.
+fn is_snapshot(name: &str) -> bool {
+    !name.contains('/') && matches!(name.rsplit('.').next(), Some("db" | "sql"))
+}
+
+/// Unpacks everything except the snapshots with owner-only permissions, and rebuilds the record ZIP
 /// files.
 pub(crate) fn unpacked(release: &Release) -> TempDir {
     let folder = tempfile::tempdir().unwrap();
-    for (name, bytes) in
-        release.files.iter().filter(|(name, _)| !name.ends_with(".db") && !name.ends_with(".sql"))
-    {
+    for (name, bytes) in release.files.iter().filter(|(name, _)| !is_snapshot(name)) {
         let path = folder.path().join(name);
         fs::create_dir_all(path.parent().unwrap()).unwrap();
         fs::write(&path, bytes).unwrap();

@@ -2,28 +2,22 @@
 
 use std::process::Command;
 
-use ring::hmac;
 use serde_json::{Value, json};
 
 use super::second_factor::admin;
 use crate::stories;
 use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
+use crate::support::totp;
 use crate::upkeep::durability::{reseal, rotate_vault_key};
 
 const PATH: &str = "/api/v1/me/authenticator";
-const KEY_BYTES: &[u8] = b"12345678901234567890";
+/// The key of [`totp`], in Base32.
 const KEY: &str = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
 const WRONG: &str = "authenticator_code_wrong";
 const REQUIRED: &str = "authenticator_code_required";
 
 fn current_code(server: &Server) -> String {
-    let step = server.now().as_second() / 30;
-    let key = hmac::Key::new(hmac::HMAC_SHA1_FOR_LEGACY_USE_ONLY, KEY_BYTES);
-    let digest = hmac::sign(&key, &step.to_be_bytes()).as_ref().to_vec();
-
-    let offset = usize::from(digest[19] & 15);
-    let number = u32::from_be_bytes(digest[offset..offset + 4].try_into().unwrap());
-    format!("{:06}", (number & 0x7fff_ffff) % 1_000_000)
+    totp::compute_code(server.now())
 }
 
 fn next_code(server: &Server) -> String {

@@ -13,4 +13,5 @@ pub(crate) mod sheets;
 pub(crate) mod sms_mock;
 pub(crate) mod sqlite;
 pub(crate) mod stamp_authority;
+pub(crate) mod totp;
 pub(crate) mod wait;

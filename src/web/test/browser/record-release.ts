@@ -9,7 +9,16 @@ import { enterStair, openDoor, tap, TO_THE_OWNER, visit, waitUntilQueued } from 
 import { test } from './fixtures.ts';
 import { fillFlat } from './identity.ts';
 import { answerAtDoor, drawSignature } from './lists.ts';
-import { fillSessionStorage, openPhone, Release, signInAsChair, type SavedPhone } from './released.ts';
+import { enter } from './paper-count.ts';
+import {
+  fillSessionStorage,
+  HALF_OF_THE_LINES,
+  openCount,
+  openPhone,
+  Release,
+  signInAsChair,
+  type SavedPhone,
+} from './released.ts';
 import { chooseAll, main, openSlip } from './voter.ts';
 import { PHOTO } from './voting.ts';
 
@@ -93,6 +102,16 @@ test('records a ballot that is filled in but not cast', async ({ browser }) => {
   await main(voter.page).click();
   await chooseAll(voter);
   await savePhone(voter.page, 'ballot');
+});
+
+test('records a paper count that is half typed', async ({ browser }) => {
+  const restored = await release.start('counting');
+  const page = await openPhone(browser, restored.program);
+  await openCount(page, restored);
+
+  await enter(page, HALF_OF_THE_LINES);
+  await page.getByRole('heading', { name: '第 1 捆 第 10 张' }).waitFor();
+  await savePhone(page, 'count');
 });
 
 test('records the picture of a ballot receipt', async ({ browser }) => {

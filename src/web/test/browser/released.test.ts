@@ -6,13 +6,17 @@ import type { Schema } from '../../src/base/asked.ts';
 import type { PetitionDetails } from '../../src/base/petition.ts';
 import { waitUntilSent } from './doors.ts';
 import { expect, test } from './fixtures.ts';
+import { enter, writeCover } from './paper-count.ts';
 import type { Program } from './program.ts';
-import { openPhone, Release, signInAsChair, type SavedPhone } from './released.ts';
+import { HALF_OF_THE_LINES, openCount, openPhone, Release, signInAsChair, type SavedPhone } from './released.ts';
 import { main, seeTitle } from './voter.ts';
 
-const RELEASES = ['ca8683cd'];
+const RELEASES = [
+  { commit: 'ca8683cd', hasCountDraft: false },
+  { commit: 'd4bfe4e6', hasCountDraft: true },
+];
 
-for (const commit of RELEASES) {
+for (const { commit, hasCountDraft } of RELEASES) {
   test.describe(`after an upgrade from ${commit}`, { tag: '@core' }, () => {
     const release = new Release(commit);
 
@@ -91,6 +95,20 @@ for (const commit of RELEASES) {
       await main(page).click();
       await seeTitle(page, /已投票/);
     });
+
+    if (hasCountDraft) {
+      test('finishes a paper count that was half typed', async ({ browser }) => {
+        const restored = await release.start('counting');
+        const page = await restorePhone(browser, restored.program, 'count');
+        await openCount(page, restored);
+        await page.getByRole('heading', { name: '第 1 捆 第 10 张' }).waitFor();
+
+        await enter(page, HALF_OF_THE_LINES);
+        await writeCover(page);
+        await page.getByRole('button', { name: '交上我的计票' }).click();
+        await page.getByText('两个人录的一致').waitFor();
+      });
+    }
 
     test('verifies the picture of a ballot receipt', async ({ browser }) => {
       const page = await verifyPicture(browser, 'published', 'ballot-receipt');

@@ -9,6 +9,9 @@ import { Program } from './program.ts';
 
 const CHAIR = { login: 'zuzhang', password: 'four-words-nobody-guesses' };
 
+/** What a teller types for half of the ballots in the database `counting`. */
+export const HALF_OF_THE_LINES = Array.from({ length: 9 }, () => '70.50 1');
+
 /** What the pages stored on a phone, apart from cookies. */
 export interface SavedPhone {
   /** The phone's clock, in Unix milliseconds. */
@@ -105,8 +108,18 @@ export async function fillSessionStorage(page: Page, program: Program, entries: 
   await page.evaluate((values) => void Object.assign(sessionStorage, values), entries);
 }
 
-export async function signInAsChair(page: Page): Promise<void> {
-  await page.getByLabel('登录名').fill(CHAIR.login);
+/** Opens the count of the teller who has not submitted her totals in the database `counting`. */
+export async function openCount(page: Page, { program, community, poll }: Restored): Promise<void> {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.goto(`${program.url}/desk#/c/${community}/p/${poll}/count`);
+  await signIn(page, 'jianpiao1');
+  await page.locator('.count-entry').waitFor();
+}
+
+export const signInAsChair = (page: Page): Promise<void> => signIn(page, CHAIR.login);
+
+async function signIn(page: Page, login: string): Promise<void> {
+  await page.getByLabel('登录名').fill(login);
   await page.getByLabel('密码', { exact: true }).fill(CHAIR.password);
   await tap(page, '登录');
 }
