@@ -144,3 +144,8 @@ pub(super) fn before_account_locked_out(
 ) -> Result<()> {
     crate::voting::team::check_may_lock_out(ctx, actor, account, lock_out)
 }
+
+/// Updates the results that `actor` chairs, after she removed a role or her reset link was used.
+pub(super) fn after_account_locked_out(ctx: &mut Context<'_>, actor: &AccountId) -> Result<()> {
+    crate::voting::team::disclose_lock_out(ctx, actor)
+}

@@ -274,6 +274,10 @@ pub fn reset_password(ctx: &mut Context<'_>, secret: &str, password: &str) -> Re
     let account = invitation.account_id.as_ref().ok_or(Refusal::InvitationOfOtherKind)?;
     account::set_password_hash(ctx.conn, account, password)?;
     history::record_reset(ctx, &invitation, account)?;
+    if let Some(creator) = &invitation.invited_by {
+        reactions::after_account_locked_out(ctx, creator)?;
+    }
+
     program_token::revoke_all(ctx.conn, account, ctx.now)?;
     session::end_all(ctx, account, SessionEndReason::PasswordChanged)?;
     audit::record_in_service(ctx, Some(account), Action::PasswordReset, account, &[])

@@ -151,6 +151,7 @@ pub fn remove(
     if !membership::remove(ctx.conn, access.community(), account, role, version)? {
         return Err(Refusal::Stale.into());
     }
+    reactions::after_account_locked_out(ctx, &access.caller().account)?;
     rehearsal::remove_role(ctx, access.community(), Some(&access.caller().account), account, role)
 }
 

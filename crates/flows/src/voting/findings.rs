@@ -32,6 +32,8 @@ pub struct Upheld {
     pub answered_at: Millis,
     pub voters: Vec<i64>,
     pub miscount: bool,
+    /// The figure that the answer publishes. It can put a warning on a result, but not hold it up.
+    pub disputed: Weight,
 }
 
 #[derive(Clone, Default, PartialEq, Eq)]
@@ -67,10 +69,19 @@ pub fn list_upheld(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Upheld>> {
             answered_at: row.answered_at.unwrap_or(row.at),
             voters: finding.voters.into_iter().collect(),
             miscount: finding.miscount,
+            disputed: Weight {
+                people: u64::try_from(row.disputed_people.unwrap_or(0))?,
+                area: u64::try_from(row.disputed_area.unwrap_or(0))?,
+            },
             summary: row.summary.unwrap_or_default(),
         })
     };
     rows.into_iter().filter(objections::is_after_announcement).map(to_upheld).collect()
+}
+
+/// Whether any answer to this objection has admitted a miscount that still applies.
+pub fn admits_miscount(ctx: &mut Context<'_>, row: &Objection) -> Result<bool> {
+    Ok(objection::load_finding(ctx.conn, &row.id)?.miscount)
 }
 
 /// Stores the finding of a new answer, and returns the weight of the named voters. `row` still has
@@ -92,8 +103,8 @@ pub(super) fn apply_answer(
     let mut finding = match read_stated(ctx, poll, answer, is_upheld)? {
         Some(stated) => stated,
         None if !is_upheld => Finding::default(),
-        None if is_settled || was_upheld => earlier.clone(),
-        None => infer(ctx, poll, row, answer)?,
+        None if is_settled || (was_upheld && !starts_dispute(row, answer)) => earlier.clone(),
+        None => infer(ctx, poll, row, decision, answer)?,
     };
 
     // Once the totals can be known, it takes two people to dismiss a doubt.
@@ -146,11 +157,31 @@ fn read_stated(
     Ok(Some(finding))
 }
 
+/// Whether an answer disputes votes where the previous one said that none were disputed.
+fn starts_dispute(row: &Objection, answer: &Answer) -> bool {
+    let was_undisputed = row.disputed_people == Some(0) && row.disputed_area == Some(0);
+    was_undisputed && answer.disputed.is_some_and(|weight| weight != Weight::ZERO)
+}
+
 /// Infers the finding from the objection's topic, because older clients cannot state one.
-fn infer(ctx: &mut Context<'_>, poll: &Poll, row: &Objection, answer: &Answer) -> Result<Finding> {
+fn infer(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    row: &Objection,
+    decision: ObjectionDecision,
+    answer: &Answer,
+) -> Result<Finding> {
+    let is_fully_upheld = decision == ObjectionDecision::Upheld;
+
     let mut finding = Finding::default();
     match row.about {
-        ObjectionTopic::Result => finding.miscount = paper::has_counted_papers(ctx, poll)?,
+        // An objection to the result can also be about something harmless, such as a wrong date.
+        ObjectionTopic::Result => {
+            let disputes_votes =
+                answer.disputed.map_or(is_fully_upheld, |weight| weight != Weight::ZERO);
+            finding.miscount = disputes_votes && paper::has_counted_papers(ctx, poll)?;
+        }
+        ObjectionTopic::Ballot if !is_fully_upheld && answer.disputed == Some(Weight::ZERO) => {}
         ObjectionTopic::Ballot => {
             let flat = objections::find_disputed_flat(ctx, row)?;
             finding.voters = list_voters_of(ctx, poll, &flat)?;

@@ -3,7 +3,7 @@
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use yepiao_store::Millis;
-use yepiao_store::ids::{MemoId, PollId};
+use yepiao_store::ids::{AccountId, MemoId, PollId};
 use yepiao_store::voting::memo;
 use yepiao_store::voting::memo::MemoKind;
 
@@ -41,6 +41,33 @@ pub(crate) fn add<T: MemoContent>(
     poll: &Poll,
     content: &T,
 ) -> Result<()> {
+    add_as(ctx, &access.caller().account, poll, content)
+}
+
+/// Stores a memo in place of all earlier ones of its kind. The caller must have locked the poll.
+pub(crate) fn replace<T: MemoContent>(
+    ctx: &mut Context<'_>,
+    author: &AccountId,
+    poll: &Poll,
+    content: &T,
+) -> Result<()> {
+    remove_all::<T>(ctx, poll)?;
+    add_as(ctx, author, poll, content)
+}
+
+pub(crate) fn remove_all<T: MemoContent>(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
+    for row in memo::list(ctx.conn, &poll.row.id, T::KIND)? {
+        memo::remove(ctx.conn, &row.id)?;
+    }
+    Ok(())
+}
+
+fn add_as<T: MemoContent>(
+    ctx: &mut Context<'_>,
+    author: &AccountId,
+    poll: &Poll,
+    content: &T,
+) -> Result<()> {
     let existing_memos = memo::list(ctx.conn, &poll.row.id, T::KIND)?;
     if existing_memos.len() >= T::LIMIT {
         return Err(Refusal::MemosFull.into());
@@ -53,13 +80,14 @@ pub(crate) fn add<T: MemoContent>(
         poll_id: poll.row.id.clone(),
         kind: T::KIND,
         place: existing_memos.last().map_or(0, |last| last.place.saturating_add(1)),
-        recorded_by: access.caller().account.clone(),
+        recorded_by: author.clone(),
         recorded_at: ctx.now,
     };
     memo::add(ctx.conn, &row)?;
-    audit::record_in_community(
+    audit::record(
         ctx,
-        access,
+        &poll.row.community_id,
+        Some(author),
         T::ACTION,
         &poll.row.id,
         &[("memo", row.id.as_str().into())],

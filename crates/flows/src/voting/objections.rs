@@ -29,6 +29,7 @@ use crate::base::submission_limits::Submitter;
 use crate::owners::raisers;
 use crate::voting::casting::cast_details::{self, VoterCasts};
 use crate::voting::polls::{self, Poll};
+use crate::voting::rulings::oversight;
 use crate::voting::{disclosure, findings};
 use crate::{
     CommunityAccess, Context, Error, FieldError, InternalError, Refusal, Result, StorageLocation,
@@ -270,6 +271,8 @@ pub fn answer(
     let row = save_answer(ctx, access, poll, number, version, answer)?;
     // Check this after saving, which validates the text lengths. A failure rolls the answer back.
     check_answer_is_anonymous(ctx, &row, answer)?;
+
+    oversight::review_rejections(ctx, poll, &access.caller().account, &[number])?;
     disclosure::log_if_changed(ctx, poll)?;
     Ok(row)
 }
@@ -379,6 +382,7 @@ pub fn answer_many(
         }
     }
 
+    oversight::review_rejections(ctx, poll, &access.caller().account, &answered)?;
     disclosure::log_if_changed(ctx, poll)?;
     Ok(answered)
 }

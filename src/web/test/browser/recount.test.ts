@@ -110,8 +110,9 @@ test('a miscounted result is corrected, and later annulled by a court', { tag: '
 
     await pressButton(chair, '公布结果');
     const dialog = chair.getByRole('dialog');
+    await dialog.locator('.fold summary').click();
     await dialog.locator('.paper').waitFor();
-    await expect.poll(() => dialog.locator('.checks .disclosure p').count()).toBe(1);
+    await expect.poll(() => dialog.locator('.disclosure p').count()).toBe(1);
     await shoot(chair, 'result-publish');
     await confirmWarnings(chair);
     await dialog.getByRole('button', { name: '公布结果' }).click();
@@ -175,10 +176,15 @@ test('a miscounted result is corrected, and later annulled by a court', { tag: '
     await chair.getByRole('link', { name: '去重新计票' }).click();
     const teller = await openAs(first);
     await findLink(teller, 'count').click();
+    await teller.getByText('重新计票至少要换一个人').waitFor();
+    expect(await teller.locator('.count-entry').count()).toBe(0);
+    await inspect(teller, 'recount-pair');
+    await teller.getByRole('main').getByRole('button', { name: '王小明' }).first().click();
     await countTwice(chair, teller, lines);
     await sealSheet(chair, teller);
 
     const owner = await openPublicPage('result');
+    await owner.getByRole('heading', { name: '已重新计票：5 人当选' }).waitFor();
     await owner.getByText('这是重新计票以后更正的结果').waitFor();
     await owner.getByText('签名已核对').waitFor();
     expect(await owner.locator('.ranking > li', { hasText: winner }).locator('.standing').innerText()).toBe('当选');
@@ -221,7 +227,7 @@ test('a miscounted result is corrected, and later annulled by a court', { tag: '
     await chair.getByLabel('文号').fill('（2026）民初1号');
     await submitProposal(chair, '法院判决撤销');
     await chair.getByLabel('上传文书').setInputFiles(SCAN);
-    await chair.getByRole('heading', { name: '计票结果：5 人当选' }).waitFor();
+    await chair.getByRole('heading', { name: '已重新计票，撤销文书待核实：5 人当选' }).waitFor();
     await shoot(chair, 'order-proposed');
 
     await confirmProposal(await openAs(await program.operator(), 'result'));

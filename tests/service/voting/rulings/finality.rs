@@ -4,13 +4,16 @@ use serde_json::json;
 use yepiao::election::record::RecordStage;
 
 use super::{
-    annul, count_phone_votes, open_with_team, publish_decisive_void, revoke, ruling, verdict, wait,
+    annul, count_phone_votes, decrypt, open_with_team, publish_decisive_void, revoke, ruling,
+    verdict, wait,
 };
 use crate::governance::terms::step;
 use crate::stories;
 use crate::support::server::Server;
 use crate::support::wait::{Job, wait_for_round};
+use crate::voting::disclosure::verify_record;
 use crate::voting::opening::DAY;
+use crate::voting::paper::{tally, weight};
 
 fn a_result_that_voided_ballots_decided_waits_until_two_people_let_it_stand(server: &Server) {
     let mut desk = publish_decisive_void(server);
@@ -152,7 +155,53 @@ fn a_member_invited_by_the_operator_answers_what_the_chair_ignores(server: &Serv
     open.poll.comes_to("final");
 }
 
+fn the_tellers_who_excluded_a_decisive_box_can_annul_the_result(server: &Server) {
+    let mut desk = open_with_team(server, 4);
+    for (voter, choice) in [0, 0, 1].into_iter().enumerate() {
+        desk.open.votes(&desk.tellers[0], voter, choice, 1);
+    }
+    desk.does(0, "", &json!({ "count": 1 })).ok(201);
+    let voters = json!([{ "number": desk.open.voters[3].number }]);
+    let issue = json!({ "voters": voters, "handed": true, "box_names": ["北门"] });
+    let serial = desk.does(0, "issue", &issue).ok(200)["papers"][0]["serial"].take();
+    desk.closes();
+
+    let now = server.now().to_string();
+    let seal = json!({ "box": "北门", "sealed_at": now, "envelopes": 1, "late": true });
+    for teller in [0, 1] {
+        desk.does(teller, "boxes/seals", &seal).ok(204);
+    }
+    desk.does(1, "return", &json!({ "serial": serial, "envelope": "sound", "box": "北门" }))
+        .ok(200);
+    let opening = json!({
+        "opened_at": now,
+        "place": "活动室",
+        "boxes": "北门",
+        "witnesses": ["周五", "吴六"],
+        "seals_intact": true,
+        "remark": ""
+    });
+    desk.does(0, "boxes", &opening).ok(204);
+    let none = weight(0, 0);
+    desk.open.count_papers(desk.tellers.each_ref(), &tally([0, 0, 1, 0], &none, &none));
+    decrypt(&mut desk);
+
+    let open = &desk.open;
+    let tellers = desk.tellers.each_ref();
+    open.step("publish-result").ok(200);
+    open.try_finalize().problem(409, "ruling_needed");
+    assert!(open.has_own_task(tellers[0], "propose_ruling"));
+
+    let stands = open.rule(tellers, &ruling("stands"));
+    assert!(open.public_result()["awaiting"].is_null());
+    open.rule(tellers, &revoke(stands));
+    open.rule(tellers, &annul(0));
+    assert_eq!(open.corrected_result()["annulled"], json!([0]));
+    verify_record(open);
+}
+
 stories!(
+    the_tellers_who_excluded_a_decisive_box_can_annul_the_result,
     a_member_invited_by_the_operator_answers_what_the_chair_ignores,
     a_result_that_voided_ballots_decided_waits_until_two_people_let_it_stand,
     an_annulled_item_is_undecided_and_can_be_repeated,

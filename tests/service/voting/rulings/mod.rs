@@ -1,6 +1,10 @@
 //! Tests of rulings on a result, and the helpers that they share.
 
+mod absence;
+mod counters;
 mod finality;
+mod findings;
+mod lock_outs;
 mod model;
 mod people;
 mod random_disputes;
@@ -13,7 +17,7 @@ use crate::governance::terms::step;
 use crate::support::pictures::{PAPER, photo};
 use crate::support::server::{Answer, PASSWORD, Person, Server};
 use crate::support::wait::wait_for;
-use crate::upkeep::tasks::{list_kinds, read_list};
+use crate::upkeep::tasks::{find_task, list_kinds, read_list};
 use crate::voting::casting::world::{Open, roll};
 use crate::voting::opening::Announced;
 use crate::voting::paper::{Desk, tally, weight};
@@ -94,6 +98,16 @@ impl<'s> Open<'s> {
         self.sign_in_operator().add_staff(&self.poll.community, "supervisor")
     }
 
+    /// Has `witness` confirm that a colleague chose their own password.
+    #[track_caller]
+    fn confirm_colleague(&self, witness: &Person<'_>, colleague: &Person<'_>) {
+        let path = format!("{}/staff-questions", self.poll.path);
+        let listed = witness.get(&path).ok(200);
+        let mut questions = listed["questions"].as_array().unwrap().iter();
+        let question = questions.find(|question| question["account"] == colleague.id).unwrap();
+        witness.post(&format!("{path}/confirm"), &json!({ "question": question["id"] })).ok(200);
+    }
+
     /// Cancels a closed poll, which the chair cannot do alone.
     pub(crate) fn cancel_with_supervisor(&self) {
         self.rule([&self.poll.chair, &self.add_supervisor()], &ruling("cancel"));
@@ -142,6 +156,13 @@ impl<'s> Open<'s> {
 
     pub(crate) fn has_own_task(&self, person: &Person<'_>, kind: &str) -> bool {
         list_kinds(&read_list(person, &self.poll.community)).contains(&kind)
+    }
+
+    /// Returns the details of one of a person's own tasks, as JSON text.
+    #[track_caller]
+    fn read_advice(&self, person: &Person<'_>, kind: &str) -> String {
+        assert!(self.has_own_task(person, kind), "no task {kind}");
+        find_task(&read_list(person, &self.poll.community), kind)["details"].to_string()
     }
 
     pub(crate) fn enter_totals(&self, counter: &Person<'_>, totals: &Value) -> Answer {

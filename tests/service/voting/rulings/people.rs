@@ -8,12 +8,16 @@ use crate::support::server::{Answer, PASSWORD, Person, Server, program, secret};
 use crate::voting::casting::world::{ORIGIN, Open};
 use crate::voting::paper::{tally, weight};
 
-fn request_reset(open: &Open<'_>, superior: &Person<'_>, colleague: &Person<'_>) -> Answer {
+pub(super) fn request_reset(
+    open: &Open<'_>,
+    superior: &Person<'_>,
+    colleague: &Person<'_>,
+) -> Answer {
     let path = format!("/api/v1/communities/{}/staff/{}/reset", open.poll.community, colleague.id);
     superior.request("POST", &path).send()
 }
 
-fn reset_password<'s>(
+pub(super) fn reset_password<'s>(
     open: &Open<'s>,
     superior: &Person<'_>,
     colleague: &Person<'_>,

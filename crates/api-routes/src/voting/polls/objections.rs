@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::state::limits::Submission;
@@ -21,7 +22,8 @@ use yepiao_flows::base::statement::Statement;
 use yepiao_flows::owners::raisers;
 use yepiao_flows::voting::casting::cast_details::{Cast, VoterCasts};
 use yepiao_flows::voting::objections::{self, ObjectionInput, is_after_announcement};
-use yepiao_flows::voting::polls;
+use yepiao_flows::voting::rulings::{self, Awaited};
+use yepiao_flows::voting::{findings, polls};
 use yepiao_flows::{Context, Error, Permission};
 use yepiao_store::TextEnum;
 use yepiao_store::ids::{CommunityId, PollId};
@@ -134,6 +136,15 @@ struct ObjectionListItem {
     added_to: bool,
     /// The current version. Put it in quotation marks when you send it in `If-Match`.
     version: i64,
+    /// Whether this answer or an earlier one admitted a miscount. `miscount: false` cannot take that
+    /// back, so it takes a ruling. Only the response to an answer includes this.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    miscount: Option<bool>,
+    /// What the result is now waiting for, if anything. Only the response to an answer includes this.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    awaiting: Option<Awaited>,
 }
 
 /// The answer to an objection.
@@ -223,8 +234,10 @@ impl From<VoterCasts> for ObjectedVoter {
 /// An answer to an objection. All its fields except `voters` are published.
 ///
 /// If you omit both `voters` and `miscount`, an objection that was already upheld keeps them. A
-/// newly upheld objection to a ballot names its own flat, and one to the result admits a miscount
-/// if paper ballots were counted. After voting ends, a new answer can only add to them.
+/// newly upheld objection to a ballot names its own flat, unless you answer `partly` with zero
+/// `disputed` votes. One to the result admits a miscount if paper ballots were counted and you
+/// dispute any votes, or answer `upheld` without `disputed`. After voting ends, a new answer can
+/// only add to them.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewAnswer {
@@ -238,8 +251,8 @@ struct NewAnswer {
     #[schema(min_length = 1, max_length = 2000)]
     answer: String,
     /// The largest number of people and the largest area that the objection could affect. It is
-    /// allowed only if the objection was submitted after the announcement, and decides nothing. The
-    /// default is the weight of `voters`.
+    /// allowed only if the objection was submitted after the announcement, and never holds up a
+    /// result. The default is the weight of `voters`.
     disputed: Option<DisputedWeight>,
     /// The numbers of the voters whose votes are in doubt. If they could change the outcome, the
     /// result waits for a ruling.
@@ -260,12 +273,19 @@ struct BulkAnswerBody {
     /// The answer. Its `disputed` field applies to each objection that was submitted after the
     /// announcement.
     answer: NewAnswer,
+
+    #[serde(default, rename = "awaiting")]
+    _awaiting: IgnoredField,
 }
 
 /// The objections that were answered by this request.
 #[derive(Serialize, ToSchema)]
 struct AnsweredObjections {
     numbers: Vec<i64>,
+    /// What the result is now waiting for, if anything.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    awaiting: Option<Awaited>,
 }
 
 impl From<NewAnswer> for objections::Answer {
@@ -321,6 +341,8 @@ impl From<Objection> for ObjectionListItem {
             late: is_after_announcement(&row),
             added_to: row.has_additions(),
             version: row.version,
+            miscount: None,
+            awaiting: None,
         }
     }
 }
@@ -535,7 +557,11 @@ fn answer_objection(
         let version = version?;
         let row = objections::answer(ctx, &access, &poll, number, version, &body.read()?.into())?;
         let version = row.version;
-        Ok(reply::with_version(reply::json(200, &ObjectionListItem::from(row))?, version))
+
+        let miscount = Some(findings::admits_miscount(ctx, &row)?);
+        let awaiting = rulings::find_awaited(ctx, &poll)?;
+        let view = ObjectionListItem { miscount, awaiting, ..row.into() };
+        Ok(reply::with_version(reply::json(200, &view)?, version))
     })
 }
 
@@ -563,13 +589,11 @@ fn answer_objections(
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Permission::AnswerObjections)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
-        let BulkAnswerBody { numbers, answer } = body.read()?;
-        reply::json(
-            200,
-            &AnsweredObjections {
-                numbers: objections::answer_many(ctx, &access, &poll, &numbers, &answer.into())?,
-            },
-        )
+        let BulkAnswerBody { numbers, answer, .. } = body.read()?;
+
+        let numbers = objections::answer_many(ctx, &access, &poll, &numbers, &answer.into())?;
+        let awaiting = rulings::find_awaited(ctx, &poll)?;
+        reply::json(200, &AnsweredObjections { numbers, awaiting })
     })
 }
 

@@ -4,6 +4,7 @@ mod views;
 
 use actix_web::web::{Bytes, Payload};
 use serde::Deserialize;
+pub(crate) use views::RulingObstacle;
 use views::{NewRuling, Rulings};
 use yepiao_api::http::reply;
 use yepiao_api::state::uploads::Uploader;
@@ -99,6 +100,7 @@ fn propose_ruling(call: Call, path: PathParams<PollPath>, body: Body<NewRuling>)
 ///
 /// The ruling takes effect at once and is published with both names. If the community has a
 /// supervisor, one of the two people must be a supervisor. Otherwise, an order needs the operator.
+/// A recount needs no supervisor once it has waited seven days without one proposing something else.
 ///
 /// An account counts as the same person as whoever last reset its password, or invited it after the
 /// meeting was announced.

@@ -2,6 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_api::http::body::IgnoredField;
+use yepiao_api::views::polls::BilingualText;
 use yepiao_api::views::rulings::{AnnulmentOrder, ResultRuling};
 use yepiao_flows::Refusal;
 use yepiao_flows::voting::rulings::{self, Awaited, RulingKind};
@@ -31,11 +33,14 @@ pub(super) struct NewRuling {
     order: Option<AnnulmentOrder>,
     /// For `revoke`: the number of the earlier ruling.
     revokes: Option<i64>,
+
+    #[serde(default, rename = "advice")]
+    _advice: IgnoredField,
 }
 
 impl From<NewRuling> for rulings::Proposal {
     fn from(new: NewRuling) -> Self {
-        let NewRuling { kind, reason, items, witnesses, seals_broken, order, revokes } = new;
+        let NewRuling { kind, reason, items, witnesses, seals_broken, order, revokes, .. } = new;
         let order =
             order.map(|AnnulmentOrder { issuer, number }| rulings::Order { issuer, number });
         Self { kind, reason, items, witnesses, seals_broken, order, revokes }
@@ -51,7 +56,8 @@ pub(super) struct Rulings {
     awaiting: Option<Awaited>,
     /// Whether a miscount was admitted that no ruling has settled.
     miscount: bool,
-    /// The items that voided or disputed ballots could change, and that no ruling has settled.
+    /// The items that voided, excluded or disputed ballots could change, and that no ruling has
+    /// settled.
     doubtful_items: Vec<usize>,
     /// The rulings that you can propose.
     options: Vec<RulingOption>,
@@ -61,6 +67,9 @@ pub(super) struct Rulings {
     rulings: Vec<ResultRuling>,
     /// Whether a recount is running in which you may count.
     can_count: bool,
+    /// Whether the chair has removed or reset every independent colleague since publishing the
+    /// result. Rejecting an objection then adds a warning to it.
+    chair_alone: bool,
 }
 
 /// A kind of ruling that you can propose now.
@@ -90,12 +99,14 @@ struct ProposedRuling {
     /// The names of those who can confirm. If there is nobody, invite a supervisor with
     /// `yepiao admin invite`.
     confirmers: Vec<String>,
+    /// What you can do if those people are missing or away.
+    advice: Vec<BilingualText>,
 }
 
-/// Why you cannot confirm a ruling.
+/// Why you cannot confirm a ruling, or count with a colleague.
 #[derive(Serialize, ToSchema)]
-struct RulingObstacle {
-    /// The error code that a confirmation would return.
+pub(crate) struct RulingObstacle {
+    /// The error code that the attempt would return.
     code: String,
     zh: String,
     en: String,
@@ -117,6 +128,7 @@ impl From<rulings::OpenProposal> for ProposedRuling {
             needs_scan: proposal.ruling.needs_scan(),
             obstacle: proposal.obstacle.map(RulingObstacle::from),
             confirmers: proposal.confirmers,
+            advice: proposal.advice.into_iter().map(BilingualText::from).collect(),
             ruling: proposal.ruling.into(),
         }
     }
@@ -139,6 +151,7 @@ impl From<rulings::Overview> for Rulings {
             proposals: overview.proposals.into_iter().map(Into::into).collect(),
             rulings: overview.rulings.into_iter().map(Into::into).collect(),
             can_count: overview.can_count,
+            chair_alone: overview.is_chair_alone,
         }
     }
 }

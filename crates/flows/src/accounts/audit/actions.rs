@@ -553,6 +553,10 @@ actions! {
             "papers.begun_anew",
             ["重新计票", "Paper ballot count restarted"]
         ),
+        PanelChanged => (
+            "ruling.panel_changed",
+            ["记下结果公布后的人员变动", "Staff change after publication recorded"]
+        ),
         RulingProposed => ("ruling.proposed", ["提出处理决定", "Ruling proposed"]),
         RulingConfirmed => ("ruling.confirmed", ["确认处理决定", "Ruling confirmed"]),
         RulingWithdrawn => ("ruling.withdrawn", ["撤回提出的处理决定", "Proposed ruling withdrawn"]),

@@ -1,10 +1,17 @@
-//! The tasks for a disputed result: proposing a ruling, confirming it and recounting.
+//! The tasks for a disputed result: proposing a ruling, confirming it, recounting, and finding the
+//! second person that these steps need.
+
+use yepiao_assembly::course::Phase;
+use yepiao_election::language::Text;
 
 use crate::accounts::roles::Role;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
-use crate::upkeep::tasks::task::{Area, Screen, Stakes, Task, Template, Wording};
-use crate::voting::polls::Poll;
-use crate::voting::rulings::{self, Awaited, RulingKind};
+use crate::upkeep::tasks::task::{Area, GROUP, Screen, Stakes, Task, Template, Wording};
+use crate::voting::paper::counters::Counters;
+use crate::voting::polls::{self, Poll};
+use crate::voting::rulings::{
+    self, Awaited, INVITE_SUPERVISOR, OpenProposal, RulingKind, oversight,
+};
 use crate::{CommunityAccess, Context, Permission, Result};
 
 const PROPOSE: Template = Template {
@@ -51,6 +58,41 @@ const RECOUNT: Template = Template {
     ..PROPOSE
 };
 
+const CHANGE_COUNTERS: Template = Template {
+    kind: TaskKind::Todo(Todo::ChangeCounters),
+    wording: Wording {
+        title: ["没有人能数第二遍，请换人计票", "Nobody can make the second count"],
+        hint: [
+            "有同事等着确认的，先确认；缺计票人的，请负责人再指定一位",
+            "Confirm any colleague who is waiting for it, or ask the chair to appoint another teller",
+        ],
+        button: ["去换人", "Change the counters"],
+        screen: Screen::Poll("count"),
+    },
+    ..PROPOSE
+};
+
+const REVIEW_REJECTIONS: Template = Template {
+    kind: TaskKind::Todo(Todo::ReviewRejections),
+    area: Area::Poll,
+    roles: GROUP,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["请另一个人一起看异议", "Have a second person look at the objections"],
+        hint: [
+            "同事都被移除或重设了密码时，答复“不成立”，结果上会有警示",
+            "The result warns about objections that are rejected when every colleague has been removed or had their password reset",
+        ],
+        button: ["去看异议", "See the objections"],
+        screen: Screen::Poll("objections"),
+    },
+};
+
+const NO_COUNTERS: Text = [
+    "现在凑不齐两个人。有同事等着确认的，先确认；还不够，就再请一位。",
+    "No two people can finish the recount. Confirm any colleague who is waiting for it, or bring in somebody else.",
+];
+
 /// Lists a poll's tasks about rulings. A role alone does not show whose tasks they are, because
 /// that depends on who proposed what.
 pub(super) fn list_ruling_tasks(
@@ -58,24 +100,105 @@ pub(super) fn list_ruling_tasks(
     access: &CommunityAccess,
     poll: &Poll,
 ) -> Result<Vec<Task>> {
-    if !access.has_permission(Permission::Rule) || !rulings::is_pending(ctx, poll)? {
+    if !access.has_permission(Permission::Rule) {
         return Ok(Vec::new());
     }
-    let overview = rulings::load_overview(ctx, access, poll)?;
-    let build = |template: Template, is_mine| Task { is_mine, ..template.build().with_poll(poll) };
 
     let mut tasks = Vec::new();
+    tasks.extend(find_ruling_task(ctx, access, poll)?);
+    tasks.extend(find_counting_task(ctx, access, poll)?);
+    tasks.extend(find_review_task(ctx, poll)?.map(|task| task.offer_to(access.roles())));
+    Ok(tasks.into_iter().map(|task| task.with_poll(poll)).collect())
+}
+
+fn find_ruling_task(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<Option<Task>> {
+    if !rulings::is_pending(ctx, poll)? {
+        return Ok(None);
+    }
+
+    let overview = rulings::load_overview(ctx, access, poll)?;
     if !overview.proposals.is_empty() {
-        let can_confirm = overview.proposals.iter().any(|proposal| proposal.obstacle.is_none());
-        tasks.push(build(CONFIRM, can_confirm));
+        return Ok(Some(build_confirmation_task(access, overview.proposals)));
     }
-    match overview.awaited {
-        Some(Awaited::Recount) => tasks.push(build(RECOUNT, overview.can_count)),
-        Some(Awaited::Ruling) if tasks.is_empty() => {
-            let can_rule = overview.options.iter().any(|option| option.kind == RulingKind::Stands);
-            tasks.push(build(PROPOSE, can_rule));
+
+    let is_mine = overview.options.iter().any(|option| option.kind == RulingKind::Stands);
+    let task = Task { is_mine, details: Vec::from_iter(overview.advice), ..PROPOSE.build() };
+    Ok((overview.awaited == Some(Awaited::Ruling)).then_some(task))
+}
+
+/// If a proposal may be stuck, it is up to its author and the chair to follow the advice.
+fn build_confirmation_task(access: &CommunityAccess, proposals: Vec<OpenProposal>) -> Task {
+    let mut task = CONFIRM.build();
+    for proposal in proposals {
+        let is_responsible = proposal.can_withdraw || access.has_permission(Permission::Conduct);
+        task.is_mine |=
+            proposal.obstacle.is_none() || (is_responsible && !proposal.advice.is_empty());
+
+        for line in proposal.advice {
+            if !task.details.contains(&line) {
+                task.details.push(line);
+            }
         }
-        Some(Awaited::Ruling) | None => {}
     }
-    Ok(tasks)
+    task
+}
+
+/// Returns the task for a recount, or for a first count that is stuck halfway.
+fn find_counting_task(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<Option<Task>> {
+    let Some(counters) = Counters::find(ctx, poll)? else { return Ok(None) };
+    let caller = &access.caller().account;
+    let is_stuck = !counters.can_finish();
+    let can_help = counters.is_eligible(caller) || access.has_permission(Permission::Conduct);
+
+    let is_mine = if is_stuck { can_help } else { counters.check(caller).is_ok() };
+    let first = counters.find_first();
+    let mut details = Vec::from_iter(first.map(|person| explain_change(person.name())));
+    if poll.phase() == Phase::Closed {
+        let task = Task { details, is_mine, ..CHANGE_COUNTERS.build() };
+        return Ok((is_stuck && first.is_some()).then_some(task));
+    }
+
+    if is_stuck {
+        details.extend([NO_COUNTERS, INVITE_SUPERVISOR].map(|line| line.map(str::to_owned)));
+    }
+    Ok(Some(Task { details, is_mine, ..RECOUNT.build() }))
+}
+
+fn explain_change(name: &str) -> Text<String> {
+    [
+        format!("{name}已经交了一遍。没有人能接着数的，请到“计票”点“换人计票”，录过的票不用重录。"),
+        format!(
+            "{name} has submitted a count. If nobody can make the second one, choose “Change the counters” on the count screen. Typed ballots are kept."
+        ),
+    ]
+}
+
+fn find_review_task(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Task>> {
+    if poll.phase() != Phase::Published {
+        return Ok(None);
+    }
+
+    let is_alone = oversight::is_chair_alone(ctx, poll)?;
+    let rejected = oversight::list_rejected_alone(ctx, poll)?;
+    let is_due = !rejected.is_empty() || (is_alone && polls::count_open_objections(ctx, poll)? > 0);
+
+    let mut task = REVIEW_REJECTIONS.build();
+    if is_alone {
+        task.details.push(INVITE_SUPERVISOR.map(str::to_owned));
+    }
+    if let Some(number) = rejected.first() {
+        task.details.push([
+            format!("请对方看过第 {number} 号异议，在结果生效以前再答复一次，这一条就不再警示。"),
+            format!("Once they have seen objection {number}, answer it again before the result is final to lift its warning."),
+        ]);
+    }
+    Ok(is_due.then_some(task))
 }

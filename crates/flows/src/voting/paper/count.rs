@@ -15,6 +15,7 @@ use yepiao_store::{Millis, text_enum};
 use crate::accounts::audit::{self, Action};
 use crate::accounts::two_people::TwoPeople;
 use crate::base::{column, fields};
+use crate::voting::paper::counters::Counters;
 use crate::voting::paper::state::{PaperProgress, count_papers_by_state, state};
 use crate::voting::paper::{offline, recount};
 use crate::voting::polls::Poll;
@@ -49,8 +50,7 @@ pub(super) fn new_paper_count(poll: &PollId) -> Count {
     }
 }
 
-/// A restart of the count after two tellers had agreed. It happens when one of them cannot confirm
-/// the sheet.
+/// A restart of the count, so that a different pair can make it.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct CountRestart {
     /// The time of the restart.
@@ -58,6 +58,9 @@ pub struct CountRestart {
     /// The name of the teller who restarted the count.
     pub by: String,
     pub reason: String,
+    /// Whether only one person had entered totals, so that nobody else could read them.
+    #[serde(default)]
+    pub(crate) was_before_agreement: bool,
 }
 
 /// The restarts of a count, oldest first.
@@ -65,9 +68,9 @@ pub(super) fn parse_restarts(count: &Count) -> Result<Vec<CountRestart>> {
     Ok(column::from_json("paper_counts.begun_anew", &count.begun_anew)?)
 }
 
-/// Restarts a count that two tellers have agreed on but not sealed yet. Any two tellers can then
-/// count again. Any teller of the poll may restart the count, because one of the two who counted
-/// could have fallen ill.
+/// Discards the totals of a count that is not sealed yet, so that any two people can count again.
+/// Anybody who may count can do this, because whoever entered totals could have fallen ill. The
+/// draft keys are kept, so nobody has to type the ballots twice.
 pub fn restart_count(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -78,15 +81,21 @@ pub fn restart_count(
     let reason = fields::line("reason", reason, MAX_REASON_LEN)?;
 
     let id = &poll.row.id;
-    let mut count = paper::find_count(ctx.conn, id)?
-        .filter(|count| count.agreed)
-        .ok_or(Refusal::PapersNotAgreed)?;
+    let mut count = paper::find_count(ctx.conn, id)?.ok_or(Refusal::PapersNotAgreed)?;
     if count.sheet.is_some() {
         return Err(Refusal::PapersCounted.into());
     }
+    if paper::tallies(ctx.conn, id, count.round)?.is_empty() {
+        return Err(Refusal::PapersNotAgreed.into());
+    }
 
     let mut history = parse_restarts(&count)?;
-    history.push(CountRestart { at: ctx.now, by: caller.name().to_owned(), reason });
+    history.push(CountRestart {
+        at: ctx.now,
+        by: caller.name().to_owned(),
+        reason,
+        was_before_agreement: !count.agreed,
+    });
     let history_json = column::to_json("paper_counts.begun_anew", &history)?;
     recount::delete_unsealed_scan(ctx, poll)?;
     paper::erase_totals_from(ctx.conn, id, count.round)?;
@@ -132,13 +141,10 @@ pub fn submit_tally(
     if count.agreed {
         return Err(Refusal::PapersCounted.into());
     }
-    let first_entry = match paper::tallies(ctx.conn, id, count.round)?.pop() {
-        Some(first) => {
-            let counters = recount::pair_counters(ctx, poll, &first, caller.clone())?;
-            Some((first, counters))
-        }
-        None => None,
-    };
+
+    let counters = Counters::find(ctx, poll)?.ok_or(Refusal::PapersCounted)?;
+    let pair = counters.find_first().map(|first| counters.pair(first, &caller)).transpose()?;
+    let first_entry = paper::tallies(ctx.conn, id, count.round)?.pop().zip(pair);
 
     let mut faults: Vec<InvalidField> =
         tally.pile.unbalanced(&recorded).into_iter().map(count_mismatch_error).collect();
@@ -156,10 +162,10 @@ pub fn submit_tally(
         content: column::to_json("paper_tallies.content", &tally.questions)?,
     };
     let mut details = vec![("round", count.round.into())];
-    if let Some((first, counters)) = first_entry {
+    if let Some((first, pair)) = first_entry {
         let mismatches = differences(&parse_totals(&first.content)?, &tally.questions);
         details.push(("differences", mismatches.len().into()));
-        finish_round(ctx, &mut count, &counters, row, &mismatches)?;
+        finish_round(ctx, &mut count, &pair, row, &mismatches)?;
     } else {
         // Write the count first, because the tallies refer to it.
         paper::save_count(ctx.conn, &count, exists)?;

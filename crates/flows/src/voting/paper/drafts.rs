@@ -7,12 +7,13 @@
 use rand_core::Rng as _;
 use serde::{Deserialize, Serialize};
 use yepiao_store::ids::AccountId;
-use yepiao_store::voting::memo::{self, MemoKind};
+use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::paper;
 use zeroize::Zeroizing;
 
 use crate::accounts::audit::Action;
 use crate::voting::memos::{self, MemoContent};
+use crate::voting::paper::counters::Counters;
 use crate::voting::paper::recount;
 use crate::voting::polls::Poll;
 use crate::{CommunityAccess, Context, Refusal, Result};
@@ -39,6 +40,9 @@ pub fn load_or_create_key(
     if paper::find_count(ctx.conn, &poll.row.id)?.is_some_and(|count| count.sheet.is_some()) {
         return Err(Refusal::PapersCounted.into());
     }
+    if let Some(counters) = Counters::find(ctx, poll)? {
+        counters.check(counter.account())?;
+    }
 
     let stored = memos::list::<DraftKey>(ctx, poll)?;
     if let Some(own) = stored.into_iter().find(|memo| memo.content.account == *counter.account()) {
@@ -57,8 +61,5 @@ pub fn load_or_create_key(
 
 /// Deletes a poll's keys, which makes the drafts in every browser unreadable.
 pub(crate) fn delete_keys(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
-    for row in memo::list(ctx.conn, &poll.row.id, MemoKind::DraftKey)? {
-        memo::remove(ctx.conn, &row.id)?;
-    }
-    Ok(())
+    memos::remove_all::<DraftKey>(ctx, poll)
 }

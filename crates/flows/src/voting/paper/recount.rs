@@ -6,18 +6,18 @@
 use yepiao_assembly::course::Phase;
 use yepiao_election::exposure::count_exposed_by_recount;
 use yepiao_election::paper::QuestionTotals;
-use yepiao_store::ids::{AccountId, CommunityId, PollId};
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::voting::paper::{self, Count};
 use yepiao_store::voting::{count, poll};
 
 use crate::accounts::access::{self, Caller};
-use crate::accounts::two_people::{Person, TwoPeople};
+use crate::accounts::two_people::Person;
 use crate::base::files::{self, Kind, Owner};
 use crate::voting::paper::count::{new_paper_count, parse_totals};
 use crate::voting::paper::{check_teller, drafts, wrong_phase_error};
 use crate::voting::polls::Poll;
 use crate::voting::{rulings, secrecy};
-use crate::{CommunityAccess, Context, Error, InternalError, Permission, Refusal, Result};
+use crate::{CommunityAccess, Context, InternalError, Permission, Refusal, Result};
 
 /// Authorizes a request to count paper ballots. A recount is not limited to tellers.
 pub fn authorize_counting(
@@ -46,55 +46,6 @@ pub(super) fn check_counter(
 
     let teller = check_teller(ctx, access, poll)?;
     if poll.phase() == Phase::Closed { Ok(teller) } else { Err(wrong_phase_error(poll)) }
-}
-
-/// Checks that `second` is not the person who entered the `first` totals. In a recount, at least one
-/// of the two must not have made the first count.
-pub(super) fn pair_counters(
-    ctx: &mut Context<'_>,
-    poll: &Poll,
-    first: &paper::Tally,
-    second: Person,
-) -> Result<TwoPeople> {
-    let first = poll.identify_at(ctx, &first.account_id, first.entered_at)?;
-    let counters = TwoPeople::new(first, second, Refusal::TallyGiven)?;
-    let Some(first_count) = rulings::find_count_under_review(ctx, poll)? else {
-        return Ok(counters);
-    };
-
-    let counters = TwoPeople::for_ruling(counters.first().clone(), counters.second().clone())?;
-    let mut earlier_counters = Vec::new();
-    for tally in paper::tallies(ctx.conn, &poll.row.id, first_count.round)? {
-        earlier_counters.push(poll.identify_at(ctx, &tally.account_id, tally.entered_at)?);
-    }
-
-    // If both could have made the same one of the first two tallies, one of them is still new.
-    let could_be = |one: &Person, other: &Person| {
-        counters.first().may_be_same_as(one) && counters.second().may_be_same_as(other)
-    };
-    if let [one, other] = earlier_counters.as_slice()
-        && (could_be(one, other) || could_be(other, one))
-    {
-        return Err(Refusal::NewCounterNeeded.into());
-    }
-    Ok(counters)
-}
-
-/// Whether an account can count together with whoever has entered totals in this round.
-pub(crate) fn can_join(ctx: &mut Context<'_>, poll: &Poll, account: &AccountId) -> Result<bool> {
-    let round = paper::find_count(ctx.conn, &poll.row.id)?.map_or(1, |count| count.round);
-    let tallies = paper::tallies(ctx.conn, &poll.row.id, round)?;
-    let other = match tallies.as_slice() {
-        [other] if other.account_id != *account => other,
-        _ => return Ok(true),
-    };
-
-    let person = poll.identify(ctx, account)?;
-    match pair_counters(ctx, poll, other, person) {
-        Ok(_) => Ok(true),
-        Err(Error::Refused(_)) => Ok(false),
-        Err(error) => Err(error),
-    }
 }
 
 /// Whether tellers have counted any paper ballots and sealed their sheet.

@@ -30,7 +30,7 @@ pub(super) struct Dispute {
     pub(super) facts: Facts,
     upheld: Vec<Upheld>,
     pub(super) has_miscount: bool,
-    /// The items that the voided and disputed ballots could change.
+    /// The items that voided or disputed ballots, or an excluded box, could change.
     pub(super) doubtful_items: Vec<usize>,
     /// If a miscount is admitted, the items that could change if no paper ballot can be trusted.
     pub(super) miscounted_items: Vec<usize>,
@@ -45,7 +45,7 @@ impl Dispute {
 
         dispute.facts = disclosure::load_facts(ctx, poll)?;
         let facts = &dispute.facts;
-        let has_no_doubts = facts.doubts.is_empty() && !facts.miscount;
+        let has_no_doubts = facts.doubts.is_empty() && facts.addenda.is_empty() && !facts.miscount;
         if has_no_doubts || facts.stands.is_some() || poll.list_items_in_force().is_empty() {
             return Ok(dispute);
         }
@@ -98,11 +98,7 @@ pub(crate) fn check_settled(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
 
 /// Whether a ruling has dealt with this objection.
 pub(crate) fn has_settled(ctx: &mut Context<'_>, poll: &Poll, objection: i64) -> Result<bool> {
-    let settles = |ruling: &Ruling| {
-        (ruling.is_confirmed(RulingKind::Stands) || ruling.is_finished_recount())
-            && ruling.objections.contains_key(&objection)
-    };
-    Ok(list(ctx, poll)?.iter().any(settles))
+    Ok(list(ctx, poll)?.iter().any(|ruling| ruling.settles(objection)))
 }
 
 /// Completes the facts with what the rulings say. Their doubts must already be filled in.

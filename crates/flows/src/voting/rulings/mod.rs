@@ -5,25 +5,31 @@
 //! | What keeps the result from becoming final? | `doubts` |
 //! | Which rulings are possible now? | `options` |
 //! | Who may make them? | `panel` |
+//! | What if the chair has removed those people? | `oversight` |
+//! | What if they cannot be reached? | `advice` |
 //! | How are they proposed and confirmed? | `proposals` |
 //! | What do they do? | `effects` |
 //!
 //! No ruling adds or removes a ballot, so the trustees never decrypt twice.
 
+mod advice;
+mod answers;
 mod doubts;
 mod effects;
 mod options;
+pub(crate) mod oversight;
 mod overview;
 mod panel;
 mod proposals;
 
 use std::collections::BTreeMap;
 
+pub(crate) use advice::INVITE_SUPERVISOR;
 pub use doubts::{Awaited, find_awaited};
 pub(crate) use doubts::{add_to_facts, check_settled, has_settled};
 pub(crate) use effects::finish_recount;
 pub use options::RulingOption;
-pub(crate) use overview::is_pending;
+pub(crate) use overview::{is_disputed, is_pending};
 pub use overview::{OpenProposal, Overview, load_overview};
 pub(crate) use panel::{check_may_recount, is_on_panel, list_impartial};
 pub(crate) use proposals::drop_outdated_proposals;
@@ -130,6 +136,11 @@ impl Ruling {
 
     fn is_finished_recount(&self) -> bool {
         self.is_confirmed(RulingKind::Recount) && self.correction.is_some()
+    }
+
+    fn settles(&self, objection: i64) -> bool {
+        (self.is_confirmed(RulingKind::Stands) || self.is_finished_recount())
+            && self.objections.contains_key(&objection)
     }
 
     /// The two people who made a confirmed ruling.

@@ -1,14 +1,16 @@
 //! Tells a staff member what is in dispute and what they can do about it.
 
 use yepiao_assembly::course::Phase;
+use yepiao_election::language::Text;
 
-use crate::voting::paper::recount;
-use crate::voting::polls::Poll;
+use crate::voting::paper::counters::Counters;
+use crate::voting::polls::{self, Poll};
+use crate::voting::rulings::advice::{advise_on_doubt, advise_on_proposal};
 use crate::voting::rulings::doubts::Dispute;
 use crate::voting::rulings::options::list_options;
 use crate::voting::rulings::panel::{Panel, Requirement};
 use crate::voting::rulings::proposals::{check_confirmer, may_withdraw};
-use crate::voting::rulings::{Awaited, Ruling, RulingKind, RulingOption, RulingState};
+use crate::voting::rulings::{Awaited, Ruling, RulingKind, RulingOption, RulingState, oversight};
 use crate::{CommunityAccess, Context, Permission, Refusal, Result};
 
 pub struct Overview {
@@ -22,6 +24,10 @@ pub struct Overview {
     pub rulings: Vec<Ruling>,
     /// Whether a recount is running in which the caller may count.
     pub can_count: bool,
+    /// Whether the chair has left no colleague who could review her answers to objections.
+    pub is_chair_alone: bool,
+    /// What to do if the awaited ruling lacks people.
+    pub(crate) advice: Option<Text<String>>,
 }
 
 pub struct OpenProposal {
@@ -31,6 +37,8 @@ pub struct OpenProposal {
     pub can_withdraw: bool,
     /// The names of the people who can confirm it.
     pub confirmers: Vec<String>,
+    /// What the caller can do if those people are missing or away.
+    pub advice: Vec<Text<String>>,
 }
 
 /// Whether a doubt, a recount or a proposal is waiting for somebody.
@@ -42,6 +50,16 @@ pub(crate) fn is_pending(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
     let dispute = Dispute::load(ctx, poll)?;
     let has_proposal = dispute.rulings.iter().any(|ruling| ruling.state == RulingState::Proposed);
     Ok(has_proposal || dispute.awaited().is_some())
+}
+
+/// Whether an objection or a doubt is open, or rests on a ruling that two people could revoke.
+pub(crate) fn is_disputed(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    if polls::count_open_objections(ctx, poll)? > 0 || is_pending(ctx, poll)? {
+        return Ok(true);
+    }
+
+    let dispute = Dispute::load(ctx, poll)?;
+    Ok(list_options(ctx, poll, &dispute)?.iter().any(|option| option.kind == RulingKind::Revoke))
 }
 
 pub fn load_overview(
@@ -59,17 +77,24 @@ pub fn load_overview(
             && !dispute.has_outgrown(ruling)
             && options.iter().any(|option| option.allows(&ruling.proposal))
     };
-    let describe = |ruling: &Ruling| {
-        let proposal = &ruling.proposal;
-        let requirement = Requirement::of(proposal.kind, proposal.revokes, &dispute.rulings);
-        OpenProposal {
-            obstacle: check_confirmer(&panel, ruling, caller, requirement).err(),
+    let mut proposals = Vec::new();
+    for ruling in dispute.rulings.iter().filter(is_open) {
+        let requirement = panel.requirement_at(ruling, &dispute.rulings, ctx.now);
+        let obstacle = check_confirmer(&panel, ruling, caller, requirement).err();
+        let advice = if obstacle.is_none() || ruling.needs_scan() {
+            Vec::new()
+        } else {
+            advise_on_proposal(poll, &panel, &dispute, ruling, requirement)?
+        };
+
+        proposals.push(OpenProposal {
+            obstacle,
+            advice,
             can_withdraw: may_withdraw(&panel, ruling, caller),
             confirmers: panel.list_confirmers(&ruling.proposed_by, requirement),
             ruling: ruling.clone(),
-        }
-    };
-    let proposals = dispute.rulings.iter().filter(is_open).map(describe).collect();
+        });
+    }
 
     let may_propose = |kind, revokes| {
         panel.admit(caller, Requirement::of(kind, revokes, &dispute.rulings)).is_ok()
@@ -90,8 +115,8 @@ pub fn load_overview(
 
     let awaited = dispute.awaited();
     let can_count = awaited == Some(Awaited::Recount)
-        && panel.admit(caller, Requirement::Staff).is_ok()
-        && recount::can_join(ctx, poll, caller)?;
+        && Counters::find(ctx, poll)?.is_some_and(|counters| counters.check(caller).is_ok());
+    let advice = advise_on_doubt(&panel, &dispute);
 
     let mut rulings = dispute.rulings;
     rulings.retain(|ruling| ruling.confirmation.is_some());
@@ -103,5 +128,7 @@ pub fn load_overview(
         proposals,
         rulings,
         can_count,
+        is_chair_alone: oversight::is_chair_alone(ctx, poll)?,
+        advice,
     })
 }

@@ -1,29 +1,35 @@
 //! Decides who may propose and confirm a ruling.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use serde::Deserialize;
+use yepiao_election::time::DAY_MS;
+use yepiao_store::Millis;
 use yepiao_store::accounts::{account, audit as audit_rows, membership};
 use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::ids::AccountId;
-use yepiao_store::voting::objection::ObjectionDecision;
 use yepiao_store::voting::poll_staff;
 
 use crate::accounts::audit::Action;
 use crate::accounts::offices;
 use crate::accounts::roles::Role;
 use crate::accounts::two_people::{Person, TwoPeople};
-use crate::base::column;
 use crate::voting::findings;
+use crate::voting::nominations::NomineeNames;
 use crate::voting::polls::{self, Poll};
-use crate::voting::rulings::{Ruling, RulingKind};
+use crate::voting::rulings::answers::list_answers;
+use crate::voting::rulings::{Ruling, RulingKind, RulingState, oversight};
 use crate::{Context, Error, Refusal, Result};
+
+/// How long a proposed recount waits for a supervisor, in milliseconds.
+const SUPERVISOR_WAIT_MS: Millis = 7 * DAY_MS;
 
 /// Which people a ruling needs.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Requirement {
-    /// Any two of the staff.
+    /// Two of the staff, including a supervisor if there is one.
     Staff,
+    /// Any two of the staff, because no supervisor has answered in time.
+    Unsupervised,
     /// Two of the staff who did not raise the doubt themselves.
     Uninvolved,
     /// Somebody who can vouch for an order: a supervisor or, if there is none, the operator.
@@ -81,6 +87,8 @@ impl Member {
 /// Everybody who has a say in a poll's rulings.
 pub(super) struct Panel {
     members: Vec<Member>,
+    /// The supervisors whom the chair removed, or whose password she reset, after publication.
+    locked_out: BTreeSet<AccountId>,
 }
 
 impl Panel {
@@ -96,7 +104,35 @@ impl Panel {
                 capacities,
             });
         }
-        Ok(Self { members })
+        Ok(Self { members, locked_out: oversight::list_locked_out_supervisors(ctx, poll)? })
+    }
+
+    /// Returns whom an open proposal needs at this time.
+    pub(super) fn requirement_at(
+        &self,
+        ruling: &Ruling,
+        rulings: &[Ruling],
+        now: Millis,
+    ) -> Requirement {
+        if self.find_end_of_wait(ruling, rulings).is_some_and(|end| end <= now) {
+            return Requirement::Unsupervised;
+        }
+        Requirement::of(ruling.proposal.kind, ruling.proposal.revokes, rulings)
+    }
+
+    /// Returns when a proposal stops waiting for a supervisor. Only a recount does, because it
+    /// leaves the decision to the ballots. A supervisor says no by proposing something else.
+    pub(super) fn find_end_of_wait(&self, ruling: &Ruling, rulings: &[Ruling]) -> Option<Millis> {
+        let supervisors = self.list_overseers(Requirement::Staff);
+        let could_answer = self.locked_out.iter().all(|account| supervisors.contains(&account));
+        let has_answered = rulings.iter().any(|other| {
+            other.state == RulingState::Proposed
+                && other.number > ruling.number
+                && supervisors.contains(&other.proposed_by.account())
+        });
+
+        let can_end = ruling.proposal.kind == RulingKind::Recount && could_answer && !has_answered;
+        can_end.then_some(ruling.proposed_at.saturating_add(SUPERVISOR_WAIT_MS))
     }
 
     /// Returns the person behind an account, if they may take part in such a ruling.
@@ -121,13 +157,31 @@ impl Panel {
         let people =
             TwoPeople::for_ruling(proposer.clone(), self.admit(account, requirement)?.clone())?;
 
-        let overseers = self.list_overseers(requirement);
-        let needs_overseer = requirement == Requirement::Authority || !overseers.is_empty();
-        let has_overseer = overseers.contains(&account) || overseers.contains(&proposer.account());
-        if needs_overseer && !has_overseer {
+        if self.needs_overseer(proposer, requirement)
+            && !self.list_overseers(requirement).contains(&account)
+        {
             return Err(Refusal::SupervisorMustRule);
         }
         Ok(people)
+    }
+
+    /// Whether only an overseer can confirm what `proposer` proposed.
+    pub(super) fn needs_overseer(&self, proposer: &Person, requirement: Requirement) -> bool {
+        let overseers = self.list_overseers(requirement);
+        let is_overseen = match requirement {
+            Requirement::Unsupervised => false,
+            Requirement::Staff | Requirement::Uninvolved => {
+                !overseers.is_empty() || !self.locked_out.is_empty()
+            }
+            Requirement::Authority => true,
+        };
+        is_overseen && !overseers.contains(&proposer.account())
+    }
+
+    /// Whether any two people could make such a ruling.
+    pub(super) fn has_pair(&self, requirement: Requirement) -> bool {
+        let mut proposers = self.members.iter().filter(|member| member.check(requirement).is_ok());
+        proposers.any(|member| !self.list_confirmers(&member.person, requirement).is_empty())
     }
 
     /// Lists the names of the people who can confirm what `proposer` proposed.
@@ -155,7 +209,10 @@ impl Panel {
         let mut overseers: Vec<&Member> = eligible()
             .filter(|member| member.is(Capacity::Supervisor) && !may_be_chair(member))
             .collect();
-        if overseers.is_empty() && requirement == Requirement::Authority {
+        if overseers.is_empty()
+            && self.locked_out.is_empty()
+            && requirement == Requirement::Authority
+        {
             overseers.extend(eligible().filter(|member| member.is(Capacity::Operator)));
         }
         overseers.into_iter().map(|member| member.person.account()).collect()
@@ -196,40 +253,37 @@ fn list_capacities(
 
 /// Whether anybody who could be using the account has an interest in the outcome.
 fn has_conflict(ctx: &mut Context<'_>, poll: &Poll, person: &Person) -> Result<bool> {
-    match polls::check_person_has_no_conflict(ctx, poll, &person.with_all_links()) {
-        Ok(()) => Ok(false),
+    let person = person.with_all_links();
+    match polls::check_person_has_no_conflict(ctx, poll, &person) {
+        Ok(()) => NomineeNames::load(ctx, poll)?.may_include(ctx, poll, &person),
         Err(Error::Refused(_)) => Ok(true),
         Err(error) => Err(error),
     }
 }
 
-/// Lists who voided a ballot or upheld an objection that casts doubt on the result. It reads the
-/// audit log, because an objection only keeps its latest answer.
+/// Lists who voided a ballot or upheld an objection that casts doubt on the result.
+///
+/// Excluding a late box does not count. That already took two people, and barring both would leave
+/// a team of three unable to annul the result.
 fn list_doubters(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Person>> {
-    #[derive(Deserialize)]
-    struct AnswerDetails {
-        number: i64,
-        decision: ObjectionDecision,
+    let mut doubters = Vec::new();
+    let action = Action::BallotVoided.as_str();
+    for entry in
+        audit_rows::list_actions_on(ctx.conn, &poll.row.community_id, action, &poll.row.id)?
+    {
+        if let Some(account) = &entry.account_id {
+            doubters.push(poll.identify_at(ctx, account, entry.at)?);
+        }
     }
 
     let mut upheld = findings::list_upheld(ctx, poll)?;
     upheld.retain(|objection| objection.miscount || !objection.voters.is_empty());
-
-    let mut list_entries = |action: Action| {
-        audit_rows::list_actions_on(ctx.conn, &poll.row.community_id, action.as_str(), &poll.row.id)
-    };
-    let mut entries = list_entries(Action::BallotVoided)?;
-    for entry in list_entries(Action::ObjectionAnswered)? {
-        let answer: AnswerDetails = column::from_json("audit_entries.details", &entry.details)?;
-        if answer.decision != ObjectionDecision::Rejected
-            && upheld.iter().any(|objection| objection.number == answer.number)
-        {
-            entries.push(entry);
+    for answer in list_answers(ctx, poll)? {
+        if !answer.is_rejection && upheld.iter().any(|one| one.number == answer.objection) {
+            doubters.push(poll.identify_at(ctx, &answer.by, answer.at)?);
         }
     }
-
-    let acts = entries.iter().filter_map(|entry| Some((entry.account_id.as_ref()?, entry.at)));
-    acts.map(|(account, at)| poll.identify_at(ctx, account, at)).collect()
+    Ok(doubters)
 }
 
 /// Checks that an account may count in a recount. Anybody who may rule can, because a team of three

@@ -37,7 +37,9 @@ pub fn propose(
     let caller = &access.caller().account;
     let proposal = validate(proposal)?;
     let dispute = Dispute::load(ctx, poll)?;
-    let requirement = check_possible(ctx, poll, &dispute, &proposal)?;
+    check_possible(ctx, poll, &dispute, &proposal)?;
+
+    let requirement = Requirement::of(proposal.kind, proposal.revokes, &dispute.rulings);
     let proposed_by = Panel::load(ctx, poll)?.admit(caller, requirement)?.clone();
 
     drop_proposals(ctx, poll, |earlier| earlier.proposed_by.account() == caller)?;
@@ -94,17 +96,17 @@ fn validate(mut proposal: Proposal) -> Result<Proposal> {
     Ok(proposal)
 }
 
-/// Checks that the poll's state allows a ruling, and returns whom it needs.
+/// Checks that the poll's state allows a ruling.
 fn check_possible(
     ctx: &mut Context<'_>,
     poll: &Poll,
     dispute: &Dispute,
     proposal: &Proposal,
-) -> Result<Requirement> {
+) -> Result<()> {
     if !list_options(ctx, poll, dispute)?.iter().any(|option| option.allows(proposal)) {
         return Err(Refusal::RulingNotPossible.into());
     }
-    Ok(Requirement::of(proposal.kind, proposal.revokes, &dispute.rulings))
+    Ok(())
 }
 
 pub(super) fn check_confirmer(
@@ -126,12 +128,13 @@ pub fn confirm(
 ) -> Result<()> {
     let mut ruling = find_proposal(ctx, poll, number)?;
     let dispute = Dispute::load(ctx, poll)?;
-    let requirement = check_possible(ctx, poll, &dispute, &ruling.proposal)?;
+    check_possible(ctx, poll, &dispute, &ruling.proposal)?;
     if dispute.has_outgrown(&ruling) {
         return Err(Refusal::RulingNotPossible.into());
     }
 
     let panel = Panel::load(ctx, poll)?;
+    let requirement = panel.requirement_at(&ruling, &dispute.rulings, ctx.now);
     let people = check_confirmer(&panel, &ruling, &access.caller().account, requirement)?;
 
     ruling.state = RulingState::Confirmed;

@@ -12,37 +12,67 @@ use crate::accounts::roles::Role;
 use crate::accounts::staff::LockOut;
 use crate::accounts::two_people::{Person, TwoPeople};
 use crate::voting::polls::{self, Poll};
-use crate::voting::{paper, rulings};
+use crate::voting::rulings::{self, oversight};
+use crate::voting::{disclosure, paper};
 use crate::{Context, Refusal, Result};
 
 /// How long a colleague's consent lasts, in milliseconds.
 const CONSENT_TTL_MS: Millis = DAY_MS;
 
-/// Refuses if `actor` is a chair who would remove, or take over, an account that could overrule
-/// her, unless another colleague has agreed.
+/// Handles a chair who is about to remove, or take over, an account that could overrule her. While
+/// the panel is protected, another colleague must have agreed. After publication, it is recorded.
 pub(crate) fn check_may_lock_out(
     ctx: &mut Context<'_>,
     actor: &AccountId,
     account: &AccountId,
     lock_out: LockOut,
 ) -> Result<()> {
-    let memberships = membership::list_by_account(ctx.conn, actor)?;
-    for chaired in memberships.iter().filter(|held| held.role == Role::Chair) {
-        for id in task::active_poll_ids(ctx.conn, &chaired.community_id, i64::MAX)? {
-            let poll = polls::load_as_system(ctx, &id)?;
-            if !is_panel_protected(ctx, &poll)? || !rulings::is_on_panel(ctx, &poll, account)? {
-                continue;
-            }
+    for poll in load_chaired_polls(ctx, actor)? {
+        let chair = poll.identify(ctx, actor)?;
+        if !rulings::is_on_panel(ctx, &poll, account)?
+            || poll.identify(ctx, account)?.is_linked_to(&chair)
+        {
+            continue;
+        }
 
-            let chair = poll.identify(ctx, actor)?;
-            if !poll.identify(ctx, account)?.is_linked_to(&chair)
-                && find_consent(ctx, &poll, &chair, account, lock_out)?.is_none()
-            {
-                return Err(Refusal::NeededForRuling.into());
-            }
+        if is_panel_protected(ctx, &poll)?
+            && find_consent(ctx, &poll, &chair, account, lock_out)?.is_none()
+        {
+            return Err(Refusal::NeededForRuling.into());
+        }
+        if poll.phase() == Phase::Published {
+            oversight::record_lock_out(ctx, &poll, actor, account)?;
         }
     }
     Ok(())
+}
+
+/// Adds a warning to the results in which `actor` has just left nobody to review her rejections.
+pub(crate) fn disclose_lock_out(ctx: &mut Context<'_>, actor: &AccountId) -> Result<()> {
+    for poll in load_chaired_polls(ctx, actor)? {
+        if oversight::review_rejections(ctx, &poll, actor, &[])? {
+            disclosure::log_if_changed(ctx, &poll)?;
+        }
+    }
+    Ok(())
+}
+
+/// Loads the polls that an account chairs and that are between voting and their final result.
+/// Published polls are locked, so that no objection can arrive in the meantime.
+fn load_chaired_polls(ctx: &mut Context<'_>, account: &AccountId) -> Result<Vec<Poll>> {
+    let mut chaired = Vec::new();
+    let memberships = membership::list_by_account(ctx.conn, account)?;
+    for held in memberships.iter().filter(|held| held.role == Role::Chair) {
+        for id in task::active_poll_ids(ctx.conn, &held.community_id, i64::MAX)? {
+            let poll = polls::load_as_system(ctx, &id)?;
+            match poll.phase() {
+                Phase::Closed | Phase::Counted => chaired.push(poll),
+                Phase::Published => chaired.push(polls::lock_as_system(ctx, &id)?),
+                _ => {}
+            }
+        }
+    }
+    Ok(chaired)
 }
 
 /// Finds a colleague's recent consent. A reset uses it up.
@@ -74,15 +104,21 @@ fn find_consent(
     Ok(None)
 }
 
-/// The panel is protected from the end of voting until the result is final. The exception is a
-/// paper count whose totals the chair cannot read yet, because a teller who has forgotten her
-/// password must still be able to count.
+/// The panel is protected from when the chair can know the totals until she publishes them, and
+/// afterwards during any dispute. Before that, a teller who has forgotten her password must still
+/// be able to count.
 pub(super) fn is_panel_protected(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
-    if poll.phase() != Phase::Closed {
-        return Ok(poll.has_provisional_result());
+    match poll.phase() {
+        Phase::Closed => are_paper_totals_known(ctx, poll),
+        Phase::Counted => Ok(true),
+        Phase::Published => rulings::is_disputed(ctx, poll),
+        _ => Ok(false),
     }
+}
 
+fn are_paper_totals_known(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
     let papers = paper::state(ctx, poll)?;
     let is_sheet_done = papers.serials.issued == 0 || papers.sealed_at.is_some();
-    Ok(is_sheet_done || papers.agreed || !papers.restarts.is_empty())
+    let were_agreed = papers.restarts.iter().any(|restart| !restart.was_before_agreement);
+    Ok(is_sheet_done || papers.agreed || were_agreed)
 }

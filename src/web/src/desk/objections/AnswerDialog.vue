@@ -30,6 +30,7 @@ import {
 } from './answer.ts';
 import CastDetails from './CastDetails.vue';
 import FindingFields from './FindingFields.vue';
+import RejectionWarning from './RejectionWarning.vue';
 import StatementPart from './StatementPart.vue';
 import { FOLLOW_UP_HINTS, TEXTS } from './words.ts';
 
@@ -159,6 +160,11 @@ const publish = (): Promise<void> =>
       <p v-if="FOLLOW_UP_HINTS[objection.about] && !objection.late && upholds(fields.decision)" class="panel warn">
         {{ t(FOLLOW_UP_HINTS[objection.about]!) }}
       </p>
+      <RejectionWarning
+        v-if="fields.decision === 'rejected' && context.poll.value?.state === 'published'"
+        :community="community"
+        :poll="poll"
+      />
       <FindingFields
         v-if="objection.late && upholds(fields.decision)"
         v-model:finding="fields.finding"

@@ -47,6 +47,9 @@ async function search(q: string): Promise<ListedVoter[]> {
 <template>
   <ChoiceField v-model="finding" :label="t(TEXTS.finding)" :choices="choices" :wrong="wrong['miscount']" />
   <p v-if="finding === 'miscount'" class="panel warn">{{ t(TEXTS.miscountEffect) }}</p>
+  <p v-if="finding === 'none' && isCounted(state) && upholds(objection.answer?.decision)" class="hint">
+    {{ t(TEXTS.findingRemains) }}
+  </p>
   <template v-if="finding === 'voters'">
     <VotersField
       v-model="voters"

@@ -71,6 +71,14 @@ export const TEXTS = {
     '答复以后，结果暂不生效，要两个人决定是否重新计票。改答复也不能收回这一点。',
     'The result will be on hold until two people rule on a recount. Changing your answer will not undo this.',
   ),
+  findingRemains: bilingual(
+    '上次答复承认数错了或者写了哪几户的，改答复不能收回，要到“结果”由两个人处理。',
+    'If the earlier answer admitted a miscount or named any flats, this does not take that back. Only a ruling can settle it.',
+  ),
+  rejectingAlone: bilingual(
+    '同事都被移除或重设了密码，没有人能复核。现在答复“不成立”，结果上会有警示。请先照“今天”的提醒请一位监督人。',
+    'Every colleague has been removed or had their password reset, so rejecting this puts a warning on the result. Invite a supervisor first, as Today explains.',
+  ),
   votersEffect: bilingual(
     '这几票可能改变结果的，要两个人作出处理决定，结果才能生效。投票截止以后，写上的户不能再去掉。',
     'If these votes could change the outcome, the result will need a ruling by two people. Once voting has ended, you cannot remove a flat from your answer.',

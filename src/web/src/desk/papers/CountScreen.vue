@@ -2,20 +2,19 @@
 /** Shows the stage that the paper count has reached: emptying the boxes, entering the ballots or sealing the sheet. */
 import { computed, watch } from 'vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
-import FormProblem from '../../base/parts/FormProblem.vue';
-import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
 import { useRepeat } from '../repeat.ts';
-import { readRulings } from '../rulings/rulings.ts';
 import { session } from '../session.ts';
 import { loadWork } from '../work.ts';
 import BalancePart from './BalancePart.vue';
 import BoxesPart from './BoxesPart.vue';
 import BundleCount from './bundles/BundleCount.vue';
 import { deleteCountDrafts } from './bundles/count-draft.ts';
+import ChangeCounters from './ChangeCounters.vue';
 import CountProgress from './CountProgress.vue';
 import EnvelopeDesk from './EnvelopeDesk.vue';
+import PairCheck from './PairCheck.vue';
 import { usePapers } from './papers.ts';
 import SealPart from './SealPart.vue';
 import { TEXTS } from './words.ts';
@@ -39,10 +38,7 @@ const stage = computed<Stage | undefined>(() => {
 });
 
 // A recount needs someone who did not count before, so the service also admits staff who are not tellers.
-const rulings = useQuery(async () => (isRecount.value ? readRulings(community, poll) : undefined));
-// Who may count second depends on who counted first.
-watch([isRecount, () => asked.value?.papers.entered.length], () => rulings.again());
-const canCount = computed(() => (isRecount.value ? rulings.value?.can_count === true : isTeller.value));
+const canCount = computed(() => (isRecount.value ? asked.value?.papers.partners !== undefined : isTeller.value));
 
 watch(stage, (current, previous) => {
   if (current === 'sealed') deleteCountDrafts(poll);
@@ -66,7 +62,6 @@ async function refresh(): Promise<void> {
   <h1 class="unseen">{{ t(TEXTS.count) }}</h1>
   <AskedPart v-slot="{ value: { details, papers, boxes } }" :asked="asked">
     <p v-if="isRecount" class="panel warn">{{ t(TEXTS.recountHow) }}</p>
-    <FormProblem :problem="rulings.problem" />
     <p v-if="papers.set_aside && !papers.agreed" class="panel warn">
       {{ t(TEXTS.setAside) }}<b>{{ papers.set_aside.join('、') }}</b>
     </p>
@@ -77,20 +72,24 @@ async function refresh(): Promise<void> {
       is-teller
       @changed="asked.again()"
     />
-    <BundleCount
-      v-else-if="stage === 'counting' && canCount"
-      :key="session.me?.id ?? ''"
-      :poll="details"
-      :papers="papers"
-      @submitted="refresh"
-    />
+    <template v-else-if="stage === 'counting' && canCount">
+      <PairCheck
+        :key="session.me?.id ?? ''"
+        :poll="details"
+        :partners="papers.partners ?? []"
+        :has-entered="Boolean(papers.own_step)"
+      >
+        <BundleCount :poll="details" :papers="papers" @submitted="refresh" />
+      </PairCheck>
+      <ChangeCounters v-if="papers.entered.length > 0" :community="community" :poll="poll" @done="refresh" />
+    </template>
     <template v-else>
       <p v-if="stage === 'no_papers'" class="panel">
         {{ t(TEXTS.noPapers) }}
         <RouterLink :to="linkTo('result', community, poll)">{{ t(TEXTS.toResult) }}</RouterLink>
       </p>
       <CountProgress v-else-if="!isTeller && !isRecount && stage !== 'sealed'" :overview="{ details, papers, boxes }" />
-      <p v-if="stage === 'counting' && rulings.value?.can_count === false" class="card">{{ t(TEXTS.cannotRecount) }}</p>
+      <p v-if="stage === 'counting' && isRecount" class="card">{{ t(TEXTS.cannotRecount) }}</p>
       <SealPart
         v-if="papers.agreed"
         :community="community"

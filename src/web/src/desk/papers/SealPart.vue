@@ -2,9 +2,7 @@
 /** Once both counts agree, the tellers print, sign and upload the tally sheet, then review and seal it. */
 import { ref, shallowRef } from 'vue';
 import { useForm } from '../../base/form.ts';
-import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
-import TextField from '../../base/parts/TextField.vue';
 import TickField from '../../base/parts/TickField.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
@@ -13,6 +11,7 @@ import { api, download, read } from '../client.ts';
 import { saveBytes } from '../file.ts';
 import { linkTo } from '../link.ts';
 import SheetView from '../parts/SheetView.vue';
+import ChangeCounters from './ChangeCounters.vue';
 import { TEXTS } from './words.ts';
 
 const { community, poll, papers, isTeller } = defineProps<{
@@ -26,11 +25,10 @@ const { community, poll, papers, isTeller } = defineProps<{
 const emit = defineEmits<{ done: [] }>();
 
 const params = { path: { community, poll } };
-const { sending, problem, wrong, send } = useForm();
+const { sending, problem, send } = useForm();
 const sheet = shallowRef<string>();
 /** The digest of the upload that the user reviewed. Only that upload can be sealed. */
 const reviewedDigest = ref<string>();
-const reason = ref('');
 const sealsWithoutPhotos = ref(false);
 
 const revealsChoices = useQuery(async () => {
@@ -75,14 +73,6 @@ const downloadScan = (): Promise<void> =>
 
 const seal = (scan: string): Promise<void> =>
   sendChange(() => api.POST('/api/v1/communities/{community}/polls/{poll}/papers/seal', { params, body: { scan } }));
-
-const restartCount = (): Promise<void> =>
-  sendChange(() =>
-    api.POST('/api/v1/communities/{community}/polls/{poll}/papers/begin-anew', {
-      params,
-      body: { reason: reason.value },
-    }),
-  );
 </script>
 
 <template>
@@ -149,12 +139,7 @@ const restartCount = (): Promise<void> =>
         </p>
       </li>
     </ol>
-    <FoldPart :title="t(TEXTS.anew)">
-      <form @submit.prevent="restartCount">
-        <TextField v-model="reason" :label="t(TEXTS.why)" :wrong="wrong['reason']" />
-        <button type="submit" class="button danger" :disabled="sending">{{ t(TEXTS.beginAnew) }}</button>
-      </form>
-    </FoldPart>
+    <ChangeCounters :community="community" :poll="poll" @done="$emit('done')" />
   </template>
   <SheetView v-if="sheet" :html="sheet" :name="t(TEXTS.sheet)" prints-at-once @close="sheet = undefined" />
 </template>

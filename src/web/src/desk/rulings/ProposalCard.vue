@@ -7,7 +7,6 @@ import { t } from '../../i18n/index.ts';
 import { RULING_NAMES } from '../../public/result/ruling-words.ts';
 import RulingDetails from '../../public/result/RulingDetails.vue';
 import { api } from '../client.ts';
-import { adviceFor } from '../desktop-advice.ts';
 import { SCANS } from '../documents.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { tell } from '../told.ts';
@@ -69,7 +68,7 @@ async function uploadOrder(event: Event): Promise<void> {
       <p v-if="proposal.confirmers.length > 0">
         {{ t(TEXTS.confirmers) }}<b lang="zh-CN">{{ proposal.confirmers.join('、') }}</b>
       </p>
-      <p v-else><b>{{ t(adviceFor('noConfirmer', TEXTS.noConfirmer)) }}</b></p>
+      <p v-for="line in proposal.advice" :key="line.en">{{ t(line) }}</p>
     </template>
     <FormProblem :problem="problem" />
     <label v-if="proposal.needs_scan && proposal.can_withdraw" class="button main file">

@@ -30,11 +30,13 @@ const fields = reactive({ reason: '', witnesses: '', areSealsBroken: false, issu
 watch(kind, () => (items.value = []));
 
 const option = computed(() => rulings.options.find((offered) => offered.kind === kind.value));
-// A recount comes first, because it is the only remedy that corrects the figures.
+/** A recount corrects the figures, but cannot settle which ballots should have counted. */
+const canRecountHelp = computed(() => rulings.miscount || rulings.doubtful_items.length === 0);
+const rank = (value: Ruling['kind']): number => Number((value === 'recount') !== canRecountHelp.value);
 const kinds = computed(() =>
   rulings.options
     .map(({ kind: value }) => ({ value, name: t(RULING_NAMES[value]) }))
-    .sort((one, other) => Number(other.value === 'recount') - Number(one.value === 'recount')),
+    .sort((one, other) => rank(one.value) - rank(other.value)),
 );
 const revocable = computed(() =>
   rulings.rulings
@@ -86,6 +88,7 @@ async function submit(key: Form['key']): Promise<void> {
     <template v-if="option">
       <p class="panel warn">{{ t(EFFECTS[option.kind]) }}</p>
       <p v-if="kind === 'stands' && rulings.miscount" class="panel bad">{{ t(TEXTS.miscountRemains) }}</p>
+      <p v-if="kind === 'recount' && !canRecountHelp" class="panel bad">{{ t(TEXTS.recountAddsNothing) }}</p>
       <fieldset v-if="option.items.length > 0" class="field" :class="{ wrong: wrong['items'] }">
         <legend>{{ t(TEXTS.items) }}</legend>
         <label v-for="index in option.items" :key="index" class="tick" lang="zh-CN">

@@ -73,7 +73,7 @@ watch(
       @changed="refresh"
     />
     <p v-if="heading === TEXTS.needsRuling">{{ t(TEXTS.how) }}</p>
-    <RouterLink v-if="rulings.can_count" class="button main" :to="linkTo('count', community, poll)">
+    <RouterLink v-if="rulings.awaiting === 'recount'" class="button main" :to="linkTo('count', community, poll)">
       {{ t(TEXTS.toRecount) }}
     </RouterLink>
     <button

@@ -53,6 +53,10 @@ export const TEXTS = {
     '有工作人员答复说票数错了。查过确实没有错，才选这一项；拿不准，请重新计票。',
     'A staff member has reported a miscount. Choose this only if you have checked that the count is right. If in doubt, recount.',
   ),
+  recountAddsNothing: bilingual(
+    '重新计票只是把已经计入的票再数一遍。作废的票、封箱太晚没有计入的票，都不会补进来；要让这些业主的票算数，只能撤销以后重新表决。',
+    'A recount covers only the ballots that were counted. It does not bring back voided ballots or a box that was sealed too late. To give those owners their vote, annul the item and repeat it.',
+  ),
   whoAnnuls: bilingual(
     '要撤销有疑问的事项、重新表决，须由另外两个人决定：作废选票或答复“成立”的人不能参加。',
     'Items in doubt can be annulled only by two people who neither voided the ballots nor upheld the objection.',
@@ -82,10 +86,6 @@ export const TEXTS = {
   confirmers: bilingual(
     '请其中一位登录，到这一页确认（可以把网址发给他）：',
     'Send this page’s link to one of the people who can confirm it: ',
-  ),
-  noConfirmer: bilingual(
-    '现在没有人能确认。请系统管理员邀请一位街道或社区的监督人。',
-    'Nobody can confirm this at present. Ask the operator to invite a supervisor.',
   ),
   whoChecksOrders: bilingual(
     '文书要由监督人核实；没有监督人，由系统管理员核实。文书是假的，请告诉他们，他们可以撤回。',

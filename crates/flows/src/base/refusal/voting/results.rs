@@ -213,10 +213,10 @@ refusal_table! {
         409,
         "needed_for_ruling",
         [
-            "结果生效以前，负责人不能一个人移除同事或者给他重设密码。请另一位同事登录，在“今天”的“同事确认”里点同意，您再试一次",
-            "Until the result is final, you need a colleague's consent to remove this person or \
-             reset their password. Ask them to open Today and agree under Colleague \
-             confirmations, then try again"
+            "结果还没有公布，或者还有异议、疑问时，负责人不能一个人移除同事或者给他重设密码。请另一位同事登录，在“今天”的“同事确认”里点同意，您再试一次",
+            "While the result is unpublished or disputed, you need a colleague's consent to \
+             remove this person or reset their password. Ask them to open Today and agree under \
+             Colleague confirmations, then try again"
         ]
     ),
 }

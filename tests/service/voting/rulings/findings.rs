@@ -1,0 +1,55 @@
+//! Which answers admit a miscount.
+
+use serde_json::{Value, json};
+
+use super::{publish_miscount, ruling, wait};
+use crate::stories;
+use crate::support::server::Server;
+use crate::voting::disclosure::verify_record;
+use crate::voting::opening::DAY;
+
+fn dispute(decision: &str, people: u64) -> Value {
+    json!({ "decision": decision, "disputed": { "people": people, "area_centi_m2": people * 8000 } })
+}
+
+fn an_answer_that_disputes_no_votes_admits_no_miscount(server: &Server) {
+    let (mut desk, _) = publish_miscount(server);
+    let open = &desk.open;
+    for (about, answer) in [
+        ("result", dispute("partly", 0)),
+        ("result", dispute("upheld", 0)),
+        ("result", json!({ "decision": "partly" })),
+        ("ballot", dispute("partly", 0)),
+    ] {
+        open.answer_with(open.raise_objection(about), &answer).ok(200);
+        assert_eq!(open.public_result()["awaiting"], Value::Null, "{about}: {answer}");
+    }
+    assert_eq!(open.public_result()["disclosure"]["level"], "note");
+
+    wait(&mut desk, 45 * DAY);
+    desk.open.poll.comes_to("final");
+    verify_record(&desk.open);
+}
+
+fn the_response_says_that_an_admitted_miscount_still_needs_a_ruling(server: &Server) {
+    let (desk, _) = publish_miscount(server);
+    let open = &desk.open;
+    let objection = open.raise_objection("result");
+    assert_eq!(open.answer_with(objection, &dispute("partly", 0)).ok(200)["miscount"], false);
+
+    for answer in [dispute("partly", 2), json!({ "miscount": false }), dispute("partly", 0)] {
+        let response = open.answer_with(objection, &answer).ok(200);
+        assert_eq!(response["miscount"], true, "{answer}");
+        assert_eq!(response["awaiting"], "ruling", "{answer}");
+    }
+    open.try_finalize().problem(409, "ruling_needed");
+
+    open.rule(desk.tellers.each_ref(), &ruling("stands"));
+    open.try_finalize().ok(200);
+    verify_record(open);
+}
+
+stories!(
+    an_answer_that_disputes_no_votes_admits_no_miscount,
+    the_response_says_that_an_admitted_miscount_still_needs_a_ruling
+);
