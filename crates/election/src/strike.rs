@@ -13,6 +13,7 @@ use yepiao_crypto::hash::Digest;
 
 use super::jcs::{from_jcs, parse_lines, to_jcs};
 use super::json::JsonFault;
+use super::language::Language::{self, Chinese, English};
 use super::text::check_line;
 
 /// The value of `format`.
@@ -55,6 +56,21 @@ pub enum StrikeCause {
     Ineligible,
     /// The candidate died.
     Died,
+}
+
+impl StrikeCause {
+    /// The cause in a few words. Certificates contain them, so they must not change.
+    #[doc(hidden)]
+    pub const fn describe(self, language: Language) -> &'static str {
+        match (language, self) {
+            (Chinese, Self::Withdrew) => "本人已退出",
+            (Chinese, Self::Ineligible) => "不符合任职条件",
+            (Chinese, Self::Died) => "已去世",
+            (English, Self::Withdrew) => "withdrew",
+            (English, Self::Ineligible) => "may not serve",
+            (English, Self::Died) => "has died",
+        }
+    }
 }
 
 impl Strike {

@@ -105,7 +105,7 @@ pub(super) fn describe_ranking(rules: &Rules) -> String {
 pub(super) fn describe_minimum_size(item: &CommitteeItem, rules: &Rules) -> String {
     match item.committee(rules).least {
         0 | 1 => String::new(),
-        least => format!("得票过半的不足 {least} 人，业主委员会不能产生。"),
+        least => format!("如果得票过半的不足 {least} 人，业主委员会就不能产生。"),
     }
 }
 

@@ -7,7 +7,7 @@ use super::majority::{Both, Majority, Standing};
 use super::matter::{MatterReading, MatterVerdict};
 use crate::language::Language::{self, Chinese, English};
 use crate::rules::BlankBallots;
-use crate::strike::{Strike, StrikeCause};
+use crate::strike::Strike;
 use crate::weight::{SquareMetres, Weight};
 
 /// Formats a weight, for example `489 人、面积 41523.45 ㎡`.
@@ -264,14 +264,7 @@ pub fn struck_sentence(
         majority_wording(language, Majority::Ordinary),
     );
 
-    let cause = match (language, strike.cause) {
-        (Chinese, StrikeCause::Withdrew) => "本人已退出",
-        (Chinese, StrikeCause::Ineligible) => "不符合任职条件",
-        (Chinese, StrikeCause::Died) => "已去世",
-        (English, StrikeCause::Withdrew) => "withdrew",
-        (English, StrikeCause::Ineligible) => "may not serve",
-        (English, StrikeCause::Died) => "has died",
-    };
+    let cause = strike.cause.describe(language);
 
     match language {
         Chinese => {

@@ -9,6 +9,7 @@ pub mod documents;
 pub mod doors;
 pub mod filing;
 pub mod findings;
+pub mod headline;
 mod holiday_review;
 pub mod late_owners;
 pub mod log;

@@ -105,6 +105,7 @@ test('prints each large slip and poster on one page, and the roll by building', 
     ['slips_whole.html', '.whole', 2],
     ['roll.html', '.page', 4],
     ['posters.html', '.page', 2],
+    ['posters_crowded.html', '.page', 7],
     ['poster_offers.html', '.page', 1],
     ['offers.html', '.page', 3],
   ] as const) {

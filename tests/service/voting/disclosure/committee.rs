@@ -5,6 +5,7 @@ use serde_json::json;
 use super::desk::Desk;
 use super::periods::publish_roll;
 use super::posted_rulings::{add_members, rule, sign_in_members};
+use super::printouts::assert_order;
 use super::{assert_contains, raise_objection, read_sheet, uphold};
 use crate::governance::terms;
 use crate::stories;
@@ -14,21 +15,27 @@ use crate::support::wait::wait_for;
 use crate::upkeep::tasks::{find_task, read_list};
 use crate::voting::casting::world::Open;
 use crate::voting::notices::begun;
-use crate::voting::opening::{DAY, later};
+use crate::voting::opening::{Announced, DAY, later};
 
 /// The candidates in stroke order, followed by the other owners.
-const OWNERS: [&str; 12] = [
+pub(super) const OWNERS: [&str; 12] = [
     "丁一", "王二", "石三", "刘四", "李五", "周六", "赵七", "钱八", "孙九", "吴十", "郑兰", "冯梅",
 ];
 const VOTES: [u64; 7] = [10, 9, 9, 9, 8, 7, 7];
 
-fn phone(owner: usize) -> String {
+pub(super) fn phone(owner: usize) -> String {
     format!("139000000{owner:02}")
 }
 
-/// Runs the election until the tellers agree on the totals. The candidates stand while the roll is
-/// on display, and are reviewed and published at once when that period ends.
+/// Runs the election until the tellers agree on the totals.
 fn count_election(server: &Server) -> (Open<'_>, Desk<'_>) {
+    let (mut open, mut desk) = open_election(server);
+    assert!((0..OWNERS.len()).all(|voter| desk.vote(voter)));
+    desk.count(&mut open, &VOTES, 0);
+    (open, desk)
+}
+
+pub(super) fn open_election(server: &Server) -> (Open<'_>, Desk<'_>) {
     let mut roll = String::from("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n");
     for (index, name) in OWNERS.iter().enumerate() {
         let room = 101 + index;
@@ -38,7 +45,22 @@ fn count_election(server: &Server) -> (Open<'_>, Desk<'_>) {
         "type": "committee", "title": "选举委员", "scope": "whole", "seats": 5, "alternates": 1
     });
     let mut poll = publish_roll(server, &roll, &item);
-    add_members(server, &poll);
+    publish_candidates(server, &mut poll);
+
+    poll.wait(server, 8 * DAY);
+    let logins = [0, 1].map(|_| poll.appoints("teller").login);
+    let [opens, closes] = [21, 31].map(|days| later(poll.waited, days));
+    poll.step("announce", &json!({ "opens": opens, "closes": closes }));
+
+    let open = Open::of(server, poll);
+    let desk = Desk::with_tellers(&open, logins.map(|login| server.sign_in(&login, PASSWORD)));
+    (open, desk)
+}
+
+/// The candidates stand while the roll is on display, and are reviewed and published at once when
+/// that period ends.
+pub(super) fn publish_candidates<'s>(server: &'s Server, poll: &mut Announced<'s>) {
+    add_members(server, poll);
 
     poll.wait(server, 8 * DAY);
     let election = Election {
@@ -54,16 +76,6 @@ fn count_election(server: &Server) -> (Open<'_>, Desk<'_>) {
         election.accept(nominee);
     }
     poll.step("publish-candidates", &json!({ "rule": "strokes" }));
-
-    poll.wait(server, 8 * DAY);
-    let [opens, closes] = [21, 31].map(|days| later(poll.waited, days));
-    poll.step("announce", &json!({ "opens": opens, "closes": closes }));
-
-    let mut open = Open::of(server, poll);
-    let mut desk = Desk::new(&open);
-    assert!((0..OWNERS.len()).all(|voter| desk.vote(voter)));
-    desk.count(&mut open, &VOTES, 0);
-    (open, desk)
 }
 
 fn nominate(election: &Election<'_>, owner: usize) -> Nominee {
@@ -92,7 +104,8 @@ fn a_chair_who_knows_the_totals_cannot_strike_off_a_winner(server: &Server) {
 
     let path = format!("{}/candidates/0/strike", open.poll.path);
     let body = json!({ "name": OWNERS[0], "cause": "withdrew" });
-    open.poll.chair.post(&path, &body).problem(409, "counted_already");
+    let problem = open.poll.chair.post(&path, &body).problem(409, "counted_already");
+    assert!(problem["hint"].to_string().contains("`resigned`"), "{problem}");
 }
 
 fn tied_alternates_draw_lots_under_rules_that_prescribe_a_revote(server: &Server) {
@@ -140,6 +153,9 @@ fn a_recount_that_changes_the_tie_needs_a_new_notice_and_a_new_draw(server: &Ser
     );
     assert_contains(&read_sheet(&open, "poster"), &["数错了", "正在重新计票"]);
     desk.recount(sign_in_members(server), &[10, 9, 9, 9, 7, 8, 7]);
+
+    assert_eq!(server.get(&open.path("result")).ok(200)["headline_warning"]["zh"], "已重新计票");
+    assert_order(&read_sheet(&open, "poster"), &[">已重新计票</h2>", "丁一", "两行抄反了"]);
 
     let (_, notice) = begun(chair, &open.poll.path, &json!({ "kind": "result" }));
     assert_contains(&notice.to_string(), &["（更正）", "周六得到 8 人"]);

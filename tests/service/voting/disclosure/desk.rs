@@ -9,13 +9,17 @@ use crate::voting::casting::world::Open;
 use crate::voting::opening::DAY;
 
 pub(super) struct Desk<'s> {
-    tellers: [Person<'s>; 2],
-    path: String,
+    pub(super) tellers: [Person<'s>; 2],
+    pub(super) path: String,
 }
 
 impl<'s> Desk<'s> {
     pub(super) fn new(open: &Open<'s>) -> Self {
         let tellers = [0, 1].map(|_| open.poll.appoints("teller"));
+        Self::with_tellers(open, tellers)
+    }
+
+    pub(super) fn with_tellers(open: &Open<'s>, tellers: [Person<'s>; 2]) -> Self {
         let path = format!("{}/papers", open.poll.path);
         tellers[0].post(&path, &json!({ "count": 15 })).ok(201);
         Self { tellers, path }
@@ -56,7 +60,7 @@ impl<'s> Desk<'s> {
         self.seal(&photo(60, 50));
     }
 
-    fn enter_totals(&self, votes: &[u64], invalid: u64) {
+    pub(super) fn enter_totals(&self, votes: &[u64], invalid: u64) {
         let balance = &self.read_state()["balance"];
         let pile = ["unused", "valid", "void", "duplicate"].map(|key| (key, balance[key].clone()));
         let question = json!({

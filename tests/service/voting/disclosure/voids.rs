@@ -30,6 +30,7 @@ fn voids_that_reverse_a_result_are_disclosed_everywhere(server: &Server) {
     assert_disclosed(&open, &sentences);
     assert_contains(&verify_record(&open).to_string(), &sentences);
     assert_eq!(read_disclosure(&open)["items_in_doubt"], json!([0]));
+    assert_contains(&read_sheet(&open, "poster"), &["结果有疑问，暂不生效"]);
     for sheet in ["poster", "summary", "minutes"] {
         assert!(!read_sheet(&open, sheet).contains("表决有效"), "{sheet}");
     }
@@ -108,7 +109,7 @@ fn an_objection_upheld_after_the_count_reaches_the_log_and_a_waiting_draft(serve
     uphold_objection(&open, 0);
 
     let frozen = request_freeze(chair, &notice, "\"2\"").ok(200).to_string();
-    assert_contains(&frozen, &["仍然计入：1 人", "不会改变结果"]);
+    assert_contains(&frozen, &["仍然计入：1 人", "不改变计票结果"]);
     assert!(!frozen.contains(CLEAN), "{frozen}");
     let log = server.get(&open.path("log/entries?limit=200")).text;
     assert_eq!(log.matches("challenged").count(), 1, "{log}");

@@ -122,13 +122,13 @@ fn check_election_is_repeated(server: &Server, open: &Open<'_>) {
     );
 
     for sheet in ["poster", "summary"] {
-        assert!(
-            chair.get(&format!("{path}/sheets/{sheet}")).text.contains("过半，不就任"),
-            "{sheet}"
-        );
+        let text = chair.get(&format!("{path}/sheets/{sheet}")).text.replace("</b>", "");
+        for label in ["过半，不就任", "欧阳春（本人已退出）", "丁一（不符合任职条件）"] {
+            assert!(text.contains(label), "{label} is missing from the {sheet}");
+        }
     }
     let notice = begun(chair, path, &json!({ "kind": "result" })).1.to_string();
-    assert!(notice.contains("得票过半的不足 5 人"), "{notice}");
+    assert!(notice.contains("如果得票过半的不足 5 人"), "{notice}");
     for paper in [notice, chair.get(&format!("{path}/sheets/minutes")).text] {
         assert!(
             paper.contains("得票过半的 4 人")

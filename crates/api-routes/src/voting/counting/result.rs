@@ -20,9 +20,9 @@ use yepiao_election::outcome::{CommitteeVerdict, Majority, MatterVerdict, Subjec
 use yepiao_flows::Context;
 use yepiao_flows::accounts::communities;
 use yepiao_flows::voting::counting::{self, CertifiedResult};
-use yepiao_flows::voting::disclosure;
 use yepiao_flows::voting::polls::signed_result::parse_payload;
 use yepiao_flows::voting::rulings::{self, Awaited};
+use yepiao_flows::voting::{disclosure, headline};
 
 use crate::voting::counting::EditionQuery;
 
@@ -82,6 +82,11 @@ struct PollResult {
     superseded_by: Option<String>,
     certified: Certificate,
     disclosure: ResultDisclosure,
+    /// The reason for a warning in a few words, such as "Recounted". Show it instead of calling the
+    /// poll valid. Present exactly if the disclosure's `level` is `warning`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    headline_warning: Option<BilingualText>,
     /// A warning to show beside the result if Yepiao does not apply the community's local rules.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -391,6 +396,7 @@ impl PollResult {
             superseded_by,
         } = certified;
         let place = communities::find_unsupported_place(ctx, &poll.row.community_id)?;
+        let disclosure = disclosure::load(ctx, &poll)?;
 
         Ok(Self {
             state: poll.phase(),
@@ -406,7 +412,8 @@ impl PollResult {
             supersedes: result.supersedes.map(|digest| digest.to_string()),
             superseded_by: superseded_by.map(|digest| digest.to_string()),
             certified: parse_payload(&certificate)?,
-            disclosure: disclosure::load(ctx, &poll)?.into(),
+            headline_warning: headline::describe_warning(ctx, &poll, &disclosure)?.map(Into::into),
+            disclosure: disclosure.into(),
             place_warning: place.map(|place| place.qualify_result().into()),
             poll: poll.row.id.into(),
             title: poll.row.title,

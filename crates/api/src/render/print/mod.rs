@@ -132,6 +132,7 @@ pub fn combined_file_start(letterhead: &Letterhead, title: &str) -> String {
         doors::STYLE,
         notice::STYLE,
         annexes::STYLE,
+        poster::STYLE,
         pictures::STYLE,
         &ballot_style,
     ];

@@ -11,7 +11,7 @@ use yepiao_assembly::relay::Enterer;
 
 use crate::render::print::frame::{Closing, Frame, Sheet};
 use crate::render::print::{
-    Document, PAGE_NUMBER_STYLE, annexes, ballots, format_ordinal, shorten_digest,
+    Document, PAGE_NUMBER_STYLE, annexes, ballots, format_ordinal, poster, shorten_digest,
 };
 
 pub(super) const STYLE: &str = include_str!("styles/notice.css");
@@ -206,7 +206,7 @@ impl NoticePage<'_> {
         Document::new(
             &self.frame.letterhead,
             &self.title,
-            &[PAGE_NUMBER_STYLE, STYLE, annexes::STYLE, &ballots::style()],
+            &[PAGE_NUMBER_STYLE, STYLE, annexes::STYLE, poster::STYLE, &ballots::style()],
             body,
         )
     }

@@ -20,6 +20,8 @@ use crate::render::print::poster::Poster;
 use crate::render::print::{Document, QrLink, annex_list, ballots, heading, shares};
 use crate::state::service::Service;
 
+const SEE_RESULT_NOTICE: &str = "提异议的期限和方式见《表决结果公示》。";
+
 /// Returns the QR code's link and caption. The link opens the part of the public page where owners
 /// can respond to the notice.
 fn qr_target(page: &str, kind: Kind) -> QrLink {
@@ -176,7 +178,7 @@ fn render_annexes(
             }
             Annex::Result(result) => {
                 let photos = &load_photos(ctx, poll, reader)?;
-                let remark = "提异议的期限和方式见《表决结果公示》。";
+                let remark = SEE_RESULT_NOTICE;
                 Poster { frame, result: &result, election: poll.election(), photos, remark }
                     .render()
             }
@@ -212,7 +214,8 @@ pub fn render_poster(
                 if service.has_public_address() { "扫码提出，或者" } else { "" },
                 poll.origin.convener.name()
             ),
-            None => String::new(),
+            // After a correction, the deadline depends on when its notice is posted.
+            None => SEE_RESULT_NOTICE.to_owned(),
         };
 
     let poster = Poster {

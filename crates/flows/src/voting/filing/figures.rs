@@ -35,7 +35,7 @@ pub fn read(ctx: &mut Context<'_>, poll: &Poll) -> Result<CertifiedTotals> {
     let disclosure = disclosure::load_printed(ctx, poll)?;
 
     let mut items = certified.result.items;
-    if disclosure.has_warning {
+    if disclosure.has_warning() {
         items.iter_mut().for_each(ItemTotals::qualify_turnout);
     }
 

@@ -2,6 +2,7 @@
 //! filing office.
 
 pub mod figures;
+pub mod remarks;
 
 use std::collections::{HashMap, HashSet};
 

@@ -5,9 +5,11 @@ use std::sync::Arc;
 
 use yepiao_assembly::notice::Kind;
 use yepiao_crypto::hash::Digest;
+use yepiao_election::language::Language;
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::AgendaItem;
 use yepiao_election::roll::MaskedVoter;
+use yepiao_election::strike::Strike;
 
 use crate::owners::rolls;
 use crate::voting::filing::figures::{self, CertifiedTotals};
@@ -15,7 +17,7 @@ use crate::voting::notices::Notice;
 use crate::voting::polls::signed_result::{ItemTotals, Verdict};
 use crate::voting::polls::{self, Poll};
 use crate::voting::shares::{self, ShareTable};
-use crate::voting::ties;
+use crate::voting::{counting, disclosure, headline, ties};
 use crate::{Context, Error, Result};
 
 /// The reader for whom the attachments are loaded.
@@ -57,11 +59,19 @@ pub struct ResultFigures {
     pub elected_by_lot: Vec<String>,
     /// Labels of the candidates who became alternates by drawing lots.
     pub alternates_by_lot: Vec<String>,
+    /// The candidates who withdrew or were removed.
+    pub strikes: Vec<Strike>,
+    /// The reason for a warning, in a few Chinese words.
+    pub headline_warning: Option<String>,
 }
 
 impl ResultFigures {
     /// Describes in a few words what the candidate at `position` has won.
     pub fn label_candidate(&self, item: &ItemTotals, position: usize) -> &'static str {
+        if let Some(strike) = self.strikes.iter().find(|strike| strike.candidate == position) {
+            return strike.cause.describe(Language::Chinese);
+        }
+
         let outcome = &item.readings.by_rule;
         let is_among = |names: &[String], candidate: usize| {
             item.options.get(candidate).is_some_and(|option| names.contains(&option.name))
@@ -94,10 +104,19 @@ pub fn read_result(ctx: &mut Context<'_>, poll: &Poll) -> Result<ResultFigures> 
     let figures = figures::read(ctx, poll)?;
     let (ties, _) = ties::read_tie_break(ctx, &poll.row.id)?.unwrap_or_default();
     let elected_by_lot = ties.iter().flat_map(|tie| tie.seats.clone()).collect();
+    let headline_warning = if figures.disclosure.has_warning() {
+        let disclosure = disclosure::load(ctx, poll)?;
+        headline::describe_warning(ctx, poll, &disclosure)?.map(|[zh, _]| zh)
+    } else {
+        None
+    };
+
     Ok(ResultFigures {
         figures,
         elected_by_lot,
         alternates_by_lot: ties.into_iter().flat_map(|tie| tie.alternates).collect(),
+        strikes: counting::list_effective_strikes(ctx, poll)?,
+        headline_warning,
     })
 }
 

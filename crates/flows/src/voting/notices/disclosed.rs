@@ -8,6 +8,7 @@ use yepiao_assembly::notice::{self, Kind, Part};
 use yepiao_assembly::pasted::clean_line;
 use yepiao_crypto::hash::Digest;
 
+use crate::voting::filing::remarks::list_remarks;
 use crate::voting::notices::{Notice, page, result_changes};
 use crate::voting::polls::Poll;
 use crate::voting::{counting, disclosure, rulings};
@@ -97,8 +98,10 @@ fn write_lines(
     // A quoted reason must not look like a placeholder, or the notice could never be frozen.
     let to_plain = |line: &String| clean_line(line).replace('【', "（").replace('】', "）");
     let changes = result_changes::describe(ctx, poll)?;
-    let disclosed = disclosure::load_printed(ctx, poll)?.lines;
-    let lines: Vec<String> = changes.iter().chain(&disclosed).map(to_plain).collect();
+    let printed = disclosure::load_printed(ctx, poll)?;
+    let remarks = list_remarks(&printed);
+    let lines: Vec<String> =
+        printed.figures.iter().chain(&changes).chain(&remarks).map(to_plain).collect();
 
     if let Some(matter) = find_part(text, Part::Matter) {
         let is_own = |line: &&str| !outdated.iter().chain(&lines).any(|added| added == line);

@@ -22,7 +22,7 @@ pub struct ResultSentences {
     pub turnout: String,
     /// The sentence that states the decision. For a proposal or a choice, it starts with the title.
     pub outcome: String,
-    /// One sentence for each candidate or option.
+    /// One sentence for each candidate or option. Candidates are in order of rank.
     pub options: Vec<String>,
     /// The result under the other rule for blank and invalid ballots, if its figures differ.
     pub comparison: Vec<String>,
@@ -58,6 +58,12 @@ impl ItemTotals {
 
         if reading.verdict == Verdict::TooFewElected {
             self.reword_failed_election(&mut sentences);
+        }
+        if self.kind == ItemKind::Committee {
+            let ranked = self.rank_candidates().into_iter();
+            sentences.options = ranked
+                .filter_map(|(position, _)| sentences.options.get(position).cloned())
+                .collect();
         }
         if reading.verdict == Verdict::Annulled {
             sentences.outcome = format!("{}：表决结果已被撤销，不发生效力。", self.title);

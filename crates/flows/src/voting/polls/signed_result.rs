@@ -1,5 +1,7 @@
 //! Parses the parts of a result certificate that the flows need.
 
+use std::cmp::Reverse;
+
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde::Deserialize;
@@ -106,6 +108,19 @@ pub struct ItemTotals {
 impl ItemTotals {
     pub fn is_annulled(&self) -> bool {
         self.readings.by_rule.verdict == Verdict::Annulled
+    }
+
+    /// Returns the candidates with their positions: the winners, the alternates, and then the others
+    /// by their votes.
+    pub fn rank_candidates(&self) -> Vec<(usize, &OptionVotes)> {
+        let ItemOutcome { elected, alternates, .. } = &self.readings.by_rule;
+        let mut ranked: Vec<_> = self.options.iter().enumerate().collect();
+        ranked.sort_by_key(|(position, candidate)| {
+            let rank = elected.iter().chain(alternates).position(|placed| placed == position);
+            let votes = candidate.votes.both;
+            (rank.unwrap_or(usize::MAX), Reverse((votes.people, votes.area)))
+        });
+        ranked
     }
 }
 

@@ -1,8 +1,6 @@
 //! The result sheets: the summary (汇总表), the participant list (明细表) and the list of elected
 //! candidates.
 
-use std::cmp::Reverse;
-
 use yepiao_api::render::print::poster::{format_percentage, offer_label, verdict_label};
 use yepiao_api::render::workbook::Cell;
 use yepiao_assembly::convener::Convener;
@@ -15,10 +13,9 @@ use yepiao_election::package::AgendaItem;
 use yepiao_election::weight::{SquareMetres, Weight};
 use yepiao_flows::governance::terms::{self, ElectedPerson};
 use yepiao_flows::voting::filing::figures::{self, VoterTableRow};
+use yepiao_flows::voting::filing::remarks::list_remarks;
 use yepiao_flows::voting::notices::{self, ResultFigures};
-use yepiao_flows::voting::polls::signed_result::{
-    ItemKind, ItemOutcome, ItemTotals, OptionVotes, Verdict,
-};
+use yepiao_flows::voting::polls::signed_result::{ItemKind, ItemTotals, OptionVotes, Verdict};
 use yepiao_flows::voting::ties::{TieResult, read_tie_break};
 use yepiao_flows::{Context, Error};
 
@@ -32,8 +29,8 @@ const ANSWER_LABELS: &[(&str, Text)] = &[
 ];
 /// The spreadsheet's columns. The printed version shows the item as a heading instead of a column.
 const SUMMARY_COLUMNS: [&str; 6] = ["事项", "项目", "人数", "人数占比", "面积㎡", "面积占比"];
-/// A longer disclosure is attached, or it would push the signatures off the summary's first page.
-const MAX_SIGNED_PAGE_NOTES: usize = 3;
+/// More lines are attached, or they would push the signatures off the summary's first page.
+const MAX_SIGNED_PAGE_REMARKS: usize = 4;
 /// A warning that the totals may reveal choices. Every report that mentions ballot secrecy must
 /// include it.
 pub(super) const SECRECY_CAVEAT: &str = "按面积公布的合计可能推算出个别住户的选择；选同一项的人少，或用同一种方式（纸质或手机）投票的人少时，尤其如此。";
@@ -110,15 +107,7 @@ fn rank_answers<'i>(result: &ResultFigures, item: &'i ItemTotals) -> Vec<(Cell, 
         return list_answers(item);
     }
 
-    let ItemOutcome { elected, alternates, .. } = &item.readings.by_rule;
-    let mut ranked_answers: Vec<(usize, &OptionVotes)> = item.options.iter().enumerate().collect();
-    ranked_answers.sort_by_key(|(i, answer)| {
-        let rank =
-            elected.iter().chain(alternates).position(|index| index == i).unwrap_or(usize::MAX);
-        (rank, Reverse((answer.votes.both.people, answer.votes.both.area)))
-    });
-
-    ranked_answers
+    item.rank_candidates()
         .into_iter()
         .map(|(i, answer)| {
             let label = result.label_candidate(item, i);
@@ -159,6 +148,25 @@ fn build_item_rows(
     rows
 }
 
+/// Adds the warnings and notes if they fit, and returns the lines that are left for the appendix.
+fn add_remarks(report: &mut Report, result: &ResultFigures) -> Vec<String> {
+    let disclosure = &result.figures.disclosure;
+    let remarks = list_remarks(disclosure);
+    if remarks.len() <= MAX_SIGNED_PAGE_REMARKS {
+        if let Some(warning) = &result.headline_warning {
+            report.add_text(format!("注意：{warning}。"));
+        }
+        report.add_notes(remarks);
+        return disclosure.details.clone();
+    }
+
+    report.add_text(result.headline_warning.as_ref().map_or_else(
+        || "另有几条不改变计票结果的情况，见后附的“情况说明”。".to_owned(),
+        |warning| format!("注意：以上结论须连同后附的“情况说明”一起看（{warning}）。"),
+    ));
+    [disclosure.warnings.as_slice(), &disclosure.notes, &disclosure.details].concat()
+}
+
 /// Builds the summary of the results (汇总表).
 pub(super) fn build_summary_report(
     ctx: &mut Context<'_>,
@@ -181,17 +189,7 @@ pub(super) fn build_summary_report(
     report.add_heading("结论");
     report.add_text(verdicts.collect::<Vec<_>>().join("\n"));
 
-    let disclosed = &figures.disclosure.lines;
-    let is_disclosure_attached = disclosed.len() > MAX_SIGNED_PAGE_NOTES;
-    if is_disclosure_attached {
-        let warning = if figures.disclosure.has_warning { "注意：" } else { "" };
-        report.add_text(format!(
-            "{warning}以上结论须连同后附的“情况说明”（共 {} 条）一起看。",
-            disclosed.len()
-        ));
-    } else {
-        report.add_notes(disclosed.clone());
-    }
+    let attached_lines = add_remarks(&mut report, &result);
 
     for (number, item) in (1_u32..).zip(&figures.items) {
         let rows = build_item_rows(item, list_answers(item), label, entitled);
@@ -215,8 +213,15 @@ pub(super) fn build_summary_report(
     if let Some((_, sentence)) = read_tie_break(ctx, &source.poll.row.id)? {
         report.add_text(sentence);
     }
+
+    let facts = figures.disclosure.figures.concat();
+    let channels = if source.poll.is_paper_only() {
+        ""
+    } else {
+        "各项数字是网上的票和纸质选票的合计。"
+    };
     report.add_notes(vec![format!(
-        "各项数字是网上的票和纸质选票的合计。参与表决的占比，按{}计算；各选项的占比，按参与表决的计算。\
+        "{facts}{channels}参与表决的占比，按{}计算；各选项的占比，按参与表决的计算。\
          百分数舍去两位小数以后的部分；刚达到三分之二的写 66.67%，刚过半数的写 50.01%。\n取自结果证书，结果校验码：{}",
         source.entitled_label(),
         figures.certificate
@@ -227,9 +232,9 @@ pub(super) fn build_summary_report(
     // the next page.
     let mut report = report.with_signatures(&["计票人", "监票人"]);
     report.add_page_break();
-    if is_disclosure_attached {
+    if !attached_lines.is_empty() {
         report.add_heading("附：情况说明");
-        report.add_notes(disclosed.clone());
+        report.add_notes(attached_lines);
     }
     report.add_heading("附：逐项说明");
     report.add_notes(explanations);
@@ -302,9 +307,7 @@ pub(super) fn build_adopted_rules(
                 "业主大会表决通过，投票于{day}截止。下面的正文与交付表决的一致。\n{}",
                 result.sort_sentences().to_text()
             )]);
-            if figures.disclosure.has_warning {
-                report.add_notes(figures.disclosure.lines.clone());
-            }
+            report.add_notes(figures.disclosure.warnings.clone());
 
             let draft_title = format!("{}（草案）\n", rules_title(subject));
             report.add_heading(format!("{}{}", source.community, rules_title(subject)));
@@ -411,9 +414,6 @@ pub(super) fn build_members_report(
 
     let sentences = item.sort_sentences();
     report.add_text([sentences.turnout, sentences.outcome, lot_sentence].join("\n"));
-    if figures.disclosure.has_warning {
-        report.add_notes(figures.disclosure.lines.clone());
-    }
     report.add_table(
         &[
             "当选",
@@ -430,6 +430,7 @@ pub(super) fn build_members_report(
         ],
         rows,
     );
+    report.add_notes(list_remarks(&figures.disclosure));
     if !ties.is_empty() {
         report.add_text(
             "抽签决定的另列在后。名次和递补次序仍按得票，抽签只定得票相同的人之间的先后。",
