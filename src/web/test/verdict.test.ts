@@ -5,7 +5,7 @@ import { drawn } from '../src/public/candidates/draw.ts';
 import { lotHolds } from '../src/public/result/lot.ts';
 import { rankCandidates } from '../src/public/result/ranking.ts';
 import type { Committee, Decided } from '../src/public/result/shape.ts';
-import { outcomeOf, tagOf, verdictOf, type Outcome } from '../src/public/result/verdict.ts';
+import { AS_COUNTED, outcomeOf, tagOf, verdictOf, type Outcome } from '../src/public/result/verdict.ts';
 
 const matter = (verdict: string): Outcome => ({ type: 'matter', verdict });
 const choice = (verdict: string, chosen?: string): Outcome => ({ type: 'choice', verdict, chosen });
@@ -48,7 +48,7 @@ describe('the verdict', () => {
   });
 
   it('does not call an uncertain result valid', () => {
-    expect(verdictOf([matter('carried')], true).headline.zh).toBe('计票结果：1 项通过');
+    expect(verdictOf([matter('carried')], AS_COUNTED).headline.zh).toBe('计票结果：1 项通过');
   });
 
   it('names no winner of an annulled item', () => {

@@ -10,6 +10,12 @@ export const CAUSES: Readonly<Record<string, Bilingual>> = {
   died: bilingual('已去世', 'has died'),
 };
 
+/** Says in a few words why the candidate at this position was struck off, if they were. */
+export function findStrikeCause(struck: readonly Struck[], position: number): Bilingual | undefined {
+  const strike = struck.find(({ candidate }) => candidate === position);
+  return strike && CAUSES[strike.cause];
+}
+
 /** Explains that a candidate cannot be elected, with the reason if there is one. */
 export function struckSaid({ cause, reason }: Struck): Bilingual {
   const { zh, en } = CAUSES[cause] ?? bilingual('已除名', 'was struck off');

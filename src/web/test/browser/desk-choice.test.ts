@@ -256,7 +256,7 @@ test('owners choose among three companies in two rounds', async ({ browser, prog
     await sealAndCount(first, voting, ...tellers);
 
     const page = await openScreen(first, first.chair, '/result');
-    await page.getByRole('heading', { name: '计票结果：没有方案被选中' }).waitFor();
+    await page.getByRole('heading', { name: '表决有效：没有方案被选中' }).waitFor();
     const row = (name: string): Promise<string> => page.locator('.ranking > li', { hasText: name }).innerText();
     expect(await row(GREEN)).toMatch(/4 人\s+50\.0%[^]*进入第二轮/);
     expect(await row(FINE)).toMatch(/1 人\s+12\.5%[^]*未选中/);

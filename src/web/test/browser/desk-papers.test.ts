@@ -575,7 +575,7 @@ test('a poll with a registrar and paper ballots goes from announcement to filing
 
     const page = await openAs(stage.chair, '结果');
     // The disclosed irregularities could change so small a poll, so the headline does not call it valid.
-    await page.getByRole('heading', { name: /^计票结果：/ }).waitFor();
+    await page.getByRole('heading', { name: /^存疑选票可能影响结果：/ }).waitFor();
     expect(await page.textContent('main')).toMatch(/交回了不止一个信封[^]*漏登了发放，选票照常计入/);
     await page.getByText('全部数字').click();
     const row = page.getByRole('region', { name: /绿园物业/ }).getByRole('row', { name: /^同意/ });
@@ -769,7 +769,9 @@ test('a poll with a registrar and paper ballots goes from announcement to filing
       .first()
       .setInputFiles({ name: 'filing.zip', mimeType: 'application/zip', buffer: zipped });
     await page.getByText('其他说明').click({ timeout: 60_000 });
-    await page.getByText('委托代投 1 张，监护人代投 1 张，上门帮扶 1 张；两人事后补录 2 张').waitFor();
+    expect(await page.locator('main').innerText()).toMatch(
+      /1 张纸质选票是委托代投[^]*1 张纸质选票是监护人代投[^]*1 张纸质选票是上门帮扶[^]*1 张纸质选票是两人事后补录/,
+    );
     expect(await page.locator('main').innerText()).toContain('各项检查都通过');
   });
 

@@ -95,7 +95,7 @@ export async function openTab(page: Page, tab: string): Promise<void> {
 /** Ticks the box of a step's dialog if it has warnings. */
 export async function confirmWarnings(page: Page): Promise<void> {
   const dialog = page.getByRole('dialog');
-  await dialog.locator('.checks').waitFor();
+  await dialog.locator('.checks, .step-result').first().waitFor();
   if ((await dialog.locator('.checks .found').count()) > 0) await dialog.getByLabel(/的提醒，仍要继续/).check();
 }
 

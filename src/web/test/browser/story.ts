@@ -133,7 +133,7 @@ export class Story {
   /** Records the warnings in the open dialog, and confirms the step. */
   async confirmStep(page: Page, name: string): Promise<void> {
     const dialog = page.getByRole('dialog');
-    await dialog.locator('.checks').waitFor();
+    await dialog.locator('.checks, .step-result').first().waitFor();
     this.warnings[name] = await dialog.locator('.checks .found b').allInnerTexts();
     await confirmWarnings(page);
     await dialog.getByRole('button', { name, exact: true }).click();
@@ -146,7 +146,8 @@ export class Story {
     await page.getByRole('button', { name, exact: true }).click();
     const dialog = page.getByRole('dialog');
     const hasNotice = name !== '开始审查报名';
-    if (hasNotice) await dialog.locator('.paper').waitFor();
+    if (hasNotice) await dialog.locator('.paper').waitFor({ state: 'attached' });
+    if (name === '公布结果') await dialog.locator('.step-result').waitFor();
     const essentials = dialog.locator('.note.warn').first().or(dialog.locator('.paper .title, .button.main'));
     if (hasNotice && name !== '公布结果') expect(await inSight(essentials), name).toBe(3);
     for (const maker of await dialog.getByLabel('二维码由谁制作').all()) await maker.selectOption({ index: 1 });

@@ -8,8 +8,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import { orNone, useQuery } from '../../base/query.ts';
 import { DECIDED_NOTHING } from '../../base/undecided.ts';
 import { bilingual, t } from '../../i18n/index.ts';
-import { listCurrentItems } from '../../public/result/current.ts';
-import { listCaveats } from '../../public/result/ruling-words.ts';
+import { listCaveats, listCurrentItems } from '../../public/result/current.ts';
 import { tagOf } from '../../public/result/verdict.ts';
 import type { CommunityPoll } from './states.ts';
 

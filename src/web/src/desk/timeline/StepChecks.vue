@@ -4,8 +4,6 @@ import { CircleCheck, Info, TriangleAlert } from 'lucide';
 import { computed } from 'vue';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
-import DisclosureNote from '../../public/result/DisclosureNote.vue';
-import type { Disclosure } from '../../public/result/shape.ts';
 import { listed } from '../words.ts';
 import { withShortDays } from './dates.ts';
 import './timeline.css';
@@ -15,6 +13,8 @@ import { formatShortPeriodsWarning, TEXTS } from './words.ts';
 const {
   warnings,
   against,
+  reminder,
+  refusal,
   shortened = [],
 } = defineProps<{
   warnings: readonly Warning[];
@@ -28,14 +28,15 @@ const {
   isRefused?: boolean;
   /** The legal periods that the step would cut short. */
   shortened?: readonly Bilingual[];
-  /** Set for steps that concern a result, where it replaces "All checks passed". It is null until it has loaded. */
-  disclosure?: Disclosure | null | undefined;
+  /** Leaves out "All checks passed", which could contradict the remarks on a result. */
+  hidesAllClear?: boolean;
 }>();
+const isEmpty = computed(() => warnings.length === 0 && shortened.length === 0 && !reminder && !refusal);
 const otherWarnings = computed(() => warnings.filter((warning) => !against.includes(warning)));
 </script>
 
 <template>
-  <section class="checks">
+  <section v-if="!hidesAllClear || !isEmpty" class="checks">
     <h3>{{ t(TEXTS.checks) }}</h3>
     <ul>
       <li v-for="{ code, words, advice } in against" :key="words.en" class="found">
@@ -56,7 +57,7 @@ const otherWarnings = computed(() => warnings.filter((warning) => !against.inclu
         <AppIcon :icon="Info" />{{ t(reminder) }}
       </li>
       <li
-        v-else-if="against.length === 0 && !refusal && !isRefused && shortened.length === 0 && disclosure === undefined"
+        v-else-if="against.length === 0 && !refusal && !isRefused && shortened.length === 0 && !hidesAllClear"
         class="passed"
       >
         <AppIcon :icon="CircleCheck" />{{ t(TEXTS.nothingFound) }}
@@ -65,6 +66,5 @@ const otherWarnings = computed(() => warnings.filter((warning) => !against.inclu
         <AppIcon :icon="Info" />{{ t(describeWarning({ code, words })) }}{{ t(TEXTS.notNow) }}
       </li>
     </ul>
-    <DisclosureNote v-if="disclosure" :disclosure="disclosure" />
   </section>
 </template>

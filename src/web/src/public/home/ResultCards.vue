@@ -17,14 +17,6 @@ const VOTES = bilingual('看票数', 'See votes');
 </script>
 
 <template>
-  <p v-if="summary.tone === 'warn'" class="note warn">
-    <AppIcon :icon="Info" />
-    <span class="grow">{{ t(summary.detail) }}</span>
-  </p>
-  <p v-for="caveat in summary.caveats" :key="caveat.en" class="note warn">
-    <AppIcon :icon="Info" />
-    <a :href="linkTo('result')">{{ t(caveat) }}</a>
-  </p>
   <FacesCard
     v-for="({ elected }, index) in elections"
     :key="index"
@@ -33,6 +25,10 @@ const VOTES = bilingual('看票数', 'See votes');
     :link="t(VOTES)"
     :href="linkTo('result')"
   />
+  <p v-if="summary.tone === 'warn'" class="note warn">
+    <AppIcon :icon="Info" />
+    <a :href="linkTo('result')">{{ t(summary.detail) }}</a>
+  </p>
   <div v-if="tagged.length > 0" class="card lines outcomes">
     <a v-for="({ title, word, tone, meaning }, index) in tagged" :key="index" class="go small" :href="linkTo('result')">
       <span class="grow" lang="zh-CN">{{ title }}</span>{{ ' ' }}

@@ -5,7 +5,6 @@ import { orNone } from '../../base/query.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { path, type Poll } from '../poll.ts';
 import { listCurrentItems, summarizeResult } from '../result/current.ts';
-import { listCaveats } from '../result/ruling-words.ts';
 import { meaningOf, tagOf, type Tone, type Verdict } from '../result/verdict.ts';
 
 export interface Face {
@@ -27,7 +26,6 @@ export interface ItemSummary {
 export interface Summary extends Verdict {
   readonly turnout: Bilingual;
   readonly items: readonly ItemSummary[];
-  readonly caveats: readonly Bilingual[];
   /** Whether the result is waiting for a ruling or a recount. */
   readonly isOnHold: boolean;
   readonly unanswered: Bilingual | undefined;
@@ -64,7 +62,6 @@ export async function loadSummary(poll: Poll): Promise<Summary> {
   const byArea = shortPercent(part.area, whole.area);
   return {
     ...summarizeResult(result, lot),
-    caveats: listCaveats(result),
     isOnHold: result.awaiting !== undefined,
     turnout: bilingual(
       `参与人数 ${byPeople}，面积 ${byArea}`,

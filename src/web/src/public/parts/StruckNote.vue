@@ -12,7 +12,7 @@ const EXPLANATION = bilingual(
 </script>
 
 <template>
-  <section v-if="struck.length > 0" class="panel warn">
+  <section v-if="struck.length > 0" class="panel">
     <h2>{{ t(HEADING) }}</h2>
     <ul>
       <li v-for="own in struck" :key="own.candidate">

@@ -46,13 +46,12 @@ function linesOf({ title, word, tone, elected }: ItemSummary): Line[] {
 
 const lines = computed((): [string, ...Line[]] => {
   if (!query.value) return [''];
-  const { headline, turnout, caveats, items } = query.value;
+  const { headline, turnout, items } = query.value;
   return [
     t(headline),
     fullTitleOf(poll),
     t(turnout),
     t(reached(poll, 'final') ? (poll.decided_nothing ? TEXTS.ended : TEXTS.final) : TEXTS.notFinal),
-    ...caveats.map(t),
     ...items.flatMap(linesOf),
   ];
 });

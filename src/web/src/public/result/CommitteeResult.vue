@@ -7,6 +7,7 @@ import { area, people } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import ShareMeter from '../../base/parts/ShareMeter.vue';
+import { findStrikeCause } from '../../base/struck.ts';
 import { overHalf } from './majority.ts';
 import OutcomeTag from './OutcomeTag.vue';
 import { hasSeat, rankCandidates, type Ranked, type Standing } from './ranking.ts';
@@ -20,7 +21,7 @@ const whole = computed(() => item.readings.by_rule.took_part);
 const ranked = computed(() => rankCandidates(item, poll.struck.map(({ candidate }) => candidate), lot));
 const seated = computed(() => ranked.value.filter(hasSeat).length);
 
-const TAGS: Partial<Record<Standing, string>> = { elected: 'tag solid', drawn: 'tag solid', alternate: 'tag good', tied: 'tag warn', tiedAlternate: 'tag warn', struck: 'tag warn' };
+const TAGS: Partial<Record<Standing, string>> = { elected: 'tag solid', drawn: 'tag solid', alternate: 'tag good', tied: 'tag warn', tiedAlternate: 'tag warn', struck: 'small' };
 /** On a phone, those who got nothing are folded away. */
 const isRest = ({ standing }: Ranked): boolean => seated.value > 0 && !TAGS[standing];
 const rest = computed(() => ranked.value.filter(isRest).length);
@@ -66,7 +67,7 @@ function photoOf(position: number): string | undefined {
         </div>
         <div class="standing">
           <span v-if="isOnHold && hasSeat(row)" class="tag warn">{{ say(W.provisional) }}</span>
-          <span v-else :class="TAGS[row.standing] ?? 'soft small'"><AppIcon v-if="row.standing === 'elected'" :icon="Check" />{{ say(STANDINGS[row.standing]) }}</span>
+          <span v-else :class="TAGS[row.standing] ?? 'soft small'"><AppIcon v-if="row.standing === 'elected'" :icon="Check" />{{ say(findStrikeCause(poll.struck, row.position) ?? STANDINGS[row.standing]) }}</span>
         </div>
       </li>
     </ol>

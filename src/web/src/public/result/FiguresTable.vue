@@ -2,20 +2,26 @@
 /** A table of all the certified figures for an item. */
 import { computed } from 'vue';
 import { area, count, percent } from '../../base/figures.ts';
-import { bilingual, langOf, t } from '../../i18n/index.ts';
-import { rankCandidates } from './ranking.ts';
+import { findStrikeCause, type Struck } from '../../base/struck.ts';
+import { bilingual, langOf, t, type Bilingual } from '../../i18n/index.ts';
+import { rankCandidates, type Ranked } from './ranking.ts';
 import type { Decided } from './shape.ts';
 import { answerName, W as TEXTS } from './words.ts';
 
-const { item } = defineProps<{ item: Decided }>();
+const { item, struck } = defineProps<{ item: Decided; struck: readonly Struck[] }>();
 const HEADINGS = [TEXTS.people, TEXTS.peopleShare, TEXTS.area, TEXTS.areaShare];
+
+function labelCandidate({ name, position }: Ranked): Bilingual {
+  const cause = findStrikeCause(struck, position);
+  return cause ? bilingual(`${name}（${cause.zh}）`, `${name} (${cause.en})`) : bilingual(name, name);
+}
 
 const rows = computed(() => {
   const { total, blank, invalid } = item.turnout.both;
   const { took_part: tookPart } = item.readings.by_rule;
   const answers =
     item.type === 'committee'
-      ? rankCandidates(item, []).map(({ name, votes }) => ({ name: bilingual(name, name), votes }))
+      ? rankCandidates(item, []).map((candidate) => ({ name: labelCandidate(candidate), votes: candidate.votes }))
       : item.options.map(({ name, both }) => ({ name: answerName(name), votes: both }));
   return [
     { name: TEXTS.entitled, votes: total, whole: undefined },

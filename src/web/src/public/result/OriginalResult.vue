@@ -5,12 +5,13 @@ import { fetchJson } from '../../base/api.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { useQuery } from '../../base/query.ts';
+import type { Struck } from '../../base/struck.ts';
 import { t } from '../../i18n/index.ts';
 import FiguresTable from './FiguresTable.vue';
 import { TEXTS } from './ruling-words.ts';
 import { electedOf } from './verdict.ts';
 
-const { poll } = defineProps<{ poll: string }>();
+const { poll } = defineProps<{ poll: string; struck: readonly Struck[] }>();
 const original = useQuery(() => fetchJson(`polls/${poll}/result?original=true`));
 </script>
 
@@ -22,7 +23,7 @@ const original = useQuery(() => fetchJson(`polls/${poll}/result?original=true`))
         <p v-if="item.type === 'committee' && electedOf(item).length > 0">
           {{ t(TEXTS.originalWinners) }}<span lang="zh-CN">{{ electedOf(item).join('、') }}</span>
         </p>
-        <FiguresTable :item="item" />
+        <FiguresTable :item="item" :struck="struck" />
       </template>
       <p>
         {{ t(TEXTS.originalCode) }}<br />

@@ -3,7 +3,7 @@
  * Shows a result in the staff console and on the public page: the verdict, charts, and collapsed sections for the legal
  * wording, full figures and checksums. It also verifies the figures against the signed certificate.
  */
-import { Scale, ShieldCheck, Table2 } from 'lucide';
+import { FileText, Scale, ShieldCheck, Table2 } from 'lucide';
 import { computed } from 'vue';
 import { Refused } from '../../base/api.ts';
 import { area, people } from '../../base/figures.ts';
@@ -14,13 +14,14 @@ import { t } from '../../i18n/index.ts';
 import { certificateSays } from './certificate.ts';
 import ChoiceResult from './ChoiceResult.vue';
 import CommitteeResult from './CommitteeResult.vue';
-import { summarizeResult, wasRecounted } from './current.ts';
+import { summarizeResult } from './current.ts';
 import DisclosureNote from './DisclosureNote.vue';
 import FiguresTable from './FiguresTable.vue';
 import { lotHolds, tiedElection } from './lot.ts';
 import MatterResult from './MatterResult.vue';
 import OriginalResult from './OriginalResult.vue';
 import OutcomeTag from './OutcomeTag.vue';
+import { sortRemarks } from './remarks.ts';
 import './result.css';
 import { TEXTS } from './ruling-words.ts';
 import RulingDetails from './RulingDetails.vue';
@@ -56,6 +57,7 @@ const checkedLot = computed(() => {
   return lot && election && lotHolds(lot, election) ? lot : null;
 });
 const verdict = computed(() => summarizeResult(result, checkedLot.value));
+const remarks = computed(() => sortRemarks(result));
 
 const signed = useQuery(() =>
   certificateSays(poll.id, result).catch((reason: unknown) => {
@@ -74,12 +76,6 @@ const channels = computed(() =>
   <div class="result">
     <p v-if="signed.value === false" class="panel bad" role="alert"><b>✗ {{ t(RESULT_TEXTS.unsigned) }}</b></p>
     <VerdictCard :verdict="verdict" :participation="result.certified.participation" />
-    <p v-if="result.place_warning" class="panel warn">{{ t(result.place_warning) }}</p>
-    <p v-if="wasRecounted(result)" class="card"><b>{{ t(TEXTS.corrected) }}</b></p>
-    <p v-if="result.rulings.some(({ state }) => state === 'proposed')" class="panel warn">
-      {{ t(TEXTS.orderPending) }}
-    </p>
-    <DisclosureNote v-if="result.disclosure.could_change" :disclosure="result.disclosure" />
     <slot name="urgent" />
     <section v-for="{ item, number } in annulled" :key="number" class="card">
       <header>
@@ -106,7 +102,7 @@ const channels = computed(() =>
         <MatterResult v-for="{ item, number } in matters" :key="number" :item="item" :number="number" />
       </section>
     </div>
-    <DisclosureNote v-if="!result.disclosure.could_change" :disclosure="result.disclosure" />
+    <DisclosureNote :remarks="remarks" />
     <section v-if="result.rulings.length > 0" class="card rulings">
       <h2>{{ t(TEXTS.rulings) }}</h2>
       <RulingDetails
@@ -134,7 +130,7 @@ const channels = computed(() =>
       <FoldPart :icon="Table2" :title="t(RESULT_TEXTS.figures)" :hint="t(RESULT_TEXTS.figuresHint)">
         <template v-for="{ item, number } in agenda" :key="number">
           <h3>{{ number }}. <span lang="zh-CN">{{ item.title }}</span></h3>
-          <FiguresTable :item="item" />
+          <FiguresTable :item="item" :struck="poll.struck" />
         </template>
         <p class="soft small">{{ t(RESULT_TEXTS.shares) }}</p>
         <h3>{{ t(RESULT_TEXTS.channels) }}</h3>
@@ -143,6 +139,9 @@ const channels = computed(() =>
           {{ t(people(result.certified.participation[way].people)) }} ·
           {{ t(area(result.certified.participation[way].area)) }}
         </p>
+      </FoldPart>
+      <FoldPart v-if="remarks.details.length > 0" :icon="FileText" :title="t(TEXTS.fullReport)">
+        <p v-for="(line, index) in remarks.details" :key="index">{{ t(line) }}</p>
       </FoldPart>
       <FoldPart
         :icon="ShieldCheck"
@@ -158,7 +157,7 @@ const channels = computed(() =>
           {{ t(RESULT_TEXTS.certificate) }}
         </a>
       </FoldPart>
-      <OriginalResult v-if="result.supersedes" :poll="poll.id" />
+      <OriginalResult v-if="result.supersedes" :poll="poll.id" :struck="poll.struck" />
     </div>
   </div>
 </template>

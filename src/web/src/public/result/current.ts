@@ -1,6 +1,6 @@
 /** Combines a signed tally with the doubts and rulings that affect it. Pages must not name winners without this. */
 import type { Schema } from '../../base/query.ts';
-import { bilingual } from '../../i18n/text.ts';
+import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import type { Decided, Result } from './shape.ts';
 import { electedOf, outcomeOf, verdictOf, type Outcome, type Verdict } from './verdict.ts';
 
@@ -13,23 +13,12 @@ export interface CurrentItem {
   readonly elected: readonly string[];
 }
 
-const AWAITING: Readonly<Record<NonNullable<Result['awaiting']>, Verdict>> = {
-  ruling: {
-    tone: 'warn',
-    headline: bilingual('结果有疑问，暂不生效', 'The result is in doubt and on hold'),
-    detail: bilingual(
-      '下面的结果可能会变。要等两位工作人员作出处理决定。',
-      'The result below may change. Two staff members must rule on it first.',
-    ),
-  },
-  recount: {
-    tone: 'warn',
-    headline: bilingual('正在重新计票，结果未定', 'A recount is under way'),
-    detail: bilingual(
-      '下面是原来的结果，重新计票以后可能会变。',
-      'The result below is from the first count and may change.',
-    ),
-  },
+const AWAITING: Readonly<Record<NonNullable<Result['awaiting']>, Bilingual>> = {
+  ruling: bilingual(
+    '这个结果可能会变。要等两位工作人员作出处理决定。',
+    'This result may change. Two staff members must rule on it first.',
+  ),
+  recount: bilingual('这是原来的结果，重新计票以后可能会变。', 'This result is from the first count and may change.'),
 };
 
 export function listCurrentItems({ certified, annulled }: Result, lot: Lot): CurrentItem[] {
@@ -42,11 +31,23 @@ export function listCurrentItems({ certified, annulled }: Result, lot: Lot): Cur
 }
 
 export function summarizeResult(result: Result, lot: Lot): Verdict {
-  if (result.awaiting) return AWAITING[result.awaiting];
-
+  const { awaiting, headline_warning: warning } = result;
   const outcomes = listCurrentItems(result, lot).map(({ outcome }) => outcome);
-  const hasUnconfirmedOrder = result.rulings.some(({ state }) => state === 'proposed');
-  return verdictOf(outcomes, result.disclosure.could_change || hasUnconfirmedOrder);
+  if (!warning) return verdictOf(outcomes);
+  if (awaiting) return { tone: 'warn', headline: warning, detail: AWAITING[awaiting] };
+
+  const { headline, detail } = verdictOf(outcomes, warning);
+  return {
+    tone: 'warn',
+    headline,
+    detail: bilingual(`${detail.zh}请连同结果的说明一起看。`, `${detail.en} Please read the remarks on the result.`),
+  };
+}
+
+/** The warning that must accompany a result wherever its headline is not shown. */
+export function listCaveats({ headline_warning: warning }: Result): Bilingual[] {
+  if (!warning) return [];
+  return [bilingual(`${warning.zh}，详见结果的说明。`, `${warning.en}. See the remarks on the result.`)];
 }
 
 /** Whether any item still in force has its figures from a finished recount. */

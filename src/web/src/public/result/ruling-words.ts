@@ -1,7 +1,6 @@
 /** Text about rulings and corrected results, for both owners and staff. */
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
-import type { Result, Ruling } from './shape.ts';
-import { wasRecounted } from './current.ts';
+import type { Ruling } from './shape.ts';
 
 export const RULING_NAMES: Readonly<Record<Ruling['kind'], Bilingual>> = {
   recount: bilingual('重新计票', 'Recount the paper ballots'),
@@ -17,6 +16,8 @@ export const RULING_NAMES: Readonly<Record<Ruling['kind'], Bilingual>> = {
 export const TEXTS = {
   rulings: bilingual('处理决定', 'Rulings'),
   disclosure: bilingual('需要说明的情况', 'What you should know about this result'),
+  notes: bilingual('以下情况不改变计票结果：', 'The following cannot change the outcome:'),
+  fullReport: bilingual('完整报告', 'Full report'),
   proposed: bilingual('还没有确认，暂不算数', 'Not yet confirmed'),
   revoked: bilingual('已收回', 'Revoked'),
   reason: bilingual('理由：', 'Reason: '),
@@ -35,22 +36,9 @@ export const TEXTS = {
     '工作人员登记了一份撤销结果的文书，还没有确认。',
     'Staff have recorded an order annulling this result. It has not been confirmed yet.',
   ),
-  couldChange: bilingual(
-    '有的情况可能影响结果，请看结果页上的说明。',
-    'Some irregularities could affect the outcome. See the result page.',
-  ),
 } satisfies Record<string, Bilingual>;
 
 export function nameRuling({ number, kind }: Ruling): Bilingual {
   const { zh, en } = RULING_NAMES[kind];
   return bilingual(`第 ${number} 号：${zh}`, `No. ${number}: ${en}`);
-}
-
-/** The warnings that must accompany a result wherever there is no room for the whole disclosure. */
-export function listCaveats(result: Result): Bilingual[] {
-  const caveats: Bilingual[] = [];
-  if (wasRecounted(result)) caveats.push(TEXTS.corrected);
-  if (result.rulings.some(({ state }) => state === 'proposed')) caveats.push(TEXTS.orderPending);
-  if (result.awaiting || result.disclosure.could_change) caveats.push(TEXTS.couldChange);
-  return caveats;
 }

@@ -3,7 +3,6 @@ import type { Schema } from '../../base/asked.ts';
 
 export type Result = Schema<'PollResult'>;
 export type Ruling = Result['rulings'][number];
-export type Disclosure = Result['disclosure'];
 export type Decided = Result['certified']['items'][number];
 export type Committee = Extract<Decided, { type: 'committee' }>;
 export type Matter = Extract<Decided, { type: 'matter' }>;

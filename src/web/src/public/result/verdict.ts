@@ -163,26 +163,28 @@ const ALL_ANNULLED: Verdict = {
   detail: bilingual('原来的结果不作数，可以重新表决。', 'The result no longer counts. A new poll can be held.'),
 };
 
-function describeValidity(isUncertain: boolean, isPartial: boolean): Bilingual {
-  if (isUncertain) return bilingual('计票结果', 'As counted');
+/** Reports the count without calling the poll valid. */
+export const AS_COUNTED = bilingual('计票结果', 'As counted');
+
+function describeValidity(isPartial: boolean): Bilingual {
   return isPartial
     ? bilingual('部分事项表决有效', 'The poll is valid in part')
     : bilingual('表决有效', 'The poll is valid');
 }
 
-/** If `isUncertain` is set, the headline reports the count without calling the poll valid. */
-export function verdictOf(outcomes: readonly Outcome[], isUncertain = false): Verdict {
+/** A `qualifier` takes the place of "The poll is valid" in the headline. */
+export function verdictOf(outcomes: readonly Outcome[], qualifier?: Bilingual): Verdict {
   const remaining = outcomes.filter(({ verdict }) => verdict !== 'annulled');
   const annulled = outcomes.length - remaining.length;
-  if (annulled === 0) return summarizeCount(outcomes, isUncertain);
+  if (annulled === 0) return summarizeCount(outcomes, qualifier);
   if (remaining.length === 0) return ALL_ANNULLED;
 
-  const { headline, detail } = summarizeCount(remaining, true);
+  const { headline, detail } = summarizeCount(remaining, qualifier ?? AS_COUNTED);
   const note = bilingual(`另有 ${annulled} 项已撤销`, `${pluralise(annulled, 'item')} annulled`);
   return { tone: 'warn', headline: join([headline, note], '，', ', '), detail };
 }
 
-function summarizeCount(outcomes: readonly Outcome[], isUncertain: boolean): Verdict {
+function summarizeCount(outcomes: readonly Outcome[], qualifier: Bilingual | undefined): Verdict {
   const countItems = (verdict: string): number => outcomes.filter((outcome) => outcome.verdict === verdict).length;
   const countProposals = (verdict: string): number =>
     outcomes.filter((outcome) => outcome.verdict === verdict && !describeDecidedChoice(outcome)).length;
@@ -190,7 +192,8 @@ function summarizeCount(outcomes: readonly Outcome[], isUncertain: boolean): Ver
   const rejected = countProposals('rejected');
   const undecided = countItems('no_decision');
   const tooFew = countItems('too_few_took_part');
-  if (tooFew === outcomes.length) return NO_QUORUM;
+  if (tooFew === outcomes.length)
+    return qualifier ? { ...NO_QUORUM, headline: join([qualifier, NO_QUORUM.headline], '：', ': ') } : NO_QUORUM;
 
   const elections = outcomes.map(describeElection);
   const done = [
@@ -228,7 +231,7 @@ function summarizeCount(outcomes: readonly Outcome[], isUncertain: boolean): Ver
     countItems('too_few_elected') + countItems('tied') + tooFew === 0;
   return {
     tone: isGood ? 'good' : 'warn',
-    headline: join([describeValidity(isUncertain, tooFew > 0), summary], '：', ': '),
+    headline: join([qualifier ?? describeValidity(tooFew > 0), summary], '：', ': '),
     detail: join(details, '', ' '),
   };
 }
