@@ -14,7 +14,7 @@ info:
   license:
     name: Apache-2.0
     identifier: Apache-2.0
-  version: "0.6.0"
+  version: 0.7.0-dev
   x-tutorial:
   - operations:
     - communities_list
@@ -6221,7 +6221,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`too_late`](/problems/too_late), for example: It is too late for this step. To announce, choose `opens` and `closes` times in the future. If the poll missed its voting window, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`. Voting cannot be extended once it has ended.
+            - [`too_late`](/problems/too_late), for example: It is too late for this step. To announce, choose `opens` and `closes` times in the future. If the poll missed its voting window, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`. A paper-only poll with ballots in boxes can still be counted after `POST …/open`. Voting cannot be extended once it has ended.
             - [`objections_unanswered`](/problems/objections_unanswered), for example: Answer the remaining objections first (3). List them with `GET …/{community}/polls/{poll}/objections`, and answer each with `PUT …/objections/{objection}/answer`.
             - [`newer_roll`](/problems/newer_roll): A new roll has been imported since this one was published. Set `keep_roll` to the published version's ID, or publish the new roll with `POST …/publish-roll`. If nominations have opened, publishing needs `POST …/go-back` first.
             - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first. List them with `GET …/versions/{version}/overlaps`, and send a `reason` for each to `POST …/overlaps/{pair}`.
@@ -11124,11 +11124,22 @@ paths:
                           added_to:
                             type: boolean
                             description: Whether the objection is unanswered and the objector has added to its text.
+                          awaiting:
+                            type: string
+                            description: What the result is now waiting for, if anything. Only the response to an answer includes this.
+                            enum:
+                            - ruling
+                            - recount
                           late:
                             type: boolean
                             description: |-
                               Whether the objection came after the announcement. If so, the answer can name the voters
                               whose votes are in doubt.
+                          miscount:
+                            type: boolean
+                            description: |-
+                              Whether this answer or an earlier one admitted a miscount. `miscount: false` cannot take that
+                              back, so it takes a ruling. Only the response to an answer includes this.
                           version:
                             type: integer
                             format: int64
@@ -11376,6 +11387,10 @@ paths:
         runs as scheduled. After that time, voting begins immediately. If fewer days remain than the
         rules require, a reason in `override_reasons.vote_window` is needed too.
 
+        If the ballots of a paper-only poll were issued for boxes, this also works after the announced
+        end. Voting is then recorded as having begun when the ballots could first be cast, and the poll
+        becomes `closed`, so that its boxes can be counted.
+
         **Roles:** `chair`.
 
         **Read-only tokens:** not accepted.
@@ -11570,7 +11585,7 @@ paths:
             - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
             - [`no_opening`](/problems/no_opening), for example: The preparations are not locked yet. Finish the remaining steps under “Prepare for voting”. Call `POST …/polls/{poll}/opening` first.
             - [`too_early`](/problems/too_early), for example: It is too early for this step. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
-            - [`too_late`](/problems/too_late), for example: It is too late for this step. To announce, choose `opens` and `closes` times in the future. If the poll missed its voting window, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`. Voting cannot be extended once it has ended.
+            - [`too_late`](/problems/too_late), for example: It is too late for this step. To announce, choose `opens` and `closes` times in the future. If the poll missed its voting window, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`. A paper-only poll with ballots in boxes can still be counted after `POST …/open`. Voting cannot be extended once it has ended.
             - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted. Call `POST …/notices`, `POST …/notices/{notice}/freeze` and, for each place, `POST …/notices/{notice}/postings`. Alternatively, give a public reason in `override_reasons`.
             - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To shorten the periods, give a reason for each in `override_reasons`. The reasons are published.
             - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue.
@@ -12192,9 +12207,9 @@ paths:
       - papers
       summary: Restart the paper count.
       description: |-
-        Use this if two tellers agreed on the totals but one of them cannot confirm the sheet. Any two
-        tellers then count again. The poll's tellers may do this until the sheet is sealed. The reason
-        is stored with the count.
+        Use this to change the counters once one or both have entered totals. Those totals are discarded,
+        but the draft keys are kept. Anybody who may count can do this until the sheet is sealed. The
+        reason is stored with the count.
 
         **Roles:** `teller`.
 
@@ -12429,6 +12444,8 @@ paths:
       description: |-
         A client can use the key to encrypt the ballots that it stores locally. Each person who may count
         has their own key, which the first request creates. Sealing the tally sheet deletes all keys.
+
+        The request is refused if every one of your `partners` has an obstacle.
 
         **Roles:** `teller`.
 
@@ -14927,6 +14944,7 @@ paths:
       description: |-
         The ruling takes effect at once and is published with both names. If the community has a
         supervisor, one of the two people must be a supervisor. Otherwise, an order needs the operator.
+        A recount needs no supervisor once it has waited seven days without one proposing something else.
 
         An account counts as the same person as whoever last reset its password, or invited it after the
         meeting was announced.
@@ -35528,6 +35546,12 @@ components:
       required:
       - numbers
       properties:
+        awaiting:
+          type: string
+          description: What the result is now waiting for, if anything.
+          enum:
+          - ruling
+          - recount
         numbers:
           type: array
           items:
@@ -36156,10 +36180,13 @@ components:
           minimum: 0
         late:
           type: boolean
-          description: Whether the box was sealed after voting ended.
+          description: Whether the box is excluded because it was sealed after voting ended.
         mine:
           type: boolean
           description: Whether the caller stated this first.
+        no_late_ballots:
+          type: boolean
+          description: Whether the box was sealed late, but counts because it took no ballots after voting ended.
         reason:
           type: string
           description: The reason, if this is a correction.
@@ -37519,6 +37546,8 @@ components:
           description: |-
             The answer. Its `disputed` field applies to each objection that was submitted after the
             announcement.
+        awaiting:
+          $ref: "#/components/schemas/IgnoredField"
         numbers:
           type: array
           items:
@@ -38364,6 +38393,9 @@ components:
           items:
             type: string
           description: The two people who decided which envelope counts. Empty until they have done so.
+        unsettled:
+          type: boolean
+          description: Whether two people still have to choose. They need not if a replacement has won.
     DoubtedCandidate:
       type: object
       description: An accepted nomination that conflicts with the latest roll.
@@ -42713,8 +42745,10 @@ components:
         An answer to an objection. All its fields except `voters` are published.
 
         If you omit both `voters` and `miscount`, an objection that was already upheld keeps them. A
-        newly upheld objection to a ballot names its own flat, and one to the result admits a miscount
-        if paper ballots were counted. After voting ends, a new answer can only add to them.
+        newly upheld objection to a ballot names its own flat, unless you answer `partly` with zero
+        `disputed` votes. One to the result admits a miscount if paper ballots were counted and you
+        dispute any votes, or answer `upheld` without `disputed`. After voting ends, a new answer can
+        only add to them.
       required:
       - decision
       - summary
@@ -42734,8 +42768,8 @@ components:
           - $ref: "#/components/schemas/Disputed"
             description: |-
               The largest number of people and the largest area that the objection could affect. It is
-              allowed only if the objection was submitted after the announcement, and decides nothing. The
-              default is the weight of `voters`.
+              allowed only if the objection was submitted after the announcement, and never holds up a
+              result. The default is the weight of `voters`.
           - type: "null"
         miscount:
           type:
@@ -42915,7 +42949,14 @@ components:
           minimum: 0
         late:
           type: boolean
-          description: Confirms that the box was sealed after voting ended, so that its envelopes are void.
+          description: |-
+            Excludes a box that was sealed after voting ended, even if `no_late_ballots` is set. If its
+            envelopes could change the outcome, the result needs a ruling.
+        no_late_ballots:
+          type: boolean
+          description: |-
+            Confirms that a box which was sealed less than an hour late took no ballots after voting
+            ended. Its envelopes then count, and the result states the time and both names.
         reason:
           type:
           - string
@@ -42925,7 +42966,7 @@ components:
         sealed_at:
           type: string
           format: date-time
-          description: When the box was sealed. It can be after the end of voting only if `late` is set.
+          description: When the box was sealed. A time after the end of voting needs `no_late_ballots` or `late`.
       additionalProperties: false
     NewCauseDecision:
       type: object
@@ -43287,8 +43328,9 @@ components:
         again:
           type: boolean
           description: |-
-            Whether voters who already have a paper ballot get a new one. The old one stays valid, and
-            the first to come back counts.
+            Whether voters who already have a paper ballot get a new one. The old one still counts if
+            it comes back alone. If both come back, the new one wins, provided that it was handed out
+            before the old one was recorded. The result discloses both cases.
         box_names:
           type: array
           items:
@@ -44464,6 +44506,8 @@ components:
       - kind
       - reason
       properties:
+        advice:
+          $ref: "#/components/schemas/IgnoredField"
         items:
           type: array
           items:
@@ -45357,7 +45401,10 @@ components:
           description: |-
             When staff last added or changed the nominee's phone number on the roll. Present only if
             that was after the nomination or up to 90 days before it, in which case someone else may
-            have received the code.
+            have received the code. A number that the nominee registered has `registration` instead.
+        registration:
+          $ref: "#/components/schemas/NomineeRegistration"
+          description: Present if the nominee registered as an owner shortly before the nomination.
         removal:
           type: string
           description: Why the chair removed the nominee. Missing unless they were removed.
@@ -45390,6 +45437,20 @@ components:
           $ref: "#/components/schemas/Unit"
           description: A flat that the nominee owns.
       additionalProperties: false
+    NomineeRegistration:
+      type: object
+      description: The owner registration that supplied the phone number with which the nominee was verified.
+      required:
+      - approved_by
+      - approved_at
+      properties:
+        approved_at:
+          type: string
+          format: date-time
+          description: When it was approved, which is at most 90 days before the nomination.
+        approved_by:
+          type: string
+          description: The name of the staff member who approved it.
     Notice:
       type: object
       description: A notice.
@@ -45599,11 +45660,22 @@ components:
           added_to:
             type: boolean
             description: Whether the objection is unanswered and the objector has added to its text.
+          awaiting:
+            type: string
+            description: What the result is now waiting for, if anything. Only the response to an answer includes this.
+            enum:
+            - ruling
+            - recount
           late:
             type: boolean
             description: |-
               Whether the objection came after the announcement. If so, the answer can name the voters
               whose votes are in doubt.
+          miscount:
+            type: boolean
+            description: |-
+              Whether this answer or an earlier one admitted a miscount. `miscount: false` cannot take that
+              back, so it takes a ruling. Only the response to an answer includes this.
           version:
             type: integer
             format: int64
@@ -47650,6 +47722,16 @@ components:
           - valid
           - void
           - duplicate
+    PaperPartner:
+      type: object
+      description: A colleague who may count. Once one of them has entered totals, the others are not listed.
+      required:
+      - name
+      properties:
+        name:
+          type: string
+        obstacle:
+          $ref: "#/components/schemas/RulingObstacle"
     PaperPile:
       type: object
       description: The number of paper ballots of each kind that the teller counted by hand.
@@ -47715,6 +47797,11 @@ components:
           - valid
           - void
           - duplicate
+        needs_attention:
+          type: boolean
+          description: |-
+            Whether the teller must act on `said` although the envelope is valid, because the voter has
+            both an original and a replacement.
         number:
           type: integer
           format: int64
@@ -47863,7 +47950,7 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/PaperRestart"
-          description: The restarts of the count that happened after two tellers had agreed on the totals.
+          description: The restarts of the count, oldest first.
         differences:
           type: array
           items:
@@ -47894,6 +47981,13 @@ components:
           enum:
           - entered
           - uploaded
+        partners:
+          type: array
+          items:
+            $ref: "#/components/schemas/PaperPartner"
+          description: |-
+            The colleagues who could make the other count. Check your pair here before you start. Only
+            `GET …/papers` includes it, and only while you may count.
         reasons:
           type: object
           description: The number of invalid returned paper ballots for each reason.
@@ -47924,7 +48018,7 @@ components:
           items:
             type: string
           description: |-
-            The serials of envelopes that their voters disowned and replaced. Take them out of the box,
+            The serials of envelopes that were lost or disowned, and replaced. Take them out of the box,
             keep them sealed and count them as void. Missing if there are none.
         shows_choices:
           type: boolean
@@ -48794,6 +48888,11 @@ components:
           format: date-time
         disclosure:
           $ref: "#/components/schemas/ResultDisclosure"
+        headline_warning:
+          $ref: "#/components/schemas/Words"
+          description: |-
+            The reason for a warning in a few words, such as "Recounted". Show it instead of calling the
+            poll valid. Present exactly if the disclosure's `level` is `warning`.
         objections_unanswered:
           type: integer
           format: int32
@@ -49334,7 +49433,13 @@ components:
         - can_withdraw
         - needs_scan
         - confirmers
+        - advice
         properties:
+          advice:
+            type: array
+            items:
+              $ref: "#/components/schemas/Words"
+            description: What you can do if those people are missing or away.
           can_confirm:
             type: boolean
           can_withdraw:
@@ -50296,6 +50401,16 @@ components:
           description: |-
             A single-use secret that proves the code was entered. If the page sends it back when
             starting a session within ten minutes, no second code is needed.
+    RemarkLevel:
+      type: string
+      description: |-
+        A `warning` means that something went wrong and could change the outcome, that a legal period
+        was shortened, or that the result was corrected or annulled. A `note` is an irregularity that
+        cannot change the outcome. Everything else is a `fact`.
+      enum:
+      - fact
+      - note
+      - warning
     RememberedInitiator:
       type: object
       description: The result of signing in with an initiator's cookie.
@@ -50444,16 +50559,17 @@ components:
         could change the outcome.
       required:
       - clean
+      - level
       - could_change
       - items_in_doubt
       - lines
       properties:
         clean:
           type: boolean
-          description: Whether there is nothing to disclose. The first of the `lines` then says so.
+          description: Whether there is no warning and no note. The first of the `lines` then says so.
         could_change:
           type: boolean
-          description: Whether the outcome of any item is uncertain.
+          description: Whether the outcome of any item is uncertain, or depends on how blank ballots are counted.
         items_in_doubt:
           type: array
           items:
@@ -50462,11 +50578,16 @@ components:
           description: |-
             The zero-based positions of the items that voided, lost or disputed ballots could change.
             They stay listed after a ruling that the result stands.
+        level:
+          $ref: "#/components/schemas/RemarkLevel"
+          description: The highest level of any remark, including those that `lines` leaves out.
         lines:
           type: array
           items:
             $ref: "#/components/schemas/Words"
-          description: The sentences to show, in order. They leave out the rulings, which a result lists separately.
+          description: |-
+            The sentences to show, each with its `level`. They leave out the rulings and the warning about an
+            unsupported place, which have their own fields.
     ResultRuling:
       type: object
       description: A ruling on a poll's result.
@@ -51139,7 +51260,7 @@ components:
           type: string
     RulingObstacle:
       type: object
-      description: Why you cannot confirm a ruling.
+      description: Why you cannot confirm a ruling, or count with a colleague.
       required:
       - code
       - zh
@@ -51147,7 +51268,7 @@ components:
       properties:
         code:
           type: string
-          description: The error code that a confirmation would return.
+          description: The error code that the attempt would return.
         en:
           type: string
         zh:
@@ -51197,6 +51318,7 @@ components:
       - proposals
       - rulings
       - can_count
+      - chair_alone
       properties:
         awaiting:
           type: string
@@ -51207,12 +51329,19 @@ components:
         can_count:
           type: boolean
           description: Whether a recount is running in which you may count.
+        chair_alone:
+          type: boolean
+          description: |-
+            Whether the chair has removed or reset every independent colleague since publishing the
+            result. Rejecting an objection then adds a warning to it.
         doubtful_items:
           type: array
           items:
             type: integer
             minimum: 0
-          description: The items that voided or disputed ballots could change, and that no ruling has settled.
+          description: |-
+            The items that voided, excluded or disputed ballots could change, and that no ruling has
+            settled.
         miscount:
           type: boolean
           description: Whether a miscount was admitted that no ruling has settled.
@@ -52394,7 +52523,9 @@ components:
           - string
           - "null"
           format: date-time
-          description: When a posted notice lets the account work without a confirmation, except in rulings.
+          description: |-
+            When a posted notice lets the account work without a confirmation, except in rulings. For a
+            reset that preceded the meeting notice, this is when the meeting was announced.
         can_confirm:
           type: boolean
           description: Whether you are one of them.
@@ -54711,6 +54842,12 @@ components:
       properties:
         en:
           type: string
+        level:
+          $ref: "#/components/schemas/RemarkLevel"
+          description: Present in the `lines` of a result's disclosure, and nowhere else.
+        with_figures:
+          type: boolean
+          description: Present with `level`. It marks a fact to show beside the figures, not just in a full report.
         zh:
           type: string
     Work:

@@ -99,9 +99,15 @@ fn terminal_report_is_brief_and_starts_with_the_verdict_unless_verbose() {
 
     let brief = show("");
     assert!(brief.starts_with("✓ 检查全部通过") && brief.lines().count() <= 25, "{brief}");
-    for words in
-        ["! 有 1 张选票被工作人员作废", "重算的结果", "参与表决", "当选", "结果校验码", "--verbose"]
-    {
+    for words in [
+        "! 投票历时",
+        "\n有 1 张选票被工作人员作废",
+        "重算的结果",
+        "参与表决",
+        "当选",
+        "结果校验码",
+        "--verbose",
+    ] {
         assert!(brief.contains(words), "{words}: {brief}");
     }
     assert!(brief.contains("计票单") && brief.contains("面积（㎡）"), "{brief}");

@@ -13,15 +13,15 @@
     reason = "a test may panic"
 )]
 
-mod after_publication;
 mod accounts;
+mod after_publication;
 #[path = "../service/support/cluster.rs"]
 #[expect(dead_code, reason = "other tests disturb the database")]
 mod cluster;
 mod community;
 mod content;
-mod envelopes;
 mod counts;
+mod envelopes;
 mod erasure;
 mod exports;
 mod interface;

@@ -76,15 +76,6 @@ pub(super) fn group_digits(digest: Digest) -> String {
     digest.0.chunks(4).map(hex::encode).collect::<Vec<_>>().join(" ")
 }
 
-/// Describes each count that is not zero.
-pub(super) fn describe_counts(counts: &[(usize, Text)], lang: Language) -> Vec<String> {
-    let mut sentences = Vec::new();
-    for (count, [zh, en]) in counts.iter().filter(|(count, _)| *count > 0) {
-        sentences.push(lang.select([format!("有 {count} {zh}"), format!("{en}: {count}.")]));
-    }
-    sentences
-}
-
 pub(super) fn write_warnings(warnings: &[String]) -> String {
     warnings.iter().map(|warning| wrap_hanging("! ", warning)).collect()
 }

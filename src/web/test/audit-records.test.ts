@@ -7,8 +7,29 @@ import { expect, it } from 'vitest';
 import { sourceOf } from '../src/audit/input.ts';
 import { recordObject } from '../src/audit/machine.ts';
 import { auditRecord } from '../src/audit/record/audit.ts';
+import { findReservation } from '../src/audit/record/report.ts';
+import { detailsOf, keyFactsOf, notesOf, warningsOf } from '../src/audit/record/warnings.ts';
 import { Remembering } from './archives.ts';
 import { vectorPath } from './support.ts';
+
+async function audit(name: string) {
+  const bytes = new Uint8Array(readFileSync(vectorPath(`${name}.zip`)));
+  const report = await auditRecord(sourceOf(bytes), new Remembering());
+  if (typeof report === 'string') throw new Error(report);
+  return report;
+}
+
+it('finds nothing to remark on in a close but faultless election', async () => {
+  const report = await audit('record-faultless');
+
+  expect(report.envelopes?.box).toBe(15);
+  expect(findReservation(report)).toBeUndefined();
+  expect([...warningsOf(report), ...notesOf(report), ...detailsOf(report)]).toEqual([]);
+  expect(keyFactsOf(report).map(({ zh }) => zh)).toEqual([
+    '计票时没有未计入或有争议的选票，各项期限没有缩短。',
+    '领了纸质选票，没有交回：7 人、面积 560.00 ㎡。',
+  ]);
+});
 
 it.each([
   ['record-struck', '本人已退出，不能当选'],
@@ -17,11 +38,7 @@ it.each([
   ['record-corrected', '未形成有效决定'],
   ['record-annulled', '未形成有效决定'],
 ])('%s gets the same report from both verifiers', async (name, sentence) => {
-  const report = await auditRecord(
-    sourceOf(new Uint8Array(readFileSync(vectorPath(`${name}.zip`)))),
-    new Remembering(),
-  );
-  if (typeof report === 'string') throw new Error(report);
+  const report = await audit(name);
   // Each verifier lists its own limitations, so those are not compared.
   const plain = (text: string): Record<string, unknown> => ({
     ...(JSON.parse(text) as Record<string, unknown>),

@@ -1,7 +1,10 @@
 /** Holds the disclosure to the answers and words of the Rust implementation. */
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { readAddendum } from '../src/audit/disclosure/addendum.ts';
 import { readFacts } from '../src/audit/disclosure/facts.ts';
 import { writeDisclosure } from '../src/audit/disclosure/json.ts';
+import { RULES } from '../src/audit/disclosure/levels.ts';
 import { weighFacts } from '../src/audit/disclosure/weigh.ts';
 import type { Ranking } from '../src/audit/outcome/committee.ts';
 import { Uncertainty } from '../src/audit/outcome/uncertainty.ts';
@@ -19,6 +22,7 @@ interface Case {
   readonly ranking: Ranking;
   readonly struck: readonly [item: number, candidate: number][];
   readonly facts: Json;
+  readonly addenda: Json;
   readonly rulings: readonly Ruling[];
   readonly expected: object;
 }
@@ -50,7 +54,8 @@ it.each(vectors<{ cases: Case[] }>('disclosure-v1.json').cases)('$name', (vector
     ranking,
     rulings,
   };
-  const disclosure = weighFacts(result, readFacts(new Reader(vector.facts)), true);
+  const facts = { ...readFacts(new Reader(vector.facts)), addenda: new Reader(vector.addenda).list(readAddendum) };
+  const disclosure = weighFacts(result, facts, true);
 
   // The vectors have the service's wording. A verifier can only say that a poll was clean at the count.
   const { lines } = expected as { lines: { en: string }[] };
@@ -60,6 +65,16 @@ it.each(vectors<{ cases: Case[] }>('disclosure-v1.json').cases)('$name', (vector
     ...lines.slice(1),
   ];
   expect(writeDisclosure(disclosure), name).toEqual({ ...expected, lines: isClean ? cleanLines : lines });
+});
+
+it('follows the table of levels in the specification', () => {
+  const specification = readFileSync(new URL('../../../docs/spec/protocol.md', import.meta.url), 'utf8');
+  const rows = [...specification.matchAll(/^\| \*\*(warning|weighed|note|figure|detail)\*\* \|.*\|(.*)\|$/gm)];
+  const rules = rows.flatMap(([, rule, remarks = '']) =>
+    [...remarks.matchAll(/`(\w+)`/g)].map(([, remark]) => [remark, rule]),
+  );
+
+  expect(rules).toEqual(Object.entries(RULES));
 });
 
 it('bounds a sum of ratios with the turnout that favours the rival', () => {

@@ -35,8 +35,8 @@ describe('beside a result', () => {
     expect(remarks.filter(({ en }) => en.includes('unique floor area'))).toEqual([]);
   });
 
-  it('that entries were lost: as a warning, which is not folded away with the rest', async () => {
-    const report = { ...(await view('simulated-papers.zip')), losses: [{ index: 9, kept: 7, size: 9, root: '' }] };
+  it('that entries were lost, before a result can weigh them: as a warning, which is not folded away with the rest', async () => {
+    const report = { ...(await view('simulated-papers.zip')), disclosure: undefined, losses: [{ index: 9, kept: 7, size: 9, root: '' }] };
     told(warningsOf(report), '丢了 2 条记录', 'lost 2 entries');
     expect(remarksOf(report).filter(({ zh }) => zh.includes('丢了'))).toEqual([]);
   });

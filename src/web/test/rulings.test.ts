@@ -151,7 +151,8 @@ function concludeAfter(report: RecordReport, changes: Fields): string | undefine
 
 it('later log entries can add doubts, but cannot clear any', async () => {
   const original = await audit(rollBack(0));
-  expect(concludeAfter(original, {})).toContain('the result matches');
+  // The warning is about this poll's short notice period.
+  expect(concludeAfter(original, {})).toContain('has a warning');
   expect(concludeAfter(original, { miscount: true })).toContain('in doubt');
   expect(concludeAfter(original, { corrections: 1 })).toContain('out of date');
   expect(concludeAfter(original, { miscount: 'yes' })).toBeUndefined();
@@ -160,13 +161,13 @@ it('later log entries can add doubts, but cannot clear any', async () => {
 
 it('a miscount that was admitted before the recount no longer applies', async () => {
   const corrected = await audit(rollBack(1));
-  expect(concludeAfter(corrected, { miscount: true })).toContain('the result matches');
+  expect(concludeAfter(corrected, { miscount: true })).toContain('has a warning');
   expect(concludeAfter(corrected, { miscount: true, corrections: 1 })).toContain('in doubt');
 });
 
 it('does not call an outcome safe while its totals may be miscounted', async () => {
   const report = await audit(rollBack(0));
-  const doubts = { unreturned: { people: 1n, area: 6000n } };
+  const doubts = { rejected: { people: 1n, area: 6000n } };
   const countAssurances = (miscount: boolean): number | undefined =>
     discloseRecord(report, { ...NO_FACTS, doubts, miscount })?.lines.filter(({ en }) => en.includes('could not'))
       .length;

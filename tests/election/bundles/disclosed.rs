@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use yepiao::election::log::leaf::{Entry, State};
 use yepiao::election::weight::Weight;
-use yepiao_election::disclosure::{Doubt, Facts};
+use yepiao_election::disclosure::{Addendum, Doubt, Facts, Level};
 
 use crate::bundles::cli::{Workspace, strip_whitespace};
 use crate::bundles::later::{page, state};
@@ -18,15 +18,17 @@ fn insert(scenario: &mut Scenario<'_>, time: u64, entry: Entry) {
     scenario.lines = scenario.annex();
 }
 
-fn with_reason(world: &World, reason: String) -> Scenario<'_> {
+fn with_reasons(world: &World, reasons: Vec<String>) -> Scenario<'_> {
     let mut scenario = Scenario::honest(world);
-    let entry = Entry::State { state: State::Closed, reason: Some(reason) };
-    insert(&mut scenario, END + 1_900_000, entry);
+    for reason in reasons {
+        let entry = Entry::State { state: State::Closed, reason: Some(reason) };
+        insert(&mut scenario, END + 1_900_000, entry);
+    }
     scenario
 }
 
 pub(super) fn with_facts<'w>(world: &'w World, facts: &Facts) -> Scenario<'w> {
-    with_reason(world, facts.to_reason().unwrap())
+    with_reasons(world, facts.to_reasons().unwrap())
 }
 
 fn void(ballot: u64) -> Entry {
@@ -48,6 +50,7 @@ fn a_shortened_period_is_shown_to_people_and_to_scripts() {
     let world = World::new();
     let mut facts = Facts { periods: vec![short_notice()], ..Facts::default() };
     facts.add(Doubt::Unreturned, Weight { people: 1, area: AREAS[7] });
+    facts.addenda.push(Addendum::ObjectionsUpheld { count: 1, weight: Weight::ZERO });
     let zip = with_facts(&world, &facts).build().zip();
     let workspace = Workspace::with(&[("record.zip", &zip)]);
 
@@ -59,6 +62,7 @@ fn a_shortened_period_is_shown_to_people_and_to_scripts() {
     let report: Value = serde_json::from_str(&report).unwrap();
     assert_eq!(report["warnings"][0]["zh"], sentence);
     assert_eq!(report["disclosure"]["facts"], json!(facts));
+    assert_eq!(report["disclosure"]["addenda"], json!(facts.addenda));
     compare_with_vector("record-disclosed", &zip);
 }
 
@@ -96,8 +100,31 @@ fn voiding_a_second_ballot_so_that_the_first_counts_is_disclosed() {
 #[test]
 fn malformed_facts_are_refused() {
     let world = World::new();
-    let reason = Facts::default().to_reason().unwrap().replace("miscount", "other");
-    assert_eq!(with_reason(&world, reason).build().failed_checks(), ["log"]);
+    let reason = Facts::default().to_reasons().unwrap()[0].replace("miscount", "other");
+    assert_eq!(with_reasons(&world, vec![reason]).build().failed_checks(), ["log"]);
+}
+
+#[test]
+fn an_unknown_addendum_gives_a_warning_and_a_malformed_one_is_refused() {
+    let world = World::new();
+    let build = |json: &str| {
+        let mut reasons = Facts::default().to_reasons().unwrap();
+        reasons.push(format!("yepiao/addenda/v1 {json}"));
+        with_reasons(&world, reasons).build()
+    };
+
+    let disclosure = build(r#"[{"flats":3,"kind":"newer"}]"#).audit().disclosure(&[]).unwrap();
+    assert_eq!(disclosure.facts.addenda, [Addendum::Unknown]);
+    assert_eq!(disclosure.level(), Level::Warning);
+
+    let malformed = [
+        r#"[{"count":1,"flats":3,"kind":"entries_lost"}]"#,
+        r#"[{"kind":"entries_lost"}]"#,
+        r#"[{"kind":99}]"#,
+    ];
+    for json in malformed {
+        assert_eq!(build(json).failed_checks(), ["log"], "{json}");
+    }
 }
 
 #[test]
@@ -105,13 +132,14 @@ fn later_entries_can_add_doubts_or_supersede_a_record_but_clear_nothing() {
     let world = World::new();
     let mut signed = Facts { periods: vec![short_notice()], ..Facts::default() };
     signed.add(Doubt::Challenged, Weight { people: 1, area: AREAS[0] });
+    signed.addenda.push(Addendum::RejectedAlone { count: 1 });
     let scenario = with_facts(&world, &signed);
     let size = u64::try_from(scenario.entries.len()).unwrap();
     let zip = scenario.build().zip();
     let saved = checkpoint(&world, &scenario.history().leaf_hashes);
 
     let verify = |later: Facts| {
-        let entries = page(&[state(size, State::Published, Some(&later.to_reason().unwrap()))]);
+        let entries = page(&[state(size, State::Published, Some(&later.to_reasons().unwrap()[0]))]);
         let workspace =
             Workspace::with(&[("record.zip", &zip), ("saved", &saved), ("later", &entries)]);
         let (code, report, _) = workspace.verify(&[
@@ -127,6 +155,7 @@ fn later_entries_can_add_doubts_or_supersede_a_record_but_clear_nothing() {
 
     let (code, report) = verify(Facts { miscount: true, ..Facts::default() });
     assert_eq!(code, Some(0));
+    assert_eq!(report["disclosure"]["addenda"], json!(signed.addenda));
     assert_eq!(report["disclosure"]["facts"], json!(Facts { miscount: true, ..signed }));
 
     let (code, report) = verify(Facts { corrections: 1, ..Facts::default() });

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use yepiao_election::disclosure::{Doubt, Facts};
+use yepiao_election::disclosure::{Doubt, Facts, Incident, IncidentKind};
 
 use super::poll::{Kind, Outcome, Poll, Vote, Voter};
 use super::short_notice;
@@ -33,7 +33,9 @@ fn brute_force_never_changes_an_outcome_that_is_called_certain() {
 
     for seed in 0..POLLS {
         let poll = Poll::random(seed);
-        let facts = Facts { periods: vec![short_notice()], ..poll.facts() };
+        // The broken seal puts the unreturned ballots in doubt too.
+        let incidents = vec![Incident::new(IncidentKind::SealBroken)];
+        let facts = Facts { periods: vec![short_notice()], incidents, ..poll.facts() };
         let item = poll.disclose_with(facts, &[]).items[0];
 
         if can_change(&poll, |voter| voter.doubt.is_some()) {

@@ -1,6 +1,7 @@
 //! Tests what a result discloses, and whether its doubts could change it.
 
 mod brute_force;
+mod levels;
 mod poll;
 mod vectors;
 
@@ -47,6 +48,10 @@ pub(crate) fn order() -> Remedy {
     }
 }
 
+fn weight(people: u64) -> Weight {
+    Weight { people, area: people * 10_000 }
+}
+
 fn list_chinese(disclosure: &Disclosure) -> Vec<&str> {
     disclosure.lines.iter().map(|line| line.zh.as_str()).collect()
 }
@@ -78,7 +83,7 @@ fn three_voided_ballots_put_five_to_four_in_doubt() {
 }
 
 #[test]
-fn doubts_add_up_but_an_unreturned_paper_never_holds_up_a_result() {
+fn doubts_add_up_but_a_rejected_envelope_never_holds_up_a_result() {
     let weigh = |second: Option<Doubt>| {
         let voided = (1, Vote::Absent, Some(Doubt::Voided));
         let groups = [(6, FAVOUR, None), (4, AGAINST, None), voided, (1, Vote::Absent, second)];
@@ -87,7 +92,8 @@ fn doubts_add_up_but_an_unreturned_paper_never_holds_up_a_result() {
     };
 
     assert_eq!(weigh(None), (false, false));
-    assert_eq!(weigh(Some(Doubt::Unreturned)), (true, false));
+    assert_eq!(weigh(Some(Doubt::Unreturned)), (false, false));
+    assert_eq!(weigh(Some(Doubt::Rejected)), (true, false));
     assert_eq!(weigh(Some(Doubt::Excluded)), (true, true));
 }
 
@@ -117,8 +123,9 @@ fn a_quorum_that_rests_on_an_invalid_vote_is_disclosed() {
     let groups = [(7, FAVOUR, None), (1, Vote::Invalid, None), (4, Vote::Absent, None)];
     let disclosure = Poll::new(Kind::Matter, &groups).disclose();
 
-    assert!(disclosure.items[0].depends_on_invalid && disclosure.lines[0].warning);
-    assert!(!disclosure.is_clean() && !disclosure.needs_ruling());
+    assert!(disclosure.items[0].depends_on_invalid && disclosure.lines[1].with_figures);
+    assert!(disclosure.lines[1].zh.contains("结果取决于空白票、无效票"));
+    assert!(disclosure.is_clean() && !disclosure.needs_ruling());
 }
 
 #[test]
@@ -134,14 +141,17 @@ fn the_longest_facts_fit_into_a_log_entry() {
             facts.add(Doubt::Unreturned, Weight { people: 1, area: 12_000 });
         }
 
-        let entry = Entry::State { state: State::Closed, reason: Some(facts.to_reason().unwrap()) };
-        assert_eq!(Facts::from_entry(&entry), Ok(Some(facts)));
+        let entry =
+            Entry::State { state: State::Closed, reason: facts.to_reasons().unwrap().pop() };
+        let mut read = None;
+        Facts::update(&mut read, &entry).unwrap();
+        assert_eq!(read, Some(facts));
         let leaf = Leaf { index: 0, nonce: Nonce([0; 16]), time: 0, entry };
         assert!(leaf.to_bytes().unwrap().len() < 1 << 16);
     }
 
     let too_many = Facts { periods: vec![short_notice(); 1_000], ..Facts::default() };
-    assert!(too_many.to_reason().is_err());
+    assert!(too_many.to_reasons().is_err());
 }
 
 #[test]

@@ -4,12 +4,12 @@
 use serde_json::{Value, json};
 use yepiao::election::rules::Ranking;
 use yepiao_election::disclosure::{
-    Doubt, Facts, Incident, IncidentKind, Period, ShortPeriod, Stands,
+    Addendum, Doubt, Facts, Incident, IncidentKind, Period, ShortPeriod, Stands,
 };
 use yepiao_election::ruling::{Remedy, Ruling};
 
-use super::poll::{Kind, Poll};
-use super::{FAVOUR, order, ruling, short_notice};
+use super::poll::{Kind, Poll, Vote};
+use super::{AGAINST, FAVOUR, order, ruling, short_notice, weight};
 
 fn to_case(name: &str, poll: &Poll, facts: &Facts, rulings: &[Ruling]) -> Value {
     let decision = poll.decision();
@@ -27,6 +27,7 @@ fn to_case(name: &str, poll: &Poll, facts: &Facts, rulings: &[Ruling]) -> Value 
         "ranking": ranking,
         "struck": struck,
         "facts": facts,
+        "addenda": facts.addenda,
         "rulings": rulings,
         "expected": poll.disclose_with(facts.clone(), rulings),
     })
@@ -113,12 +114,94 @@ fn list_incident_cases() -> Vec<Value> {
     let poll = Poll::new(Kind::Matter, &[(12, FAVOUR, None)]);
     let mut cases =
         vec![to_case("incidents", &poll, &all, &[]), to_case("routine", &poll, &routine, &[])];
+    for incident in incidents {
+        let name = format!("{:?}", incident.kind);
+        let mut facts =
+            Facts { incidents: vec![Incident { count: 1, ..incident }], ..Facts::default() };
+        facts.add(Doubt::Unreturned, weight(1));
+        cases.extend(weigh_in_clear_and_close_polls(&name, &facts));
+    }
     for doubt in [Doubt::Doubled, Doubt::Unrecorded] {
         let mut facts = Facts::default();
         facts.add(doubt, poll.decision().participation.took_part);
         cases.push(to_case(&format!("{doubt:?}"), &poll, &facts, &[]));
     }
     cases
+}
+
+fn weigh_in_clear_and_close_polls(name: &str, facts: &Facts) -> [Value; 2] {
+    [11, 6].map(|favour| {
+        let groups =
+            [(favour, FAVOUR, None), (11 - favour, AGAINST, None), (1, Vote::Absent, None)];
+        to_case(
+            &format!("{name}, {favour} in favour"),
+            &Poll::new(Kind::Matter, &groups),
+            facts,
+            &[],
+        )
+    })
+}
+
+fn accepted_box() -> Addendum {
+    Addendum::BoxAccepted {
+        ballot_box: "北\n门".into(),
+        names: vec!["甲".into(), "乙".into()],
+        count: 190,
+        minutes: 3,
+        time: "17:03".into(),
+    }
+}
+
+fn list_addendum_cases() -> Vec<Value> {
+    let addenda = [
+        Addendum::LinkedAccounts { names: vec!["甲".into()], count: 0, weight: weight(0) },
+        Addendum::LinkedAccounts { names: vec!["甲".into(); 3], count: 2, weight: weight(1) },
+        Addendum::ReplacementCounted { count: 1, weight: weight(1) },
+        Addendum::OriginalCounted { count: 1, weight: weight(1) },
+        accepted_box(),
+        Addendum::BoxesExcluded { uncounted: weight(1), counted: weight(1) },
+        Addendum::RejectedAlone { count: 1 },
+        Addendum::ObjectionsUpheld { count: 2, weight: weight(0) },
+        Addendum::ObjectionsUpheld { count: 2, weight: weight(1) },
+        Addendum::BoxesUnsafe { unreturned: weight(1) },
+        Addendum::NoticeUnproven { reason: "忘了拍照".into() },
+        Addendum::EntriesLost { count: 1 },
+        Addendum::Unknown,
+    ];
+
+    let mut cases = Vec::new();
+    for (position, addendum) in addenda.into_iter().enumerate() {
+        let mut facts = Facts::default();
+        if let Addendum::LinkedAccounts { names, .. } = &addendum {
+            facts.incidents.extend(Incident::named(IncidentKind::StaffInvited, names.clone()));
+        }
+        if let Addendum::BoxesExcluded { uncounted, .. } = &addendum {
+            facts.incidents.extend(Incident::counted(IncidentKind::BoxSealedLate, 2));
+            facts.add(Doubt::Rejected, *uncounted);
+        }
+        facts.addenda.push(addendum);
+        cases.extend(weigh_in_clear_and_close_polls(&format!("addendum {position}"), &facts));
+    }
+
+    let election = Poll::new(Kind::Committee, &[(12, Vote::Marks(0b001), None)]);
+    for candidate in [0, 1] {
+        let namesake = Addendum::StaffNamesake { name: "甲".into(), item: 0, candidate };
+        let facts = Facts { addenda: vec![namesake], ..Facts::default() };
+        cases.push(to_case(&format!("namesake {candidate}"), &election, &facts, &[]));
+    }
+    cases
+}
+
+#[test]
+fn any_number_of_late_boxes_fits_into_the_log_without_hiding_other_addenda() {
+    let mut facts = Facts { addenda: vec![accepted_box(); 320], ..Facts::default() };
+    facts.addenda.push(Addendum::RejectedAlone { count: 1 });
+    assert!(facts.to_reasons().is_err());
+
+    facts.fit_addenda_into_log();
+    assert_eq!(facts.addenda.last(), Some(&Addendum::RejectedAlone { count: 1 }));
+    assert_eq!(facts.addenda.len() + usize::try_from(facts.incidents[0].count).unwrap(), 321);
+    facts.to_reasons().unwrap();
 }
 
 #[test]
@@ -135,13 +218,14 @@ fn any_number_of_corrections_fits_into_the_log_without_hiding_other_incidents() 
     let (unlisted, listed) = incidents.split_last().unwrap();
     assert_eq!(listed[0].kind, IncidentKind::SealBroken);
     assert_eq!(listed.len() + usize::try_from(unlisted.count).unwrap(), 501);
-    Facts { incidents, ..Facts::default() }.to_reason().unwrap();
+    Facts { incidents, ..Facts::default() }.to_reasons().unwrap();
 }
 
 #[test]
 fn disclosures_match_the_vectors() {
     let mut cases = list_wording_cases();
     cases.extend(list_incident_cases());
+    cases.extend(list_addendum_cases());
     for seed in 0..150_u64 {
         let poll = Poll::random(seed);
         let mut facts = poll.facts();

@@ -186,7 +186,11 @@ pub(crate) struct Person<'s> {
 }
 
 impl Server {
+    /// With `YEPIAO_SPAWN` set, this runs [`binary`], so that a test can be tried on a release.
     pub(crate) fn on_sqlite() -> Self {
+        if std::env::var_os("YEPIAO_SPAWN").is_some() {
+            return Self::spawn(None);
+        }
         Self::with(None, UNLIMITED_RATES)
     }
 

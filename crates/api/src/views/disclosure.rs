@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 use utoipa::ToSchema;
-use yepiao_election::disclosure::Disclosure;
+use yepiao_election::disclosure::{Disclosure, Level};
 
 use crate::views::polls::BilingualText;
 
@@ -10,15 +10,39 @@ use crate::views::polls::BilingualText;
 /// could change the outcome.
 #[derive(Serialize, ToSchema)]
 pub struct ResultDisclosure {
-    /// Whether there is nothing to disclose. The first of the `lines` then says so.
+    /// Whether there is no warning and no note. The first of the `lines` then says so.
     clean: bool,
-    /// Whether the outcome of any item is uncertain.
+    /// The highest level of any remark, including those that `lines` leaves out.
+    level: RemarkLevel,
+    /// Whether the outcome of any item is uncertain, or depends on how blank ballots are counted.
     could_change: bool,
     /// The zero-based positions of the items that voided, lost or disputed ballots could change.
     /// They stay listed after a ruling that the result stands.
     items_in_doubt: Vec<usize>,
-    /// The sentences to show, in order. They leave out the rulings, which a result lists separately.
+    /// The sentences to show, each with its `level`. They leave out the rulings and the warning about an
+    /// unsupported place, which have their own fields.
     lines: Vec<BilingualText>,
+}
+
+/// A `warning` means that something went wrong and could change the outcome, that a legal period
+/// was shortened, or that the result was corrected or annulled. A `note` is an irregularity that
+/// cannot change the outcome. Everything else is a `fact`.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum RemarkLevel {
+    Fact,
+    Note,
+    Warning,
+}
+
+impl From<Level> for RemarkLevel {
+    fn from(level: Level) -> Self {
+        match level {
+            Level::Fact => Self::Fact,
+            Level::Note => Self::Note,
+            Level::Warning => Self::Warning,
+        }
+    }
 }
 
 impl From<Disclosure> for ResultDisclosure {
@@ -31,13 +55,14 @@ impl From<Disclosure> for ResultDisclosure {
 
         Self {
             clean: disclosure.is_clean(),
+            level: disclosure.level().into(),
             could_change: has_uncertain_item || disclosure.needs_ruling(),
             items_in_doubt: contested_items.map(|(position, _)| position).collect(),
             lines: disclosure
                 .lines
                 .into_iter()
-                .filter(|line| !line.is_ruling)
-                .map(|line| [line.zh, line.en].into())
+                .filter(|line| !line.has_own_field)
+                .map(BilingualText::from)
                 .collect(),
         }
     }

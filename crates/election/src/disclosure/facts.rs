@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, HashMap};
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::group::Encoding;
 
-use super::Incident;
+use super::{Addendum, Incident, IncidentKind};
 use crate::credential::CredentialList;
 use crate::jcs::{from_jcs, to_jcs};
 use crate::json::JsonFault;
@@ -14,9 +14,13 @@ use crate::log::replay::{Fate, History};
 use crate::weight::Weight;
 
 /// The prefix that marks the reason of a `state` entry as a statement of facts.
-pub(crate) const TAG: &str = "yepiao/disclosure/v1 ";
+const TAG: &str = "yepiao/disclosure/v1 ";
+/// The prefix of the entry that completes the preceding statement with its addenda.
+const ADDENDA_TAG: &str = "yepiao/addenda/v1 ";
 /// The size limit for the facts' JSON. Even if escaping doubles it, the leaf stays below 64 KiB.
 const MAX_BYTES: usize = 30 << 10;
+/// The addenda's share of that limit. The rest is for those that are updated on every request.
+const MAX_ADDENDA_BYTES: usize = 24 << 10;
 
 /// Everything that casts doubt on a result at one moment. It holds only sums, so its size does not
 /// depend on the number of voters.
@@ -36,6 +40,9 @@ pub struct Facts {
     pub stands: Option<Stands>,
     /// How many rulings have corrected the result. A record with fewer is out of date.
     pub corrections: usize,
+    /// These have a log entry of their own, and are not part of a ruling.
+    #[serde(skip)]
+    pub addenda: Vec<Addendum>,
 }
 
 /// Why a voter's ballot may have been wrongly counted or wrongly left out.
@@ -147,8 +154,7 @@ impl Facts {
     /// what the record itself shows.
     pub(crate) fn include(&mut self, proven: &Self) {
         for (doubt, weight) in &proven.doubts {
-            let stated = self.doubts.get(doubt).copied().unwrap_or_default();
-            self.add(*doubt, weight.less(stated));
+            self.add(*doubt, weight.less(self.weight_of(*doubt)));
         }
 
         self.miscount |= proven.miscount;
@@ -157,32 +163,85 @@ impl Facts {
 
         self.incidents.retain(|own| !proven.incidents.contains(own));
         self.incidents.splice(..0, proven.incidents.iter().cloned());
-    }
 
-    /// Encodes the facts as the reason of a `state` entry.
-    pub fn to_reason(&self) -> Result<String, JsonFault> {
-        let json = to_jcs(self)?;
-        if json.len() > MAX_BYTES {
-            let reason = format!("the facts are longer than {MAX_BYTES} bytes");
-            return Err(JsonFault::Shape { path: ".".into(), reason });
-        }
-
-        Ok(format!("{TAG}{}", String::from_utf8_lossy(&json)))
-    }
-
-    /// Decodes the reason of a `state` entry. Returns `None` if it is ordinary text.
-    pub fn from_reason(reason: &str) -> Result<Option<Self>, JsonFault> {
-        reason.strip_prefix(TAG).map(|json| from_jcs(json.as_bytes())).transpose()
-    }
-
-    /// Returns the facts that a log entry states, if any.
-    pub fn from_entry(entry: &Entry) -> Result<Option<Self>, JsonFault> {
-        match entry {
-            // Staff type the reason for a cancellation, so it could imitate the tag.
-            Entry::State { state, reason: Some(reason) } if *state != State::Cancelled => {
-                Self::from_reason(reason)
+        for addendum in &proven.addenda {
+            if !self.addenda.iter().any(|own| own.covers(addendum)) {
+                self.addenda.retain(|own| !addendum.covers(own));
+                self.addenda.push(addendum.clone());
             }
-            _ => Ok(None),
         }
     }
+
+    pub(super) fn weight_of(&self, doubt: Doubt) -> Weight {
+        self.doubts.get(&doubt).copied().unwrap_or_default()
+    }
+
+    /// Whether envelopes could have vanished from a box.
+    pub fn are_boxes_unsafe(&self) -> bool {
+        self.incidents.iter().any(|incident| {
+            matches!(incident.kind, IncidentKind::BoxesUnchecked | IncidentKind::SealBroken)
+        })
+    }
+
+    /// Adds up the counts of all incidents of one kind.
+    pub(super) fn count(&self, kind: IncidentKind) -> u64 {
+        let incidents = self.incidents.iter().filter(|incident| incident.kind == kind);
+        incidents.map(|incident| u64::from(incident.count)).fold(0, u64::saturating_add)
+    }
+
+    /// Leaves out the addenda that would not fit into a log entry, because that would stop the
+    /// count. An incident warns that they are missing.
+    pub fn fit_addenda_into_log(&mut self) {
+        let mut unlisted = 0_usize;
+        while to_jcs(&self.addenda).is_ok_and(|json| json.len() > MAX_ADDENDA_BYTES) {
+            let is_box = |one: &Addendum| matches!(one, Addendum::BoxAccepted { .. });
+            let last = self.addenda.len().saturating_sub(1);
+            self.addenda.remove(self.addenda.iter().rposition(is_box).unwrap_or(last));
+            unlisted = unlisted.saturating_add(1);
+        }
+        self.incidents.extend(Incident::counted(IncidentKind::Unlisted, unlisted));
+    }
+
+    /// Encodes the facts as the reasons of one or two consecutive `state` entries.
+    pub fn to_reasons(&self) -> Result<Vec<String>, JsonFault> {
+        let mut reasons = vec![to_reason(TAG, self)?];
+        if !self.addenda.is_empty() {
+            reasons.push(to_reason(ADDENDA_TAG, &self.addenda)?);
+        }
+        Ok(reasons)
+    }
+
+    /// Whether a leaf could state facts. This is much faster than parsing it.
+    pub fn may_be_in(leaf: &[u8]) -> bool {
+        [TAG, ADDENDA_TAG].iter().any(|tag| memchr::memmem::find(leaf, tag.as_bytes()).is_some())
+    }
+
+    /// Updates the `latest` facts with whatever the next log entry states.
+    pub fn update(latest: &mut Option<Self>, entry: &Entry) -> Result<(), JsonFault> {
+        let Entry::State { state, reason: Some(reason) } = entry else { return Ok(()) };
+        // Staff type the reason for a cancellation, so it could imitate a tag.
+        if *state == State::Cancelled {
+            return Ok(());
+        }
+
+        if let Some(json) = reason.strip_prefix(TAG) {
+            *latest = Some(from_jcs(json.as_bytes())?);
+        } else if let Some(json) = reason.strip_prefix(ADDENDA_TAG) {
+            let addenda = Addendum::parse_list(json)?;
+            if let Some(facts) = latest {
+                facts.addenda = addenda;
+            }
+        }
+        Ok(())
+    }
+}
+
+fn to_reason(tag: &str, content: &impl Serialize) -> Result<String, JsonFault> {
+    let json = to_jcs(content)?;
+    if json.len() > MAX_BYTES {
+        let reason = format!("the facts are longer than {MAX_BYTES} bytes");
+        return Err(JsonFault::Shape { path: ".".into(), reason });
+    }
+
+    Ok(format!("{tag}{}", String::from_utf8_lossy(&json)))
 }

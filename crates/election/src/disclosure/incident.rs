@@ -1,9 +1,10 @@
-//! Events in the conduct of a poll that readers should know about, but that have no weight of their
-//! own. They never hold up a result.
+//! Events in the conduct of a poll that readers should know about. They never hold up a result.
+//!
+//! The verifier of 0.6.0 rejects unknown kinds, so a new kind must be an [`super::Addendum`].
 
 use serde::{Deserialize, Serialize};
 
-use super::sentences::{append_reason, format_duration};
+use super::sentences::{append_reason, format_duration, join_names};
 use crate::jcs::to_jcs;
 use crate::language::Text;
 use crate::time::MINUTE_MS;
@@ -48,7 +49,8 @@ pub enum IncidentKind {
     BoxRaised,
     /// A box's confirmed number of envelopes was lowered by this many.
     BoxLowered,
-    /// A box's confirmed sealing time was changed.
+    /// A box's confirmed sealing time was changed. If that made an excluded box punctual, the
+    /// count is its number of envelopes.
     BoxRetimed,
     /// A seal was found broken when the boxes were opened.
     SealBroken,
@@ -75,27 +77,17 @@ pub enum IncidentKind {
 }
 
 impl IncidentKind {
-    /// Whether this also happens in a well-run poll, whose disclosure then still counts as clean.
-    pub(super) const fn is_routine(self) -> bool {
+    pub(super) const fn is_uncounted_envelope(self) -> bool {
         matches!(
             self,
-            Self::OwnersChanged | Self::OpenedLate | Self::StaffAdded | Self::ServiceTrustee
-        )
-    }
-
-    pub(super) const fn is_warning(self) -> bool {
-        matches!(
-            self,
-            Self::StaffInvited
-                | Self::StaffReset
-                | Self::BoxesUnchecked
-                | Self::BoxesDelayed
-                | Self::BoxSealedLate
-                | Self::BoxRaised
-                | Self::BoxLowered
-                | Self::BoxRetimed
-                | Self::SealBroken
-                | Self::Unlisted
+            Self::EnvelopeUnsigned
+                | Self::EnvelopeNotTheVoter
+                | Self::EnvelopeTorn
+                | Self::EnvelopeSpoiled
+                | Self::EnvelopeFaulty
+                | Self::EnvelopeLate
+                | Self::EnvelopeSuperseded
+                | Self::EnvelopeDuplicate
         )
     }
 }
@@ -150,8 +142,7 @@ impl Incident {
     fn summarize(&self) -> Text<String> {
         let count = self.count;
         let ballot_box = self.ballot_box.as_deref().unwrap_or_default();
-        let names_zh = self.names.join("、");
-        let names_en = self.names.join(if self.names.len() == 2 { " and " } else { ", " });
+        let [names_zh, names_en] = join_names(&self.names);
         let [delay_zh, delay_en] =
             format_duration(u64::from(count).saturating_mul(MINUTE_MS.unsigned_abs()));
 
@@ -245,8 +236,8 @@ impl Incident {
                 format!("Further incidents that are not listed here: {count}. See the record of the opening."),
             ],
             IncidentKind::OpenedLate => [
-                format!("纸质投票按公告的时间开始。电脑里“投票开始”的记录晚了 {delay_zh}，投票期仍从公告的时间算起。"),
-                format!("Paper voting began at the announced time, but the service recorded this {delay_en} later."),
+                format!("电脑里“投票开始”的记录晚了 {delay_zh}，投票期仍从纸质投票开始时算起。"),
+                format!("The service recorded the start of paper voting {delay_en} after it began."),
             ],
             IncidentKind::StaffAdded => [
                 format!("会议公告发出后增加的工作人员：{names_zh}。"),

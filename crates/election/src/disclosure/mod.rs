@@ -3,28 +3,32 @@
 //!
 //! The service and the verifier both use [`Disclosure`], so that they always say the same.
 
+mod addendum;
 mod facts;
 mod incident;
 mod item;
+mod levels;
 mod sentences;
+mod sums;
 
-pub(crate) use facts::TAG;
+pub use addendum::Addendum;
 pub use facts::{Doubt, Facts, Period, ShortPeriod, Stands};
 pub use incident::{Incident, IncidentKind};
 pub use item::Margin;
-pub use sentences::Line;
-use serde::Serialize;
+pub use levels::{Level, Line, Remark};
+use serde::ser::SerializeStruct as _;
+use serde::{Serialize, Serializer};
 
 use self::item::Item;
+use self::sums::Sums;
 use crate::certificate::Decision;
-use crate::outcome::Disputed;
 use crate::rules::{Ranking, Rules};
 use crate::ruling::{Ruling, annulled_items};
 use crate::strike::Strike;
 use crate::weight::Weight;
 
 /// The doubts about a result, and their possible effect on each item.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Disclosure {
     /// False for an older record, which states no facts and shows only voided and lost ballots.
     pub stated: bool,
@@ -40,7 +44,7 @@ pub struct Disclosure {
 pub struct ItemDisclosure {
     /// Whether all doubts together could change the outcome.
     pub could_change: bool,
-    /// Whether the blocking doubts alone could change it. See [`Doubt::is_blocking`].
+    /// Whether the [blocking doubts](Doubt::is_blocking) and excluded boxes alone could change it.
     pub contested: bool,
     /// Whether a shortened period may have kept enough owners from voting to change it.
     pub non_voters_could_change: bool,
@@ -92,31 +96,56 @@ impl Disclosure {
         self.items.iter().any(|item| !item.annulled && (item.contested || self.facts.miscount))
     }
 
-    /// Whether there is nothing to disclose except routine incidents. The first line then says so.
-    pub fn is_clean(&self) -> bool {
-        let mut facts = self.facts.clone();
-        facts.incidents.retain(|incident| !incident.kind.is_routine());
+    /// Appends further remarks, and stops calling the result clean if it no longer is.
+    pub fn add_lines(&mut self, lines: Vec<Line>) {
+        let was_clean = self.is_clean();
+        self.lines.extend(lines);
+        if was_clean && !self.is_clean() {
+            self.lines.remove(0);
+        }
+    }
 
-        self.stated && facts == Facts::default() && self.lines.iter().all(|line| !line.warning)
+    /// The highest level of any line.
+    pub fn level(&self) -> Level {
+        self.lines.iter().map(|line| line.level).max().unwrap_or_default()
+    }
+
+    /// Whether the facts are stated and give no warning or note. The first line then says so.
+    pub fn is_clean(&self) -> bool {
+        self.stated && self.level() == Level::Fact
+    }
+}
+
+impl Serialize for Disclosure {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let mut object = serializer.serialize_struct("Disclosure", 7)?;
+        object.serialize_field("stated", &self.stated)?;
+        object.serialize_field("clean", &self.is_clean())?;
+        object.serialize_field("level", &self.level())?;
+        object.serialize_field("facts", &self.facts)?;
+        object.serialize_field("addenda", &self.facts.addenda)?;
+        object.serialize_field("items", &self.items)?;
+        object.serialize_field("lines", &self.lines)?;
+        object.end()
     }
 }
 
 fn weigh_items(subject: &Subject<'_>, facts: &Facts) -> Vec<ItemDisclosure> {
     let participation = subject.decision.participation;
     let non_voters = participation.entitled.less(participation.took_part);
-    let all = Sums::of(facts, non_voters, |_| true);
-    let blocking = Sums::of(facts, non_voters, Doubt::is_blocking);
+    let all = Sums::all(facts, participation.entitled);
+    let blocking = Sums::blocking(facts);
     let with_non_voters = Sums { uncounted: non_voters, ..all };
     let annulled = annulled_items(subject.rulings);
 
     let weigh_item = |(position, result)| {
         let item = Item::new(subject, position, result);
         ItemDisclosure {
-            could_change: item.could_change(all.to_disputed()),
-            contested: item.could_change(blocking.to_disputed()),
+            could_change: item.could_change(all.to_disputed(non_voters)),
+            contested: item.could_change(blocking.to_disputed(non_voters)),
             non_voters_could_change: may_have_lowered_turnout(facts)
                 && non_voters != Weight::ZERO
-                && item.could_change(with_non_voters.to_disputed()),
+                && item.could_change(with_non_voters.to_disputed(non_voters)),
             depends_on_invalid: item.depends_on_invalid(),
             annulled: annulled.contains(&position),
             margin: item.margin(),
@@ -128,42 +157,4 @@ fn weigh_items(subject: &Subject<'_>, facts: &Facts) -> Vec<ItemDisclosure> {
 /// Whether a period was shortened before voting ended.
 fn may_have_lowered_turnout(facts: &Facts) -> bool {
     facts.periods.iter().any(|short| short.period != Period::ResultComment)
-}
-
-/// The doubts, grouped by what it would take to put them right.
-#[derive(Clone, Copy, Default)]
-struct Sums {
-    /// Voters whose ballot might have to be added.
-    uncounted: Weight,
-    /// Voters whose ballot might have to be removed, or replaced by a different one.
-    replaceable: Weight,
-}
-
-impl Sums {
-    fn of(facts: &Facts, non_voters: Weight, is_included: fn(Doubt) -> bool) -> Self {
-        let mut sums = Self::default();
-        for (doubt, weight) in facts.doubts.iter().filter(|(doubt, _)| is_included(**doubt)) {
-            let sum = match doubt {
-                Doubt::Replaced => continue,
-                Doubt::Reverted | Doubt::Challenged | Doubt::Doubled | Doubt::Unrecorded => {
-                    &mut sums.replaceable
-                }
-                Doubt::Voided
-                | Doubt::Lost
-                | Doubt::Excluded
-                | Doubt::Rejected
-                | Doubt::Unreturned => &mut sums.uncounted,
-            };
-            *sum = sum.saturating_plus(*weight);
-        }
-
-        Self { uncounted: sums.uncounted.at_most(non_voters), ..sums }
-    }
-
-    fn to_disputed(self) -> Disputed {
-        Disputed {
-            removed: self.replaceable,
-            added: self.uncounted.saturating_plus(self.replaceable),
-        }
-    }
 }

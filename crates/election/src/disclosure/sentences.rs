@@ -1,13 +1,11 @@
 //! Puts a disclosure into Chinese and English. The sentences are not signed, so they can be
 //! reworded without affecting older records.
 
-use serde::Serialize;
-
 use super::{
-    Disclosure, Doubt, Facts, ItemDisclosure, Margin, Period, ShortPeriod, Stands, Subject,
-    may_have_lowered_turnout,
+    Addendum, Disclosure, Doubt, Facts, IncidentKind, ItemDisclosure, Level, Line, Margin, Period,
+    Remark, ShortPeriod, Stands, Subject, Sums, may_have_lowered_turnout,
 };
-use crate::certificate::DecisionItem;
+use crate::certificate::{Decision, DecisionItem};
 use crate::language::{Language, Text};
 use crate::outcome::describe_weight;
 use crate::ruling::{Remedy, Ruling};
@@ -21,6 +19,10 @@ const CLEAN: Text = [
 const CLEAN_AT_COUNT: Text = [
     "计票时没有未计入或有争议的选票，各项期限没有缩短。",
     "At the count, no ballots were left out or disputed, and no period was shortened.",
+];
+const CLEAN_WITH_SPARE_ENVELOPES: Text = [
+    "交了票的业主都有一张票计入，各项期限没有缩短。",
+    "Every owner who returned a ballot has a counted vote, and no period was shortened.",
 ];
 const NOT_STATED: Text = [
     "这份档案没有说明期限是否缩短、纸质选票有无争议，请查公告。",
@@ -40,50 +42,20 @@ const COURT: Text = [
     "If an owner asks, a court may annul a decision because of a shortened period, even if it did \
      not affect the outcome.",
 ];
+const ANNULLED: Text = ["结果已撤销，不再有效。", "the result was annulled and has no effect."];
+const NON_VOTERS_COULD: Text = [
+    "没有投票的业主如果投了票，可能改变结果。",
+    "the owners who did not vote could have changed the outcome.",
+];
+const NON_VOTERS_COULD_NOT: Text = [
+    "没有投票的业主即使都投票，也不会改变结果。",
+    "the owners who did not vote could not have changed the outcome.",
+];
 const DEPENDS_ON_INVALID: Text = [
     "结果取决于空白票、无效票算不算参与，这里按本次的规则算。",
     "the result depends on whether blank and invalid ballots count as turnout. It follows the \
      poll's rules.",
 ];
-
-/// One paragraph of a disclosure. It can contain names and reasons that people typed.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct Line {
-    /// The position of the item, unless the line concerns the whole poll.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub item: Option<usize>,
-    /// Whether the line could change what a reader concludes from the result.
-    pub warning: bool,
-    /// Whether the line reports a ruling, for pages that list the rulings separately.
-    #[serde(skip)]
-    pub is_ruling: bool,
-    pub zh: String,
-    pub en: String,
-}
-
-impl Line {
-    fn note<S: Into<String>>([zh, en]: Text<S>) -> Self {
-        Self { item: None, warning: false, is_ruling: false, zh: zh.into(), en: en.into() }
-    }
-
-    fn warn<S: Into<String>>(text: Text<S>) -> Self {
-        Self { warning: true, ..Self::note(text) }
-    }
-
-    fn ruling(text: Text<String>) -> Self {
-        Self { is_ruling: true, ..Self::warn(text) }
-    }
-
-    fn about_item(self, position: usize) -> Self {
-        let number = position.saturating_add(1);
-        Self {
-            item: Some(position),
-            zh: format!("第 {number} 项：{}", self.zh),
-            en: format!("Item {number}: {}", self.en),
-            ..self
-        }
-    }
-}
 
 pub(super) fn describe(disclosure: &Disclosure, subject: &Subject<'_>) -> Vec<Line> {
     let Disclosure { stated, facts, items, .. } = disclosure;
@@ -91,93 +63,130 @@ pub(super) fn describe(disclosure: &Disclosure, subject: &Subject<'_>) -> Vec<Li
     let mut lines = Vec::new();
 
     if facts.corrections > rulings.len() {
-        lines.push(Line::warn(SUPERSEDED));
+        lines.push(Line::new(Remark::Superseded, SUPERSEDED));
     }
-    lines.extend(rulings.iter().map(|ruling| Line::ruling(describe_ruling(ruling, rulings))));
+    for ruling in *rulings {
+        lines.push(Line::new(Remark::Ruling, describe_ruling(ruling, rulings)));
+    }
     if facts.miscount {
-        lines.push(Line::warn(MISCOUNT));
+        lines.push(Line::new(Remark::Miscount, MISCOUNT));
     }
 
     let could_change = items.iter().any(|item| item.could_change);
-    for (doubt, weight) in &facts.doubts {
-        let line = Line::note(describe_doubt(*doubt, *weight));
-        lines.push(Line { warning: could_change || doubt.is_blocking(), ..line });
+    for (remark, text) in describe_facts(facts) {
+        lines.push(Line::weighed(refine(remark, facts, decision), text, could_change));
     }
-
-    let (routine, irregular): (Vec<_>, Vec<_>) =
-        facts.incidents.iter().partition(|incident| incident.kind.is_routine());
-    for incident in irregular {
-        lines.push(Line { warning: incident.kind.is_warning(), ..Line::note(incident.describe()) });
-    }
-
-    lines.extend(facts.periods.iter().map(|period| Line::warn(describe_period(period))));
     if !facts.periods.is_empty() {
-        lines.push(Line::note(COURT));
+        lines.push(Line::new(Remark::Explanation, COURT));
     }
 
-    let has_non_voters = decision.participation.took_part != decision.participation.entitled;
     for (position, (item, result)) in items.iter().zip(&decision.items).enumerate() {
-        let item_lines = describe_item(item, result, facts, has_non_voters);
+        let item_lines = describe_item(item, result, facts, decision);
         lines.extend(item_lines.into_iter().map(|line| line.about_item(position)));
     }
+    if let Some(stands) = &facts.stands {
+        lines.push(Line::new(Remark::Ruling, describe_stands(stands)));
+    }
 
-    lines.extend(facts.stands.iter().map(|stands| Line::ruling(describe_stands(stands))));
     if !stated {
-        lines.push(Line::note(NOT_STATED));
+        lines.push(Line::new(Remark::NotStated, NOT_STATED));
+    } else if lines.iter().all(|line| line.level == Level::Fact) {
+        lines.insert(0, Line::new(Remark::Clean, describe_clean(facts, subject)));
     }
-    if lines.is_empty() {
-        lines.push(Line::note(if subject.is_record { CLEAN_AT_COUNT } else { CLEAN }));
-    }
-
-    lines.extend(routine.iter().map(|incident| Line::note(incident.describe())));
     lines
+}
+
+fn describe_facts(facts: &Facts) -> impl Iterator<Item = (Remark<'_>, Text<String>)> {
+    let doubts = facts
+        .doubts
+        .iter()
+        .map(|(doubt, weight)| (Remark::Doubt(*doubt), describe_doubt(*doubt, *weight)));
+    let incidents = facts.incidents.iter().map(|one| (Remark::Incident(one.kind), one.describe()));
+    let addenda = facts.addenda.iter().map(|one| (Remark::Addendum(one), one.describe()));
+    let periods = facts.periods.iter().map(|one| (Remark::ShortPeriod, describe_period(one)));
+    doubts.chain(incidents).chain(addenda).chain(periods)
+}
+
+/// Adjusts the remarks whose importance depends on other facts. If two lines report one slip, the
+/// less precise one only explains the other.
+fn refine<'a>(remark: Remark<'a>, facts: &Facts, decision: &Decision) -> Remark<'a> {
+    let are_links_weighed =
+        || facts.addenda.iter().any(|one| matches!(one, Addendum::LinkedAccounts { .. }));
+    let are_only_boxes_rejected = || {
+        let excluded = Sums::of_excluded_boxes(facts).map(|sums| sums.uncounted);
+        facts.count(IncidentKind::BoxSealedLate) > 0
+            && excluded.as_ref() == facts.doubts.get(&Doubt::Rejected)
+    };
+
+    match remark {
+        Remark::Incident(IncidentKind::StaffInvited) if are_links_weighed() => Remark::Explanation,
+        Remark::Doubt(Doubt::Rejected) if are_only_boxes_rejected() => Remark::Explanation,
+        Remark::Addendum(Addendum::StaffNamesake { item, candidate, .. })
+            if may_take_seat(decision, *item, *candidate) =>
+        {
+            Remark::NamesakeWon
+        }
+        _ => remark,
+    }
+}
+
+fn may_take_seat(decision: &Decision, item: usize, candidate: usize) -> bool {
+    let Some(DecisionItem::Committee(election)) = decision.items.get(item) else { return false };
+    let reading = &election.readings.by_rule;
+    reading.elected.contains(&candidate)
+        || reading.ties.iter().any(|tie| tie.seats > 0 && tie.candidates.contains(&candidate))
+}
+
+fn describe_clean(facts: &Facts, subject: &Subject<'_>) -> Text {
+    if facts.incidents.iter().any(|incident| incident.kind.is_uncounted_envelope()) {
+        CLEAN_WITH_SPARE_ENVELOPES
+    } else if subject.is_record {
+        CLEAN_AT_COUNT
+    } else {
+        CLEAN
+    }
 }
 
 fn describe_item(
     item: &ItemDisclosure,
     result: &DecisionItem,
     facts: &Facts,
-    has_non_voters: bool,
+    decision: &Decision,
 ) -> Vec<Line> {
     if item.annulled {
-        return vec![Line::warn([
-            "结果已撤销，不再有效。",
-            "the result was annulled and has no effect.",
-        ])];
+        return vec![Line::new(Remark::Annulled, ANNULLED)];
     }
 
+    let entitled = decision.participation.entitled;
     let [ballots_zh, ballots_en] = name_doubtful_ballots(facts);
     let mut lines = Vec::new();
     // Totals that may be miscounted cannot show that an outcome is safe.
     if item.could_change {
-        lines.push(Line::warn([
+        let text = [
             format!("{ballots_zh}可能改变结果。"),
             format!("{ballots_en} could change the outcome."),
-        ]));
-    } else if !facts.miscount && facts.doubts.keys().any(|doubt| *doubt != Doubt::Replaced) {
-        lines.push(Line::note([
+        ];
+        lines.push(Line::new(Remark::CouldChange, text));
+    } else if !facts.miscount && Sums::all(facts, entitled) != Sums::default() {
+        let text = [
             format!("{ballots_zh}不会改变结果。"),
             format!("{ballots_en} could not change the outcome."),
-        ]));
+        ];
+        lines.push(Line::new(Remark::Explanation, text));
     }
 
+    let has_non_voters = decision.participation.took_part != entitled;
     if item.non_voters_could_change {
-        lines.push(Line::warn([
-            "没有投票的业主如果投了票，可能改变结果。",
-            "the owners who did not vote could have changed the outcome.",
-        ]));
+        lines.push(Line::new(Remark::CouldChange, NON_VOTERS_COULD));
     } else if !facts.miscount && has_non_voters && may_have_lowered_turnout(facts) {
-        lines.push(Line::note([
-            "没有投票的业主即使都投票，也不会改变结果。",
-            "the owners who did not vote could not have changed the outcome.",
-        ]));
+        lines.push(Line::new(Remark::Explanation, NON_VOTERS_COULD_NOT));
     }
 
     if item.depends_on_invalid {
-        lines.push(Line::warn(DEPENDS_ON_INVALID));
+        lines.push(Line::new(Remark::DependsOnInvalid, DEPENDS_ON_INVALID));
     }
     if !lines.is_empty() {
-        lines.push(Line::note(describe_margin(&item.margin, result)));
+        lines.push(Line::new(Remark::Explanation, describe_margin(&item.margin, result)));
     }
     lines
 }
@@ -199,7 +208,7 @@ fn name_doubtful_ballots(facts: &Facts) -> Text {
     }
 }
 
-fn format_weight(weight: Weight) -> Text<String> {
+pub(super) fn format_weight(weight: Weight) -> Text<String> {
     [Language::Chinese, Language::English].map(|language| describe_weight(language, weight))
 }
 
@@ -304,7 +313,7 @@ pub(super) fn format_duration(millis: u64) -> Text<String> {
     format_count(millis.div_euclid(length.unsigned_abs()), unit)
 }
 
-fn format_count(count: u64, [zh, en]: Text) -> Text<String> {
+pub(super) fn format_count(count: u64, [zh, en]: Text) -> Text<String> {
     let plural = if count == 1 { "" } else { "s" };
     [format!("{count} {zh}"), format!("{count} {en}{plural}")]
 }
@@ -348,8 +357,8 @@ fn describe_stands(stands: &Stands) -> Text<String> {
     append_reason(summary, &stands.reason)
 }
 
-fn join_names(names: &[String]) -> Text<String> {
-    [names.join("、"), names.join(" and ")]
+pub(super) fn join_names(names: &[String]) -> Text<String> {
+    [names.join("、"), names.join(if names.len() == 2 { " and " } else { ", " })]
 }
 
 fn name_items(positions: &[usize]) -> Text<String> {

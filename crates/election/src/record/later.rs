@@ -76,7 +76,7 @@ impl AuditedRecord {
 
             let Ok(checked) = stage.check(&leaf, &mut EmptyLookup);
             checked.map_err(|problem: LogProblem| LogFault { index: stage.size, problem })?;
-            Facts::from_entry(&leaf.entry)?;
+            Facts::update(&mut None, &leaf.entry)?;
             stage.advance(&leaf);
             stage.size = stage.size.saturating_add(1);
             leaf_hashes.push(hash);

@@ -1,25 +1,35 @@
-//! Shows what a record discloses about its result.
+//! Lists the remarks about a record's result: its disclosure, and what the verifier itself noticed.
 
-use yepiao_election::disclosure::Line;
+use yepiao_election::certificate::DecisionItem;
+use yepiao_election::disclosure::{Level, Line, Remark};
+use yepiao_election::envelope::EnvelopeCounts;
 use yepiao_election::language::{Language, Text};
+use yepiao_election::outcome::CommitteeVerdict;
+use yepiao_election::record::AuditedRecord;
+use yepiao_election::rules::Identification;
+use yepiao_election::time::DAY_MS;
 
-use super::Checked;
+use super::{Checked, ballots, remarks};
 use crate::cli::terminal::printable;
 
 /// The maximum length of a line, which leaves room for the longest reason and names.
 const MAX_LINE_CHARS: usize = 2_000;
 
-/// Returns the selected lines of the disclosure, escaped for display.
+/// Returns the selected remarks, escaped for display.
 pub(super) fn list_lines(
     checked: &Checked,
     lang: Language,
-    is_wanted: fn(&Line) -> bool,
+    is_wanted: impl Fn(&Line) -> bool,
 ) -> Vec<String> {
-    let lines = checked.disclosure.iter().flat_map(|disclosure| &disclosure.lines);
-    lines
-        .filter(|line| is_wanted(line))
-        .map(|line| printable(lang.select([line.zh.as_str(), line.en.as_str()]), MAX_LINE_CHARS))
+    list_all(checked)
+        .into_iter()
+        .filter(is_wanted)
+        .map(|line| printable(&lang.select([line.zh, line.en]), MAX_LINE_CHARS))
         .collect()
+}
+
+pub(super) fn list_at_level(checked: &Checked, lang: Language, level: Level) -> Vec<String> {
+    list_lines(checked, lang, |line| line.level == level)
 }
 
 /// Returns the headline for a valid record whose result should not get a green tick.
@@ -34,7 +44,117 @@ pub(super) fn find_reservation(checked: &Checked) -> Option<Text> {
         Some(["档案检查通过，但有结果已被撤销", "The record is valid, but a result was annulled"])
     } else if disclosure.needs_ruling() {
         Some(["档案检查通过，但结果有疑问", "The record is valid, but its result is in doubt"])
+    } else if disclosure.level() == Level::Warning {
+        Some([
+            "档案检查通过，但有情况需要注意",
+            "The record is valid, but its result has a warning",
+        ])
     } else {
         None
+    }
+}
+
+fn list_all(checked: &Checked) -> Vec<Line> {
+    let record = &checked.record;
+    let report = &record.report;
+    let mut lines = checked.disclosure.as_ref().map(|one| one.lines.clone()).unwrap_or_default();
+
+    let items = record.decision.iter().flat_map(|decision| &decision.items);
+    for (position, item) in items.enumerate() {
+        if let Some(text) = find_open_seats(item) {
+            lines.push(Line::new(Remark::OpenSeats, text).about_item(position));
+        }
+    }
+
+    // A disclosure weighs the losses. Without a result, nothing shows that they are harmless.
+    let loss = if checked.disclosure.is_some() { Remark::Explanation } else { Remark::CouldChange };
+    lines.extend(to_lines(loss, |lang| ballots::describe_losses(record, lang)));
+    lines.extend(to_lines(classify_window(record), |lang| remarks::window(report, lang)));
+    lines.extend(to_lines(Remark::MissingCosigner, |lang| {
+        remarks::describe_missing_cosigners(report, lang)
+    }));
+    lines.extend(describe_counts(record));
+    lines
+}
+
+fn to_lines<I: IntoIterator<Item = String>>(
+    remark: Remark<'_>,
+    describe: impl Fn(Language) -> I,
+) -> Vec<Line> {
+    let texts = describe(Language::Chinese).into_iter().zip(describe(Language::English));
+    texts.map(|(zh, en)| Line::new(remark, [zh, en])).collect()
+}
+
+/// Says in which direction the voting period breaks the rules, if it does.
+fn classify_window(record: &AuditedRecord) -> Remark<'static> {
+    let is_long = record.report.remarks.window.is_some_and(|window| {
+        let days = window.until.saturating_sub(window.from).div_euclid(DAY_MS.unsigned_abs());
+        days >= u64::from(window.days.max)
+    });
+    if is_long { Remark::LongVotingPeriod } else { Remark::ShortPeriod }
+}
+
+fn describe_counts(record: &AuditedRecord) -> Vec<Line> {
+    let weakly_identified = record.ballots_by_level().get(&Identification::Digits);
+    let envelopes = EnvelopeCounts::of(&record.envelopes).unwrap_or_default();
+    let counts = [
+        (
+            Remark::Voids,
+            record.report.voids.len(),
+            ["张选票被工作人员作废。", "Ballots that the staff declared void"],
+        ),
+        (
+            Remark::Strikes,
+            record.decision.as_ref().map_or(0, |_| record.strikes.len()),
+            ["名候选人在公告以后退出或被除名。", "Candidates removed after the announcement"],
+        ),
+        (
+            Remark::WeakIdentification,
+            weakly_identified.copied().unwrap_or_default(),
+            [
+                "人只核对了身份证号后四位。",
+                "Voters identified only by the last four digits of their ID number",
+            ],
+        ),
+        (
+            Remark::SpecialEnvelopes,
+            envelopes.proxy,
+            ["张纸质选票是委托代投的。", "Paper ballots cast by proxy"],
+        ),
+        (
+            Remark::SpecialEnvelopes,
+            envelopes.guardian,
+            ["张纸质选票是监护人代投的。", "Paper ballots cast by a guardian"],
+        ),
+        (
+            Remark::SpecialEnvelopes,
+            envelopes.help,
+            ["张纸质选票是上门帮扶填写的。", "Paper ballots cast with assistance"],
+        ),
+        (
+            Remark::SpecialEnvelopes,
+            // Recording a box's envelopes after voting has ended is the ordinary procedure.
+            envelopes.afterwards.saturating_sub(record.boxed_envelopes()),
+            ["张纸质选票是两人事后补录的。", "Paper ballots entered later by two tellers"],
+        ),
+    ];
+
+    let mut lines = Vec::new();
+    for (remark, count, [zh, en]) in counts.into_iter().filter(|(_, count, _)| *count > 0) {
+        lines.push(Line::new(remark, [format!("有 {count} {zh}"), format!("{en}: {count}.")]));
+    }
+    lines
+}
+
+fn find_open_seats(item: &DecisionItem) -> Option<Text> {
+    let DecisionItem::Committee(result) = item else { return None };
+    match result.readings.by_rule.verdict {
+        CommitteeVerdict::Tied => {
+            Some(["有候选人得票相同，要另行决定。", "a tie has to be decided separately."])
+        }
+        CommitteeVerdict::SeatsEmpty => Some(["有席位空缺。", "some seats remain empty."]),
+        CommitteeVerdict::Complete
+        | CommitteeVerdict::TooFewElected
+        | CommitteeVerdict::TooFewTookPart => None,
     }
 }

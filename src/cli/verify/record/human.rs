@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use yepiao_election::audit::{Report, Status};
 use yepiao_election::certificate::{Decision, DecisionItem};
+use yepiao_election::disclosure::Level;
 use yepiao_election::language::Language;
 use yepiao_election::record::files::CERTIFICATE;
 use yepiao_election::record::{
@@ -13,7 +14,6 @@ use yepiao_election::record::{
 use yepiao_election::weight::{SquareMetres, Weight};
 
 use super::kept::{Agreement, OTHER_POLL};
-use super::warnings::list_warnings;
 use super::{Checked, Given, ballots, disclosure, remarks};
 use crate::cli::terminal::{pad, printable, shown, width, wrap, wrap_hanging};
 use crate::cli::text::{
@@ -47,13 +47,15 @@ pub(super) fn report(given: &Given<'_>, checked: &Checked, lang: Language) -> St
     text.push_str(&page.render_turnout());
     if let Some(outcome) = &checked.record.decision {
         text.push_str(&page.render_outcome(outcome, &checked.record.annulled()));
-        let lines = disclosure::list_lines(checked, lang, |_| true);
+    }
+    for level in [Level::Note, Level::Fact] {
+        let lines = disclosure::list_at_level(checked, lang, level);
         text.extend(lines.iter().map(|line| wrap_hanging("  · ", line)));
     }
     text.push_str(&page.render_remarks(&checked.record));
     text.push_str(&page.render_limitations());
 
-    let warnings = list_warnings(checked, lang);
+    let warnings = disclosure::list_at_level(checked, lang, Level::Warning);
     if !warnings.is_empty() {
         text.push_str(&page.heading("请注意", "Please note"));
         text.push_str(&write_warnings(&warnings));

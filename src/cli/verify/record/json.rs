@@ -8,7 +8,7 @@ use serde_json::Value;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::audit::{Report, Status};
 use yepiao_election::certificate::{DecisionItem, Sentence};
-use yepiao_election::disclosure::Disclosure;
+use yepiao_election::disclosure::{Disclosure, Level};
 use yepiao_election::envelope::EnvelopeCounts;
 use yepiao_election::language::Language;
 use yepiao_election::log::leaf::State;
@@ -18,8 +18,7 @@ use yepiao_election::record::{RecordCheckResult, RecordComparison};
 use yepiao_election::ruling::{Remedy, Ruling};
 
 use super::json_remarks::{RemarksObject, remarks};
-use super::warnings::list_warnings;
-use super::{Checked, Given};
+use super::{Checked, Given, disclosure};
 use crate::cli::terminal::json_line as line;
 use crate::cli::text::{RECORD_LIMITS, record_stage_code};
 use crate::cli::verify::json::{CheckObject, NotProven, check};
@@ -49,11 +48,13 @@ pub(in crate::cli::verify) const DESCRIPTION: &str = r#"JSON (--json) for a reco
   annulled      only if there are any: the annulled items, counted from 0
   rulings       only if there are any: [{remedy: {type: "recount" | "annul" |
                 "order" | "revoke", ...}, by, reason, time, supersedes}]
-  disclosure    null, or for a valid result {stated, facts: {doubts, periods,
-                miscount, stands, corrections}, items: [{could_change,
-                contested, non_voters_could_change, depends_on_invalid,
-                annulled, margin}], lines: [{item, warning, zh, en}]}
+  disclosure    null, or for a valid result {stated, clean, level, facts:
+                {doubts, periods, miscount, stands, corrections}, addenda,
+                items: [{could_change, contested, non_voters_could_change,
+                depends_on_invalid, annulled, margin}], lines: [{item, level:
+                "warning" | "note" | "fact", warning, with_figures, zh, en}]}
   warnings      [{zh, en}], the warnings of the text report
+  notes         [{zh, en}], irregularities that cannot change the outcome
   remarks       {rules: null or {id, name, assumed: [key]}, parking: null or
                 {parking_counts, with_parking, without_parking}, window: null
                 or {from, until, min_days, max_days, kept}, uncosigned,
@@ -106,6 +107,7 @@ struct Object<'r> {
     rulings: Vec<RulingObject<'r>>,
     disclosure: Option<&'r Disclosure>,
     warnings: Vec<Sentence>,
+    notes: Vec<Sentence>,
     remarks: RemarksObject<'r>,
     statement: Option<String>,
     checks: Vec<RecordCheckObject<'r>>,
@@ -276,7 +278,8 @@ pub(super) fn object(given: &Given<'_>, checked: &Checked) -> String {
         annulled: checked.record.annulled(),
         rulings: checked.record.rulings.iter().map(ruling_object).collect(),
         disclosure: checked.disclosure.as_ref(),
-        warnings: list_bilingual_warnings(checked),
+        warnings: list_sentences(checked, Level::Warning),
+        notes: list_sentences(checked, Level::Note),
         remarks: remarks(&checked.record),
         statement: report.statement.as_ref().map(ToString::to_string),
         checks: report.checks.iter().map(check_object).collect(),
@@ -324,9 +327,9 @@ fn ruling_object(ruling: &Ruling) -> RulingObject<'_> {
     RulingObject { remedy, by, reason, time: *time, supersedes: Digest::of(superseded.as_bytes()) }
 }
 
-fn list_bilingual_warnings(checked: &Checked) -> Vec<Sentence> {
-    let chinese = list_warnings(checked, Language::Chinese);
-    let english = list_warnings(checked, Language::English);
+fn list_sentences(checked: &Checked, level: Level) -> Vec<Sentence> {
+    let chinese = disclosure::list_at_level(checked, Language::Chinese, level);
+    let english = disclosure::list_at_level(checked, Language::English, level);
     chinese.into_iter().zip(english).map(|(zh, en)| Sentence { zh, en }).collect()
 }
 

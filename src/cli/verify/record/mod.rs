@@ -10,7 +10,6 @@ mod kept;
 mod later;
 mod remarks;
 mod report;
-mod warnings;
 
 use std::path::Path;
 

@@ -1,7 +1,6 @@
 //! The notes in the text report, which give context for the result.
 
 use yepiao_election::certificate::Decision;
-use yepiao_election::envelope::EnvelopeCounts;
 use yepiao_election::exposure::{SAFE_VOTERS, is_small};
 use yepiao_election::language::Language;
 use yepiao_election::log::opening::Maker;
@@ -46,27 +45,6 @@ pub(super) fn remarks(record: &AuditedRecord, lang: Language) -> String {
         }));
     }
     notes.iter().map(|line| wrap_hanging("  · ", line)).collect()
-}
-
-/// Describes the paper ballots that were cast by proxy, by a guardian or with help, or entered
-/// late.
-pub(super) fn envelopes(
-    EnvelopeCounts { proxy, guardian, help, afterwards }: EnvelopeCounts,
-    lang: Language,
-) -> String {
-    match lang {
-        Language::Chinese => {
-            format!(
-                "纸质选票里，委托代投 {proxy} 张，监护人代投 {guardian} 张，上门帮扶 {help} 张；两人事后补录 {afterwards} 张（含按时封箱、截止后取出的）。"
-            )
-        }
-        Language::English => {
-            format!(
-                "Paper ballots: {proxy} by proxy, {guardian} by a guardian, {help} assisted, and \
-                 {afterwards} entered later by two tellers or taken from sealed boxes."
-            )
-        }
-    }
 }
 
 const fn describe_credential_issuer(maker: Maker, lang: Language) -> &'static str {

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::audit::{Report, Status};
 use yepiao_election::certificate::{Decision, DecisionItem, OptionTotals};
+use yepiao_election::disclosure::{Level, Line};
 use yepiao_election::evidence::kept::Verdict;
 use yepiao_election::language::{Language, Text};
 use yepiao_election::log::opening::Maker;
@@ -13,7 +14,6 @@ use yepiao_election::record::files::CERTIFICATE;
 use yepiao_election::record::{RecordCheck, RecordCheckResult, RecordReport, RecordStage};
 
 use super::kept::Agreement;
-use super::warnings::list_warnings;
 use super::{Checked, disclosure, human, remarks};
 use crate::cli::terminal::printable;
 use crate::cli::text::{Chinese as _, record_check};
@@ -97,8 +97,19 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
     let valid_record = report.is_valid().then_some(&checked.record);
     let decision = valid_record.and_then(|record| record.decision.as_ref());
     let majorities = decision.map(|decision| describe_majorities(decision, lang));
-    let disclosed = disclosure::list_lines(checked, lang, |line| !line.warning);
     let levels = valid_record.and_then(|record| remarks::levels(record, lang));
+
+    let select = |is_wanted: fn(&Line) -> bool| {
+        valid_record.map(|_| disclosure::list_lines(checked, lang, is_wanted)).unwrap_or_default()
+    };
+    let mut notes = select(|line| line.level == Level::Note);
+    notes.extend(majorities);
+    notes.extend(select(|line| line.with_figures));
+    notes.extend(levels);
+
+    let mut printed_notes = select(|line| line.level == Level::Fact && !line.with_figures);
+    printed_notes
+        .extend(valid_record.iter().flat_map(|one| remarks::list_printed_notes(one, lang)));
 
     let mut commands = checked.beside.list_commands();
     let later_url = checked.later_entries_url().filter(|_| checked.has_newer_checkpoint());
@@ -116,7 +127,7 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
         headline: lang.select(headline).to_owned(),
         caveat,
         period: valid_record.and_then(|record| describe_period(&record.report, lang)),
-        warnings: valid_record.map(|_| list_warnings(checked, lang)).unwrap_or_default(),
+        warnings: select(|line| line.level == Level::Warning),
         findings: list_groups(report, lang),
         kept: human::list_given(checked, lang),
         electorate: decision.map_or_else(String::new, |decision| {
@@ -126,10 +137,8 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
         rows: decision
             .map(|decision| list_rows(decision, &checked.record.annulled(), lang))
             .unwrap_or_default(),
-        notes: majorities.into_iter().chain(disclosed).chain(levels).collect(),
-        printed_notes: valid_record
-            .map(|record| remarks::list_printed_notes(record, lang))
-            .unwrap_or_default(),
+        notes,
+        printed_notes,
         limits: [[["是否本人投票", own_vote_zh], ["Who voted", own_vote_en]]]
             .into_iter()
             .chain(LIMITS)

@@ -3404,6 +3404,10 @@ export interface paths {
          *     runs as scheduled. After that time, voting begins immediately. If fewer days remain than the
          *     rules require, a reason in `override_reasons.vote_window` is needed too.
          *
+         *     If the ballots of a paper-only poll were issued for boxes, this also works after the announced
+         *     end. Voting is then recorded as having begun when the ballots could first be cast, and the poll
+         *     becomes `closed`, so that its boxes can be counted.
+         *
          *     **Roles:** `chair`.
          *
          *     **Read-only tokens:** not accepted.
@@ -3590,9 +3594,9 @@ export interface paths {
         put?: never;
         /**
          * Restart the paper count.
-         * @description Use this if two tellers agreed on the totals but one of them cannot confirm the sheet. Any two
-         *     tellers then count again. The poll's tellers may do this until the sheet is sealed. The reason
-         *     is stored with the count.
+         * @description Use this to change the counters once one or both have entered totals. Those totals are discarded,
+         *     but the draft keys are kept. Anybody who may count can do this until the sheet is sealed. The
+         *     reason is stored with the count.
          *
          *     **Roles:** `teller`.
          *
@@ -3679,6 +3683,8 @@ export interface paths {
          * Get the key for your unfinished count.
          * @description A client can use the key to encrypt the ballots that it stores locally. Each person who may count
          *     has their own key, which the first request creates. Sealing the tally sheet deletes all keys.
+         *
+         *     The request is refused if every one of your `partners` has an obstacle.
          *
          *     **Roles:** `teller`.
          *
@@ -4434,6 +4440,7 @@ export interface paths {
          * Confirm a ruling.
          * @description The ruling takes effect at once and is published with both names. If the community has a
          *     supervisor, one of the two people must be a supervisor. Otherwise, an order needs the operator.
+         *     A recount needs no supervisor once it has waited seven days without one proposing something else.
          *
          *     An account counts as the same person as whoever last reset its password, or invited it after the
          *     meeting was announced.
@@ -11416,6 +11423,11 @@ export interface components {
         };
         /** @description The objections that were answered by this request. */
         AnsweredObjections: {
+            /**
+             * @description What the result is now waiting for, if anything.
+             * @enum {string}
+             */
+            awaiting?: "ruling" | "recount";
             numbers: number[];
         };
         /** @description Whether a majority was reached. */
@@ -11746,10 +11758,12 @@ export interface components {
         BoxStatement: {
             /** Format: int32 */
             envelopes: number;
-            /** @description Whether the box was sealed after voting ended. */
+            /** @description Whether the box is excluded because it was sealed after voting ended. */
             late: boolean;
             /** @description Whether the caller stated this first. */
             mine: boolean;
+            /** @description Whether the box was sealed late, but counts because it took no ballots after voting ended. */
+            no_late_ballots?: boolean;
             /** @description The reason, if this is a correction. */
             reason?: string;
             /** Format: date-time */
@@ -12513,6 +12527,7 @@ export interface components {
              *     announcement.
              */
             answer: components["schemas"]["NewAnswer"];
+            awaiting?: components["schemas"]["IgnoredField"];
             /** @description The objections' numbers. Objections that are already answered are not changed. */
             numbers: number[];
         };
@@ -12972,6 +12987,8 @@ export interface components {
             room: string;
             /** @description The two people who decided which envelope counts. Empty until they have done so. */
             settled_by: string[];
+            /** @description Whether two people still have to choose. They need not if a replacement has won. */
+            unsettled?: boolean;
         };
         /** @description An accepted nomination that conflicts with the latest roll. */
         DoubtedCandidate: {
@@ -15304,8 +15321,10 @@ export interface components {
          * @description An answer to an objection. All its fields except `voters` are published.
          *
          *     If you omit both `voters` and `miscount`, an objection that was already upheld keeps them. A
-         *     newly upheld objection to a ballot names its own flat, and one to the result admits a miscount
-         *     if paper ballots were counted. After voting ends, a new answer can only add to them.
+         *     newly upheld objection to a ballot names its own flat, unless you answer `partly` with zero
+         *     `disputed` votes. One to the result admits a miscount if paper ballots were counted and you
+         *     dispute any votes, or answer `upheld` without `disputed`. After voting ends, a new answer can
+         *     only add to them.
          */
         NewAnswer: {
             /** @description The text of the answer, including its reasoning. */
@@ -15394,13 +15413,21 @@ export interface components {
              * @description The number of envelopes in the box. Exactly this many must be scanned from it.
              */
             envelopes: number;
-            /** @description Confirms that the box was sealed after voting ended, so that its envelopes are void. */
+            /**
+             * @description Excludes a box that was sealed after voting ended, even if `no_late_ballots` is set. If its
+             *     envelopes could change the outcome, the result needs a ruling.
+             */
             late?: boolean;
+            /**
+             * @description Confirms that a box which was sealed less than an hour late took no ballots after voting
+             *     ended. Its envelopes then count, and the result states the time and both names.
+             */
+            no_late_ballots?: boolean;
             /** @description The reason for correcting a confirmed box. It is published with the result. */
             reason?: string | null;
             /**
              * Format: date-time
-             * @description When the box was sealed. It can be after the end of voting only if `late` is set.
+             * @description When the box was sealed. A time after the end of voting needs `no_late_ballots` or `late`.
              */
             sealed_at: string;
         };
@@ -15610,8 +15637,9 @@ export interface components {
         /** @description The recipients of paper ballots, given either as a list of voters or as a building. */
         NewIssue: {
             /**
-             * @description Whether voters who already have a paper ballot get a new one. The old one stays valid, and
-             *     the first to come back counts.
+             * @description Whether voters who already have a paper ballot get a new one. The old one still counts if
+             *     it comes back alone. If both come back, the new one wins, provided that it was handed out
+             *     before the old one was recorded. The result discloses both cases.
              */
             again?: boolean;
             /**
@@ -16226,6 +16254,7 @@ export interface components {
         };
         /** @description A proposed ruling. All its fields are published once it is confirmed. */
         NewRuling: {
+            advice?: components["schemas"]["IgnoredField"];
             /** @description For `annul` and `order`: the items' positions on the agenda, starting at 0. */
             items?: number[];
             /**
@@ -16684,9 +16713,11 @@ export interface components {
              * Format: date-time
              * @description When staff last added or changed the nominee's phone number on the roll. Present only if
              *     that was after the nomination or up to 90 days before it, in which case someone else may
-             *     have received the code.
+             *     have received the code. A number that the nominee registered has `registration` instead.
              */
             phone_changed_at?: string;
+            /** @description Present if the nominee registered as an owner shortly before the nomination. */
+            registration?: components["schemas"]["NomineeRegistration"];
             /**
              * @description Why the chair removed the nominee. Missing unless they were removed.
              * @enum {string}
@@ -16705,6 +16736,16 @@ export interface components {
             name: string;
             /** @description A flat that the nominee owns. */
             unit: components["schemas"]["Unit"];
+        };
+        /** @description The owner registration that supplied the phone number with which the nominee was verified. */
+        NomineeRegistration: {
+            /**
+             * Format: date-time
+             * @description When it was approved, which is at most 90 days before the nomination.
+             */
+            approved_at: string;
+            /** @description The name of the staff member who approved it. */
+            approved_by: string;
         };
         /** @description A notice. */
         Notice: {
@@ -16797,10 +16838,20 @@ export interface components {
             /** @description Whether the objection is unanswered and the objector has added to its text. */
             added_to: boolean;
             /**
+             * @description What the result is now waiting for, if anything. Only the response to an answer includes this.
+             * @enum {string}
+             */
+            awaiting?: "ruling" | "recount";
+            /**
              * @description Whether the objection came after the announcement. If so, the answer can name the voters
              *     whose votes are in doubt.
              */
             late: boolean;
+            /**
+             * @description Whether this answer or an earlier one admitted a miscount. `miscount: false` cannot take that
+             *     back, so it takes a ruling. Only the response to an answer includes this.
+             */
+            miscount?: boolean;
             /**
              * Format: int64
              * @description The current version. Put it in quotation marks when you send it in `If-Match`.
@@ -17831,6 +17882,11 @@ export interface components {
             /** @enum {string} */
             state: "unused" | "issued" | "handed_over" | "valid" | "void" | "duplicate";
         };
+        /** @description A colleague who may count. Once one of them has entered totals, the others are not listed. */
+        PaperPartner: {
+            name: string;
+            obstacle?: components["schemas"]["RulingObstacle"];
+        };
         /** @description The number of paper ballots of each kind that the teller counted by hand. */
         PaperPile: {
             /**
@@ -17866,6 +17922,11 @@ export interface components {
              * @enum {string}
              */
             fate: "valid" | "void" | "duplicate";
+            /**
+             * @description Whether the teller must act on `said` although the envelope is valid, because the voter has
+             *     both an original and a replacement.
+             */
+            needs_attention?: boolean;
             /**
              * Format: int64
              * @description The voter's number on the roll.
@@ -17936,7 +17997,7 @@ export interface components {
             /** @description Whether two tellers agree on the totals. */
             agreed: boolean;
             balance: components["schemas"]["PaperBalance"];
-            /** @description The restarts of the count that happened after two tellers had agreed on the totals. */
+            /** @description The restarts of the count, oldest first. */
             begun_anew: components["schemas"]["PaperRestart"][];
             /**
              * @description JSON pointers into `questions` that show where the two tellers' entries differed in the
@@ -17963,6 +18024,11 @@ export interface components {
              * @enum {string}
              */
             own_step?: "entered" | "uploaded";
+            /**
+             * @description The colleagues who could make the other count. Check your pair here before you start. Only
+             *     `GET …/papers` includes it, and only while you may count.
+             */
+            partners?: components["schemas"]["PaperPartner"][];
             /** @description The number of invalid returned paper ballots for each reason. */
             reasons: {
                 [key: string]: number;
@@ -17985,7 +18051,7 @@ export interface components {
              */
             sealed_at?: string;
             /**
-             * @description The serials of envelopes that their voters disowned and replaced. Take them out of the box,
+             * @description The serials of envelopes that were lost or disowned, and replaced. Take them out of the box,
              *     keep them sealed and count them as void. Missing if there are none.
              */
             set_aside?: string[];
@@ -18510,6 +18576,11 @@ export interface components {
             counted_at: string;
             disclosure: components["schemas"]["ResultDisclosure"];
             /**
+             * @description The reason for a warning in a few words, such as "Recounted". Show it instead of calling the
+             *     poll valid. Present exactly if the disclosure's `level` is `warning`.
+             */
+            headline_warning?: components["schemas"]["Words"];
+            /**
              * Format: int32
              * @description Number of objections to this poll, on any topic, that the preparatory group has not answered
              *     yet.
@@ -18813,6 +18884,8 @@ export interface components {
         };
         /** @description A ruling that is waiting for a second person. */
         ProposedRuling: components["schemas"]["ResultRuling"] & {
+            /** @description What you can do if those people are missing or away. */
+            advice: components["schemas"]["Words"][];
             can_confirm: boolean;
             can_withdraw: boolean;
             /**
@@ -19362,6 +19435,13 @@ export interface components {
              */
             release: string;
         };
+        /**
+         * @description A `warning` means that something went wrong and could change the outcome, that a legal period
+         *     was shortened, or that the result was corrected or annulled. A `note` is an irregularity that
+         *     cannot change the outcome. Everything else is a `fact`.
+         * @enum {string}
+         */
+        RemarkLevel: "fact" | "note" | "warning";
         /** @description The result of signing in with an initiator's cookie. */
         RememberedInitiator: {
             /** @description The initiator's pass. Missing if no petition was opened in this browser. */
@@ -19431,16 +19511,21 @@ export interface components {
          *     could change the outcome.
          */
         ResultDisclosure: {
-            /** @description Whether there is nothing to disclose. The first of the `lines` then says so. */
+            /** @description Whether there is no warning and no note. The first of the `lines` then says so. */
             clean: boolean;
-            /** @description Whether the outcome of any item is uncertain. */
+            /** @description Whether the outcome of any item is uncertain, or depends on how blank ballots are counted. */
             could_change: boolean;
             /**
              * @description The zero-based positions of the items that voided, lost or disputed ballots could change.
              *     They stay listed after a ruling that the result stands.
              */
             items_in_doubt: number[];
-            /** @description The sentences to show, in order. They leave out the rulings, which a result lists separately. */
+            /** @description The highest level of any remark, including those that `lines` leaves out. */
+            level: components["schemas"]["RemarkLevel"];
+            /**
+             * @description The sentences to show, each with its `level`. They leave out the rulings and the warning about an
+             *     unsupported place, which have their own fields.
+             */
             lines: components["schemas"]["Words"][];
         };
         /** @description A ruling on a poll's result. */
@@ -19782,9 +19867,9 @@ export interface components {
             id: string;
             name: string;
         };
-        /** @description Why you cannot confirm a ruling. */
+        /** @description Why you cannot confirm a ruling, or count with a colleague. */
         RulingObstacle: {
-            /** @description The error code that a confirmation would return. */
+            /** @description The error code that the attempt would return. */
             code: string;
             en: string;
             zh: string;
@@ -19809,7 +19894,15 @@ export interface components {
             awaiting?: "ruling" | "recount";
             /** @description Whether a recount is running in which you may count. */
             can_count: boolean;
-            /** @description The items that voided or disputed ballots could change, and that no ruling has settled. */
+            /**
+             * @description Whether the chair has removed or reset every independent colleague since publishing the
+             *     result. Rejecting an objection then adds a warning to it.
+             */
+            chair_alone: boolean;
+            /**
+             * @description The items that voided, excluded or disputed ballots could change, and that no ruling has
+             *     settled.
+             */
             doubtful_items: number[];
             /** @description Whether a miscount was admitted that no ruling has settled. */
             miscount: boolean;
@@ -20488,7 +20581,8 @@ export interface components {
             account: string;
             /**
              * Format: date-time
-             * @description When a posted notice lets the account work without a confirmation, except in rulings.
+             * @description When a posted notice lets the account work without a confirmation, except in rulings. For a
+             *     reset that preceded the meeting notice, this is when the meeting was announced.
              */
             announced_from?: string | null;
             /** @description Whether you are one of them. */
@@ -21752,6 +21846,10 @@ export interface components {
         /** @description A human-readable text in Chinese and English. */
         Words: {
             en: string;
+            /** @description Present in the `lines` of a result's disclosure, and nowhere else. */
+            level?: components["schemas"]["RemarkLevel"];
+            /** @description Present with `level`. It marks a fact to show beside the figures, not just in a full report. */
+            with_figures?: boolean;
             zh: string;
         };
         /** @description The pending tasks of the caller. */
@@ -26133,7 +26231,7 @@ export interface operations {
             };
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`too_late`](/problems/too_late), for example: It is too late for this step. To announce, choose `opens` and `closes` times in the future. If the poll missed its voting window, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`. Voting cannot be extended once it has ended.
+             * @description - [`too_late`](/problems/too_late), for example: It is too late for this step. To announce, choose `opens` and `closes` times in the future. If the poll missed its voting window, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`. A paper-only poll with ballots in boxes can still be counted after `POST …/open`. Voting cannot be extended once it has ended.
              *     - [`objections_unanswered`](/problems/objections_unanswered), for example: Answer the remaining objections first (3). List them with `GET …/{community}/polls/{poll}/objections`, and answer each with `PUT …/objections/{objection}/answer`.
              *     - [`newer_roll`](/problems/newer_roll): A new roll has been imported since this one was published. Set `keep_roll` to the published version's ID, or publish the new roll with `POST …/publish-roll`. If nominations have opened, publishing needs `POST …/go-back` first.
              *     - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first. List them with `GET …/versions/{version}/overlaps`, and send a `reason` for each to `POST …/overlaps/{pair}`.
@@ -29418,10 +29516,20 @@ export interface operations {
                             /** @description Whether the objection is unanswered and the objector has added to its text. */
                             added_to: boolean;
                             /**
+                             * @description What the result is now waiting for, if anything. Only the response to an answer includes this.
+                             * @enum {string}
+                             */
+                            awaiting?: "ruling" | "recount";
+                            /**
                              * @description Whether the objection came after the announcement. If so, the answer can name the voters
                              *     whose votes are in doubt.
                              */
                             late: boolean;
+                            /**
+                             * @description Whether this answer or an earlier one admitted a miscount. `miscount: false` cannot take that
+                             *     back, so it takes a ruling. Only the response to an answer includes this.
+                             */
+                            miscount?: boolean;
                             /**
                              * Format: int64
                              * @description The current version. Put it in quotation marks when you send it in `If-Match`.
@@ -29791,7 +29899,7 @@ export interface operations {
              * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
              *     - [`no_opening`](/problems/no_opening), for example: The preparations are not locked yet. Finish the remaining steps under “Prepare for voting”. Call `POST …/polls/{poll}/opening` first.
              *     - [`too_early`](/problems/too_early), for example: It is too early for this step. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
-             *     - [`too_late`](/problems/too_late), for example: It is too late for this step. To announce, choose `opens` and `closes` times in the future. If the poll missed its voting window, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`. Voting cannot be extended once it has ended.
+             *     - [`too_late`](/problems/too_late), for example: It is too late for this step. To announce, choose `opens` and `closes` times in the future. If the poll missed its voting window, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`. A paper-only poll with ballots in boxes can still be counted after `POST …/open`. Voting cannot be extended once it has ended.
              *     - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted. Call `POST …/notices`, `POST …/notices/{notice}/freeze` and, for each place, `POST …/notices/{notice}/postings`. Alternatively, give a public reason in `override_reasons`.
              *     - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To shorten the periods, give a reason for each in `override_reasons`. The reasons are published.
              *     - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue.

@@ -12,7 +12,7 @@ import { itemJson } from './record/certificate.ts';
 import { writeRollTotals } from './record/roll.ts';
 import { isRecordValid, type RecordReport } from './record/report.ts';
 import { listAnnulled } from './record/rulings.ts';
-import { warningsOf } from './record/warnings.ts';
+import { notesOf, warningsOf } from './record/warnings.ts';
 import type { ArchiveFinding, Ran } from './report.ts';
 
 /** Numbers above 2^53 − 1 are texts of decimal digits: many readers would round them. */
@@ -98,7 +98,7 @@ export function recordObject(file: string, report: RecordReport): object {
       cancelled: report.cancelled ?? null,
       ...(report.losses.length > 0 && { losses: report.losses }),
       ...(report.lostVotes && { lost_votes: { receipts: report.lostVotes.receipts, uncounted: writeWeight(report.lostVotes.uncounted) } }),
-      ...(report.envelopes && { envelopes: report.envelopes }),
+      ...(report.envelopes && { envelopes: { ...report.envelopes, box: undefined } }),
     },
     participation: report.participation ? writeParticipation(report.participation) : null,
     items: report.items ? report.items.map(itemJson) : null,
@@ -106,6 +106,7 @@ export function recordObject(file: string, report: RecordReport): object {
     ...(rulings.length > 0 && { rulings }),
     disclosure: report.disclosure ? writeDisclosure(report.disclosure) : null,
     warnings: warningsOf(report),
+    notes: notesOf(report),
     remarks: remarksObject(report),
     statement: report.statement ?? null,
     checks: report.checks.map(({ check, status, examined, failures, findings }) => ({

@@ -6,7 +6,7 @@ import type { ChoiceResult, CommitteeResult, ItemResult } from '../audit/record/
 import { findReservation, RECORD_STAGE_WORDS } from '../audit/record/report.ts';
 import { CAUSES } from '../base/struck.ts';
 import { bilingual, type Bilingual } from '../i18n/text.ts';
-import { verdictOf, type Outcome } from '../public/result/verdict.ts';
+import { AS_COUNTED, verdictOf, type Outcome } from '../public/result/verdict.ts';
 import type { Audited } from './work/messages.ts';
 
 /** Returns the candidates who won seats, or none if the item was annulled or no committee was formed. */
@@ -31,12 +31,8 @@ export const stageOf = (opened: Audited): Bilingual =>
 export function summarize(opened: Audited): [headline: Bilingual, ...detail: Bilingual[]] {
   if (opened.kind !== 'record' || !opened.report.items) return [stageOf(opened)];
 
-  const { items, disclosure } = opened.report;
-  const couldChange = disclosure?.items.some(
-    (item) => item.couldChange || item.nonVotersCouldChange || item.dependsOnInvalid,
-  );
-  const isUncertain = findReservation(opened.report) !== undefined || couldChange;
-  const { headline, detail } = verdictOf(items.map(outcomeOf), isUncertain);
+  const qualifier = findReservation(opened.report) && AS_COUNTED;
+  const { headline, detail } = verdictOf(opened.report.items.map(outcomeOf), qualifier);
   return [headline, detail];
 }
 

@@ -37,6 +37,35 @@ fn unnamed_boxes_that_are_signed_off_as_empty_get_a_warning(server: &Server) {
     assert_eq!(find_line(&verify_record(&team.open), "没有核对票箱")["level"], "warning");
 }
 
+fn a_box_that_one_person_could_have_called_empty_gets_a_warning(server: &Server) {
+    let mut team = Team::start(server, 3);
+    team.end_voting(1);
+
+    let invited = team.open.poll.appoints("teller");
+    for person in [team.person(Who::Chair), &invited] {
+        person.post(&team.path("papers/boxes/seals"), &team.seal(BOX, 0)).ok(204);
+    }
+    team.record_opening(Who::Issuer).ok(204);
+
+    team.open.count_comes_to("signing");
+    team.open.opens();
+    assert_eq!(find_line(&verify_record(&team.open), "可能改变结果")["level"], "warning");
+}
+
+fn an_announced_box_that_nobody_empties_gets_a_warning(server: &Server) {
+    let mut team = Team::start(server, 3);
+    let chair = team.person(Who::Chair);
+    let contact = json!({
+        "name": "王书记", "phone": "0431-88880000", "place": "活动室", "boxes": [BOX, "南门"]
+    });
+    chair.put(&team.path("contact"), &chair.get(&team.open.poll.path).etag(), &contact).ok(200);
+
+    team.end_voting(1);
+    team.confirm(&team.seal(BOX, 1));
+    team.scan(BOX, &team.serials[0], "sound").ok(200);
+    assert_eq!(find_line(&team.finish(1, &[]), "没有核对票箱")["level"], "warning");
+}
+
 fn unnamed_boxes_that_balance_leave_no_remark(server: &Server) {
     let mut team = Team::announce(server, 3, json!({ "boxes": true, "handed": true }));
     team.begin_voting();
@@ -124,6 +153,8 @@ fn a_late_box_counts_only_if_its_time_is_corrected(server: &Server) {
 }
 
 stories!(
+    a_box_that_one_person_could_have_called_empty_gets_a_warning,
+    an_announced_box_that_nobody_empties_gets_a_warning,
     the_opening_waits_for_every_envelope,
     unnamed_boxes_that_are_signed_off_as_empty_get_a_warning,
     unnamed_boxes_that_balance_leave_no_remark,

@@ -111,7 +111,9 @@ fn envelopes_that_stay_void_after_their_box_is_accepted_are_weighed(server: &Ser
 }
 
 fn a_box_that_is_excluded_after_it_was_scanned_needs_a_ruling(server: &Server) {
-    let mut team = Team::start(server, 3);
+    // The forgotten hand-out is a lesser doubt about the same ballots, and must not hide this one.
+    let mut team = Team::announce(server, 3, json!({ "box_names": [BOX] }));
+    team.begin_voting();
     team.end_voting(1);
     team.empty_full_box();
 
@@ -119,7 +121,21 @@ fn a_box_that_is_excluded_after_it_was_scanned_needs_a_ruling(server: &Server) {
     assert_needs_ruling(&mut team, 3, [0, 3]);
 }
 
+fn a_decisive_box_that_is_corrected_from_late_to_punctual_gets_a_warning(server: &Server) {
+    let mut team = Team::start(server, 3);
+    team.end_voting(1);
+    team.confirm(&seal_late(&team, 3, "late"));
+    correct(&team, team.seal(BOX, 3));
+    for serial in &team.serials {
+        team.scan(BOX, serial, "sound").ok(200);
+    }
+
+    assert_eq!(team.finish(3, &["的封箱时间"])["level"], "warning");
+    team.try_finalize().ok(200);
+}
+
 stories!(
+    a_decisive_box_that_is_corrected_from_late_to_punctual_gets_a_warning,
     a_slightly_late_box_counts_if_two_people_vouch_for_it,
     a_decisive_excluded_box_needs_a_ruling,
     an_excluded_box_that_cannot_matter_delays_nothing,

@@ -315,8 +315,14 @@ impl<'s> Open<'s> {
 
     /// Builds a signed ballot. Different seeds give different ciphertexts.
     pub(crate) fn ballot(&self, voter: &Voter, choice: usize, seed: u8) -> String {
-        let select =
-            |count: usize| Selection::Answers((0..count).map(|answer| answer == choice).collect());
+        self.mark(voter, &[choice], seed)
+    }
+
+    /// Builds a signed ballot that has these answers marked in every question.
+    pub(crate) fn mark(&self, voter: &Voter, marks: &[usize], seed: u8) -> String {
+        let select = |count: usize| {
+            Selection::Answers((0..count).map(|answer| marks.contains(&answer)).collect())
+        };
         let questions = &self.election.parameters().questions;
         let selections: Vec<Selection> =
             questions.iter().map(|question| select(question.answers.len())).collect();

@@ -2,9 +2,11 @@
 
 mod committee;
 mod desk;
+mod honest;
 mod papers;
 mod periods;
 mod posted_rulings;
+mod printouts;
 mod unsupported_places;
 mod voids;
 
@@ -88,8 +90,8 @@ pub(super) fn verify_record(open: &Open<'_>) -> Value {
     serde_json::from_str::<Value>(&report).unwrap()["disclosure"].clone()
 }
 
-/// Asserts that the chair's dialog, the notice, the result and the printouts of a counted poll all
-/// contain these sentences.
+/// Asserts that the result and the summary of a counted poll contain these sentences. So must the
+/// notice, the poster and the minutes, unless a sentence belongs only in the full report.
 #[track_caller]
 pub(super) fn assert_disclosed(open: &Open<'_>, sentences: &[&str]) {
     let chair = &open.poll.chair;
@@ -101,10 +103,22 @@ pub(super) fn assert_disclosed(open: &Open<'_>, sentences: &[&str]) {
         .ok(200);
     assert_eq!(preview["disclosure"], read_disclosure(open));
 
-    let pages = [&preview["notice"], &preview["disclosure"]].map(Value::to_string);
-    let sheets = ["poster", "summary", "minutes"].map(|name| read_sheet(open, name));
-    for text in pages.iter().chain(&sheets) {
-        assert_contains(text, sentences);
+    assert_contains(&preview["disclosure"].to_string(), sentences);
+    assert_contains(&read_sheet(open, "summary"), sentences);
+
+    let lines = preview["disclosure"]["lines"].as_array().unwrap();
+    let notice = preview["notice"].to_string();
+    let [poster, minutes] = ["poster", "minutes"].map(|name| read_sheet(open, name));
+    for sentence in sentences {
+        let is_posted = lines
+            .iter()
+            .filter(|line| line["level"] != "fact" || line["with_figures"] == true)
+            .any(|line| line["zh"].as_str().unwrap().contains(sentence));
+        if is_posted {
+            for text in [&notice, &poster, &minutes] {
+                assert_contains(text, &[sentence]);
+            }
+        }
     }
 }
 

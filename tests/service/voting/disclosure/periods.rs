@@ -11,13 +11,17 @@ use crate::voting::opening::{Announced, DAY, later, make_key};
 
 /// Creates a poll under the national rules and publishes its roll.
 pub(super) fn publish_roll<'s>(server: &'s Server, roll: &str, item: &Value) -> Announced<'s> {
+    publish_poll(server, roll, &json!({ "title": "业主大会", "items": [item] }))
+}
+
+pub(super) fn publish_poll<'s>(server: &'s Server, roll: &str, body: &Value) -> Announced<'s> {
     let operator = server.operator();
     let community = operator.create_community_with_rules("湖光小区", "national");
     let chair = operator.add_staff(&community, "chair");
     let version = chair.import_roll(&community, roll.as_bytes());
 
     let polls = format!("/api/v1/communities/{community}/polls");
-    let created = chair.post(&polls, &json!({ "title": "业主大会", "items": [item] })).ok(201);
+    let created = chair.post(&polls, body).ok(201);
     let id = created["id"].as_str().unwrap().to_owned();
     let poll = Announced { chair, community, path: format!("{polls}/{id}"), poll: id, waited: 0 };
     poll.step("publish-roll", &json!({ "roll_version": version["id"] }));

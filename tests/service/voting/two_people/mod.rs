@@ -26,7 +26,11 @@ fn open_with_team<'s>(server: &'s Server, flats: usize, item: Value) -> Desk<'s>
 }
 
 /// Names the team and publishes the roll.
-fn prepare_with_team(server: &Server, flats: usize, item: Value) -> (Announced<'_>, [Person<'_>; 2]) {
+fn prepare_with_team(
+    server: &Server,
+    flats: usize,
+    item: Value,
+) -> (Announced<'_>, [Person<'_>; 2]) {
     let stage = Stage::new(server, &[item]);
     let colleagues = TELLERS.map(|name| json!({ "name": name, "side": "owners" }));
     let team = json!({ "chair_side": "office", "colleagues": colleagues, "key_holders": "team" });

@@ -123,7 +123,8 @@ fn check_election_is_repeated(server: &Server, open: &Open<'_>) {
 
     for sheet in ["poster", "summary"] {
         let text = chair.get(&format!("{path}/sheets/{sheet}")).text.replace("</b>", "");
-        for label in ["过半，不就任", "欧阳春（本人已退出）", "丁一（不符合任职条件）"] {
+        for label in ["过半，不就任", "欧阳春（本人已退出）", "丁一（不符合任职条件）"]
+        {
             assert!(text.contains(label), "{label} is missing from the {sheet}");
         }
     }

@@ -8,7 +8,7 @@ use yepiao_crypto::hash::Digest;
 
 use super::{Setup, Work};
 use crate::channels::line::{is_plain_name, minute};
-use crate::envelope::{EnvelopeNote, Note, Representation};
+use crate::envelope::{Note, Representation};
 use crate::jcs::{from_jcs, parse_lines};
 use crate::json::JsonFault;
 use crate::log::replay::History;
@@ -21,7 +21,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         &mut self,
         setup: &Setup,
         history: Option<&History>,
-    ) -> Vec<EnvelopeNote> {
+    ) -> Vec<Note> {
         let read = |bytes: &[u8]| {
             parse_lines(bytes, |line| Ok((from_jcs::<Note>(line)?, Digest::of(line))))
         };
@@ -61,7 +61,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             }
         }
 
-        notes.into_iter().map(|(note, _)| note.without_box()).collect()
+        notes.into_iter().map(|(note, _)| note).collect()
     }
 }
 

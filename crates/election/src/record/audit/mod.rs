@@ -35,7 +35,7 @@ use super::report::{LogCounts, RecordFindings, RecordReport, RecordStage};
 use crate::audit::{AuditedArchive, Progress, Stage, audit_pair};
 use crate::certificate::{CountedItem, Decision};
 use crate::disclosure::Facts;
-use crate::envelope::EnvelopeNote;
+use crate::envelope::{EnvelopeNote, Note};
 use crate::exposure::{ByChannel, ChannelTotals};
 use crate::log::closing::{Closing, Statement};
 use crate::log::leaf::State;
@@ -74,6 +74,7 @@ pub struct AuditedRecord {
     pub strikes: Vec<Strike>,
     /// Notes on envelopes that involved a proxy, guardian or helper, or were entered late.
     pub envelopes: Vec<EnvelopeNote>,
+    boxed_envelopes: usize,
     /// The losses that the log declares after a restore from backup.
     pub losses: Vec<Loss>,
     /// The lost ballots whose receipts were handed in.
@@ -113,6 +114,12 @@ impl AuditedRecord {
     #[doc(hidden)]
     pub const fn ballots_by_level(&self) -> &BTreeMap<Identification, usize> {
         &self.ballots_by_level
+    }
+
+    /// How many of the [`Self::envelopes`] came from a ballot box.
+    #[doc(hidden)]
+    pub const fn boxed_envelopes(&self) -> usize {
+        self.boxed_envelopes
     }
 
     /// Finds the ballot with this leaf index.
@@ -510,7 +517,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             losses: self.losses,
             lost_votes: None,
             strikes,
-            envelopes,
+            boxed_envelopes: envelopes.iter().filter(|note| note.ballot_box.is_some()).count(),
+            envelopes: envelopes.into_iter().map(Note::without_box).collect(),
             rulings: self.rulings,
             logged_facts: self.logged_facts,
             void_facts,

@@ -12,6 +12,7 @@ use yepiao_store::voting::objection::ObjectionTopic;
 use yepiao_store::voting::paper::{self, InvalidReason, Paper};
 use yepiao_store::voting::{ballot, voter};
 
+use crate::voting::disclosure::Scales;
 use crate::voting::findings;
 use crate::voting::log::{self, lost_receipts};
 use crate::voting::paper::list_replacements;
@@ -21,6 +22,7 @@ use crate::{Context, Result};
 /// What happened to one voter's ballots.
 #[derive(Default)]
 struct VoterHistory {
+    number: i64,
     participation: Option<Participation>,
     /// The leaf index of the voter's latest voided ballot.
     last_voided: Option<i64>,
@@ -34,24 +36,36 @@ struct VoterHistory {
     recast_disputed_until: Option<Millis>,
 }
 
-pub(super) fn add_to_facts(ctx: &mut Context<'_>, poll: &Poll, facts: &mut Facts) -> Result<()> {
+/// Adds the doubts to `facts`, and returns scales that know which voters they cover.
+pub(super) fn add_to_facts(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    facts: &mut Facts,
+) -> Result<Scales> {
     let id = &poll.row.id;
     let histories = load_histories(ctx, poll)?;
-    if histories.is_empty() {
-        return Ok(());
-    }
 
+    let mut scales = Scales::default();
     for (credential, area) in voter::credentials_and_areas(ctx.conn, id)? {
-        if let Some(history) = credential.and_then(|credential| histories.get(&credential))
-            && let Some(doubt) = history.find_doubt(ctx, id)?
-        {
-            facts.add(doubt, Weight { people: 1, area: u64::try_from(area)? });
+        let Some(history) = credential.and_then(|credential| histories.get(&credential)) else {
+            continue;
+        };
+
+        let area = u64::try_from(area)?;
+        let doubt = history.find_doubt(ctx, id)?;
+        if let Some(doubt) = doubt {
+            facts.add(doubt, Weight { people: 1, area });
+        }
+
+        let took_part = history.participation.as_ref().is_some_and(Participation::took_part);
+        if took_part || !history.papers.is_empty() {
+            scales.add_voter(history.number, area, took_part, doubt);
         }
     }
-    Ok(())
+    Ok(scales)
 }
 
-/// Loads the history of each voter who could be in doubt, keyed by public credential.
+/// Loads the history of each voter, keyed by public credential.
 fn load_histories(ctx: &mut Context<'_>, poll: &Poll) -> Result<HashMap<String, VoterHistory>> {
     let id = &poll.row.id;
     let mut by_number: HashMap<i64, VoterHistory> = HashMap::new();
@@ -77,7 +91,9 @@ fn load_histories(ctx: &mut Context<'_>, poll: &Poll) -> Result<HashMap<String, 
 
     let mut histories: HashMap<String, VoterHistory> = voter::credentials(ctx.conn, id)?
         .into_iter()
-        .filter_map(|(credential, number)| Some((credential, by_number.remove(&number)?)))
+        .map(|(credential, number)| {
+            (credential, VoterHistory { number, ..by_number.remove(&number).unwrap_or_default() })
+        })
         .collect();
     for (credential, index) in ballot::list_voided(ctx.conn, id)? {
         let history = histories.entry(credential).or_default();

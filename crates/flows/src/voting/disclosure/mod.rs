@@ -4,15 +4,19 @@
 //! do. This keeps it fast in a large community, and it still works after the voters are erased.
 //! Whoever changes a fact must therefore call [`log_if_changed`].
 
+mod addenda;
 mod doubts;
 mod incidents;
 pub mod own_ballots;
 mod printed;
+mod scales;
 mod short_periods;
+mod unsigned;
 
 pub use printed::{PrintedDisclosure, load_printed};
+pub(crate) use scales::Scales;
 use yepiao_election::certificate::Decision;
-use yepiao_election::disclosure::{Disclosure, Facts, Line};
+use yepiao_election::disclosure::{Disclosure, Facts};
 use yepiao_election::log::leaf::{Entry, Leaf, State};
 use yepiao_store::ids::PollId;
 use yepiao_store::upkeep::erasure;
@@ -21,7 +25,7 @@ use yepiao_store::voting::log::{self as logs, Log};
 
 use crate::base::cache::Cached;
 use crate::voting::polls::{self, Poll};
-use crate::voting::{counting, findings, log, rulings};
+use crate::voting::{counting, log, rulings};
 use crate::{Context, Refusal, Result, ResultExt as _};
 
 impl Cached for Facts {
@@ -35,33 +39,8 @@ impl Cached for Facts {
 pub fn load(ctx: &mut Context<'_>, poll: &Poll) -> Result<Disclosure> {
     let facts = load_facts(ctx, poll)?;
     let mut disclosure = assess(ctx, poll, facts)?;
-
-    let posting = short_periods::describe_missing_posting(ctx, poll)?;
-    let objections = describe_other_objections(ctx, poll)?;
-    for line in posting.into_iter().chain(objections) {
-        if disclosure.is_clean() && !disclosure.lines.is_empty() {
-            disclosure.lines.remove(0);
-        }
-        disclosure.lines.push(line);
-    }
+    disclosure.add_lines(unsigned::list_lines(ctx, poll)?);
     Ok(disclosure)
-}
-
-/// Points out the upheld objections that name no ballots, and so have no weight in the facts.
-fn describe_other_objections(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Line>> {
-    let upheld = findings::list_upheld(ctx, poll)?;
-    let count = upheld.iter().filter(|one| one.voters.is_empty() && !one.miscount).count();
-
-    Ok((count > 0).then(|| Line {
-        item: None,
-        warning: true,
-        is_ruling: false,
-        zh: format!("有 {count} 条异议成立或部分成立，但没有指明涉及哪些选票，详见异议的答复。"),
-        en: format!(
-            "Objections that were upheld, at least in part, without naming any ballots: {count}. \
-             See their answers."
-        ),
-    }))
 }
 
 /// Works out what these facts would mean for a poll's current result.
@@ -87,14 +66,14 @@ pub(crate) fn load_facts(ctx: &mut Context<'_>, poll: &Poll) -> Result<Facts> {
             Facts::clone(&*cache.get_or_load(&log.parts, || gather(ctx, poll))?)
         }
     };
-    add_rulings(ctx, poll, facts)
+    bring_up_to_date(ctx, poll, facts)
 }
 
 /// Logs the facts just before the paper tally sheet, so that the trustees sign them with it.
 pub(crate) fn log_before_sheet(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     logs::lock(ctx.conn, &poll.row.id)?;
     let facts = gather(ctx, poll)?;
-    let facts = add_rulings(ctx, poll, facts)?;
+    let facts = bring_up_to_date(ctx, poll, facts)?;
     append(ctx, poll, State::Closed, &facts)
 }
 
@@ -108,7 +87,7 @@ pub(crate) fn log_if_changed(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
         load_facts(ctx, poll)?
     } else {
         let gathered = gather(ctx, poll)?;
-        add_rulings(ctx, poll, gathered)?
+        bring_up_to_date(ctx, poll, gathered)?
     };
     if find_logged(ctx, &log)?.as_ref() == Some(&facts) {
         return Ok(());
@@ -128,40 +107,49 @@ pub(crate) fn log_lost_ballots(ctx: &mut Context<'_>, id: &PollId) -> Result<()>
 
 /// Collects the facts from the database. This reads every voter of the poll.
 fn gather(ctx: &mut Context<'_>, poll: &Poll) -> Result<Facts> {
-    // Incidents concern the voting and the count, so they are fixed once the sheet is logged.
     let log = logs::by_poll(ctx.conn, &poll.row.id)?;
-    let incidents = match log.filter(|log| log.sheet_at.is_some()) {
-        Some(log) => find_logged(ctx, &log)?.unwrap_or_default().incidents,
+    let logged = match log.filter(|log| log.sheet_at.is_some()) {
+        Some(log) => Some(find_logged(ctx, &log)?.unwrap_or_default()),
+        None => None,
+    };
+
+    // Incidents concern the voting and the count, so they are fixed once the sheet is logged.
+    let incidents = match &logged {
+        Some(logged) => logged.incidents.clone(),
         None => incidents::list(ctx, poll)?,
     };
 
     let mut facts =
         Facts { periods: short_periods::list(ctx, poll)?, incidents, ..Facts::default() };
-    doubts::add_to_facts(ctx, poll, &mut facts)?;
+    let mut scales = doubts::add_to_facts(ctx, poll, &mut facts)?;
+    facts.addenda = addenda::list(ctx, poll, &facts, &mut scales, logged.as_ref())?;
+    facts.fit_addenda_into_log();
     Ok(facts)
 }
 
-fn add_rulings(ctx: &mut Context<'_>, poll: &Poll, earlier: Facts) -> Result<Facts> {
+fn bring_up_to_date(ctx: &mut Context<'_>, poll: &Poll, earlier: Facts) -> Result<Facts> {
     let mut facts = Facts { miscount: false, stands: None, corrections: 0, ..earlier };
+    addenda::refresh(ctx, poll, &mut facts.addenda)?;
     rulings::add_to_facts(ctx, poll, &mut facts)?;
     Ok(facts)
 }
 
 fn find_logged(ctx: &mut Context<'_>, log: &Log) -> Result<Option<Facts>> {
     let Some(sheet) = log.sheet_at else { return Ok(None) };
-    let rows = logs::leaves(ctx.conn, &log.poll_id, sheet.saturating_sub(1)..log.size)?;
+    // The first statement takes up to two entries just before the sheet.
+    let rows = logs::leaves(ctx.conn, &log.poll_id, sheet.saturating_sub(2).max(0)..log.size)?;
 
-    for row in rows.iter().rev() {
+    let mut latest = None;
+    for row in rows.iter().filter(|row| Facts::may_be_in(row.leaf.as_bytes())) {
         let leaf = Leaf::parse(row.leaf.as_bytes()).or_corrupt("log_leaves.leaf")?;
-        if let Some(facts) = Facts::from_entry(&leaf.entry).or_corrupt("log_leaves.leaf")? {
-            return Ok(Some(facts));
-        }
+        Facts::update(&mut latest, &leaf.entry).or_corrupt("log_leaves.leaf")?;
     }
-    Ok(None)
+    Ok(latest)
 }
 
 fn append(ctx: &mut Context<'_>, poll: &Poll, state: State, facts: &Facts) -> Result<()> {
-    let reason = facts.to_reason().or_corrupt("log_leaves.leaf")?;
-    log::append(ctx, &poll.row.id, Entry::State { state, reason: Some(reason) })?;
+    for reason in facts.to_reasons().or_corrupt("log_leaves.leaf")? {
+        log::append(ctx, &poll.row.id, Entry::State { state, reason: Some(reason) })?;
+    }
     Ok(())
 }

@@ -1,59 +1,51 @@
 //! The disclosure as it appears on notices, posters and filed sheets.
 
-use yepiao_assembly::unsupported_place::UnsupportedPlace;
+use yepiao_election::disclosure::{Level, Line};
 
-use crate::accounts::communities;
 use crate::voting::polls::Poll;
-use crate::voting::rulings::{self, Awaited, Ruling, RulingKind};
 use crate::{Context, Result};
 
+/// The Chinese sentences by level, one paragraph each.
 #[derive(Default)]
 pub struct PrintedDisclosure {
-    /// The Chinese sentences, one paragraph each.
-    pub lines: Vec<String>,
+    pub warnings: Vec<String>,
+    pub notes: Vec<String>,
+    /// The facts that belong beside the figures.
+    pub figures: Vec<String>,
+    /// The facts that belong only in the full report.
+    pub details: Vec<String>,
+}
+
+impl PrintedDisclosure {
     /// Whether the result must not be presented as simply valid.
-    pub has_warning: bool,
-}
+    pub const fn has_warning(&self) -> bool {
+        !self.warnings.is_empty()
+    }
 
-/// Returns the disclosure's sentences, followed by what only the service knows about rulings and
-/// local rules.
-pub fn load_printed(ctx: &mut Context<'_>, poll: &Poll) -> Result<PrintedDisclosure> {
-    let disclosure = super::load(ctx, poll)?;
-    let awaited = rulings::find_awaited(ctx, poll)?;
-    let place = communities::find_unsupported_place(ctx, &poll.row.community_id)?;
-    let has_warning =
-        awaited.is_some() || place.is_some() || disclosure.lines.iter().any(|line| line.warning);
+    /// Returns every sentence, the most important first.
+    pub fn all_lines(&self) -> Vec<String> {
+        [&self.warnings, &self.notes, &self.figures, &self.details]
+            .into_iter()
+            .flatten()
+            .cloned()
+            .collect()
+    }
 
-    let mut lines: Vec<String> = disclosure.lines.into_iter().map(|line| line.zh).collect();
-    lines.extend(rulings::list_public(ctx, poll)?.iter().filter_map(describe_unsigned_ruling));
-    lines.extend(awaited.map(|awaited| describe_wait(awaited).to_owned()));
-    lines.extend(place.map(UnsupportedPlace::qualify_result).map(|[zh, _]| zh));
-    Ok(PrintedDisclosure { lines, has_warning })
-}
-
-const fn describe_wait(awaited: Awaited) -> &'static str {
-    match awaited {
-        Awaited::Ruling => "在两人共同作出处理决定以前，这个结果不生效。",
-        Awaited::Recount => "纸质选票正在重新计票，计完以前，这个结果不生效。",
+    fn add(&mut self, line: Line) {
+        let group = match line.level {
+            Level::Warning => &mut self.warnings,
+            Level::Note => &mut self.notes,
+            Level::Fact if line.with_figures => &mut self.figures,
+            Level::Fact => &mut self.details,
+        };
+        group.push(line.zh);
     }
 }
 
-/// Describes a ruling that is not in the record, and therefore not in the disclosure's own lines.
-fn describe_unsigned_ruling(ruling: &Ruling) -> Option<String> {
-    let proposer = ruling.proposed_by.name();
-    let Some(confirmation) = &ruling.confirmation else {
-        let order = ruling.proposal.order.as_ref()?;
-        return Some(format!(
-            "{proposer}登记了{}的撤销文书（{}），还没有核实，结果暂时不变。",
-            order.issuer, order.number
-        ));
-    };
-
-    let decision = match ruling.proposal.kind {
-        RulingKind::Publish => "公布结果",
-        RulingKind::Finalize => "让结果生效",
-        _ => return None,
-    };
-    let confirmer = confirmation.by.name();
-    Some(format!("{proposer}、{confirmer}决定{decision}，理由：{}", ruling.proposal.reason))
+pub fn load_printed(ctx: &mut Context<'_>, poll: &Poll) -> Result<PrintedDisclosure> {
+    let mut printed = PrintedDisclosure::default();
+    for line in super::load(ctx, poll)?.lines {
+        printed.add(line);
+    }
+    Ok(printed)
 }

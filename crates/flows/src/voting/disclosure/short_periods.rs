@@ -3,7 +3,7 @@
 use yepiao_assembly::course::{LegalPeriod, Override};
 use yepiao_assembly::notice::Kind;
 use yepiao_assembly::plan::Planner;
-use yepiao_election::disclosure::{Line, Period, ShortPeriod};
+use yepiao_election::disclosure::{Addendum, Period, ShortPeriod};
 use yepiao_election::rules::{self, DayUnit, Rules};
 use yepiao_election::time::DAY_MS;
 use yepiao_store::upkeep::erasure;
@@ -32,7 +32,7 @@ pub(super) fn list(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<ShortPeriod
 
 /// Warns if the notice period was waived and no posting was recorded. The law requires the notice
 /// on the boards, but all that is known then is how long it was online.
-pub(super) fn describe_missing_posting(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Line>> {
+pub(super) fn find_unproven_notice(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Addendum>> {
     let waivers = poll.course.overrides();
     let Some(waiver) = waivers.iter().rfind(|waiver| waiver.period == LegalPeriod::Notice) else {
         return Ok(None);
@@ -45,19 +45,7 @@ pub(super) fn describe_missing_posting(ctx: &mut Context<'_>, poll: &Poll) -> Re
         return Ok(None);
     }
 
-    let reason = waiver.reason.replace('\n', " ");
-    Ok(Some(Line {
-        item: None,
-        warning: true,
-        is_ruling: false,
-        zh: format!(
-            "会议公告的张贴照片不全，无法确认贴了多久，公告期从网上发布算起。理由：“{reason}”"
-        ),
-        en: format!(
-            "Photos of the meeting notice are missing, so its time on the notice boards is \
-             unknown. The notice period is counted from online publication. Reason: “{reason}”"
-        ),
-    }))
+    Ok(Some(Addendum::NoticeUnproven { reason: waiver.reason.clone() }))
 }
 
 fn check_length(

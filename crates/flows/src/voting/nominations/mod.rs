@@ -320,8 +320,7 @@ impl StoredNomination {
             .withdraw(ctx.now, phase_for_nominees(poll))
             .map_err(convert_refusal)?;
 
-        if let Some(candidate) =
-            published_ids(ctx, poll)?.iter().position(|id| *id == self.row.id)
+        if let Some(candidate) = published_ids(ctx, poll)?.iter().position(|id| *id == self.row.id)
         {
             self.save_content(ctx, content)?;
             return if poll.phase() >= Phase::Announced {

@@ -81,9 +81,10 @@ fn weigh_excluded_boxes(
         papers.iter().filter(is_affected).partition(|row| row.log_idx.is_some());
 
     let uncounted = scales.weigh_rejected(rejected.iter().filter_map(|row| row.number));
-    let counted = scales.weigh_counted(logged.iter().filter_map(|row| row.number)).weight;
-    let has_weight = uncounted != Weight::ZERO || counted != Weight::ZERO;
-    Ok(has_weight.then_some(Addendum::BoxesExcluded { uncounted, counted }))
+    // These ballots can hold up the result, even if a lesser doubt already covers them.
+    let counted = scales.weigh_counted(logged.iter().filter_map(|row| row.number)).total;
+    let is_relevant = !excluded.is_empty() || uncounted != Weight::ZERO;
+    Ok(is_relevant.then_some(Addendum::BoxesExcluded { uncounted, counted }))
 }
 
 fn weigh_reissues(

@@ -23,8 +23,10 @@ pub(crate) fn list_incidents(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<I
 
     let balances = balance::list(ctx, poll)?;
     let was_emptied = balances.iter().any(|one| !one.ballot_box.confirmed.is_empty());
-    let is_unchecked =
-        !balance::are_all_balanced(&balances) && balance::has_unfinished_papers(ctx, poll)?;
+    // Whoever prints the ballots names the boxes, and could leave out one that owners were told of.
+    let announced = poll.contact.as_ref().map_or(0, |contact| contact.boxes.len());
+    let are_all_checked = balance::are_all_balanced(&balances) && balances.len() >= announced;
+    let is_unchecked = !are_all_checked && balance::has_unfinished_papers(ctx, poll)?;
     if is_unchecked {
         incidents.push(Incident::new(IncidentKind::BoxesUnchecked));
     }
@@ -104,7 +106,9 @@ pub fn list_box_incidents(poll: &Poll, ballot_box: &BallotBox) -> Vec<Incident> 
             incidents.push(to_incident(kind, difference, new));
         }
         if !new.seal.has_same_timing(&old.seal) {
-            incidents.push(to_incident(IncidentKind::BoxRetimed, 0, new));
+            let is_admitted = old.seal.is_excluded(poll) && new.seal.delay(poll) == 0;
+            let admitted = if is_admitted { new.seal.envelopes } else { 0 };
+            incidents.push(to_incident(IncidentKind::BoxRetimed, admitted, new));
         }
     }
 

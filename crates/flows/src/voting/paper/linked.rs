@@ -37,6 +37,11 @@ pub(crate) fn list_voters(
     Ok(voters)
 }
 
+/// Whether one person could have confirmed how many envelopes a box held.
+pub(crate) fn has_linked_box(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    Ok(!list_linked_boxes(ctx, poll, &mut Pairs::new(poll))?.is_empty())
+}
+
 fn are_counters_linked(ctx: &mut Context<'_>, poll: &Poll, pairs: &mut Pairs<'_>) -> Result<bool> {
     let Some(count) = paper::find_count(ctx.conn, &poll.row.id)? else { return Ok(false) };
     let tallies = paper::tallies(ctx.conn, &poll.row.id, count.round)?;

@@ -76,7 +76,7 @@ pub(crate) struct Pairs<'p> {
 }
 
 impl<'p> Pairs<'p> {
-    pub(super) fn new(poll: &'p Poll) -> Self {
+    pub(crate) fn new(poll: &'p Poll) -> Self {
         Self {
             poll,
             histories: Histories::default(),

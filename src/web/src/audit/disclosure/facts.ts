@@ -5,9 +5,11 @@ import type { Entry } from '../../crypto/log/leaf.ts';
 import { oneOf, readCanonical, U16, wholeNumber } from '../json.ts';
 import { add } from '../outcome/uncertainty.ts';
 import { equals, lessOf, readWeight, ZERO, type Weight } from '../outcome/weight.ts';
+import { covers, readAddendum, type Addendum } from './addendum.ts';
 import { readIncident, type Incident } from './incident.ts';
 
 const TAG = 'yepiao/disclosure/v1 ';
+const ADDENDA_TAG = 'yepiao/addenda/v1 ';
 const DOUBTS = [
   'voided',
   'reverted',
@@ -45,6 +47,8 @@ export interface Facts {
   readonly stands: { readonly by: readonly string[]; readonly reason: string } | undefined;
   /** How many rulings have corrected the result. A record with fewer is out of date. */
   readonly corrections: number;
+  /** These have a log entry of their own, and are not part of a ruling. */
+  readonly addenda: readonly Addendum[];
 }
 
 export const NO_FACTS: Facts = {
@@ -54,6 +58,7 @@ export const NO_FACTS: Facts = {
   miscount: false,
   stands: undefined,
   corrections: 0,
+  addenda: [],
 };
 
 /** Whether a doubt can hold up a result. If unreturned papers could, any owner could delay it by keeping a ballot. */
@@ -63,6 +68,9 @@ export const isBlocking = (doubt: Doubt): boolean =>
 /** Whether a period was shortened before voting ended. */
 export const mayHaveLoweredTurnout = ({ periods }: Facts): boolean =>
   periods.some(({ period }) => period !== 'result_comment');
+
+export const countIncidents = ({ incidents }: Facts, kind: Incident['kind']): number =>
+  incidents.reduce((sum, incident) => sum + (incident.kind === kind ? incident.count : 0), 0);
 
 /** Lists the doubts in the order in which reports show them. */
 export function listDoubts({ doubts }: Facts): { readonly doubt: Doubt; readonly weight: Weight }[] {
@@ -95,14 +103,19 @@ export function readFacts(reader: Reader): Facts {
     miscount: fields.miscount.bool(),
     stands: stands && { by: stands.by.list((name) => name.text()), reason: stands.reason.text() },
     corrections: wholeNumber(fields.corrections),
+    addenda: [],
   };
 }
 
-/** Returns the facts that a log entry states, if any. Throws a `Fault` if they are malformed. */
-export function readEntryFacts(entry: Entry): Facts | undefined {
-  // Staff type the reason for a cancellation, so it could imitate the tag.
-  if (entry.type !== 'state' || entry.state === 'cancelled' || !entry.reason?.startsWith(TAG)) return undefined;
-  return readCanonical(utf8(entry.reason.slice(TAG.length)), readFacts);
+/** Returns the `latest` facts, updated with whatever the next log entry states. Throws a `Fault` if that is malformed. */
+export function updateFacts(latest: Facts | undefined, entry: Entry): Facts | undefined {
+  // Staff type the reason for a cancellation, so it could imitate a tag.
+  if (entry.type !== 'state' || entry.state === 'cancelled') return latest;
+  if (entry.reason?.startsWith(TAG)) return readCanonical(utf8(entry.reason.slice(TAG.length)), readFacts);
+  if (!entry.reason?.startsWith(ADDENDA_TAG)) return latest;
+
+  const addenda = readCanonical(utf8(entry.reason.slice(ADDENDA_TAG.length)), (reader) => reader.list(readAddendum));
+  return latest && { ...latest, addenda };
 }
 
 /** Adds whatever the `stated` facts leave out of the `proven` ones, so that the service cannot hide it. */
@@ -114,12 +127,19 @@ export function includeFacts(stated: Facts, proven: Facts): Facts {
     if (!equals(omitted, ZERO)) doubts[doubt] = add(admitted, omitted);
   }
 
+  let { addenda } = stated;
+  for (const addendum of proven.addenda) {
+    if (addenda.some((own) => covers(own, addendum))) continue;
+    addenda = [...addenda.filter((own) => !covers(addendum, own)), addendum];
+  }
+
   const newPeriods = stated.periods.filter(({ period }) => proven.periods.every((other) => other.period !== period));
   const provenIncidents = new Set(proven.incidents.map((incident) => JSON.stringify(incident)));
   const newIncidents = stated.incidents.filter((incident) => !provenIncidents.has(JSON.stringify(incident)));
   return {
     ...stated,
     doubts,
+    addenda,
     periods: [...proven.periods, ...newPeriods],
     incidents: [...proven.incidents, ...newIncidents],
     miscount: stated.miscount || proven.miscount,

@@ -1,10 +1,11 @@
 /** The sentence for each kind of incident. */
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import type { Incident } from './incident.ts';
+import { joinNames, toOneLine } from './phrases.ts';
 
 /** `delay` is the incident's count as a duration, for the kind that counts minutes. */
 export function summarizeIncident({ kind, count, names: staff, box = '' }: Incident, delay: Bilingual): Bilingual {
-  const names = bilingual(staff.join('、'), staff.join(staff.length === 2 ? ' and ' : ', '));
+  const names = joinNames(staff);
 
   const sentences: Record<Incident['kind'], Bilingual> = {
     staff_invited: bilingual(
@@ -96,8 +97,8 @@ export function summarizeIncident({ kind, count, names: staff, box = '' }: Incid
       `Further incidents that are not listed here: ${count}. See the record of the opening.`,
     ),
     opened_late: bilingual(
-      `纸质投票按公告的时间开始。电脑里“投票开始”的记录晚了 ${delay.zh}，投票期仍从公告的时间算起。`,
-      `Paper voting began at the announced time, but the service recorded this ${delay.en} later.`,
+      `电脑里“投票开始”的记录晚了 ${delay.zh}，投票期仍从纸质投票开始时算起。`,
+      `The service recorded the start of paper voting ${delay.en} after it began.`,
     ),
     staff_added: bilingual(
       `会议公告发出后增加的工作人员：${names.zh}。`,
@@ -108,7 +109,5 @@ export function summarizeIncident({ kind, count, names: staff, box = '' }: Incid
       'This poll used only paper ballots, which were counted by hand. Only the service signed the electronic record.',
     ),
   };
-
-  const { zh, en } = sentences[kind];
-  return bilingual(zh.replace(/\n/g, ' '), en.replace(/\n/g, ' '));
+  return toOneLine(sentences[kind]);
 }

@@ -1,8 +1,19 @@
-/** Events in the conduct of a poll that readers should know about, but that have no weight of their own. */
+/** Events in the conduct of a poll that readers should know about. */
 import type { Reader } from '../../crypto/json.ts';
 import { oneOf } from '../json.ts';
 
-const WARNINGS = [
+const UNCOUNTED_ENVELOPES = [
+  'envelope_unsigned',
+  'envelope_not_the_voter',
+  'envelope_torn',
+  'envelope_spoiled',
+  'envelope_faulty',
+  'envelope_late',
+  'envelope_superseded',
+  'envelope_duplicate',
+] as const;
+const KINDS = [
+  ...UNCOUNTED_ENVELOPES,
   'staff_invited',
   'staff_reset',
   'boxes_unchecked',
@@ -13,25 +24,18 @@ const WARNINGS = [
   'box_retimed',
   'seal_broken',
   'unlisted',
-] as const;
-const NOTES = [
   'weights_kept',
   'rejection_reversed',
   'double_settled',
-  'envelope_unsigned',
-  'envelope_not_the_voter',
-  'envelope_torn',
-  'envelope_spoiled',
-  'envelope_faulty',
-  'envelope_late',
-  'envelope_superseded',
-  'envelope_duplicate',
+  'owners_changed',
+  'opened_late',
+  'staff_added',
+  'service_trustee',
 ] as const;
-const ROUTINE = ['owners_changed', 'opened_late', 'staff_added', 'service_trustee'] as const;
-const MAX_COUNT = 0xffff_ffff;
+export const MAX_COUNT = 0xffff_ffff;
 
 export interface Incident {
-  readonly kind: (typeof WARNINGS | typeof NOTES | typeof ROUTINE)[number];
+  readonly kind: (typeof KINDS)[number];
   /** A number whose meaning depends on the kind, or zero if the kind needs none. */
   readonly count: number;
   /** The staff who were involved. */
@@ -40,15 +44,13 @@ export interface Incident {
   readonly reason: string | undefined;
 }
 
-export const isWarning = (incident: Incident): boolean => WARNINGS.some((kind) => kind === incident.kind);
-
-/** Whether this also happens in a well-run poll, whose disclosure then still counts as clean. */
-export const isRoutine = (incident: Incident): boolean => ROUTINE.some((kind) => kind === incident.kind);
+export const isUncountedEnvelope = (incident: Incident): boolean =>
+  UNCOUNTED_ENVELOPES.some((kind) => kind === incident.kind);
 
 export function readIncident(reader: Reader): Incident {
   const fields = reader.fields(['count', 'kind', 'names'], ['box', 'reason']);
   return {
-    kind: oneOf(...WARNINGS, ...NOTES, ...ROUTINE)(fields.kind),
+    kind: oneOf(...KINDS)(fields.kind),
     count: fields.count.count(MAX_COUNT),
     names: fields.names.list((name) => name.text()),
     box: fields.box?.text(),

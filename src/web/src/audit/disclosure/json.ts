@@ -1,10 +1,13 @@
 /** Writes a disclosure as `yepiao verify --json` does. */
 import { writeWeight } from '../outcome/weight.ts';
+import { writeAddendum } from './addendum.ts';
 import { listDoubts, type Facts } from './facts.ts';
+import { findHighestLevel, type Line } from './levels.ts';
 import type { Disclosure, ItemDisclosure } from './weigh.ts';
 
 const writeFacts = (facts: Facts): object => ({
   ...facts,
+  addenda: undefined,
   doubts: Object.fromEntries(listDoubts(facts).map(({ doubt, weight }) => [doubt, writeWeight(weight)])),
   incidents: facts.incidents.length > 0 ? facts.incidents : undefined,
   periods: facts.periods.map(({ period, requiredDays, isWorkingDays, actualMs, reason }) => ({
@@ -32,9 +35,18 @@ const writeItem = ({ margin, ...item }: ItemDisclosure): object => ({
   },
 });
 
+const writeLine = ({ withFigures, ...line }: Line): object => ({
+  ...line,
+  warning: line.level === 'warning',
+  with_figures: withFigures,
+});
+
 export const writeDisclosure = ({ isStated, facts, items, lines }: Disclosure): object => ({
   stated: isStated,
+  clean: isStated && findHighestLevel(lines) === 'fact',
+  level: findHighestLevel(lines),
   facts: writeFacts(facts),
+  addenda: facts.addenda.map(writeAddendum),
   items: items.map(writeItem),
-  lines,
+  lines: lines.map(writeLine),
 });

@@ -1,30 +1,36 @@
 /** Puts a disclosure into the words that the service and `yepiao verify` use. */
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { figures } from '../outcome/sentence.ts';
-import { equals, type Weight } from '../outcome/weight.ts';
+import { equals, ZERO, type Weight } from '../outcome/weight.ts';
 import type { ItemResult } from '../record/decide.ts';
 import { findAnnulledBy, type Ruling } from '../record/rulings.ts';
 import { at, nth } from '../said.ts';
-import { isBlocking, listDoubts, mayHaveLoweredTurnout, type Doubt, type Facts, type ShortPeriod } from './facts.ts';
+import { describeAddendum } from './addendum-sentences.ts';
+import type { Addendum } from './addendum.ts';
+import {
+  countIncidents,
+  isBlocking,
+  listDoubts,
+  mayHaveLoweredTurnout,
+  type Doubt,
+  type Facts,
+  type ShortPeriod,
+} from './facts.ts';
 import { summarizeIncident } from './incident-sentences.ts';
-import { isRoutine, isWarning, type Incident } from './incident.ts';
+import { isUncountedEnvelope, type Incident } from './incident.ts';
 import type { Margin } from './item.ts';
+import { findHighestLevel, toLine, type Line, type Remark } from './levels.ts';
+import { appendReason, formatCount, joinNames } from './phrases.ts';
+import { findExcludedBoxes, sumAll } from './sums.ts';
 import type { CurrentResult, Disclosure, ItemDisclosure } from './weigh.ts';
-
-/** One paragraph of a disclosure. It can contain names and reasons that people typed. */
-export interface Line extends Bilingual {
-  /** The position of the item, unless the line concerns the whole poll. */
-  readonly item?: number;
-  /** Whether the line could change what a reader concludes from the result. */
-  readonly warning: boolean;
-}
-
-const note = (text: Bilingual): Line => ({ ...text, warning: false });
-const warn = (text: Bilingual): Line => ({ ...text, warning: true });
 
 const CLEAN = bilingual(
   '计票时没有未计入或有争议的选票，各项期限没有缩短。',
   'At the count, no ballots were left out or disputed, and no period was shortened.',
+);
+const CLEAN_WITH_SPARE_ENVELOPES = bilingual(
+  '交了票的业主都有一张票计入，各项期限没有缩短。',
+  'Every owner who returned a ballot has a counted vote, and no period was shortened.',
 );
 const NOT_STATED = bilingual(
   '这份档案没有说明期限是否缩短、纸质选票有无争议，请查公告。',
@@ -97,19 +103,9 @@ const HOUR = { millis: 3_600_000, name: bilingual('小时', 'hour') };
 const MINUTE = { millis: 60_000, name: bilingual('分钟', 'minute') };
 const SECOND = { millis: 1000, name: bilingual('秒', 'second') };
 
-const formatCount = (count: number, { zh, en }: Bilingual): Bilingual =>
-  bilingual(`${count} ${zh}`, `${count} ${en}${count === 1 ? '' : 's'}`);
-const joinNames = (names: readonly string[]): Bilingual => bilingual(names.join('、'), names.join(' and '));
-
 function nameItems(positions: readonly number[] = []): Bilingual {
   const numbers = positions.map(nth);
   return bilingual(`第 ${numbers.join('、')} 项`, `${numbers.length === 1 ? 'item' : 'items'} ${numbers.join(', ')}`);
-}
-
-/** Quotes a reason on the same line, so that it cannot pass for one of our own sentences. */
-function appendReason({ zh, en }: Bilingual, reason: string): Bilingual {
-  const quoted = reason.replace(/\n/g, ' ');
-  return bilingual(`${zh}理由：“${quoted}”`, `${en} Reason: “${quoted}”`);
 }
 
 function describeDoubt(doubt: Doubt, weight: Weight): Bilingual {
@@ -145,6 +141,7 @@ function describePeriod({ period, requiredDays, isWorkingDays, actualMs, reason 
 export const describeFacts = (facts: Facts): Bilingual[] => [
   ...listDoubts(facts).map(({ doubt, weight }) => describeDoubt(doubt, weight)),
   ...facts.incidents.map(describeIncident),
+  ...facts.addenda.map(describeAddendum),
   ...facts.periods.map(describePeriod),
 ];
 
@@ -210,25 +207,58 @@ function nameDoubtfulBallots(doubts: readonly Doubt[]): Bilingual {
     : bilingual('未计入或漏登发放的选票', 'the ballots that are uncounted or lack a recorded hand-out');
 }
 
-function describeItem(item: ItemDisclosure, result: ItemResult, facts: Facts, hasNonVoters: boolean): Line[] {
-  if (item.isAnnulled) return [warn(ANSWERS.annulled)];
+function describeItem(
+  item: ItemDisclosure,
+  result: ItemResult,
+  facts: Facts,
+  { entitled, tookPart }: CurrentResult['participation'],
+): Line[] {
+  if (item.isAnnulled) return [toLine('annulled', ANSWERS.annulled)];
 
-  const doubts = listDoubts(facts).map(({ doubt }) => doubt);
-  const ballots = nameDoubtfulBallots(doubts);
+  const { zh, en } = nameDoubtfulBallots(listDoubts(facts).map(({ doubt }) => doubt));
+  const { counted, uncounted } = sumAll(facts, entitled);
+  const hasDoubts = !equals(counted, ZERO) || !equals(uncounted, ZERO);
   const lines: Line[] = [];
   // Totals that may be miscounted cannot show that an outcome is safe.
   if (item.couldChange) {
-    lines.push(warn(bilingual(`${ballots.zh}可能改变结果。`, `${ballots.en} could change the outcome.`)));
-  } else if (!facts.miscount && doubts.some((doubt) => doubt !== 'replaced')) {
-    lines.push(note(bilingual(`${ballots.zh}不会改变结果。`, `${ballots.en} could not change the outcome.`)));
+    lines.push(toLine('could_change', bilingual(`${zh}可能改变结果。`, `${en} could change the outcome.`)));
+  } else if (!facts.miscount && hasDoubts) {
+    lines.push(toLine('explanation', bilingual(`${zh}不会改变结果。`, `${en} could not change the outcome.`)));
   }
 
-  if (item.nonVotersCouldChange) lines.push(warn(ANSWERS.nonVotersCould));
-  else if (!facts.miscount && hasNonVoters && mayHaveLoweredTurnout(facts)) lines.push(note(ANSWERS.nonVotersCouldNot));
+  if (item.nonVotersCouldChange) {
+    lines.push(toLine('could_change', ANSWERS.nonVotersCould));
+  } else if (!facts.miscount && !equals(tookPart, entitled) && mayHaveLoweredTurnout(facts)) {
+    lines.push(toLine('explanation', ANSWERS.nonVotersCouldNot));
+  }
 
-  if (item.dependsOnInvalid) lines.push(warn(ANSWERS.dependsOnInvalid));
-  if (lines.length > 0) lines.push(note(describeMargin(item.margin, result)));
+  if (item.dependsOnInvalid) lines.push(toLine('depends_on_invalid', ANSWERS.dependsOnInvalid));
+  if (lines.length > 0) lines.push(toLine('explanation', describeMargin(item.margin, result)));
   return lines;
+}
+
+/** If two lines report one slip, the less precise one only explains the other. */
+function refine(remark: Remark, facts: Facts): Remark {
+  if (remark === 'staff_invited' && facts.addenda.some(({ kind }) => kind === 'linked_accounts')) return 'explanation';
+  if (remark !== 'rejected' || countIncidents(facts, 'box_sealed_late') === 0) return remark;
+
+  const boxes = findExcludedBoxes(facts);
+  return boxes && equals(boxes.uncounted, facts.doubts.rejected ?? ZERO) ? 'explanation' : remark;
+}
+
+function mayTakeSeat(item: ItemResult | undefined, candidate: number): boolean {
+  if (item?.type !== 'committee') return false;
+
+  const { elected, ties } = item.readings.byRule;
+  return elected.includes(candidate) || ties.some((tie) => tie.seats > 0 && tie.candidates.includes(candidate));
+}
+
+function classifyAddendum(addendum: Addendum, { items }: CurrentResult): Remark {
+  if (addendum.kind === 'linked_accounts' && addendum.count === 0) return 'linked_without_ballots';
+  if (addendum.kind === 'objections_upheld' && addendum.weight.people === 0n) return 'upheld_without_ballots';
+  if (addendum.kind === 'staff_namesake' && mayTakeSeat(items[addendum.item], addendum.candidate))
+    return 'namesake_won';
+  return addendum.kind;
 }
 
 export function describeDisclosure(
@@ -236,35 +266,34 @@ export function describeDisclosure(
   result: CurrentResult,
 ): Line[] {
   const { rulings, participation } = result;
-  const lines: Line[] = [];
-
-  if (facts.corrections > rulings.length) lines.push(warn(SUPERSEDED));
-  for (const ruling of rulings) lines.push(warn(appendReason(summarizeRuling(ruling, rulings), ruling.reason)));
-  if (facts.miscount) lines.push(warn(MISCOUNT));
-
   const couldChange = items.some((item) => item.couldChange);
-  for (const { doubt, weight } of listDoubts(facts)) {
-    lines.push({ ...describeDoubt(doubt, weight), warning: couldChange || isBlocking(doubt) });
-  }
+  const lines: Line[] = [];
+  const addLine = (remark: Remark, text: Bilingual): void => {
+    lines.push(toLine(refine(remark, facts), text, couldChange));
+  };
 
-  for (const incident of facts.incidents.filter((one) => !isRoutine(one))) {
-    lines.push({ ...describeIncident(incident), warning: isWarning(incident) });
-  }
+  if (facts.corrections > rulings.length) addLine('superseded', SUPERSEDED);
+  for (const ruling of rulings) addLine('ruling', appendReason(summarizeRuling(ruling, rulings), ruling.reason));
+  if (facts.miscount) addLine('miscount', MISCOUNT);
 
-  for (const period of facts.periods) lines.push(warn(describePeriod(period)));
-  if (facts.periods.length > 0) lines.push(note(COURT));
+  for (const { doubt, weight } of listDoubts(facts)) addLine(doubt, describeDoubt(doubt, weight));
+  for (const incident of facts.incidents) addLine(incident.kind, describeIncident(incident));
+  for (const addendum of facts.addenda) addLine(classifyAddendum(addendum, result), describeAddendum(addendum));
+  for (const period of facts.periods) addLine('short_period', describePeriod(period));
+  if (facts.periods.length > 0) addLine('explanation', COURT);
 
-  const hasNonVoters = !equals(participation.tookPart, participation.entitled);
   for (const [position, item] of items.entries()) {
     const number = nth(position);
-    for (const line of describeItem(item, result.items[position] as ItemResult, facts, hasNonVoters)) {
+    for (const line of describeItem(item, result.items[position] as ItemResult, facts, participation)) {
       lines.push({ ...line, ...at(`第 ${number} 项`, `Item ${number}`, line), item: position });
     }
   }
+  if (facts.stands) addLine('ruling', describeStands(facts.stands));
 
-  if (facts.stands) lines.push(warn(describeStands(facts.stands)));
-  if (!isStated) lines.push(note(NOT_STATED));
-  if (lines.length === 0) lines.push(note(CLEAN));
-
-  return [...lines, ...facts.incidents.filter(isRoutine).map(describeIncident).map(note)];
+  if (!isStated) {
+    addLine('not_stated', NOT_STATED);
+  } else if (findHighestLevel(lines) === 'fact') {
+    lines.unshift(toLine('clean', facts.incidents.some(isUncountedEnvelope) ? CLEAN_WITH_SPARE_ENVELOPES : CLEAN));
+  }
+  return lines;
 }

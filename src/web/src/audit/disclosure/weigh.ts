@@ -1,13 +1,15 @@
 /** Says whether uncounted ballots, disputed ballots or shortened periods could change a result. */
 import type { Ranking } from '../outcome/committee.ts';
-import { add, atMost, type Disputed } from '../outcome/uncertainty.ts';
-import { equals, lessOf, ZERO, type Weight } from '../outcome/weight.ts';
+import { add } from '../outcome/uncertainty.ts';
+import { equals, lessOf, ZERO } from '../outcome/weight.ts';
 import type { Participation } from '../record/annex.ts';
 import type { ItemResult } from '../record/decide.ts';
 import { listAnnulled, type Ruling } from '../record/rulings.ts';
-import { isBlocking, listDoubts, mayHaveLoweredTurnout, type Doubt, type Facts } from './facts.ts';
+import { mayHaveLoweredTurnout, type Facts } from './facts.ts';
 import { couldChange, dependsOnInvalid, measureMargin, type Margin } from './item.ts';
-import { describeDisclosure, type Line } from './sentences.ts';
+import type { Line } from './levels.ts';
+import { describeDisclosure } from './sentences.ts';
+import { sumAll, sumBlocking, toDisputed } from './sums.ts';
 
 /** The result after all of its rulings. */
 export interface CurrentResult {
@@ -37,23 +39,10 @@ export interface Disclosure {
   readonly lines: readonly Line[];
 }
 
-function sumDoubts(facts: Facts, nonVoters: Weight, isIncluded: (doubt: Doubt) => boolean): Disputed {
-  let counted = ZERO;
-  let uncounted = ZERO;
-  for (const { doubt, weight } of listDoubts(facts)) {
-    if (doubt === 'replaced' || !isIncluded(doubt)) continue;
-    if (['reverted', 'challenged', 'doubled', 'unrecorded'].includes(doubt)) counted = add(counted, weight);
-    else uncounted = add(uncounted, weight);
-  }
-
-  // A wrongly counted ballot may have to be replaced by a different one, so it can move either way.
-  return { removed: counted, added: add(counted, atMost(uncounted, nonVoters)) };
-}
-
 export function weighFacts(result: CurrentResult, facts: Facts, isStated: boolean): Disclosure {
   const nonVoters = lessOf(result.participation.entitled, result.participation.tookPart);
-  const all = sumDoubts(facts, nonVoters, () => true);
-  const blocking = sumDoubts(facts, nonVoters, isBlocking);
+  const all = toDisputed(sumAll(facts, result.participation.entitled), nonVoters);
+  const blocking = toDisputed(sumBlocking(facts), nonVoters);
   const withNonVoters = { removed: all.removed, added: add(all.removed, nonVoters) };
   const doNonVotersMatter = mayHaveLoweredTurnout(facts) && !equals(nonVoters, ZERO);
   const annulled = listAnnulled(result.rulings);

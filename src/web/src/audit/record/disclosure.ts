@@ -1,4 +1,5 @@
 /** Collects the facts that a record discloses about its result. */
+import { summarizeLosses } from '../disclosure/addendum.ts';
 import { includeFacts, NO_FACTS, type Facts } from '../disclosure/facts.ts';
 import { weighFacts, type Disclosure } from '../disclosure/weigh.ts';
 import { add } from '../outcome/uncertainty.ts';
@@ -8,7 +9,7 @@ import type { Sides } from './audit.ts';
 import { counting, type History } from './log.ts';
 import { isRecordValid, type RecordReport } from './report.ts';
 
-/** Finds the facts that no later statement can take back: voided ballots, lost ballots and shortened periods. */
+/** Finds the facts that no later statement can take back: voided and lost ballots, shortened periods and addenda. */
 export function findProvenFacts(history: History, [, area]: Sides, lost: Weight = ZERO): Facts {
   const voided = history.ballots.filter(({ fate }) => fate.became === 'void');
   const lastVoided = new Map(voided.map(({ credential, index }) => [credential, index]));
@@ -22,7 +23,7 @@ export function findProvenFacts(history: History, [, area]: Sides, lost: Weight 
     if (countedIndex === undefined) doubts.voided = add(doubts.voided, weight);
     else if (countedIndex < index) doubts.reverted = add(doubts.reverted, weight);
   }
-  return { ...NO_FACTS, doubts, periods: history.facts?.periods ?? [] };
+  return { ...NO_FACTS, doubts, periods: history.facts?.periods ?? [], addenda: history.facts?.addenda ?? [] };
 }
 
 /** Returns the disclosure of a valid record that has a result. `later` is what the log has stated since. */
@@ -34,6 +35,7 @@ export function discloseRecord(report: RecordReport, later?: Facts): Disclosure 
   const isNewer = later !== undefined && later.corrections >= rulings.length;
   const stated = isNewer ? includeFacts(later, statedFacts ?? NO_FACTS) : statedFacts;
 
-  const facts = includeFacts(stated ?? NO_FACTS, provenFacts);
+  const addenda = [...provenFacts.addenda, ...summarizeLosses(report.losses)];
+  const facts = includeFacts(stated ?? NO_FACTS, { ...provenFacts, addenda });
   return weighFacts({ items, participation, ranking, rulings }, facts, stated !== undefined);
 }

@@ -14,7 +14,7 @@ import type { History } from './log.ts';
 import { isPlainName } from './text.ts';
 
 /** The number of envelopes in each special category. */
-export type EnvelopeCounts = Readonly<Record<'proxy' | 'guardian' | 'help' | 'afterwards', number>>;
+export type EnvelopeCounts = Readonly<Record<'proxy' | 'guardian' | 'help' | 'afterwards' | 'box', number>>;
 
 const readNames = (reader: Reader): readonly string[] => reader.list((name) => name.text());
 
@@ -113,5 +113,11 @@ export function checkEnvelopes(
   }
 
   const count = (way: keyof EnvelopeCounts): number => notes.filter((note) => note[way]).length;
-  return { proxy: count('proxy'), guardian: count('guardian'), help: count('help'), afterwards: count('afterwards') };
+  return {
+    proxy: count('proxy'),
+    guardian: count('guardian'),
+    help: count('help'),
+    afterwards: count('afterwards'),
+    box: count('box'),
+  };
 }

@@ -7,7 +7,7 @@ import { base64url, same, utf8 } from '../../crypto/bytes.ts';
 import type { Digest } from '../../crypto/hash.ts';
 import { readLeaf, type State } from '../../crypto/log/leaf.ts';
 import { leafHash } from '../../crypto/log/merkle.ts';
-import { readEntryFacts, type Facts } from '../disclosure/facts.ts';
+import { updateFacts, type Facts } from '../disclosure/facts.ts';
 import { attempt } from '../faults.ts';
 import { said, type Said } from '../said.ts';
 import { followsEnd } from './log.ts';
@@ -54,9 +54,9 @@ export function grown({ leafHashes, end }: RecordReport, entries: readonly Uint8
         ? followsEnd(now, leaf)
         : said(`它自称是第 ${leaf.index} 条`, `the entry claims to have index ${leaf.index}`);
     if ('zh' in next) return said(`第 ${index} 条：${next.zh}`, `entry ${index}: ${next.en}`);
-    const stated = attempt(() => readEntryFacts(leaf));
+    const stated = attempt(() => updateFacts(facts, leaf));
     if (stated.fault) return stated.fault;
-    facts = stated.value ?? facts;
+    facts = stated.value;
     hashes.push(leafHash(entry));
     now = next;
   }

@@ -12,7 +12,7 @@ import type { Digest } from '../../crypto/hash.ts';
 import { readLeaf, type Leaf, type State } from '../../crypto/log/leaf.ts';
 import { leafHash, rootOf } from '../../crypto/log/merkle.ts';
 import { MAX_TIME } from '../archive/head.ts';
-import { readEntryFacts, type Facts } from '../disclosure/facts.ts';
+import { updateFacts, type Facts } from '../disclosure/facts.ts';
 import { attempt } from '../faults.ts';
 import type { DigestText } from '../json.ts';
 import { said, type Said } from '../said.ts';
@@ -241,7 +241,7 @@ export class Replay {
   }
 
   private readFacts(leaf: Leaf): void {
-    const { value, fault } = attempt(() => readEntryFacts(leaf));
+    const { value, fault } = attempt(() => updateFacts(this.facts, leaf));
     if (fault) this.faults.push(said(`第 ${leaf.index} 条：${fault.zh}`, `entry ${leaf.index}.reason: ${fault.en}`));
     this.facts = value ?? this.facts;
   }

@@ -119,7 +119,7 @@ export const isDamaged = (checks: RecordReport['checks']): boolean => checks.som
 /** Returns the headline for a valid record whose result should not get a green tick. */
 export function findReservation({ disclosure, rulings }: Pick<RecordReport, 'disclosure' | 'rulings'>): Said | undefined {
   if (!disclosure) return undefined;
-  const { facts, items } = disclosure;
+  const { facts, items, lines } = disclosure;
 
   if (facts.corrections > rulings.length) {
     return said('档案检查通过，但不是最新的结果', 'The record is valid, but its result is out of date');
@@ -129,6 +129,9 @@ export function findReservation({ disclosure, rulings }: Pick<RecordReport, 'dis
   }
   if (facts.miscount || items.some(({ isContested }) => isContested)) {
     return said('档案检查通过，但结果有疑问', 'The record is valid, but its result is in doubt');
+  }
+  if (lines.some(({ level }) => level === 'warning')) {
+    return said('档案检查通过，但有情况需要注意', 'The record is valid, but its result has a warning');
   }
   return undefined;
 }

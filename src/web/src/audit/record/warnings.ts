@@ -1,5 +1,6 @@
-/** The warnings about a record. The page, the printed report and the JSON report all show this list. */
+/** The remarks about a record's result, by level. The page, the printed report and the JSON report all use them. */
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
+import { toLine, type Line, type Remark } from '../disclosure/levels.ts';
 import { squareMetres } from '../outcome/weight.ts';
 import { describeCount, shown, shownUpTo } from '../said.ts';
 import type { ItemResult } from './decide.ts';
@@ -13,44 +14,62 @@ const HOUR = 3_600_000;
 /** This leaves room for the longest reason and names in a ruling. */
 const MAX_LINE_LENGTH = 2000;
 
+const COUNTED = {
+  voids: bilingual('张选票被工作人员作废。', 'Ballots that the staff declared void'),
+  strikes: bilingual('名候选人在公告以后退出或被除名。', 'Candidates removed after the announcement'),
+  digits: bilingual('人只核对了身份证号后四位。', 'Voters identified only by the last four digits of their ID number'),
+  proxy: bilingual('张纸质选票是委托代投的。', 'Paper ballots cast by proxy'),
+  guardian: bilingual('张纸质选票是监护人代投的。', 'Paper ballots cast by a guardian'),
+  help: bilingual('张纸质选票是上门帮扶填写的。', 'Paper ballots cast with assistance'),
+  afterwards: bilingual('张纸质选票是两人事后补录的。', 'Paper ballots entered later by two tellers'),
+};
+
 /** Escapes a line of the disclosure, which can quote what people typed. */
 export const showLine = ({ zh, en }: Bilingual): Bilingual =>
   bilingual(shownUpTo(zh, MAX_LINE_LENGTH), shownUpTo(en, MAX_LINE_LENGTH));
 
-/** The lines of the disclosure that are not warnings. */
-export const listDisclosureNotes = ({ disclosure }: Findings): Bilingual[] =>
-  (disclosure?.lines ?? []).filter(({ warning }) => !warning).map(showLine);
+const select = (report: Findings, isWanted: (line: Line) => boolean): Bilingual[] =>
+  listLines(report).filter(isWanted).map(showLine);
 
-/** The facts that could change what a reader concludes from the result. */
-export const warningsOf = (report: Findings): Bilingual[] => [
-  ...(report.disclosure?.lines ?? []).filter(({ warning }) => warning).map(showLine),
-  ...(report.items ?? []).flatMap(listItemWarnings),
-  ...report.losses.map(describeLoss),
-  ...(report.lostVotes ? [describeLostVotes(report.lostVotes)] : []),
-  ...describeWindow(report),
-  ...describeMissingCosigners(report),
-  ...describeCount(report.voids.length, bilingual('张选票被工作人员作废。', 'Ballots that the staff declared void')),
-  ...describeCount(
-    countStruck(report),
-    bilingual('名候选人在公告以后退出或被除名。', 'Candidates removed after the announcement'),
-  ),
-  ...describeCount(
-    Number(report.remarks.ballotLevels.get('digits')?.people ?? 0),
-    bilingual('人只核对了身份证号后四位。', 'Voters identified only by the last four digits of their ID number'),
-  ),
-  ...describeEnvelopes(report),
-];
+export const warningsOf = (report: Findings): Bilingual[] => select(report, ({ level }) => level === 'warning');
+export const notesOf = (report: Findings): Bilingual[] => select(report, ({ level }) => level === 'note');
+/** The facts that belong beside the figures. */
+export const keyFactsOf = (report: Findings): Bilingual[] => select(report, ({ withFigures }) => withFigures);
+/** The facts that belong only in the full report. */
+export const detailsOf = (report: Findings): Bilingual[] =>
+  select(report, ({ level, withFigures }) => level === 'fact' && !withFigures);
+
+const toLines = (remark: Remark, texts: readonly Bilingual[]): Line[] => texts.map((text) => toLine(remark, text));
+
+function listLines(report: Findings): Line[] {
+  const { disclosure, items = [], lostVotes } = report;
+  const losses = [...report.losses.map(describeLoss), ...(lostVotes ? [describeLostVotes(lostVotes)] : [])];
+  const weaklyIdentified = Number(report.remarks.ballotLevels.get('digits')?.people ?? 0);
+
+  return [
+    ...(disclosure?.lines ?? []),
+    ...toLines('open_seats', items.flatMap(describeOpenSeats)),
+    // A disclosure weighs the losses. Without a result, nothing shows that they are harmless.
+    ...toLines(disclosure ? 'explanation' : 'could_change', losses),
+    ...describeWindow(report),
+    ...toLines('missing_cosigner', describeMissingCosigners(report)),
+    ...toLines('voids', describeCount(report.voids.length, COUNTED.voids)),
+    ...toLines('strikes', describeCount(countStruck(report), COUNTED.strikes)),
+    ...toLines('weak_identification', describeCount(weaklyIdentified, COUNTED.digits)),
+    ...toLines('special_envelopes', describeEnvelopes(report)),
+  ];
+}
 
 const countStruck = ({ items = [] }: Findings): number =>
   items.flatMap((item) => (item.type === 'committee' ? item.struck : [])).length;
 
-function listItemWarnings(item: ItemResult, index: number): Bilingual[] {
+function describeOpenSeats(item: ItemResult, index: number): Bilingual[] {
   const { verdict } = item.readings.byRule;
-  const warnings: Bilingual[] = [];
+  const texts: Bilingual[] = [];
   if (verdict === 'tied')
-    warnings.push(bilingual('有候选人得票相同，要另行决定。', 'a tie has to be decided separately.'));
-  if (verdict === 'seats_empty') warnings.push(bilingual('有席位空缺。', 'some seats remain empty.'));
-  return warnings.map(({ zh, en }) => bilingual(`第 ${index + 1} 项：${zh}`, `Item ${index + 1}: ${en}`));
+    texts.push(bilingual('有候选人得票相同，要另行决定。', 'a tie has to be decided separately.'));
+  if (verdict === 'seats_empty') texts.push(bilingual('有席位空缺。', 'some seats remain empty.'));
+  return texts.map(({ zh, en }) => bilingual(`第 ${index + 1} 项：${zh}`, `Item ${index + 1}: ${en}`));
 }
 
 const describeLoss = ({ index, kept, size }: Loss): Bilingual =>
@@ -66,18 +85,18 @@ const describeLostVotes = ({ receipts, uncounted }: LostVotes): Bilingual =>
   );
 
 /** Reports a voting period that was shorter or longer than the rules allow. */
-function describeWindow({ remarks }: Findings): Bilingual[] {
+function describeWindow({ remarks }: Findings): Line[] {
   const period = remarks.window;
   if (!period || period.isKept) return [];
   const hours = Math.floor(Math.max(period.until - period.from, 0) / HOUR);
   const days = Math.floor(hours / 24);
   const rest = hours % 24;
-  return [
+  return toLines(days >= period.max ? 'long_voting_period' : 'short_period', [
     bilingual(
       `投票历时 ${days} 天 ${rest} 小时，规则是 ${period.min} 到 ${period.max} 天：应有公布过的理由，请查公告。`,
       `Voting lasted ${days} days and ${rest} hours, but the rules require ${period.min} to ${period.max} days. Check the notices for a published reason.`,
     ),
-  ];
+  ]);
 }
 
 function describeMissingCosigners({ remarks }: Findings): Bilingual[] {
@@ -93,11 +112,12 @@ function describeMissingCosigners({ remarks }: Findings): Bilingual[] {
 
 function describeEnvelopes(report: Findings): Bilingual[] {
   if (!report.envelopes) return [];
-  const { proxy, guardian, help, afterwards } = report.envelopes;
+  const { proxy, guardian, help, afterwards, box } = report.envelopes;
   return [
-    bilingual(
-      `纸质选票里，委托代投 ${proxy} 张，监护人代投 ${guardian} 张，上门帮扶 ${help} 张；两人事后补录 ${afterwards} 张（含按时封箱、截止后取出的）。`,
-      `Paper ballots: ${proxy} by proxy, ${guardian} by a guardian, ${help} assisted, and ${afterwards} entered later by two tellers or taken from sealed boxes.`,
-    ),
+    ...describeCount(proxy, COUNTED.proxy),
+    ...describeCount(guardian, COUNTED.guardian),
+    ...describeCount(help, COUNTED.help),
+    // Recording a box's envelopes after voting has ended is the ordinary procedure.
+    ...describeCount(afterwards - box, COUNTED.afterwards),
   ];
 }

@@ -132,7 +132,7 @@ const settle = (serial: string): Promise<void> =>
               type="button"
               class="button"
               :disabled="sending"
-              @click="reverse([ serial ], condition)"
+              @click="reverse([serial], condition)"
             >
               {{ t(ENVELOPES[condition]) }}
             </button>

@@ -34,10 +34,7 @@ export function describeQuestion({ kind, name, is_blocking: isBlocking }: Questi
               `${name}的密码重设过。请先确认再办事，否则${name}和发链接的人只算一个人。`,
               `${name}’s password was reset. Confirm this before they carry on, or they count as the same person as whoever created the link.`,
             )
-          : bilingual(
-              `${name}的密码重设过。${UNCONFIRMED.zh}`,
-              `${name}’s password was reset. ${UNCONFIRMED.en}`,
-            ),
+          : bilingual(`${name}的密码重设过。${UNCONFIRMED.zh}`, `${name}’s password was reset. ${UNCONFIRMED.en}`),
         ...watched,
       };
     case 'invitation':

@@ -38,7 +38,7 @@ export function entrySaid(leaf: Leaf): Said {
     case 'objection':
       return said('提出或答复了一条异议', 'an objection was raised or answered');
     case 'state': {
-      if (leaf.reason?.startsWith('yepiao/disclosure/v1 ')) return said('记下结果需要说明的情况', 'the facts disclosed with the result');
+      if (/^yepiao\/(disclosure|addenda)\/v1 /.test(leaf.reason ?? '')) return said('记下结果需要说明的情况', 'the facts disclosed with the result');
       const name = STATES[leaf.state] ?? said(leaf.state, leaf.state);
       const reason = leaf.reason === undefined ? said('', '') : said(`：${leaf.reason}`, `: ${leaf.reason}`);
       return said(`进入：${name.zh}${reason.zh}`, `${name.en}${reason.en}`);

@@ -2,6 +2,7 @@
 /** What has to be said beside the result although nothing is wrong: the second tally where the rules have one, and the remarks. */
 import { Calculator, Info } from 'lucide';
 import { computed } from 'vue';
+import { detailsOf } from '../../audit/record/warnings.ts';
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
@@ -12,7 +13,7 @@ import type { RecordView } from '../work/messages.ts';
 const { report, valid } = defineProps<{ report: RecordView; valid: boolean }>();
 
 const second = computed(() => report.remarks.second);
-const remarks = computed(() => [...decisionsOf(report), ...remarksOf(report)]);
+const remarks = computed(() => [...detailsOf(report), ...decisionsOf(report), ...remarksOf(report)]);
 const howMany = computed(() => said(`${remarks.value.length} 条`, `(${remarks.value.length})`));
 </script>
 

@@ -3,7 +3,7 @@
 import { Eye, ListChecks } from 'lucide';
 import { computed } from 'vue';
 import { ARCHIVE_LIMITS, RECORD_LIMITS } from '../../audit/limits.ts';
-import { listDisclosureNotes, warningsOf } from '../../audit/record/warnings.ts';
+import { keyFactsOf, notesOf, warningsOf } from '../../audit/record/warnings.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { saveBytes } from '../../base/save.ts';
@@ -101,7 +101,8 @@ function save(): void {
   <ReportActions :sheet="sheet" :fetched="fetched" :file-name="file" :save-label="SAVE_RECORD" />
   <template v-if="record">
     <ResultCards v-if="opened.valid && record.items" :items="record.items" />
-    <p v-for="(line, index) in listDisclosureNotes(record)" :key="`disclosure${index}`" class="hint">{{ t(line) }}</p>
+    <p v-for="(line, index) in notesOf(record)" :key="`note${index}`">{{ t(line) }}</p>
+    <p v-for="(line, index) in keyFactsOf(record)" :key="`fact${index}`" class="hint">{{ t(line) }}</p>
     <p v-for="(sentence, index) in exposureOf(record)" :key="`exposure${index}`" class="note">
       <AppIcon :icon="Eye" />{{ t(sentence) }}
     </p>

@@ -3,7 +3,7 @@ import { participation } from '../../audit/outcome/law.ts';
 import type { RecordCheck } from '../../audit/record/checks.ts';
 import type { ItemResult } from '../../audit/record/decide.ts';
 import { findReservation } from '../../audit/record/report.ts';
-import { listDisclosureNotes, warningsOf } from '../../audit/record/warnings.ts';
+import { detailsOf, keyFactsOf, notesOf, warningsOf } from '../../audit/record/warnings.ts';
 import { isWrong } from '../../audit/report.ts';
 import { shown } from '../../audit/said.ts';
 import { day } from '../../base/figures.ts';
@@ -150,8 +150,10 @@ function listNotes(report: RecordView): Bilingual[] {
   );
 
   return [
+    ...notesOf(report),
     ...(report.items ? [majorities] : []),
-    ...listDisclosureNotes(report),
+    ...keyFactsOf(report),
+    ...detailsOf(report),
     ...levels(report),
     ...(assumed > 0 ? [assumptions] : []),
     ...exposureOf(report),

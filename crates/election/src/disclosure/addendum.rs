@@ -1,0 +1,185 @@
+//! Facts that `yepiao/disclosure/v1` cannot express. The verifier of 0.6.0 rejects unknown fields
+//! there, but ignores a `state` leaf with another tag.
+
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+use super::sentences::{append_reason, format_count, format_weight, join_names};
+use crate::jcs::from_jcs;
+use crate::json::JsonFault;
+use crate::language::Text;
+use crate::log::loss::Loss;
+use crate::weight::Weight;
+
+/// One further fact about a poll.
+///
+/// `count` is the full number of ballots. `weight` leaves out the voters who are already weighed
+/// elsewhere, so that nobody is weighed twice.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "kind", rename_all = "snake_case")]
+pub enum Addendum {
+    /// Somebody else could have been using the named accounts, so one person could have cast,
+    /// entered or counted this many ballots alone. The number can be zero.
+    LinkedAccounts { names: Vec<String>, count: u32, weight: Weight },
+    /// Both a ballot and its replacement came back, and the replacement counts on the word of the
+    /// person who handed it out.
+    ReplacementCounted { count: u32, weight: Weight },
+    /// A ballot counts although it had been replaced, because its replacement did not count.
+    OriginalCounted { count: u32, weight: Weight },
+    /// A box counts although it was sealed `minutes` after voting ended, at the local `time`
+    /// (`17:03`). The named people confirmed that it took no ballots meanwhile.
+    BoxAccepted {
+        #[serde(rename = "box")]
+        ballot_box: String,
+        names: Vec<String>,
+        count: u32,
+        minutes: u32,
+        time: String,
+    },
+    /// Boxes were sealed too late to count. `uncounted` is the part of the `rejected` doubt that
+    /// came from them. `counted` was logged before a correction made its box late.
+    BoxesExcluded { uncounted: Weight, counted: Weight },
+    /// Envelopes could have vanished from a box. This replaces the `unreturned` doubt, which omits
+    /// the voters whose hand-out nobody recorded.
+    BoxesUnsafe { unreturned: Weight },
+    /// A staff member has the name of this candidate, and no colleague has confirmed that they are
+    /// different people. `item` and `candidate` are positions.
+    StaffNamesake { name: String, item: usize, candidate: usize },
+    /// The chair rejected this many objections when no independent colleague was left.
+    RejectedAlone { count: u32 },
+    /// This many objections were upheld without naming a ballot or admitting a miscount. `weight`
+    /// is the sum of the figures that their answers call disputed.
+    ObjectionsUpheld { count: u32, weight: Weight },
+    /// Nothing shows how long the meeting notice was on the boards.
+    NoticeUnproven { reason: String },
+    /// Restores from a backup lost this many log entries, each of which may have been a vote.
+    EntriesLost { count: u32 },
+    /// A kind that a later version added.
+    #[serde(other)]
+    Unknown,
+}
+
+impl Addendum {
+    /// Returns `None` if nothing was lost.
+    pub fn from_losses(losses: &[Loss]) -> Option<Self> {
+        let sizes = losses.iter().map(|loss| loss.size.saturating_sub(loss.kept));
+        let count = u32::try_from(sizes.fold(0, u64::saturating_add)).unwrap_or(u32::MAX);
+        (count > 0).then_some(Self::EntriesLost { count })
+    }
+
+    /// Reads a canonical JSON list. It accepts unknown kinds, so that later versions can add some
+    /// without making their records invalid here.
+    pub(super) fn parse_list(json: &str) -> Result<Vec<Self>, JsonFault> {
+        let values: Vec<Value> = from_jcs(json.as_bytes())?;
+        let parse = |(position, value)| {
+            Self::parse(value).map_err(|error| JsonFault::Shape {
+                path: format!("[{position}]"),
+                reason: error.to_string(),
+            })
+        };
+        values.iter().enumerate().map(parse).collect()
+    }
+
+    fn parse(value: &Value) -> serde_json::Result<Self> {
+        let addendum = Self::deserialize(value)?;
+        let is_exact = match addendum {
+            Self::Unknown => value.get("kind").is_some_and(Value::is_string),
+            _ => serde_json::to_value(&addendum)? == *value,
+        };
+        if is_exact { Ok(addendum) } else { Err(serde::de::Error::custom("unexpected fields")) }
+    }
+
+    /// Whether this admits at least as much as `other`. Some counts grow after the result.
+    pub(super) fn covers(&self, other: &Self) -> bool {
+        match (self, other) {
+            (Self::RejectedAlone { count }, Self::RejectedAlone { count: other })
+            | (Self::EntriesLost { count }, Self::EntriesLost { count: other }) => count >= other,
+            (
+                Self::ObjectionsUpheld { count, weight },
+                Self::ObjectionsUpheld { count: other, weight: earlier },
+            ) => count >= other && earlier.within(*weight),
+            _ => self == other,
+        }
+    }
+
+    pub fn describe(&self) -> Text<String> {
+        self.summarize().map(|text| text.replace('\n', " "))
+    }
+
+    fn summarize(&self) -> Text<String> {
+        match self {
+            Self::LinkedAccounts { names, count: 0, .. } => {
+                let [names_zh, names_en] = join_names(names);
+                [
+                    format!("{names_zh}的账号没有经同事当面确认。"),
+                    format!("No colleague confirmed who uses these accounts: {names_en}."),
+                ]
+            }
+            Self::LinkedAccounts { names, count, .. } => {
+                let [names_zh, names_en] = join_names(names);
+                [
+                    format!("{names_zh}的账号没有经同事当面确认，有 {count} 张选票不能排除只由一人经手。"),
+                    format!("No colleague confirmed who uses these accounts: {names_en}. Ballots that one person could have handled alone: {count}."),
+                ]
+            }
+            Self::ReplacementCounted { count, .. } => [
+                format!("有 {count} 户的原票和补发的票都交回了，计入的是补发的票。"),
+                format!("Voters whose replacement ballot counts although the original also came back: {count}."),
+            ],
+            Self::OriginalCounted { count, .. } => [
+                format!("有 {count} 户补发过选票，计入的是原来的那张。"),
+                format!("Voters whose original ballot counts although a replacement was handed out: {count}."),
+            ],
+            Self::BoxAccepted { ballot_box, names, count, minutes, time } => {
+                let [names_zh, names_en] = join_names(names);
+                let [delay_zh, delay_en] = format_count(u64::from(*minutes), ["分钟", "minute"]);
+                [
+                    format!("票箱“{ballot_box}”{time} 封箱，晚了 {delay_zh}。{names_zh}确认截止后没有收票，{count} 个信封照常处理。"),
+                    format!("The box “{ballot_box}” was sealed at {time}, {delay_en} late. It counts, because {names_en} confirmed that it took no ballots after voting ended. Envelopes in it: {count}."),
+                ]
+            }
+            Self::BoxesExcluded { uncounted, counted } => {
+                let [uncounted_zh, uncounted_en] = format_weight(*uncounted);
+                let [counted_zh, counted_en] = format_weight(*counted);
+                [
+                    format!("没有按时封箱的票箱里，没有计入的有 {uncounted_zh}，更正封箱时间以前已经计入的有 {counted_zh}。"),
+                    format!("Left out because a box was sealed late: {uncounted_en}. Counted before its sealing time was corrected: {counted_en}."),
+                ]
+            }
+            Self::BoxesUnsafe { unreturned } => {
+                let [weight_zh, weight_en] = format_weight(*unreturned);
+                [
+                    format!("不能排除票箱里少了信封。印了选票而没有收到的有 {weight_zh}。"),
+                    format!("Envelopes could be missing from a box. Ballots issued and not received: {weight_en}."),
+                ]
+            }
+            Self::StaffNamesake { name, .. } => [
+                format!("工作人员{name}与一名候选人同名，没有同事确认过他们不是同一个人。"),
+                format!("The staff member {name} has the same name as a candidate, and no colleague has confirmed that they are different people."),
+            ],
+            Self::RejectedAlone { count } => [
+                format!("有 {count} 条异议被驳回，能够复核的同事在此以前或此后三天内都被移除或重设了密码。"),
+                format!("Rejected objections that nobody could review, because every colleague was removed or had their password reset beforehand or within three days: {count}."),
+            ],
+            Self::ObjectionsUpheld { count, .. } => [
+                format!("有 {count} 条异议成立或部分成立，但没有指明涉及哪些选票，详见异议的答复。"),
+                format!("Objections that were upheld, at least in part, without naming any ballots: {count}. See their answers."),
+            ],
+            Self::NoticeUnproven { reason } => {
+                let summary = [
+                    "会议公告的张贴照片不全，无法确认贴了多久，公告期从网上发布算起。",
+                    "Photos of the meeting notice are missing, so its time on the notice boards is unknown. The notice period is counted from online publication.",
+                ];
+                append_reason(summary.map(str::to_owned), reason)
+            }
+            Self::EntriesLost { count } => [
+                format!("系统从备份恢复过，丢了 {count} 条记录，其中的选票可能没有重投。"),
+                format!("Log entries lost in a restore, which may include votes that were not cast again: {count}."),
+            ],
+            Self::Unknown => [
+                "档案里有这个版本读不懂的说明，请用新版程序再核对一次。".to_owned(),
+                "The record has a remark that this version cannot read. Check it again with a newer verifier.".to_owned(),
+            ],
+        }
+    }
+}

@@ -1,0 +1,90 @@
+/** The sentence for each kind of addendum. */
+import { bilingual, type Bilingual } from '../../i18n/text.ts';
+import { figures } from '../outcome/sentence.ts';
+import type { Addendum } from './addendum.ts';
+import { appendReason, formatCount, joinNames, toOneLine } from './phrases.ts';
+
+const NOTICE_UNPROVEN = bilingual(
+  '会议公告的张贴照片不全，无法确认贴了多久，公告期从网上发布算起。',
+  'Photos of the meeting notice are missing, so its time on the notice boards is unknown. The notice period is counted from online publication.',
+);
+
+function summarize(addendum: Addendum): Bilingual {
+  const names = joinNames('names' in addendum ? addendum.names : []);
+  const count = 'count' in addendum ? addendum.count : 0;
+
+  switch (addendum.kind) {
+    case 'linked_accounts':
+      return count === 0
+        ? bilingual(
+            `${names.zh}的账号没有经同事当面确认。`,
+            `No colleague confirmed who uses these accounts: ${names.en}.`,
+          )
+        : bilingual(
+            `${names.zh}的账号没有经同事当面确认，有 ${count} 张选票不能排除只由一人经手。`,
+            `No colleague confirmed who uses these accounts: ${names.en}. Ballots that one person could have handled alone: ${count}.`,
+          );
+    case 'replacement_counted':
+      return bilingual(
+        `有 ${count} 户的原票和补发的票都交回了，计入的是补发的票。`,
+        `Voters whose replacement ballot counts although the original also came back: ${count}.`,
+      );
+    case 'original_counted':
+      return bilingual(
+        `有 ${count} 户补发过选票，计入的是原来的那张。`,
+        `Voters whose original ballot counts although a replacement was handed out: ${count}.`,
+      );
+    case 'box_accepted': {
+      const { box, time, minutes } = addendum;
+      const delay = formatCount(minutes, bilingual('分钟', 'minute'));
+      return bilingual(
+        `票箱“${box}”${time} 封箱，晚了 ${delay.zh}。${names.zh}确认截止后没有收票，${count} 个信封照常处理。`,
+        `The box “${box}” was sealed at ${time}, ${delay.en} late. It counts, because ${names.en} confirmed that it took no ballots after voting ended. Envelopes in it: ${count}.`,
+      );
+    }
+    case 'boxes_excluded': {
+      const uncounted = figures(addendum.uncounted);
+      const counted = figures(addendum.counted);
+      return bilingual(
+        `没有按时封箱的票箱里，没有计入的有 ${uncounted.zh}，更正封箱时间以前已经计入的有 ${counted.zh}。`,
+        `Left out because a box was sealed late: ${uncounted.en}. Counted before its sealing time was corrected: ${counted.en}.`,
+      );
+    }
+    case 'boxes_unsafe': {
+      const { zh, en } = figures(addendum.unreturned);
+      return bilingual(
+        `不能排除票箱里少了信封。印了选票而没有收到的有 ${zh}。`,
+        `Envelopes could be missing from a box. Ballots issued and not received: ${en}.`,
+      );
+    }
+    case 'staff_namesake':
+      return bilingual(
+        `工作人员${addendum.name}与一名候选人同名，没有同事确认过他们不是同一个人。`,
+        `The staff member ${addendum.name} has the same name as a candidate, and no colleague has confirmed that they are different people.`,
+      );
+    case 'rejected_alone':
+      return bilingual(
+        `有 ${count} 条异议被驳回，能够复核的同事在此以前或此后三天内都被移除或重设了密码。`,
+        `Rejected objections that nobody could review, because every colleague was removed or had their password reset beforehand or within three days: ${count}.`,
+      );
+    case 'objections_upheld':
+      return bilingual(
+        `有 ${count} 条异议成立或部分成立，但没有指明涉及哪些选票，详见异议的答复。`,
+        `Objections that were upheld, at least in part, without naming any ballots: ${count}. See their answers.`,
+      );
+    case 'notice_unproven':
+      return appendReason(NOTICE_UNPROVEN, addendum.reason);
+    case 'entries_lost':
+      return bilingual(
+        `系统从备份恢复过，丢了 ${count} 条记录，其中的选票可能没有重投。`,
+        `Log entries lost in a restore, which may include votes that were not cast again: ${count}.`,
+      );
+    case 'unknown':
+      return bilingual(
+        '档案里有这个版本读不懂的说明，请用新版程序再核对一次。',
+        'The record has a remark that this version cannot read. Check it again with a newer verifier.',
+      );
+  }
+}
+
+export const describeAddendum = (addendum: Addendum): Bilingual => toOneLine(summarize(addendum));

@@ -1,0 +1,94 @@
+/** Adds up the ballots that the facts put in doubt. */
+import { add, atMost, type Disputed } from '../outcome/uncertainty.ts';
+import { equals, ZERO, type Weight } from '../outcome/weight.ts';
+import { countIncidents, isBlocking, listDoubts, type Doubt, type Facts } from './facts.ts';
+
+export interface Sums {
+  /** Voters whose ballot might have to be added. */
+  readonly uncounted: Weight;
+  /** Voters whose ballot might have to be removed, or replaced by a different one. */
+  readonly counted: Weight;
+}
+
+function sumDoubts(facts: Facts, isIncluded: (doubt: Doubt) => boolean): Sums {
+  let counted = ZERO;
+  let uncounted = ZERO;
+  for (const { doubt, weight } of listDoubts(facts)) {
+    if (doubt === 'replaced' || !isIncluded(doubt)) continue;
+    if (['reverted', 'challenged', 'doubled', 'unrecorded'].includes(doubt)) counted = add(counted, weight);
+    else uncounted = add(uncounted, weight);
+  }
+  return { counted, uncounted };
+}
+
+/** Gives the average area to ballots whose voters nobody can name. */
+function estimate(count: number, entitled: Weight): Weight {
+  if (count <= 0 || equals(entitled, ZERO)) return ZERO;
+
+  const people = BigInt(count);
+  const average = (entitled.area + entitled.people - 1n) / entitled.people;
+  return atMost({ people, area: average * people }, entitled);
+}
+
+export const findExcludedBoxes = ({ addenda }: Facts): Sums | undefined =>
+  addenda.find((addendum) => addendum.kind === 'boxes_excluded');
+
+/** The ballots that can hold up a result. */
+export function sumBlocking(facts: Facts): Sums {
+  const sums = sumDoubts(facts, isBlocking);
+  const boxes = findExcludedBoxes(facts);
+  if (!boxes) return sums;
+
+  // An upheld objection moves a voter from `rejected` to a doubt that is already in the sum.
+  const uncounted = atMost(boxes.uncounted, facts.doubts.rejected ?? ZERO);
+  return { counted: add(sums.counted, boxes.counted), uncounted: add(sums.uncounted, uncounted) };
+}
+
+/** Not voting is no doubt, unless envelopes could have vanished from a box. */
+function weighMissingEnvelopes({ addenda, doubts, incidents }: Facts): Weight {
+  const stated = addenda.find((addendum) => addendum.kind === 'boxes_unsafe');
+  if (stated) return stated.unreturned;
+
+  const areBoxesUnsafe = incidents.some(({ kind }) => kind === 'boxes_unchecked' || kind === 'seal_broken');
+  return areBoxesUnsafe ? (doubts.unreturned ?? ZERO) : ZERO;
+}
+
+/** Returns the net change for each box, so that a correction that was taken back weighs nothing. */
+function sumBoxCorrections({ incidents }: Facts): number[] {
+  const differences = new Map<string | undefined, number>();
+  for (const { kind, box, count } of incidents) {
+    if (kind !== 'box_raised' && kind !== 'box_lowered') continue;
+    differences.set(box, (differences.get(box) ?? 0) + (kind === 'box_raised' ? count : -count));
+  }
+  return [...differences.values()];
+}
+
+export function sumAll(facts: Facts, entitled: Weight): Sums {
+  let { counted, uncounted } = sumDoubts(facts, (doubt) => doubt !== 'unreturned');
+  uncounted = add(uncounted, weighMissingEnvelopes(facts));
+
+  for (const difference of sumBoxCorrections(facts)) {
+    if (difference < 0) uncounted = add(uncounted, estimate(-difference, entitled));
+    else counted = add(counted, estimate(difference, entitled));
+  }
+  counted = add(counted, estimate(countIncidents(facts, 'box_retimed'), entitled));
+
+  // Records of 0.6.0 state only the numbers of envelopes in late boxes.
+  const countedLate = countIncidents(facts, 'box_sealed_late') - countIncidents(facts, 'envelope_late');
+  counted = add(counted, findExcludedBoxes(facts)?.counted ?? estimate(countedLate, entitled));
+
+  for (const addendum of facts.addenda) {
+    if ('weight' in addendum) counted = add(counted, addendum.weight);
+    if (addendum.kind === 'entries_lost') {
+      const known = Number(facts.doubts.lost?.people ?? 0);
+      uncounted = add(uncounted, estimate(addendum.count - known, entitled));
+    }
+  }
+  return { counted, uncounted };
+}
+
+/** A wrongly counted ballot may have to be replaced by a different one, so it can move either way. */
+export const toDisputed = ({ counted, uncounted }: Sums, nonVoters: Weight): Disputed => ({
+  removed: counted,
+  added: add(counted, atMost(uncounted, nonVoters)),
+});
