@@ -161,6 +161,12 @@ impl Addendum {
                 format!("有 {count} 条异议被驳回，能够复核的同事在此以前或此后三天内都被移除或重设了密码。"),
                 format!("Rejected objections that nobody could review, because every colleague was removed or had their password reset beforehand or within three days: {count}."),
             ],
+            Self::ObjectionsUpheld { count, weight: Weight { people: 0, .. } } => [
+                format!("有 {count} 条异议成立或部分成立，按答复不涉及票数。"),
+                format!(
+                    "Objections that were upheld, at least in part, without disputing any votes: {count}."
+                ),
+            ],
             Self::ObjectionsUpheld { count, .. } => [
                 format!("有 {count} 条异议成立或部分成立，但没有指明涉及哪些选票，详见异议的答复。"),
                 format!("Objections that were upheld, at least in part, without naming any ballots: {count}. See their answers."),

@@ -49,7 +49,7 @@ pub enum IncidentKind {
     BoxRaised,
     /// A box's confirmed number of envelopes was lowered by this many.
     BoxLowered,
-    /// A box's confirmed sealing time was changed. If that made an excluded box punctual, the
+    /// A box's sealing time or exclusion changed. If that made an excluded box punctual, the
     /// count is its number of envelopes.
     BoxRetimed,
     /// A seal was found broken when the boxes were opened.
@@ -184,8 +184,8 @@ impl Incident {
                 format!("{names_en} lowered the number of envelopes in the box “{ballot_box}” by {count}."),
             ],
             IncidentKind::BoxRetimed => [
-                format!("{names_zh}更正了票箱“{ballot_box}”的封箱时间。"),
-                format!("{names_en} corrected the time at which the box “{ballot_box}” was sealed."),
+                format!("{names_zh}更正了票箱“{ballot_box}”的封箱记录。"),
+                format!("{names_en} corrected the sealing record of the box “{ballot_box}”."),
             ],
             IncidentKind::SealBroken => [
                 "开箱时发现封条破损，详见开箱记录。".to_owned(),

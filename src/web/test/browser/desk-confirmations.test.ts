@@ -37,6 +37,7 @@ test('a teller’s password is reset on counting day with a colleague’s confir
   await colleague.ok('POST', `${stage.path}/papers/return`, { body: { serial: paper.serial, envelope: 'sound' } });
 
   await consoles.step('a task on Today leads to the confirmation of a substitute', async () => {
+    await stage.chair.signIn();
     await appointTeller(stage, '赵青');
     const page = await consoles.open(colleague);
     await page.getByRole('link', { name: /确认赵青的身份/ }).click();

@@ -483,7 +483,7 @@ test('a poll with a registrar and paper ballots goes from announcement to filing
       await chair.goto(teller.url());
       await chair.getByRole('listitem').filter({ hasText: replacement }).getByRole('button').click();
       await pressButton(chair, '完好，有签名');
-      await chair.getByText('还没有认定').waitFor();
+      await chair.getByText('还没有认定', { exact: true }).waitFor();
       await inspect(chair, 'envelope-review');
 
       for (const [page, outcome] of [
@@ -772,7 +772,7 @@ test('a poll with a registrar and paper ballots goes from announcement to filing
     expect(await page.locator('main').innerText()).toMatch(
       /1 张纸质选票是委托代投[^]*1 张纸质选票是监护人代投[^]*1 张纸质选票是上门帮扶[^]*1 张纸质选票是两人事后补录/,
     );
-    expect(await page.locator('main').innerText()).toContain('各项检查都通过');
+    expect(await page.locator('main').innerText()).toContain('档案检查通过，但有情况需要注意');
   });
 
   await test.step('the independent tool agrees', (step) => {

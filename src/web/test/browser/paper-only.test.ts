@@ -232,8 +232,8 @@ test('a paper-only election needs no key, SMS or links, and its record verifies'
   expect(fixedActions).toBeLessThanOrEqual(MAX_FIXED_ACTIONS);
 });
 
-/** Both tellers vouch for a box with one envelope that was sealed three minutes late. */
-async function confirmLateBox({ story, first, second }: Election, closesAt: number): Promise<void> {
+/** The tellers exclude a box that was sealed three minutes late, scan its envelope, and only then vouch for it. */
+async function confirmLateBox({ story, first, second }: Election, closesAt: number, serial: string): Promise<void> {
   for (const teller of [first, second]) {
     await story.reopenConsole(teller);
     await findLink(teller, 'envelopes').click();
@@ -243,13 +243,22 @@ async function confirmLateBox({ story, first, second }: Election, closesAt: numb
   await first.getByLabel('里面有几个信封').fill('1');
   await first.getByLabel(/封箱时间 日期/).fill(day);
   await first.getByLabel(/封箱时间 时刻/).fill(clock(minutes));
+  await first.getByLabel(/^有，或者说不准/).check();
+  await pressButton(first, '填好了，请另一位确认');
+  await pressButton(second, '我是另一位，确认无误');
+  await second.getByText('还差 1 个').waitFor();
+  await enter(second, [serial]);
+  await expect(second.locator('.verdict.bad')).toBeVisible();
+
+  await first.getByText('都扫完了').first().waitFor();
+  await pressButton(first, '填错了，或有扫不上的');
+  await first.getByLabel('为什么要改').fill('问过看箱的人');
   await first.getByLabel(/^没有，我能确认/).check();
   await shoot(first, 'late-seal');
   await pressButton(first, '填好了，请另一位确认');
 
   await second.getByText('截止以后没有人再投票').waitFor();
   await pressButton(second, '我是另一位，确认无误');
-  await second.getByText('还差 1 个').waitFor();
 }
 
 test('an envelope counts although voting never opened and its box was sealed late', async ({
@@ -285,8 +294,12 @@ test('an envelope counts although voting never opened and its box was sealed lat
   await shoot(chair, 'missed-start-dialog');
   await story.confirmStep(chair, '确认投过票，准备计票');
 
-  await confirmLateBox(election, closesAt);
-  await enter(second, [paper?.serial ?? '']);
-  await expect(second.locator('.verdict.good')).toBeVisible();
+  await confirmLateBox(election, closesAt, paper?.serial ?? '');
+  await second.getByText('还有 1 个信封是更正票箱以前扫的').waitFor();
+  await expect(second.getByRole('button', { name: '登记开箱' })).toBeHidden();
+
+  await pressButton(election.first, '票箱已经更正，把这 1 个改为有效');
+  await expect(election.first.locator('.verdict.good')).toBeVisible();
+  await second.getByRole('button', { name: '登记开箱' }).waitFor();
   await story.finish();
 });

@@ -3,12 +3,20 @@ import type { Schema } from '../../src/base/asked.ts';
 import type { Person } from './program.ts';
 import type { Stage } from './stage.ts';
 
-export async function appointTellers({ chair, community, path }: Stage): Promise<readonly [Person, Person]> {
+export async function appointTellers({ chair, members, community, path }: Stage): Promise<readonly [Person, Person]> {
   await chair.signIn();
   const tellers = [await chair.brings(community, 'teller'), await chair.brings(community, 'teller')] as const;
   for (const teller of tellers) {
     const { id } = await teller.ok<{ id: string }>('GET', '/api/v1/me');
     await chair.ok('PUT', `${path}/staff/${id}/roles/teller`);
+  }
+
+  // Otherwise the result would warn about tellers who joined after the meeting notice.
+  for (const colleague of members.slice(0, 1)) {
+    await colleague.signIn();
+    const { questions } = await colleague.ok<Schema<'StaffQuestions'>>('GET', `${path}/staff-questions`);
+    for (const { id } of questions.filter(({ kind, can_confirm }) => kind === 'invitation' && can_confirm))
+      await colleague.ok('POST', `${path}/staff-questions/confirm`, { body: { question: id } });
   }
   return tellers;
 }

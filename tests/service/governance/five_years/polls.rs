@@ -84,6 +84,14 @@ impl<'s> Simulation<'s> {
                     poll.office("PUT", teller, "teller").ok(204);
                 }
             }
+            "ask_for_confirmation" => {
+                let colleague = self.find_colleague();
+                let questions = format!("{path}/staff-questions");
+                for question in items(&colleague.get(&questions).ok(200)["questions"]) {
+                    let body = json!({ "question": question["id"] });
+                    colleague.post(&format!("{questions}/confirm"), &body).ok(204);
+                }
+            }
             "deliveries" => {
                 for slip in
                     items(&chair.post(&format!("{path}/slips/print"), &json!({})).ok(200)["slips"])

@@ -149,7 +149,7 @@ fn a_late_box_counts_only_if_its_time_is_corrected(server: &Server) {
     team.confirm(&correction);
     team.reverse(Who::Issuer, &team.serials[0]).ok(200);
 
-    team.finish(1, &["更正了票箱“北门”的封箱时间", "票箱“南门”在投票截止以后才封箱"]);
+    team.finish(1, &["更正了票箱“北门”的封箱记录", "票箱“南门”在投票截止以后才封箱"]);
 }
 
 stories!(

@@ -130,7 +130,7 @@ fn a_decisive_box_that_is_corrected_from_late_to_punctual_gets_a_warning(server:
         team.scan(BOX, serial, "sound").ok(200);
     }
 
-    assert_eq!(team.finish(3, &["的封箱时间"])["level"], "warning");
+    assert_eq!(team.finish(3, &["的封箱记录"])["level"], "warning");
     team.try_finalize().ok(200);
 }
 

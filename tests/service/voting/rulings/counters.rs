@@ -67,6 +67,27 @@ fn a_recount_with_a_substitute_is_checked_first_and_can_change_hands(server: &Se
     verify_record(open);
 }
 
+fn a_teller_can_be_added_for_a_recount(server: &Server) {
+    let (mut desk, totals) = close_with_paper(server);
+    desk.open.count_papers(desk.tellers.each_ref(), &totals);
+    decrypt(&mut desk);
+
+    let open = &desk.open;
+    let [teller, absent] = &desk.tellers;
+    let substitute = open.poll.chair.add_staff(&open.poll.community, "teller");
+    open.poll.office("PUT", &substitute, "teller").problem(409, "wrong_state");
+
+    open.rule([&open.poll.chair, teller], &recount());
+    open.poll.office("PUT", &substitute, "teller").ok(204);
+    open.poll.office("DELETE", absent, "teller").problem(409, "wrong_state");
+    open.count_papers([&substitute, teller], &totals);
+    open.corrected_result();
+    verify_record(open);
+
+    let poster = open.poll.chair.get(&format!("{}/sheets/poster", open.poll.path));
+    assert!(poster.text.contains("各项的结论没有变"), "{}", poster.text);
+}
+
 fn a_first_count_is_checked_first_and_can_change_hands(server: &Server) {
     let (mut desk, totals) = close_with_paper(server);
     let open = &desk.open;
@@ -92,6 +113,7 @@ fn a_first_count_is_checked_first_and_can_change_hands(server: &Server) {
 }
 
 stories!(
+    a_teller_can_be_added_for_a_recount,
     a_recount_with_a_substitute_is_checked_first_and_can_change_hands,
     a_first_count_is_checked_first_and_can_change_hands
 );

@@ -95,7 +95,8 @@ fn list_staff(
 /// Appoint a teller or canvasser for a poll.
 ///
 /// The person must be on the community's staff. Candidates of the poll and staff of the property
-/// company are refused. Only the chair may do this.
+/// company are refused. Only the chair may do this. After the count, she can only add tellers during
+/// a recount.
 #[utoipa::path(
     put,
     path = "/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}",

@@ -51,8 +51,7 @@ fn describe_shortfall(needed: Weight, took_part: Weight) -> Option<Text<String>>
     }
 }
 
-/// Warns after voting that turnout is below two thirds. Envelopes that are still in the ballot
-/// boxes may change that.
+/// Warns after voting that turnout is below two thirds, once the boxes have been emptied.
 pub(super) fn warn_of_shortfall(
     ctx: &mut Context<'_>,
     poll: &Poll,
@@ -62,15 +61,14 @@ pub(super) fn warn_of_shortfall(
         return Ok(None);
     };
 
-    let [so_far_zh, so_far_en] = if offline::envelope_deadline(ctx, poll)?.is_some() {
-        ["按已经登记的票，", " so far"]
-    } else {
-        ["", ""]
-    };
+    if offline::envelope_deadline(ctx, poll)?.is_some() {
+        return Ok(None);
+    }
+
     Ok(Some([
-        format!("{so_far_zh}参与的业主离三分之二还差 {zh}。不够也要计票、公布，以后才能重新表决。"),
+        format!("参与的业主离三分之二还差 {zh}。不够也要计票、公布，以后才能重新表决。"),
         format!(
-            "Turnout is {en} short of two thirds{so_far_en}. You must still count and publish the \
+            "Turnout is {en} short of two thirds. You must still count and publish the \
              result before you can hold another poll."
         ),
     ]))

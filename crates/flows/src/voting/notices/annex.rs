@@ -101,9 +101,10 @@ impl ResultFigures {
 }
 
 pub fn read_result(ctx: &mut Context<'_>, poll: &Poll) -> Result<ResultFigures> {
-    let figures = figures::read(ctx, poll)?;
+    let mut figures = figures::read(ctx, poll)?;
     let (ties, _) = ties::read_tie_break(ctx, &poll.row.id)?.unwrap_or_default();
     let elected_by_lot = ties.iter().flat_map(|tie| tie.seats.clone()).collect();
+    figures.disclosure.warnings.extend(super::result_changes::describe(ctx, poll)?);
     let headline_warning = if figures.disclosure.has_warning() {
         let disclosure = disclosure::load(ctx, poll)?;
         headline::describe_warning(ctx, poll, &disclosure)?.map(|[zh, _]| zh)

@@ -16,7 +16,7 @@ use crate::accounts::staff::LockOut;
 use crate::accounts::two_people::Person;
 use crate::voting::nominations::{self, NomineeNames};
 use crate::voting::polls::{CommunityAccess, Context, Error, Poll, Refusal, term_guards};
-use crate::voting::team;
+use crate::voting::{rulings, team};
 use crate::{FieldError, Result};
 
 /// A page of a poll's tellers and canvassers with their names, ordered by account and role.
@@ -43,7 +43,10 @@ pub fn appoint(
     role: &str,
 ) -> Result<()> {
     let role = parse_poll_role(role)?;
-    check_not_counted(poll)?;
+    // A recount needs somebody who did not make the first count.
+    if role != Role::Teller || rulings::find_count_under_review(ctx, poll)?.is_none() {
+        check_not_counted(poll)?;
+    }
 
     let memberships = membership::list_in_community(ctx.conn, access.community(), account)?;
     if memberships.is_empty() {

@@ -68,6 +68,12 @@ function summarize(addendum: Addendum): Bilingual {
         `Rejected objections that nobody could review, because every colleague was removed or had their password reset beforehand or within three days: ${count}.`,
       );
     case 'objections_upheld':
+      if (addendum.weight.people === 0n) {
+        return bilingual(
+          `有 ${count} 条异议成立或部分成立，按答复不涉及票数。`,
+          `Objections that were upheld, at least in part, without disputing any votes: ${count}.`,
+        );
+      }
       return bilingual(
         `有 ${count} 条异议成立或部分成立，但没有指明涉及哪些选票，详见异议的答复。`,
         `Objections that were upheld, at least in part, without naming any ballots: ${count}. See their answers.`,

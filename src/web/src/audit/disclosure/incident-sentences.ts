@@ -45,8 +45,8 @@ export function summarizeIncident({ kind, count, names: staff, box = '' }: Incid
       `${names.en} lowered the number of envelopes in the box “${box}” by ${count}.`,
     ),
     box_retimed: bilingual(
-      `${names.zh}更正了票箱“${box}”的封箱时间。`,
-      `${names.en} corrected the time at which the box “${box}” was sealed.`,
+      `${names.zh}更正了票箱“${box}”的封箱记录。`,
+      `${names.en} corrected the sealing record of the box “${box}”.`,
     ),
     seal_broken: bilingual(
       '开箱时发现封条破损，详见开箱记录。',

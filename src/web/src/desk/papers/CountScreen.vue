@@ -2,8 +2,10 @@
 /** Shows the stage that the paper count has reached: emptying the boxes, entering the ballots or sealing the sheet. */
 import { computed, watch } from 'vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import FoldPart from '../../base/parts/FoldPart.vue';
 import { t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
+import FolderPart from '../parts/FolderPart.vue';
 import { useRepeat } from '../repeat.ts';
 import { session } from '../session.ts';
 import { loadWork } from '../work.ts';
@@ -17,7 +19,7 @@ import EnvelopeDesk from './EnvelopeDesk.vue';
 import PairCheck from './PairCheck.vue';
 import { usePapers } from './papers.ts';
 import SealPart from './SealPart.vue';
-import { TEXTS } from './words.ts';
+import { BOXES, TEXTS } from './words.ts';
 
 type Stage = 'voting' | 'boxes' | 'no_papers' | 'opening' | 'counting' | 'sealing' | 'sealed';
 
@@ -73,6 +75,9 @@ async function refresh(): Promise<void> {
       @changed="asked.again()"
     />
     <template v-else-if="stage === 'counting' && canCount">
+      <FoldPart v-if="!isRecount && boxes.openings.length > 0" :title="t(BOXES.photos)">
+        <FolderPart :community="community" :poll="poll" folder="boxes" :name="t(BOXES.photos)" @changed="refresh" />
+      </FoldPart>
       <PairCheck
         :key="session.me?.id ?? ''"
         :poll="details"

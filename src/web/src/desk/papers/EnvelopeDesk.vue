@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** Everything that happens to envelopes: confirming the boxes, scanning, reviewing, and recording the opening. */
-import { computed } from 'vue';
+import { computed, ref } from 'vue';
+import TickField from '../../base/parts/TickField.vue';
 import { t } from '../../i18n/index.ts';
 import { deadline } from '../calendar.ts';
 import { linkTo } from '../link.ts';
@@ -12,7 +13,7 @@ import ReviewPart from './ReviewPart.vue';
 import ScanPart from './ScanPart.vue';
 import SealsPart from './SealsPart.vue';
 import UnfinishedEntries from './UnfinishedEntries.vue';
-import { SEALS, TEXTS } from './words.ts';
+import { REVIEW, SEALS, TEXTS } from './words.ts';
 
 const { overview, isTeller } = defineProps<{ overview: PaperOverview; isTeller: boolean }>();
 defineEmits<{ changed: [] }>();
@@ -27,6 +28,10 @@ const isBalanced = computed(
   () => overview.boxes.balanced && confirmedBoxes.value.length >= Math.max(1, overview.boxes.boxes?.length ?? 0),
 );
 const canScan = computed(() => (isEmptyingBoxes.value ? confirmedBoxes.value.length > 0 : isTeller));
+
+/** Recording the opening is the last chance for the envelopes that were scanned before their box was corrected. */
+const strandedCount = ref(0);
+const leavesStranded = ref(false);
 </script>
 
 <template>
@@ -49,9 +54,13 @@ const canScan = computed(() => (isEmptyingBoxes.value ? confirmedBoxes.value.len
     {{ t(TEXTS.ownPapers(overview.papers.own_outstanding)) }}
   </p>
   <ScanPart v-if="canScan" :path="path" :boxes="confirmedBoxes" @recorded="$emit('changed')" />
-  <ReviewPart :path="path" :papers="overview.papers" @changed="$emit('changed')" />
+  <ReviewPart :path="path" :papers="overview.papers" @changed="$emit('changed')" @stranded="strandedCount = $event" />
+  <div v-if="isBalanced && strandedCount > 0" class="panel warn">
+    <p>{{ t(REVIEW.stranded(strandedCount)) }}</p>
+    <TickField v-model="leavesStranded">{{ t(REVIEW.leaveStranded) }}</TickField>
+  </div>
   <BoxesPart
-    v-if="isBalanced"
+    v-if="isBalanced && (strandedCount === 0 || leavesStranded)"
     :poll="overview.details"
     :boxes="overview.boxes"
     can-record

@@ -14,7 +14,7 @@ import VerdictLine from './VerdictLine.vue';
 import { ENVELOPES, REJECTIONS, REVIEW, STATES } from './words.ts';
 
 const { path, papers } = defineProps<{ path: PollPath; papers: Schema<'Papers'> }>();
-const emit = defineEmits<{ changed: [] }>();
+const emit = defineEmits<{ changed: []; stranded: [count: number] }>();
 
 const SOUND_CONDITIONS = ['sound', 'by_agent', 'by_voter'] as const;
 type Condition = (typeof SOUND_CONDITIONS)[number];
@@ -35,11 +35,11 @@ const verdict = shallowRef<Verdict & { serial: string }>();
 const { sending, problem, send } = useForm();
 
 /** The envelopes that are void only because their box was excluded before it was corrected. */
-const correctedSerials = computed(() =>
-  (review.value?.rejected ?? [])
-    .filter(({ because, reversible, mine }) => because === 'late' && reversible && !mine)
-    .map(({ serial }) => serial),
+const stranded = computed(() =>
+  (review.value?.rejected ?? []).filter(({ because, reversible }) => because === 'late' && reversible),
 );
+const correctedSerials = computed(() => stranded.value.filter(({ mine }) => !mine).map(({ serial }) => serial));
+watch(stranded, ({ length }) => emit('stranded', length));
 
 async function sendReversal(serial: string, envelope: Condition): Promise<Verdict> {
   const received = await read(

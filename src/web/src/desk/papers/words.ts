@@ -311,7 +311,13 @@ export const REVIEW = {
     '请另一位把这些信封再看一遍。判错了的，登记开箱以前都能改回来。',
     'The other teller should look at these again. A mistake can be reversed until the box opening is recorded.',
   ),
-  own: bilingual('判错了，请另一位登录来改', 'Only a colleague can reverse your rejection'),
+  stranded: (count: number): Bilingual =>
+    bilingual(
+      `还有 ${count} 个信封是更正票箱以前扫的，现在仍算作废。请没有扫这些信封的计票人或负责人登录，在上面改为有效，再登记开箱。`,
+      `Envelopes that are still void because they were scanned before their box was corrected: ${count}. Before you record the opening, ask the chair or a teller who did not scan them to accept them above.`,
+    ),
+  leaveStranded: bilingual('这些信封另有问题，就是不计入', 'These envelopes have other defects and must not count'),
+  own: bilingual('要改的话，请另一位登录来改', 'Only a colleague can reverse your rejection'),
   reverse: bilingual('判错了，改为有效', 'Reverse the rejection'),
   acceptCorrected: (count: number): Bilingual =>
     bilingual(`票箱已经更正，把这 ${count} 个改为有效`, `Accept the corrected boxes’ envelopes (${count})`),

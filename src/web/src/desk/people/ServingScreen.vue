@@ -11,6 +11,7 @@ import { asRefused, useQuery } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
+import { readRulings } from '../rulings/rulings.ts';
 import VerdictCard from '../term/VerdictCard.vue';
 import { tell } from '../told.ts';
 import { loadWork, rolesIn, usePlace } from '../work.ts';
@@ -50,7 +51,17 @@ const roleGroups = computed((): readonly RoleGroup[] => {
 
 const ENDED_STATES = ['counted', 'published', 'final', 'filed', 'cancelled'];
 const hasEnded = computed(() => ENDED_STATES.includes(context.poll.value?.state ?? ''));
-const mayAppoint = computed(() => rolesIn(context.community.value).includes('chair') && !hasEnded.value);
+const isChair = computed(() => rolesIn(context.community.value).includes('chair'));
+const mayAppoint = computed(() => isChair.value && !hasEnded.value);
+const rulings = useQuery(async () => (isChair.value && hasEnded.value ? readRulings(community, poll) : undefined));
+
+function mayChange(person: Colleague): boolean {
+  if (staffQuery.value?.appointed.has(keyOf(person))) return mayAppoint.value;
+
+  const isWantedForRecount = person.role === 'teller' && rulings.value?.awaiting === 'recount';
+  return (mayAppoint.value || isWantedForRecount) && !staffQuery.value?.barred.has(person.account);
+}
+
 /** The error message for each failed change, keyed by account and role. */
 const errors = reactive(new Map<string, string>());
 const busy = ref(false);
@@ -83,12 +94,13 @@ async function changeAll(people: readonly Colleague[], serve: boolean): Promise<
   if (changed.length === 0) return;
 
   const who = changed.map((person) => person.name).join(' ');
+  const undo = async (): Promise<void> => {
+    for (const person of changed) await setAppointed(person, !serve);
+    await staffQuery.again();
+  };
   tell(
     serve ? bilingual(`已指定：${who}`, `Appointed: ${who}`) : bilingual(`不再指定：${who}`, `Removed: ${who}`),
-    async () => {
-      for (const person of changed) await setAppointed(person, !serve);
-      await staffQuery.again();
-    },
+    hasEnded.value ? undefined : undo,
   );
 }
 
@@ -142,7 +154,7 @@ const summary = computed(() => {
             <input
               type="checkbox"
               :checked="appointed.has(keyOf(person))"
-              :disabled="!mayAppoint || busy || (barred.has(person.account) && !appointed.has(keyOf(person)))"
+              :disabled="busy || !mayChange(person)"
               @change="changeAll([person], !appointed.has(keyOf(person)))"
             />
             <span><strong lang="zh-CN">{{ person.name }}</strong> <small>{{ person.login }}</small></span>

@@ -130,7 +130,10 @@ export const TEXTS = {
   ),
   none: bilingual('这个小区还没有这样的人。请先邀请。', 'Nobody has this role yet.'),
   toPeople: bilingual('去邀请人员', 'Invite somebody first'),
-  counted: bilingual('已经计票，人员不能再改。', 'Staff cannot be changed after the count.'),
+  counted: bilingual(
+    '已经计票，只有在重新计票期间才能增加计票人。',
+    'After the count, you can only add tellers during a recount.',
+  ),
   chairNames: withTitles(({ chair }) =>
     bilingual(`由${chair.zh}指定。`, `The ${chair.en} appoints tellers and canvassers.`),
   ),
