@@ -63,7 +63,7 @@ enum EnvelopeEntryResult {
     /// envelope again.
     Differing,
     /// Two tellers have entered the same data.
-    Decided { received: ReceivedPaperView },
+    Decided { received: Box<ReceivedPaperView> },
 }
 
 /// List the envelopes that still need a second teller's entry.
@@ -162,7 +162,7 @@ fn enter_envelope(
                 EntryOutcome::Waiting => EnvelopeEntryResult::Waiting,
                 EntryOutcome::Differing => EnvelopeEntryResult::Differing,
                 EntryOutcome::Decided(received) => {
-                    EnvelopeEntryResult::Decided { received: received.into() }
+                    EnvelopeEntryResult::Decided { received: Box::new(received.into()) }
                 }
             };
         reply::json(200, &result)
