@@ -4883,7 +4883,8 @@ export interface paths {
         /**
          * Appoint a teller or canvasser for a poll.
          * @description The person must be on the community's staff. Candidates of the poll and staff of the property
-         *     company are refused. Only the chair may do this.
+         *     company are refused. Only the chair may do this. After the count, she can only add tellers during
+         *     a recount.
          *
          *     **Roles:** `chair`.
          *
