@@ -35,6 +35,8 @@ it('every archive and record among the vectors is judged by a test', () => {
   const judged = new Set([...files.values(), ...unpack('forged.tar.zst').values()].map((bytes) => hex(digest(bytes))));
   // By audit-struck.test.ts.
   judged.add(hex(digest(readFileSync(vectorPath('record-struck.zip')))));
+  // By audit-records.test.ts.
+  for (const name of ['record-disclosed.zip', 'record-faultless.zip']) judged.add(hex(digest(readFileSync(vectorPath(name)))));
   // By losses.test.ts.
   judged.add(hex(digest(readFileSync(vectorPath('record-lost.zip')))));
   // verify-inputs.test.ts checks every file in these three folders.

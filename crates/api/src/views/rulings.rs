@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_flows::Refusal;
 use yepiao_flows::voting::rulings::{self, RulingKind, RulingState};
 
 use crate::state::clock::to_rfc3339;
@@ -70,5 +71,22 @@ impl From<rulings::Ruling> for ResultRuling {
             confirmed_by: confirmation.map(|confirmation| confirmation.by.name().to_owned()),
             confirmed_at: confirmation.map(|confirmation| to_rfc3339(confirmation.at)),
         }
+    }
+}
+
+/// Why you cannot confirm a ruling, or count with a colleague.
+#[derive(Serialize, ToSchema)]
+pub struct RulingObstacle {
+    /// The error code that the attempt would return.
+    code: String,
+    zh: String,
+    en: String,
+}
+
+impl From<Refusal> for RulingObstacle {
+    fn from(refusal: Refusal) -> Self {
+        let description = refusal.describe();
+        let [zh, en] = description.text;
+        Self { code: description.code.to_owned(), zh, en }
     }
 }

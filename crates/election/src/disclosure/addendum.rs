@@ -162,9 +162,9 @@ impl Addendum {
                 format!("Rejected objections that nobody could review, because every colleague was removed or had their password reset beforehand or within three days: {count}."),
             ],
             Self::ObjectionsUpheld { count, weight: Weight { people: 0, .. } } => [
-                format!("有 {count} 条异议成立或部分成立，按答复不涉及票数。"),
+                format!("有 {count} 条异议成立或部分成立，答复没有认定谁的票有问题。"),
                 format!(
-                    "Objections that were upheld, at least in part, without disputing any votes: {count}."
+                    "Objections that were upheld, at least in part, without disputing any owner’s vote: {count}."
                 ),
             ],
             Self::ObjectionsUpheld { count, .. } => [

@@ -3,6 +3,7 @@
 pub mod annexes;
 pub mod card;
 pub mod casting;
+pub mod check_offer;
 pub mod counting;
 pub mod disclosure;
 pub mod documents;

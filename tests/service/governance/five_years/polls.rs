@@ -89,7 +89,7 @@ impl<'s> Simulation<'s> {
                 let questions = format!("{path}/staff-questions");
                 for question in items(&colleague.get(&questions).ok(200)["questions"]) {
                     let body = json!({ "question": question["id"] });
-                    colleague.post(&format!("{questions}/confirm"), &body).ok(204);
+                    colleague.post(&format!("{questions}/confirm"), &body).ok(200);
                 }
             }
             "deliveries" => {

@@ -12,7 +12,7 @@ use yepiao_api::{
 use yepiao_flows::owners::claimed_identity::ClaimedIdentity;
 use yepiao_flows::owners::identity_checks::requests;
 use yepiao_flows::owners::remembered;
-use yepiao_flows::voting::polls::check_offer;
+use yepiao_flows::voting::check_offer;
 use zeroize::Zeroizing;
 
 pub(super) fn routes(router: &mut Router) {

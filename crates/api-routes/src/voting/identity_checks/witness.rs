@@ -11,7 +11,7 @@ use yepiao_api::{
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::casting::advance_check::{self, Step};
 use yepiao_flows::voting::casting::ballot_access;
-use yepiao_flows::voting::polls::check_offer;
+use yepiao_flows::voting::check_offer;
 use yepiao_flows::{Permission, Refusal};
 use yepiao_store::ids::{CommunityId, PollId};
 

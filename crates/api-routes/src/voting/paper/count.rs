@@ -12,6 +12,7 @@ use yepiao_api::http::reply;
 use yepiao_api::render::print::count_sheet::html;
 use yepiao_api::render::print::frame::Frame;
 use yepiao_api::state::uploads::Uploader;
+use yepiao_api::views::rulings::RulingObstacle;
 use yepiao_api::{
     Answer, Call, HandlerError, PathParams, PendingAnswer, PollPath, Router, add_routes, to_rfc3339,
 };
@@ -23,8 +24,6 @@ use yepiao_flows::accounts::audit::{self, Action};
 use yepiao_flows::base::files;
 use yepiao_flows::voting::paper::{CountStep, counters, drafts, recount};
 use yepiao_flows::voting::{paper, polls};
-
-use crate::voting::rulings::RulingObstacle;
 
 /// The state of a poll's paper ballots.
 #[derive(Serialize, ToSchema)]

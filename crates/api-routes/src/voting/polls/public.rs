@@ -13,6 +13,7 @@ use yepiao_assembly::course::Phase;
 use yepiao_election::roll::Change;
 use yepiao_flows::upkeep::retention;
 use yepiao_flows::voting::casting::requests;
+use yepiao_flows::voting::check_offer;
 use yepiao_flows::voting::late_owners;
 use yepiao_flows::voting::opening::voters;
 use yepiao_flows::voting::{log, polls, repeat};
@@ -157,7 +158,7 @@ fn show_poll(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
             view.with_delay(&poll, ctx.now).with_repeat(repeat::find_public_repeat(ctx, &poll)?);
         let approvals = late_owners::list_disclosures(ctx, &poll)?;
         let view = view.with_late_owners(approvals.into_iter().map(Into::into).collect());
-        let view = view.with_identity_checks(polls::check_offer::count_checks(ctx, &poll)?);
+        let view = view.with_identity_checks(check_offer::count_checks(ctx, &poll)?);
         let view = view.with_roll_corrected(polls::has_public_corrections(ctx, &poll)?);
         let view = view.with_changed_phones(voters::count_changed_phones(ctx, &poll.row.id)?);
         Ok(reply::with_one_minute_cache(reply::json(200, &view)?))

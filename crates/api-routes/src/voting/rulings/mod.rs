@@ -4,7 +4,6 @@ mod views;
 
 use actix_web::web::{Bytes, Payload};
 use serde::Deserialize;
-pub(crate) use views::RulingObstacle;
 use views::{NewRuling, Rulings};
 use yepiao_api::http::reply;
 use yepiao_api::state::uploads::Uploader;

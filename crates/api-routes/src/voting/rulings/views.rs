@@ -4,8 +4,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::body::IgnoredField;
 use yepiao_api::views::polls::BilingualText;
-use yepiao_api::views::rulings::{AnnulmentOrder, ResultRuling};
-use yepiao_flows::Refusal;
+use yepiao_api::views::rulings::{AnnulmentOrder, ResultRuling, RulingObstacle};
 use yepiao_flows::voting::rulings::{self, Awaited, RulingKind};
 
 /// A proposed ruling. All its fields are published once it is confirmed.
@@ -101,23 +100,6 @@ struct ProposedRuling {
     confirmers: Vec<String>,
     /// What you can do if those people are missing or away.
     advice: Vec<BilingualText>,
-}
-
-/// Why you cannot confirm a ruling, or count with a colleague.
-#[derive(Serialize, ToSchema)]
-pub(crate) struct RulingObstacle {
-    /// The error code that the attempt would return.
-    code: String,
-    zh: String,
-    en: String,
-}
-
-impl From<Refusal> for RulingObstacle {
-    fn from(refusal: Refusal) -> Self {
-        let description = refusal.describe();
-        let [zh, en] = description.text;
-        Self { code: description.code.to_owned(), zh, en }
-    }
 }
 
 impl From<rulings::OpenProposal> for ProposedRuling {

@@ -19,7 +19,8 @@ use crate::voting::casting::factor::{confirm_session, load_voter};
 use crate::voting::casting::holders::Household;
 use crate::voting::casting::session::{IdentifiedVoter, load_active_session};
 use crate::voting::casting::{CastingPoll, ballot_access, independence};
-use crate::voting::polls::{self, Poll, check_offer};
+use crate::voting::check_offer;
+use crate::voting::polls::{self, Poll};
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
 /// A suffix for the witness's name, so that the record does not imply that they saw the vote cast.

@@ -17,8 +17,9 @@ use crate::owners::pass::Owner;
 use crate::owners::rolls::lookup::VoterCriteria;
 use crate::voting::casting::holders::{self, ExpectedOwners, Household};
 use crate::voting::casting::independence::{self, WitnessRules};
+use crate::voting::check_offer;
 use crate::voting::late_owners;
-use crate::voting::polls::{Poll, check_offer};
+use crate::voting::polls::Poll;
 use crate::{Context, Refusal, Result};
 
 /// Whether a check was made for one of the voter's flats or right holders. It uses the key that the

@@ -1,5 +1,7 @@
 //! Collects the addenda that other modules report about a poll.
 
+use std::collections::HashSet;
+
 use yepiao_election::disclosure::{Addendum, Facts};
 use yepiao_election::weight::Weight;
 use yepiao_store::voting::log as logs;
@@ -90,6 +92,10 @@ fn find_other_objections(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Ad
     others.retain(|one| one.voters.is_empty() && !one.miscount);
 
     let count = u32::try_from(others.len())?;
+
+    // A common answer repeats its figure for every objection, but means the same votes.
+    let mut answers = HashSet::new();
+    others.retain(|one| answers.insert((one.answered_at, one.summary.clone())));
     let weight = others
         .iter()
         .try_fold(Weight::ZERO, |sum, one| sum.plus(one.disputed))

@@ -12,6 +12,7 @@ use yepiao_election::package::Agenda;
 use crate::accounts::audit::{self, Action as Entry};
 use crate::base::{column, fields};
 use crate::owners::rolls;
+use crate::voting::check_offer;
 use crate::voting::notices::meaning::{CommitteePlaces, NoticeMeaning};
 use crate::voting::notices::prefill::{collect_prefill, copy_voting_place};
 use crate::voting::notices::{
@@ -122,7 +123,7 @@ pub fn create(
 
     copy_voting_place(ctx, poll, &mut text)?;
     scope::add_to_notice(&mut text, &poll.scope);
-    polls::check_offer::add_to_notice(ctx, poll, &mut text)?;
+    check_offer::add_to_notice(ctx, poll, &mut text)?;
     super::staff_list::add_to_notice(ctx, poll, &mut text)?;
     super::roll_notes::add_to_notice(ctx, poll, &mut text)?;
     if kind == Kind::Meeting {

@@ -79,7 +79,7 @@ pub fn validate_box_places(boxes: &[String]) -> Result<Vec<String>, Refusal> {
 }
 
 /// Returns the contact details that are shown to owners, if they have been set.
-pub(super) fn find(ctx: &mut Context<'_>, poll: &PollId) -> Result<Option<Contact>> {
+pub(crate) fn find(ctx: &mut Context<'_>, poll: &PollId) -> Result<Option<Contact>> {
     let Some(row) = poll_contact::find(ctx.conn, poll)? else { return Ok(None) };
     let boxes = column::from_json(BOXES_COLUMN, &row.boxes)?;
     Ok(Some(Contact {

@@ -14,9 +14,8 @@
 mod agenda;
 mod announce;
 mod begin;
-pub mod check_offer;
 mod cleanup;
-mod contact;
+pub(crate) mod contact;
 mod corrections;
 mod deadlines;
 mod decisions;

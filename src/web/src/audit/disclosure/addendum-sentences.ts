@@ -70,8 +70,8 @@ function summarize(addendum: Addendum): Bilingual {
     case 'objections_upheld':
       if (addendum.weight.people === 0n) {
         return bilingual(
-          `有 ${count} 条异议成立或部分成立，按答复不涉及票数。`,
-          `Objections that were upheld, at least in part, without disputing any votes: ${count}.`,
+          `有 ${count} 条异议成立或部分成立，答复没有认定谁的票有问题。`,
+          `Objections that were upheld, at least in part, without disputing any owner’s vote: ${count}.`,
         );
       }
       return bilingual(
