@@ -218,9 +218,12 @@ fn mount(config: &mut web::ServiceConfig, service: &Service) {
     problem_types::routes(&mut router);
     if service.clock().is_movable() {
         upkeep::test_clock::routes(&mut router);
-        if service.sms().outbox().is_some() {
-            upkeep::test_outbox::routes(&mut router);
-        }
+    }
+    if service.clock().standing().is_some() {
+        upkeep::test_simulation::routes(&mut router);
+    }
+    if service.clock().is_artificial() && service.sms().outbox().is_some() {
+        upkeep::test_outbox::routes(&mut router);
     }
     if service.clock().is_demo() {
         upkeep::demo::routes(&mut router, service.tour());

@@ -13,6 +13,7 @@ use crate::background::ballot_queue::BallotQueue;
 use crate::background::{alerts, backups, counting, schedule, time_stamps};
 use crate::http::middleware;
 use crate::outside::gateway::SenderThreads;
+use crate::state::clock::Clock;
 use crate::state::open_files;
 use crate::state::service::Service;
 use crate::state::start_fault::StartFault;
@@ -55,7 +56,12 @@ impl Service {
         let connections = open_files::connections_per_worker(workers, self.pool().max_size());
         // Keep the grace period short in the demo and on a desktop: someone is waiting for the
         // restart, and their browser keeps connections open.
-        let grace_secs = if self.clock().is_demo() || self.is_desktop() { 1 } else { 30 };
+        let grace_secs = match self.clock() {
+            // A simulation stops only between requests.
+            Clock::Standing(_) => 0,
+            clock if clock.is_demo() || self.is_desktop() => 1,
+            _ => 30,
+        };
 
         let service = web::Data::new(self);
         let shared_service = service.clone();
@@ -67,13 +73,8 @@ impl Service {
         let thread = std::thread::Builder::new().name("serve".into()).spawn(move || {
             let system = actix_web::rt::System::new();
             system.block_on(async move {
-                // These tasks run in the background until the server stops.
-                drop(actix_web::rt::spawn(schedule::run_scheduler(service.clone())));
-                drop(actix_web::rt::spawn(counting::watch(service.clone())));
-                drop(actix_web::rt::spawn(backups::save_checkpoints(service.clone())));
-                drop(actix_web::rt::spawn(alerts::watch(service.clone())));
-                drop(actix_web::rt::spawn(time_stamps::fetch_due_stamps(service.clone())));
-                let sms_workers = SenderThreads::start(&service)?;
+                let has_timers = service.on_demand_jobs().is_none();
+                let sms_workers = has_timers.then(|| start_jobs(&service)).transpose()?;
 
                 let builder = HttpServer::new(move || {
                     App::new()
@@ -101,7 +102,9 @@ impl Service {
                     Err(error) => Err(error),
                 };
 
-                sms_workers.stop();
+                if let Some(workers) = sms_workers {
+                    workers.stop();
+                }
                 result
             })
         });
@@ -115,6 +118,17 @@ impl Service {
             }),
         }
     }
+}
+
+/// Starts the background jobs. All but the returned threads end with the server.
+fn start_jobs(service: &web::Data<Service>) -> std::io::Result<SenderThreads> {
+    drop(actix_web::rt::spawn(schedule::run_scheduler(service.clone())));
+    drop(actix_web::rt::spawn(counting::watch(service.clone())));
+    drop(actix_web::rt::spawn(backups::save_checkpoints(service.clone())));
+    drop(actix_web::rt::spawn(alerts::watch(service.clone())));
+    drop(actix_web::rt::spawn(time_stamps::fetch_due_stamps(service.clone())));
+
+    SenderThreads::start(service)
 }
 
 /// A running service.

@@ -54,6 +54,7 @@ pub(super) fn command(lang: Language) -> Command {
                 )),
         )
         .arg(options::backup_dir_arg(lang))
+        .args(super::simulation::clock_and_secrets_args(lang))
         .arg(
             Arg::new("backup-keep")
                 .long("backup-keep")
@@ -96,6 +97,10 @@ pub(super) fn cannot_write(path: &Path, error: &io::Error, lang: Language) -> Co
 
 /// The current time, rounded down to a second.
 pub(super) fn read_clock(lang: Language) -> Result<Millis, CommandError> {
+    if let Some(now) = super::simulation::command_time() {
+        return Ok(now.div_euclid(1000).saturating_mul(1000));
+    }
+
     Ok(Millis::try_from(unix_seconds(lang)?).unwrap_or(0).saturating_mul(1000))
 }
 
@@ -243,6 +248,8 @@ pub(super) fn save_and_report(
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
+    super::simulation::adopt_time(matches, lang)?;
+
     let Some(path) = matches.get_one::<PathBuf>("file") else { return rotate::run(matches, lang) };
 
     print(&back_up_sqlite(options::database(matches), path, lang)?, lang)?;

@@ -107,6 +107,8 @@ fn find_local_url(connection: &mut Connection) -> Option<String> {
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
+    super::simulation::adopt_time(matches, lang)?;
+
     let holidays = options::read_holidays(matches, lang);
     let https_ca_file = options::https_ca_file(matches);
     let backup_folder = options::backup_folder(matches);

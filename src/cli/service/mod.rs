@@ -23,6 +23,7 @@ mod serve;
 #[cfg_attr(not(target_os = "linux"), path = "setup_elsewhere.rs")]
 mod setup;
 mod shell;
+mod simulation;
 mod sms;
 mod time_stamps;
 

@@ -14,7 +14,7 @@ use yepiao_flows::voting::log::continuity::Replication;
 use yepiao_store::{self as store, Connection, Link};
 use zeroize::Zeroizing;
 
-use crate::cli::service::first_start;
+use crate::cli::service::{first_start, simulation};
 use crate::cli::terminal::{print, print_error, printable, shown};
 use crate::cli::{CommandError, Exit, files};
 use crate::pages::PAGES;
@@ -260,6 +260,7 @@ fn define_service_options(command: Command, lang: Language) -> Command {
                     "the test clock's start time (RFC 3339)",
                 )),
         )
+        .arg(simulation::clock_arg(lang).conflicts_with("test-clock"))
 }
 
 /// The option `--backup-dir`.
@@ -424,6 +425,10 @@ fn test_clock_offset_ms(matches: &ArgMatches) -> i64 {
 
 /// The current time on the service's clock, in Unix milliseconds.
 pub(super) fn now(matches: &ArgMatches) -> i64 {
+    if let Some(now) = simulation::command_time() {
+        return now;
+    }
+
     let now = SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |time| time.as_millis());
     let ahead = if matches.get_flag("test-clock") { test_clock_offset_ms(matches) } else { 0 };
     i64::try_from(now).unwrap_or(i64::MAX).saturating_add(ahead)
@@ -503,7 +508,8 @@ pub(super) fn open_with_settings(
     settings: Settings,
     lang: Language,
 ) -> Result<Service, CommandError> {
-    let open_result = Service::open(settings, replication(matches), PAGES);
+    let open_result =
+        Service::open_simulated(settings, &simulation::read(matches), replication(matches), PAGES);
     Ok(open_result
         .map_err(|fault| super::describe_start_fault(&fault, lang))?
         .with_version(crate::cli::version::label())

@@ -4,7 +4,7 @@ use std::io::IsTerminal as _;
 use std::net::TcpListener;
 
 use clap::parser::ValueSource;
-use clap::{Arg, ArgMatches, Command, value_parser};
+use clap::{Arg, ArgGroup, ArgMatches, Command, value_parser};
 use tracing_subscriber::EnvFilter;
 use yepiao_api::{Service, StartFault};
 use yepiao_api_routes::ROUTES;
@@ -70,7 +70,7 @@ pub(super) fn command(lang: Language) -> Command {
         .arg(
             Arg::new("test-without")
                 .long("test-without")
-                .requires("test-clock")
+                .requires("test-time")
                 .hide(true)
                 .value_name("sms,public-url")
                 .value_delimiter(',')
@@ -80,6 +80,8 @@ pub(super) fn command(lang: Language) -> Command {
                     "test a service without SMS or without a public address",
                 )),
         )
+        .group(ArgGroup::new("test-time").args(["test-clock", "test-simulation"]).multiple(true))
+        .arg(super::simulation::seed_arg(lang))
         .arg(first_account::admin_command_arg(lang))
 }
 
@@ -187,7 +189,7 @@ fn choose_public_url(
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     init_logging(matches, lang)?;
-    if matches.get_flag("test-clock") {
+    if matches.get_flag("test-clock") || matches.contains_id("test-simulation") {
         print_error(lang.pick(
             "测试时钟：这不是正式的服务",
             "the test clock is on; do not use this service for real votes",

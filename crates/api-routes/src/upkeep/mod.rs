@@ -11,5 +11,6 @@ pub(super) mod system;
 pub(super) mod tasks;
 pub(super) mod test_clock;
 pub(super) mod test_outbox;
+pub(super) mod test_simulation;
 pub(super) mod usage;
 pub(super) mod work;

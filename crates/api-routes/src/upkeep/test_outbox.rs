@@ -1,5 +1,5 @@
-//! Lists the messages that would have been sent. Exists only in the demo and under
-//! `serve --test-clock` without a gateway, so it is not in the OpenAPI document.
+//! Lists the messages that would have been sent. Exists only in the demo and with a test
+//! clock, without a gateway, so it is not in the OpenAPI document.
 
 use actix_web::http::Method;
 use actix_web::{HttpResponse, web};

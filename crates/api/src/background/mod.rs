@@ -7,5 +7,7 @@ pub mod ballot_queue;
 pub mod checks;
 pub mod counting;
 pub mod disk;
+pub(crate) mod failures;
+pub mod on_demand;
 pub mod schedule;
 pub mod time_stamps;

@@ -18,6 +18,7 @@ use yepiao_store::ids::{CommunityId, NamedListId};
 use yepiao_store::{self as store, Millis};
 
 use crate::background::disk;
+use crate::background::failures::{Subject, report};
 use crate::http::problem;
 use crate::state::clock::to_rfc3339;
 use crate::state::service::Service;
@@ -35,8 +36,10 @@ const FIRST_ERASURE_BATCH: usize = 10;
 const LISTS_PER_ROUND: usize = 10;
 
 /// State carried over from one round to the next.
-#[derive(Default)]
-struct Backlog {
+#[derive(Debug, Default)]
+pub(super) struct Backlog {
+    /// Whether the current round has completed work, which may have made more work due.
+    has_progressed: bool,
     /// The last timer of the previous batch, if that batch was full and more timers may be due.
     last_timer: Option<Timer>,
     /// The time of the last check for expired personal data.
@@ -62,16 +65,23 @@ pub(crate) async fn run_scheduler(service: web::Data<Service>) {
         let service_copy = service.clone();
         // Persistent problems are logged only once a minute.
         let should_log = tick.is_multiple_of(60);
-        let run_round = move || {
-            run_due_jobs(&service_copy, should_log, &mut backlog);
+        let job = move || {
+            run_round(&service_copy, should_log, &mut backlog);
             backlog
         };
-        let Ok(next_backlog) = web::block(run_round).await else { return };
+        let Ok(next_backlog) = web::block(job).await else { return };
         backlog = next_backlog;
     }
 }
 
-/// Runs the jobs that are due. Failed jobs are logged and retried at the next check.
+/// Runs one round. Returns whether another one may find more work at the same time.
+pub(super) fn run_round(service: &Service, should_log: bool, backlog: &mut Backlog) -> bool {
+    run_due_jobs(service, should_log, backlog);
+
+    std::mem::take(&mut backlog.has_progressed) || backlog.last_timer.is_some()
+}
+
+/// Runs the jobs that are due. Failed jobs are reported and retried at the next check.
 fn run_due_jobs(service: &Service, should_log: bool, backlog: &mut Backlog) {
     let last_timer = backlog.last_timer.take();
     if should_log {
@@ -92,16 +102,20 @@ fn run_due_jobs(service: &Service, should_log: bool, backlog: &mut Backlog) {
         // Automatic steps cannot be undone, so none run while the clock may be wrong.
         Ok(Some(jump)) if should_log => return log_clock_jump(jump),
         Ok(Some(_)) => return,
-        Err(error) => return tracing::error!(%error, "the clock cannot be compared"),
+        Err(error) => {
+            return report(service, Subject::Service, "the clock cannot be compared", &error);
+        }
     }
 
     let mut due =
         match transaction::read(service, |ctx| schedule::list_due(ctx, last_timer.as_ref())) {
             Ok(due) => due,
-            Err(error) => return tracing::error!(%error, "what is due cannot be read"),
+            Err(error) => {
+                return report(service, Subject::Service, "what is due cannot be read", &error);
+            }
         };
     for timer in &due {
-        run_timer(service, timer);
+        backlog.has_progressed |= run_timer(service, timer);
     }
     if due.len() >= schedule::BATCH_SIZE {
         backlog.last_timer = due.pop();
@@ -113,47 +127,58 @@ fn run_due_jobs(service: &Service, should_log: bool, backlog: &mut Backlog) {
         backlog.failed_lists.clear();
         backlog.failed_index.clear();
     }
-    close_due_lists(service, &mut backlog.failed_lists);
+    close_due_lists(service, backlog);
     delete_expired_rehearsals(service);
     remove_incomplete_data(service);
-    index_older_roll(service, &mut backlog.failed_index);
+    index_older_roll(service, backlog);
     continue_erasure(service, backlog);
     service.metrics().record_scheduler_round();
 }
 
 /// Closes consultations whose deadline for entering responses has passed.
-fn close_due_lists(service: &Service, failed_lists: &mut HashSet<NamedListId>) {
+fn close_due_lists(service: &Service, backlog: &mut Backlog) {
     let mut due = match transaction::read(service, ending::list_due) {
         Ok(due) => due,
-        Err(error) => return tracing::error!(%error, "lists that are due cannot be read"),
+        Err(error) => {
+            return report(service, Subject::Service, "lists that are due cannot be read", &error);
+        }
     };
 
-    due.retain(|(_, list)| !failed_lists.contains(list));
+    due.retain(|(_, list)| !backlog.failed_lists.contains(list));
     for (community, list) in due.into_iter().take(LISTS_PER_ROUND) {
         if let Err(error) =
             transaction::write(service, |ctx| ending::close_due_list(ctx, &community, &list))
         {
-            tracing::error!(%list, %error, "a list cannot be closed");
-            failed_lists.insert(list);
+            report(service, Subject::List(&community, &list), "a list cannot be closed", &error);
+            backlog.failed_lists.insert(list);
         }
+        backlog.has_progressed = true;
     }
 }
 
 /// Indexes one batch of a roll that was stored by an older version.
-fn index_older_roll(service: &Service, failed: &mut String) {
+fn index_older_roll(service: &Service, backlog: &mut Backlog) {
     let community = match transaction::read(service, |ctx| {
-        lookup::find_unindexed_community(ctx, failed.as_str())
+        lookup::find_unindexed_community(ctx, &backlog.failed_index)
     }) {
         Ok(Some(community)) => community,
         Ok(None) => return,
-        Err(error) => return tracing::error!(%error, "rolls without an index cannot be read"),
+        Err(error) => {
+            return report(
+                service,
+                Subject::Service,
+                "rolls without an index cannot be read",
+                &error,
+            );
+        }
     };
 
     if let Err(error) = transaction::write(service, |ctx| lookup::index_next_units(ctx, &community))
     {
-        tracing::error!(%community, %error, "a roll cannot be indexed");
-        *failed = community.into();
+        report(service, Subject::Community(&community), "a roll cannot be indexed", &error);
+        backlog.failed_index = community.into();
     }
+    backlog.has_progressed = true;
 }
 
 /// Updates committee terms for elections finalised by an older version that did not track terms.
@@ -163,17 +188,20 @@ fn update_terms(service: &Service) {
         yepiao_flows::governance::terms::list_communities_with_unapplied_polls,
     ) {
         Ok(communities) => communities,
-        Err(error) => return tracing::error!(%error, "final elections cannot be read"),
+        Err(error) => {
+            return report(service, Subject::Service, "final elections cannot be read", &error);
+        }
     };
 
     for community in communities {
         if let Err(error) = transaction::write(service, |ctx| {
             yepiao_flows::governance::terms::apply_final_polls(ctx, &community)
         }) {
-            tracing::error!(
-                %community,
-                %error,
-                "a final election cannot be applied to the committee's term"
+            report(
+                service,
+                Subject::Community(&community),
+                "a final election cannot be applied to the committee's term",
+                &error,
             );
         }
     }
@@ -190,19 +218,22 @@ fn continue_erasure(service: &Service, backlog: &mut Backlog) {
         backlog.erasure_checked_at = Some(now);
         update_terms(service);
         if let Err(error) = transaction::write(service, erasure::delete_expired) {
-            tracing::error!(%error, "expired data cannot be erased");
+            report(service, Subject::Service, "expired data cannot be erased", &error);
         }
     }
 
     if is_check_due && backlog.unchecked_communities.is_empty() {
         match transaction::read(service, erasure::list_communities) {
             Ok(communities) => backlog.unchecked_communities = communities.into(),
-            Err(error) => tracing::error!(%error, "expired data cannot be erased"),
+            Err(error) => {
+                report(service, Subject::Service, "expired data cannot be erased", &error)
+            }
         }
         batch_size = FIRST_ERASURE_BATCH;
     }
 
     let batch_size = batch_size.min(backlog.unchecked_communities.len());
+    backlog.has_progressed |= batch_size < backlog.unchecked_communities.len();
     for community in backlog.unchecked_communities.drain(..batch_size) {
         let due = transaction::read(service, |ctx| erasure::has_pending_work(ctx, &community));
         let result = due.and_then(|due| {
@@ -213,7 +244,12 @@ fn continue_erasure(service: &Service, backlog: &mut Backlog) {
             }
         });
         if let Err(error) = result {
-            tracing::error!(%community, %error, "expired data cannot be erased");
+            report(
+                service,
+                Subject::Community(&community),
+                "expired data cannot be erased",
+                &error,
+            );
         }
     }
 }
@@ -236,7 +272,12 @@ fn remove_incomplete_data(service: &Service) {
             Ok(true) => {}
             Ok(false) => return,
             Err(error) => {
-                return tracing::error!(%error, "what was not written to its end cannot be removed");
+                return report(
+                    service,
+                    Subject::Service,
+                    "what was not written to its end cannot be removed",
+                    &error,
+                );
             }
         }
     }
@@ -265,14 +306,14 @@ pub(crate) fn log_clock_jump(jump: ClockJump) {
 fn send_reminders(service: &Service) {
     let due = match transaction::read(service, reminders::list_due) {
         Ok(due) => due,
-        Err(error) => return tracing::error!(%error, "reminders cannot be read"),
+        Err(error) => return report(service, Subject::Service, "reminders cannot be read", &error),
     };
 
     for (poll, numbers) in due {
         if let Err(error) =
             transaction::write(service, |ctx| reminders::send_due(ctx, &poll, &numbers))
         {
-            tracing::error!(%poll, %error, "reminders cannot be sent");
+            report(service, Subject::Poll(&poll, "remind"), "reminders cannot be sent", &error);
         }
     }
 }
@@ -280,22 +321,33 @@ fn send_reminders(service: &Service) {
 fn delete_expired_rehearsals(service: &Service) {
     let expired_rehearsals = match transaction::read(service, rehearsals::list_expired) {
         Ok(expired) => expired,
-        Err(error) => return tracing::error!(%error, "rehearsals cannot be read"),
+        Err(error) => {
+            return report(service, Subject::Service, "rehearsals cannot be read", &error);
+        }
     };
 
     for rehearsal in expired_rehearsals {
         let community = &rehearsal.id;
         match transaction::write(service, |ctx| rehearsals::delete(ctx, &rehearsal, None)) {
             Ok(()) => tracing::info!(%community, "rehearsal deleted"),
-            Err(error) => tracing::error!(%community, %error, "a rehearsal cannot be deleted"),
+            Err(error) => report(
+                service,
+                Subject::Community(community),
+                "a rehearsal cannot be deleted",
+                &error,
+            ),
         }
     }
 }
 
-fn run_timer(service: &Service, timer: &Timer) {
+/// Returns whether the step was taken.
+fn run_timer(service: &Service, timer: &Timer) -> bool {
     let poll = &timer.poll_id;
     let action = timer.action.as_str();
-    match transaction::write(service, |ctx| schedule::run(ctx, timer)) {
+    let outcome = transaction::write(service, |ctx| schedule::run(ctx, timer));
+    let is_done = matches!(outcome, Ok(true));
+
+    match outcome {
         Ok(true) => tracing::info!(%poll, %action, "done in time"),
         Ok(false) => {}
         // Do not schedule a retry while the clock may be wrong, because the retry could get a due
@@ -307,9 +359,10 @@ fn run_timer(service: &Service, timer: &Timer) {
             if let Err(error) = transaction::write(service, |ctx| {
                 schedule::record_refusal(ctx, timer, refusal, code)
             }) {
-                tracing::error!(%poll, %action, %error, "a refusal cannot be noted");
+                report(service, Subject::Poll(poll, action), "a refusal cannot be noted", &error);
             }
         }
-        Err(error) => tracing::error!(%poll, %action, %error, "not done in time"),
+        Err(error) => report(service, Subject::Poll(poll, action), "not done in time", &error),
     }
+    is_done
 }

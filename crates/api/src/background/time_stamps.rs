@@ -10,6 +10,7 @@ use yepiao_flows::voting::time_stamps;
 use yepiao_store::Millis;
 
 use crate::StampAuthority;
+use crate::background::failures::{self, Subject};
 use crate::state::service::Service;
 use crate::state::transaction;
 
@@ -30,32 +31,48 @@ pub(crate) async fn fetch_due_stamps(service: web::Data<Service>) {
         }
 
         let service = service.clone();
-        let run_round = move || {
-            service.stamp_authority().map_or(Ok(None), |authority| fetch_next(&service, authority))
-        };
-        match web::block(run_round).await {
-            Ok(Ok(None)) => continue,
-            Ok(Ok(Some(failure))) => {
-                tracing::warn!(
-                    %failure,
-                    "the authority gave no time stamp; it is asked again later"
-                );
-            }
-            Ok(Err(error)) => tracing::error!(%error, "time stamps cannot be read or stored"),
+        match web::block(move || run_round(&service)).await {
+            Ok(Round::Idle | Round::Fetched) => {}
+            Ok(Round::Failed) => failed_at = Some(now),
             Err(_) => return,
         }
-        failed_at = Some(now);
     }
 }
 
-/// Requests the next timestamp that is due, if any. Returns the reason if the request failed.
-fn fetch_next(service: &Service, authority: &StampAuthority) -> Result<Option<String>, Error> {
-    let Some(digest) = transaction::read(service, time_stamps::find_due)? else { return Ok(None) };
+#[derive(PartialEq, Eq)]
+enum Round {
+    Idle,
+    Fetched,
+    Failed,
+}
+
+/// Returns whether a timestamp was due and has been stored.
+pub(super) fn fetch_one(service: &Service) -> bool {
+    run_round(service) == Round::Fetched
+}
+
+fn run_round(service: &Service) -> Round {
+    let Some(authority) = service.stamp_authority() else { return Round::Idle };
+
+    fetch_next(service, authority).unwrap_or_else(|error| {
+        failures::report(service, Subject::Service, "time stamps cannot be read or stored", &error);
+        Round::Failed
+    })
+}
+
+/// Requests the next timestamp that is due, if any.
+fn fetch_next(service: &Service, authority: &StampAuthority) -> Result<Round, Error> {
+    let Some(digest) = transaction::read(service, time_stamps::find_due)? else {
+        return Ok(Round::Idle);
+    };
     if !transaction::write(service, |ctx| time_stamps::claim(ctx, digest))? {
-        return Ok(None);
+        return Ok(Round::Idle);
     }
 
     let outcome = authority.fetch_stamp(digest);
     transaction::write(service, |ctx| time_stamps::save_outcome(ctx, digest, &outcome))?;
-    Ok(outcome.err())
+
+    let Err(failure) = outcome else { return Ok(Round::Fetched) };
+    tracing::warn!(%failure, "the authority gave no time stamp; it is asked again later");
+    Ok(Round::Failed)
 }

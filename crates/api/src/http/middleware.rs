@@ -104,7 +104,7 @@ pub(crate) async fn middleware(
         headers.insert(HeaderName::from_static("yepiao-request"), value);
     }
 
-    if service.clock().is_movable()
+    if service.clock().is_artificial()
         && let Ok(value) = HeaderValue::from_str(&to_rfc3339(service.now()))
     {
         headers.insert(HeaderName::from_static("yepiao-test-clock"), value);

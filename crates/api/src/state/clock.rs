@@ -2,13 +2,15 @@
 //! legal waiting periods.
 
 use std::io;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicI64, Ordering};
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use yepiao_election::language::Text;
 use yepiao_flows::{FieldError, Refusal};
+
+use crate::state::simulation::StandingClock;
 
 /// The time source of a service.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -35,6 +37,8 @@ pub enum Clock {
         /// The file that stores the offset; locked during updates.
         file: Option<Mutex<PathBuf>>,
     },
+    /// The clock of a simulation. It is watched like the system time.
+    Standing(Arc<StandingClock>),
 }
 
 impl Clock {
@@ -45,11 +49,7 @@ impl Clock {
                 Self::Movable { offset_ms: AtomicI64::new(offset_ms), file: None }
             }
             Time::Demo(path) => {
-                let text = std::fs::read_to_string(&path)?;
-                let offset_ms = text
-                    .trim()
-                    .parse()
-                    .map_err(|_| io::Error::other("the file of the clock holds no number"))?;
+                let offset_ms = read_millis(&path)?;
                 Self::Movable { offset_ms: AtomicI64::new(offset_ms), file: Some(Mutex::new(path)) }
             }
         })
@@ -61,13 +61,26 @@ impl Clock {
         let system_ms = i64::try_from(system_ms).unwrap_or(i64::MAX);
         match self {
             Self::System => system_ms,
+            Self::Standing(clock) => clock.now(),
             Self::Movable { offset_ms, .. } => {
                 system_ms.saturating_add(offset_ms.load(Ordering::SeqCst))
             }
         }
     }
 
-    /// Whether the clock can be set forward.
+    /// Whether a test or the demo controls the time.
+    pub const fn is_artificial(&self) -> bool {
+        !matches!(self, Self::System)
+    }
+
+    pub const fn standing(&self) -> Option<&Arc<StandingClock>> {
+        match self {
+            Self::Standing(clock) => Some(clock),
+            Self::System | Self::Movable { .. } => None,
+        }
+    }
+
+    /// Whether the clock is meant to be set forward, and is therefore not watched.
     pub const fn is_movable(&self) -> bool {
         matches!(self, Self::Movable { .. })
     }
@@ -93,6 +106,13 @@ impl Clock {
         offset_ms.store(new_offset, Ordering::SeqCst);
         Ok(())
     }
+}
+
+/// Reads the decimal number in a clock's file.
+pub(super) fn read_millis(file: &Path) -> io::Result<i64> {
+    let text = std::fs::read_to_string(file)?;
+
+    text.trim().parse().map_err(|_| io::Error::other("the file of the clock holds no number"))
 }
 
 /// Parses an RFC 3339 time with any offset. Returns milliseconds UTC.

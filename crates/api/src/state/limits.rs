@@ -5,12 +5,18 @@ use std::fmt;
 use std::hash::Hash;
 use std::net::{IpAddr, Ipv6Addr};
 use std::num::NonZeroU32;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
-use governor::{DefaultKeyedRateLimiter, Quota, RateLimiter};
+use governor::middleware::NoOpMiddleware;
+use governor::state::keyed::DefaultKeyedStateStore;
+use governor::{Quota, RateLimiter};
 use yepiao_election::time::DAY_MS;
 use yepiao_store::ids::AccountId;
+
+use crate::state::clock::Clock;
+use crate::state::simulation::StandingClock;
 
 /// Daily upload limit for visitors per IP address, in KiB. An office that helps owners can upload a
 /// few hundred photos.
@@ -58,27 +64,53 @@ impl Default for Rates {
     }
 }
 
+/// The time by which quotas refill. It never goes back.
+#[derive(Debug, Clone)]
+pub enum Uptime {
+    Since(Instant),
+    Simulated(Arc<StandingClock>),
+}
+
+impl Uptime {
+    pub fn of(clock: &Clock) -> Self {
+        clock.standing().cloned().map_or_else(|| Self::Since(Instant::now()), Self::Simulated)
+    }
+}
+
+impl governor::clock::Clock for Uptime {
+    type Instant = Duration;
+
+    fn now(&self) -> Duration {
+        match self {
+            Self::Since(start) => start.elapsed(),
+            Self::Simulated(clock) => clock.uptime(),
+        }
+    }
+}
+
 /// A rate limiter with a separate quota for each key. Unused keys are evicted after a while.
 pub struct KeyedLimiter<K: Hash + Eq + Clone> {
-    limiter: DefaultKeyedRateLimiter<K>,
+    limiter: RateLimiter<K, DefaultKeyedStateStore<K>, Uptime, NoOpMiddleware<Duration>>,
     call_count: AtomicU32,
 }
 
 impl<K: Hash + Eq + Clone> KeyedLimiter<K> {
-    pub fn new(per_minute: u32) -> Self {
-        Self::with_quota(Quota::per_minute(to_non_zero(per_minute)))
+    pub fn new(per_minute: u32, uptime: &Uptime) -> Self {
+        Self::with_quota(Quota::per_minute(to_non_zero(per_minute)), uptime)
     }
 
-    fn with_daily_limit(max: u32) -> Self {
+    fn with_daily_limit(max: u32, uptime: &Uptime) -> Self {
         let quota = DAY
             .checked_div(max)
             .and_then(Quota::with_period)
             .unwrap_or(Quota::per_hour(NonZeroU32::MIN));
-        Self::with_quota(quota.allow_burst(to_non_zero(max)))
+        Self::with_quota(quota.allow_burst(to_non_zero(max)), uptime)
     }
 
-    fn with_quota(quota: Quota) -> Self {
-        Self { limiter: RateLimiter::keyed(quota), call_count: AtomicU32::new(0) }
+    fn with_quota(quota: Quota, uptime: &Uptime) -> Self {
+        let limiter = RateLimiter::new(quota, DefaultKeyedStateStore::default(), uptime.clone());
+
+        Self { limiter, call_count: AtomicU32::new(0) }
     }
 
     pub(crate) fn try_acquire(&self, key: &K) -> bool {
@@ -116,16 +148,17 @@ impl fmt::Debug for Limits {
 }
 
 impl Limits {
-    pub fn new(rates: Rates) -> Self {
+    pub fn new(rates: Rates, uptime: &Uptime) -> Self {
         Self {
-            address: KeyedLimiter::new(rates.address),
-            attempts: KeyedLimiter::new(rates.attempts),
-            account: KeyedLimiter::new(rates.account),
-            uploads: KeyedLimiter::with_daily_limit(UPLOAD_KIB_PER_DAY),
-            submissions: KeyedLimiter::with_daily_limit(SUBMISSIONS_PER_DAY),
-            test_messages: KeyedLimiter::with_quota(Quota::per_hour(to_non_zero(
-                TEST_MESSAGES_PER_HOUR,
-            ))),
+            address: KeyedLimiter::new(rates.address, uptime),
+            attempts: KeyedLimiter::new(rates.attempts, uptime),
+            account: KeyedLimiter::new(rates.account, uptime),
+            uploads: KeyedLimiter::with_daily_limit(UPLOAD_KIB_PER_DAY, uptime),
+            submissions: KeyedLimiter::with_daily_limit(SUBMISSIONS_PER_DAY, uptime),
+            test_messages: KeyedLimiter::with_quota(
+                Quota::per_hour(to_non_zero(TEST_MESSAGES_PER_HOUR)),
+                uptime,
+            ),
         }
     }
 
@@ -195,7 +228,8 @@ mod tests {
 
     #[test]
     fn a_rate_limit_blocks_only_the_client_that_exceeds_it() {
-        let limits = Limits::new(Rates { address: 2, attempts: 1, account: 1 });
+        let limits =
+            Limits::new(Rates { address: 2, attempts: 1, account: 1 }, &Uptime::of(&Clock::System));
         let ip = address("203.0.113.1");
         assert!(limits.allow_address(ip) && limits.allow_address(ip) && !limits.allow_address(ip));
         assert!(limits.allow_address(address("203.0.113.2")));
@@ -209,7 +243,7 @@ mod tests {
 
     #[test]
     fn uploads_and_submissions_have_a_daily_limit_per_address() {
-        let limits = Limits::new(Rates::default());
+        let limits = Limits::new(Rates::default(), &Uptime::of(&Clock::System));
         let ip = address("203.0.113.1");
         let other_ip = address("203.0.113.2");
 

@@ -10,6 +10,7 @@ pub mod metrics;
 pub(super) mod open_files;
 pub mod service;
 pub mod shortcut;
+pub mod simulation;
 pub(crate) mod start_fault;
 pub mod token;
 pub mod tour;

@@ -118,7 +118,7 @@ where
 {
     let mut attempts = 1;
     loop {
-        let mut rng = new_rng()?;
+        let mut rng = new_rng(service)?;
         let check =
             |connection: &mut Connection| pause_logs_if_stale(service, connection).map_err(E::from);
         let result = service.pool().with_checked_connection(is_write, check, |connection| {
@@ -148,7 +148,8 @@ where
 fn pause_logs_if_stale(service: &Service, connection: &mut Connection) -> Result<(), Error> {
     let identity = Identity::query(connection);
     let now = service.now();
-    let mut rng = new_rng()?;
+    // The pool opens connections at unpredictable moments, which must not shift a seeded series.
+    let mut rng = system_rng()?;
     let identity = identity.as_ref();
     let heads = service.written_heads().list(now);
 
@@ -176,8 +177,13 @@ fn pause_logs_if_stale(service: &Service, connection: &mut Connection) -> Result
     Ok(())
 }
 
+/// Creates a random generator. It is unpredictable, unless a test has given the service a seed.
+pub(crate) fn new_rng(service: &Service) -> Result<ChaCha20Rng, Error> {
+    service.seeded_rngs().map_or_else(system_rng, |rngs| Ok(rngs.next_rng()))
+}
+
 /// Creates a random generator seeded by the operating system.
-pub(crate) fn new_rng() -> Result<ChaCha20Rng, Error> {
+pub(crate) fn system_rng() -> Result<ChaCha20Rng, Error> {
     let mut seed = zeroize::Zeroizing::new([0; 32]);
     getrandom::fill(seed.as_mut_slice()).or_internal("the system gives no random numbers")?;
     Ok(ChaCha20Rng::from_seed(*seed))

@@ -85,6 +85,15 @@ pub fn watch(ctx: &mut Context<'_>) -> Result<Option<ClockJump>> {
     Ok(jump)
 }
 
+/// Has the effect of calling [`watch`] all the time from `since` until now. Only a simulation needs
+/// this.
+pub fn watch_since(ctx: &mut Context<'_>, since: Millis) -> Result<()> {
+    if detect_runtime_jump(ctx.conn, since)?.is_some() {
+        return Ok(());
+    }
+    save_time(ctx, SAVE_INTERVAL_MS)
+}
+
 /// Whether [`watch`] has something to store or to report. This function does not write.
 pub fn is_due(ctx: &mut Context<'_>) -> Result<bool> {
     Ok(clock::last_seen(ctx.conn)?

@@ -54,6 +54,7 @@ pub(super) fn command(lang: Language) -> Command {
             ),
         )
         .arg(options::backup_dir_arg(lang))
+        .args(super::simulation::clock_and_secrets_args(lang))
 }
 
 /// What to restore, and where.
@@ -219,6 +220,8 @@ fn mark_recovered(matches: &ArgMatches, lang: Language) -> Result<Restored, Comm
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
+    super::simulation::adopt_time(matches, lang)?;
+
     let url = options::database(matches);
     let Some(path) = matches.get_one::<PathBuf>("file") else {
         print(&words::describe_outcome(url, &mark_recovered(matches, lang)?, lang), lang)?;

@@ -30,7 +30,7 @@ const TEST_SAVE_INTERVAL: Duration = Duration::from_millis(200);
 const ROUNDS_PER_FULL_CHECK: u64 = 12;
 
 /// Maps each monitored poll to the checkpoint last saved in its file.
-type SavedHeads = BTreeMap<PollId, Option<Checkpoint>>;
+pub(crate) type SavedHeads = BTreeMap<PollId, Option<Checkpoint>>;
 
 #[derive(Debug, thiserror::Error)]
 enum SaveError {
@@ -58,6 +58,13 @@ pub(crate) async fn save_checkpoints(service: web::Data<Service>) {
             Err(_) => return,
         }
         actix_web::rt::time::sleep(interval).await;
+    }
+}
+
+/// Runs a single round, if there is a backup folder.
+pub(crate) fn save_checkpoints_once(service: &Service, polls: &mut SavedHeads) {
+    if let Some(folder) = service.backup_folder() {
+        *polls = save_all(service, folder, std::mem::take(polls), false);
     }
 }
 

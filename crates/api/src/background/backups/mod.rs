@@ -9,7 +9,7 @@ pub mod room;
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
-pub(crate) use checkpoints::save_checkpoints;
+pub(crate) use checkpoints::{SavedHeads, save_checkpoints, save_checkpoints_once};
 use tempfile::NamedTempFile;
 use yepiao_election::time::HOUR_MS;
 use yepiao_flows::accounts::audit;

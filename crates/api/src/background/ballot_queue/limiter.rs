@@ -4,7 +4,7 @@
 
 use yepiao_store::ids::PollId;
 
-use crate::state::limits::KeyedLimiter;
+use crate::state::limits::{KeyedLimiter, Uptime};
 
 /// A poll's id and a credential.
 pub(super) type CredentialKey = (PollId, String);
@@ -23,10 +23,10 @@ pub(super) struct CastLimiter {
 }
 
 impl CastLimiter {
-    pub(super) fn new() -> Self {
+    pub(super) fn new(uptime: &Uptime) -> Self {
         Self {
-            general: KeyedLimiter::new(MAX_PER_MINUTE),
-            penalty: KeyedLimiter::new(PENALTY_MAX_PER_MINUTE),
+            general: KeyedLimiter::new(MAX_PER_MINUTE, uptime),
+            penalty: KeyedLimiter::new(PENALTY_MAX_PER_MINUTE, uptime),
             penalized_keys: quick_cache::sync::Cache::new(MAX_PENALIZED),
         }
     }
@@ -53,7 +53,7 @@ mod tests {
 
     #[test]
     fn invalid_hints_lower_the_rate_limit_only_for_the_offending_credential() {
-        let limiter = CastLimiter::new();
+        let limiter = CastLimiter::new(&Uptime::Since(std::time::Instant::now()));
         let key = |name: &str| (PollId::new("poll"), name.to_owned());
         let casts = |name: &str| (0..30).filter(|_| limiter.may_cast(&key(name))).count();
 

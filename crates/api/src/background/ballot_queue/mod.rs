@@ -35,6 +35,7 @@ use yepiao_store::ids::PollId;
 
 use crate::Result;
 use crate::http::problem::Code;
+use crate::state::limits::Uptime;
 use crate::state::service::Service;
 use crate::state::transaction;
 
@@ -107,8 +108,8 @@ impl BallotQueue {
     /// Starts the threads: one checker per CPU, the notifier and the writers.
     pub fn start(service: web::Data<Service>) -> std::io::Result<Self> {
         let shared = Arc::new(SharedState {
+            limiter: CastLimiter::new(&Uptime::of(service.clock())),
             service,
-            limiter: CastLimiter::new(),
             check_queue: Queue::new(MAX_QUEUED_BALLOTS),
             write_queue: Queue::new(MAX_QUEUED_BALLOTS.saturating_mul(2)),
             locked_queue: Queue::new(MAX_QUEUED_BALLOTS.saturating_mul(2)),

@@ -195,7 +195,7 @@ fn verify_batch(
     if jobs.is_empty() {
         return Vec::new();
     }
-    let Ok(mut rng) = transaction::new_rng() else {
+    let Ok(mut rng) = transaction::new_rng(&shared.service) else {
         fail_jobs(jobs, || Code::Busy.into());
         return Vec::new();
     };

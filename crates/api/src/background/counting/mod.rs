@@ -8,4 +8,4 @@ mod watch;
 
 pub use body::FileBody;
 pub use records::{CachedFile, FileKind, get_or_build_record};
-pub(crate) use watch::watch;
+pub(crate) use watch::{run_due_steps, watch};

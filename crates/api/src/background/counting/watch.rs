@@ -12,6 +12,7 @@ use crate::Result;
 use crate::background::counting::records::{
     FileKind, RecordFiles, create_temp_files, get_or_build_record,
 };
+use crate::background::failures::{self, Subject};
 use crate::state::service::Service;
 use crate::state::transaction;
 
@@ -26,38 +27,56 @@ pub(crate) async fn watch(service: web::Data<Service>) {
     loop {
         actix_web::rt::time::sleep(service.polling_interval(CHECK_INTERVAL)).await;
         let service_clone = service.clone();
-        match web::block(move || run_due_steps(&service_clone, retry_at)).await {
+        let run_round = move || {
+            run_due_steps(&service_clone, &mut retry_at);
+            retry_at
+        };
+        match web::block(run_round).await {
             Ok(remaining) => retry_at = remaining,
             Err(_) => return,
         }
     }
 }
 
-/// Runs the steps that are due. Failures are logged; `retry_at` holds the time of the next attempt
-/// for each failed poll.
-fn run_due_steps(
-    service: &Service,
-    mut retry_at: HashMap<PollId, Instant>,
-) -> HashMap<PollId, Instant> {
+/// Runs the steps that are due, and returns whether any was taken. `retry_at` holds the time of the
+/// next attempt for each failed poll.
+pub(crate) fn run_due_steps(service: &Service, retry_at: &mut HashMap<PollId, Instant>) -> bool {
     retry_at.retain(|_, at| *at > Instant::now());
     let due_steps = match transaction::read(service, counting::list_due_steps) {
         Ok(due) => due,
         Err(failure) => {
-            tracing::error!(?failure, "what is to be counted cannot be read");
-            return retry_at;
+            failures::report(
+                service,
+                Subject::Service,
+                "what is to be counted cannot be read",
+                &failure,
+            );
+            return false;
         }
     };
 
+    let mut has_progressed = false;
     for due in
         due_steps.into_iter().filter(|due| !retry_at.contains_key(&due.poll)).collect::<Vec<_>>()
     {
         let poll = &due.poll;
         let step = due.step;
         match run_step(service, &due) {
-            Ok(true) => tracing::info!(%poll, ?step, "counting went on"),
+            Ok(true) => {
+                tracing::info!(%poll, ?step, "counting went on");
+                has_progressed = true;
+            }
             Ok(false) => {}
             Err(failure) => {
-                tracing::error!(%poll, ?step, ?failure, "counting did not go on");
+                let step = format!("{step:?}");
+                let cause = format!("{failure:?}");
+                failures::report(
+                    service,
+                    Subject::Poll(poll, &step),
+                    "counting did not go on",
+                    &cause,
+                );
+
                 retry_at
                     .extend(Instant::now().checked_add(RETRY_DELAY).map(|at| (poll.clone(), at)));
             }
@@ -65,7 +84,7 @@ fn run_due_steps(
     }
 
     service.metrics().record_counting_round();
-    retry_at
+    has_progressed
 }
 
 /// Runs one step. Returns `false` if there was nothing to do, or another instance ran it first.

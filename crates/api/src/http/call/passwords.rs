@@ -39,7 +39,9 @@ impl Call {
         let Ok(_permit) = self.service.hash_permits().acquire().await else {
             return Err(self.problem(Code::Busy.into()));
         };
-        let result = run_blocking(move || job(&mut transaction::new_rng()?)).await;
+
+        let service = self.service.clone();
+        let result = run_blocking(move || job(&mut transaction::new_rng(&service)?)).await;
         result
             .unwrap_or(Err(HandlerError::Code(Code::Busy)))
             .map_err(|failure| self.problem(failure))

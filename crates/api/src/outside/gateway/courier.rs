@@ -15,6 +15,7 @@ use yepiao_flows::owners::sending::{self, OutgoingMessage, SendCapacity, SendOut
 use yepiao_store as store;
 use yepiao_store::TextEnum;
 
+use crate::background::failures::{self, Subject};
 use crate::outside::gateway::{Gateway, Way, outcome_label, reports};
 use crate::state::service::Service;
 use crate::state::transaction;
@@ -114,6 +115,10 @@ struct Dispatcher<'s> {
 }
 
 impl<'s> Dispatcher<'s> {
+    const fn new(service: &'s Service) -> Self {
+        Self { service, running: Vec::new(), finished: Vec::new(), checked_at: None }
+    }
+
     fn collect_finished(&mut self) {
         for call in self.running.extract_if(.., |call| call.thread.is_finished()) {
             match call.thread.join() {
@@ -256,17 +261,35 @@ fn send_message(
     (message, result)
 }
 
+fn report_failure(service: &Service, fault: &Error) {
+    failures::report(service, Subject::Service, "messages cannot be delivered", fault);
+}
+
+/// Sends messages until none is due.
+pub(crate) fn send_due_messages(service: &Service) {
+    std::thread::scope(|scope| {
+        let mut courier = Dispatcher::new(service);
+        loop {
+            match courier.run_round(scope) {
+                Ok(true) if courier.running.is_empty() => {}
+                Ok(true) => std::thread::sleep(ROUND_DELAY),
+                Ok(false) => return,
+                Err(fault) => return report_failure(service, &fault),
+            }
+        }
+    });
+}
+
 fn run_sender(service: &Service, stop: &StopSignal) {
     std::thread::scope(|scope| {
-        let mut courier =
-            Dispatcher { service, running: Vec::new(), finished: Vec::new(), checked_at: None };
+        let mut courier = Dispatcher::new(service);
         let mut pause = service.polling_interval(CHECK_INTERVAL);
         while !stop.wait(pause) {
             pause = match courier.run_round(scope) {
                 Ok(true) => ROUND_DELAY,
                 Ok(false) => service.polling_interval(CHECK_INTERVAL),
                 Err(fault) => {
-                    tracing::error!(%fault, "messages cannot be delivered");
+                    report_failure(service, &fault);
                     stop.wait(RETRY_DELAY);
                     courier.record_only();
                     Duration::ZERO

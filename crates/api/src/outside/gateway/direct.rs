@@ -81,7 +81,7 @@ impl SmsSender {
     /// Sends a made-up code and returns it. It uses the template of the voting code, because that
     /// one matters most and every provider has it. It blocks until the provider has answered.
     pub(crate) fn send_test(&self, phone: &str, now: i64) -> Result<String, SmsError> {
-        let code = codes::generate_code(&mut transaction::new_rng().map_err(to_fault)?);
+        let code = codes::generate_code(&mut transaction::system_rng().map_err(to_fault)?);
         let values = [
             ("code".to_owned(), code.clone()),
             ("purpose".to_owned(), Zeroizing::new("业主大会投票".to_owned())),
@@ -118,7 +118,7 @@ impl SmsSender {
             self.gateway.as_deref().ok_or_else(|| SmsError(NOT_SET_UP.map(String::from)))?;
 
         let id =
-            format!("{id_prefix}-{:016x}", transaction::new_rng().map_err(to_fault)?.next_u64());
+            format!("{id_prefix}-{:016x}", transaction::system_rng().map_err(to_fault)?.next_u64());
         let text = template.render(values).map_err(to_fault)?;
         let message = GatewayMessage {
             id: &id,

@@ -33,7 +33,7 @@ use std::fmt;
 use std::sync::Arc;
 
 pub use alert_webhook::AlertWebhook;
-pub(crate) use courier::SenderThreads;
+pub(crate) use courier::{SenderThreads, send_due_messages};
 pub use outbox::{Outbox, TestMessage};
 use provider::ProviderGateway;
 pub(crate) use provider::SmsFinding;

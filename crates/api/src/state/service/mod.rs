@@ -24,6 +24,7 @@ use zeroize::Zeroizing;
 
 use crate::background::backups::BackupFolder;
 use crate::background::checks::report_cache::ReportCache;
+use crate::background::on_demand::OnDemandJobs;
 use crate::http::cors::AllowedOrigins;
 use crate::outside::gateway::{ProviderSettings, SmsError, SmsSender, SmsTemplates};
 use crate::outside::identity::IdentityService;
@@ -34,6 +35,7 @@ use crate::state::clock::Clock;
 use crate::state::limits::Limits;
 use crate::state::metrics::Metrics;
 use crate::state::shortcut::Shortcut;
+use crate::state::simulation::SeededRngs;
 use crate::state::token::TokenService;
 use crate::state::tour::Tour;
 use crate::state::uploads::Uploads;
@@ -54,6 +56,8 @@ pub struct Service {
     replication: Replication,
     written_heads: WrittenHeads,
     clock: Clock,
+    seeded_rngs: Option<SeededRngs>,
+    on_demand_jobs: Option<OnDemandJobs>,
     vault: Vault,
     holidays: Option<HolidayTable>,
     caches: Caches,
@@ -280,6 +284,16 @@ impl Service {
 
     pub const fn clock(&self) -> &Clock {
         &self.clock
+    }
+
+    /// `None` unless a test has given the service a seed.
+    pub(crate) const fn seeded_rngs(&self) -> Option<&SeededRngs> {
+        self.seeded_rngs.as_ref()
+    }
+
+    /// `None` unless the clock stands still.
+    pub(crate) const fn on_demand_jobs(&self) -> Option<&OnDemandJobs> {
+        self.on_demand_jobs.as_ref()
     }
 
     /// The URL of the database. It can contain a password.

@@ -14,6 +14,7 @@ use yepiao_flows::voting::log::continuity::{Replication, WrittenHeads};
 use yepiao_store::{self as store, Connection, Pool};
 
 use crate::background::checks::report_cache::ReportCache;
+use crate::background::on_demand::OnDemandJobs;
 use crate::background::schedule;
 use crate::http::cors::AllowedOrigins;
 use crate::outside::gateway::{Sms, SmsSender};
@@ -23,9 +24,10 @@ use crate::render::site::Site;
 use crate::state::caches::Caches;
 use crate::state::clock::{Clock, Time};
 use crate::state::keys::Keys;
-use crate::state::limits::{Limits, Rates};
+use crate::state::limits::{Limits, Rates, Uptime};
 use crate::state::metrics::Metrics;
 use crate::state::service::Service;
+use crate::state::simulation::{SeededRngs, Simulation, StandingClock};
 use crate::state::start_fault::StartFault;
 use crate::state::token::TokenService;
 use crate::state::uploads::Uploads;
@@ -78,8 +80,19 @@ impl Service {
         replication: Replication,
         pages: BuiltPages,
     ) -> Result<Self, StartFault> {
+        Self::open_simulated(settings, &Simulation::default(), replication, pages)
+    }
+
+    /// Like [`Self::open`], but lets a test control the time and the random numbers.
+    pub fn open_simulated(
+        settings: Settings,
+        simulation: &Simulation,
+        replication: Replication,
+        pages: BuiltPages,
+    ) -> Result<Self, StartFault> {
         let secrets = settings.keys.parse()?;
-        if settings.time != Time::Machine && !secrets.is_test {
+        let is_test = settings.time != Time::Machine || *simulation != Simulation::default();
+        if is_test && !secrets.is_test {
             return Err(StartFault::TestClock);
         }
         if !urls::is_origin(&settings.public_url, secrets.is_test) {
@@ -106,38 +119,30 @@ impl Service {
             );
         }
 
-        // Migrations use a separate connection without a timeout.
-        let (mut connection, transport) = Connection::open_with_timeout(&settings.database, None)?;
-        if transport.is_unencrypted() {
-            tracing::warn!(
-                "the database is reached without TLS: unless the network is private, add sslmode=verify-full to its URL"
-            );
-        }
+        migrate(&settings.database)?;
 
-        let migrations = store::migrate(&mut connection)?;
-        if let Some(&latest) = migrations.last() {
-            tracing::info!(count = migrations.len(), latest, "migrations applied");
-        }
-        if let Some([chinese, english]) =
-            flows::upkeep::moving::find_startup_blocker(&mut connection)?
-        {
-            return Err(StartFault::Database(format!("{chinese} ({english})")));
-        }
-        drop(connection);
+        let clock = match &simulation.clock_file {
+            Some(file) => StandingClock::open(file).map(|clock| Clock::Standing(clock.into())),
+            None => Clock::new(settings.time.clone()),
+        };
+        let clock = clock.map_err(|error| StartFault::Machine(format!("clock: {error}")))?;
+        let is_simulated = clock.standing().is_some();
 
-        let timeout = database_timeout(&settings.time);
+        let timeout = database_timeout(&clock);
         // The demo simulates weeks in seconds. With full durability, it would spend a fifth of its
         // time waiting for the disk.
         let durability = match (&settings.keys, &settings.time) {
             (Keys::Demo, Time::Demo(_)) => store::Durability::Relaxed,
+            _ if is_simulated => store::Durability::Relaxed,
             _ => store::Durability::Full,
         };
         let pool = Pool::open(&settings.database, settings.connections, timeout, durability)?;
 
         // Only tests get cheap hashing. `serve` uses `Keys::Text` and the demo uses `Time::Demo`,
-        // so both hash at full cost.
+        // so both hash at full cost outside a simulation.
         let password_cost = match (&settings.keys, &settings.time) {
             (Keys::Demo, Time::Movable(_)) => HashCost::ForTests,
+            _ if is_simulated => HashCost::ForTests,
             _ => HashCost::Full,
         };
 
@@ -147,13 +152,14 @@ impl Service {
             pool,
             replication,
             written_heads: WrittenHeads::default(),
-            clock: Clock::new(settings.time)
-                .map_err(|error| StartFault::Machine(format!("clock: {error}")))?,
+            limits: Limits::new(settings.rates, &Uptime::of(&clock)),
+            clock,
+            seeded_rngs: simulation.seed.map(SeededRngs::new),
+            on_demand_jobs: is_simulated.then(OnDemandJobs::default),
             vault,
             holidays: settings.holidays,
             caches: Caches::new(DEFAULT_CACHE_BYTES),
             tokens,
-            limits: Limits::new(settings.rates),
             metrics: Metrics::new().map_err(|error| StartFault::Machine(error.to_string()))?,
             sms,
             identity,
@@ -208,9 +214,29 @@ impl Service {
     }
 }
 
+/// Applies missing migrations, on a separate connection without a timeout.
+fn migrate(database: &str) -> Result<(), StartFault> {
+    let (mut connection, transport) = Connection::open_with_timeout(database, None)?;
+    if transport.is_unencrypted() {
+        tracing::warn!(
+            "the database is reached without TLS: unless the network is private, add sslmode=verify-full to its URL"
+        );
+    }
+
+    let migrations = store::migrate(&mut connection)?;
+    if let Some(&latest) = migrations.last() {
+        tracing::info!(count = migrations.len(), latest, "migrations applied");
+    }
+
+    match flows::upkeep::moving::find_startup_blocker(&mut connection)? {
+        Some([chinese, english]) => Err(StartFault::Database(format!("{chinese} ({english})"))),
+        None => Ok(()),
+    }
+}
+
 /// How long a request waits for the database.
-fn database_timeout(time: &Time) -> Duration {
-    if *time == Time::Machine { DB_TIMEOUT } else { TEST_DB_TIMEOUT }
+const fn database_timeout(clock: &Clock) -> Duration {
+    if clock.is_artificial() { TEST_DB_TIMEOUT } else { DB_TIMEOUT }
 }
 
 #[cfg(test)]
@@ -219,7 +245,10 @@ mod tests {
 
     #[test]
     fn the_database_timeout_is_one_second_in_production_and_ten_in_tests() {
-        assert_eq!(database_timeout(&Time::Machine), Duration::from_secs(1));
-        assert_eq!(database_timeout(&Time::Movable(0)), Duration::from_secs(10));
+        assert_eq!(database_timeout(&Clock::System), Duration::from_secs(1));
+        assert_eq!(
+            database_timeout(&Clock::new(Time::Movable(0)).unwrap()),
+            Duration::from_secs(10)
+        );
     }
 }

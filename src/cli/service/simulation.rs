@@ -1,0 +1,81 @@
+//! The hidden options with which a test controls the time and the random numbers.
+
+use std::path::PathBuf;
+use std::sync::OnceLock;
+
+use clap::{Arg, ArgMatches, value_parser};
+use yepiao_api::state::simulation::StandingClock;
+use yepiao_api::{Simulation, StartFault};
+use yepiao_election::language::Language;
+use yepiao_flows::base::secrets::Secrets;
+use yepiao_store::Millis;
+
+use super::{backup, describe_start_fault, options};
+use crate::cli::CommandError;
+
+/// Stands in for the system time in a command that does not open the service.
+static COMMAND_TIME: OnceLock<Millis> = OnceLock::new();
+
+pub(super) fn clock_arg(lang: Language) -> Arg {
+    Arg::new("test-simulation")
+        .long("test-simulation")
+        .hide(true)
+        .value_name("FILE")
+        .value_parser(value_parser!(PathBuf))
+        .help(lang.pick(
+            "时间停在这个文件里的毫秒数；须配合测试密钥",
+            "stop the clock at the Unix milliseconds in this file; requires test secrets",
+        ))
+}
+
+pub(super) fn seed_arg(lang: Language) -> Arg {
+    Arg::new("test-seed")
+        .long("test-seed")
+        .hide(true)
+        .value_name("N")
+        .value_parser(value_parser!(u64))
+        .help(lang.pick(
+            "随机数的种子；须配合测试密钥",
+            "the seed for random numbers; requires test secrets",
+        ))
+}
+
+/// The options for a command that otherwise needs no secrets.
+pub(super) fn clock_and_secrets_args(lang: Language) -> [Arg; 2] {
+    let secrets = Arg::new("secrets-file")
+        .long("secrets-file")
+        .requires("test-simulation")
+        .hide(true)
+        .value_name("FILE")
+        .value_parser(value_parser!(PathBuf))
+        .help(lang.pick("测试密钥", "the test secrets"));
+
+    [clock_arg(lang), secrets]
+}
+
+/// Reads whichever of the options the command has.
+pub(super) fn read(matches: &ArgMatches) -> Simulation {
+    Simulation {
+        clock_file: matches.try_get_one("test-simulation").ok().flatten().cloned(),
+        seed: matches.try_get_one("test-seed").ok().flatten().copied(),
+    }
+}
+
+/// Sets [`command_time`] if the command is part of a simulation.
+pub(super) fn adopt_time(matches: &ArgMatches, lang: Language) -> Result<(), CommandError> {
+    let Some(file) = read(matches).clock_file else { return Ok(()) };
+
+    let secrets = options::read_secrets(matches, lang)?;
+    if !Secrets::read(&secrets).is_ok_and(|secrets| secrets.is_test) {
+        return Err(describe_start_fault(&StartFault::TestClock, lang));
+    }
+
+    let clock =
+        StandingClock::open(&file).map_err(|error| backup::cannot_read(&file, &error, lang))?;
+    COMMAND_TIME.get_or_init(|| clock.now());
+    Ok(())
+}
+
+pub(super) fn command_time() -> Option<Millis> {
+    COMMAND_TIME.get().copied()
+}
