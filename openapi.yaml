@@ -184,8 +184,8 @@ paths:
               example:
                 items:
                 - address: 青竹路1号
-                  created_at: "2026-06-01T01:00:48.723Z"
-                  id: 019e80b2-98d3-75d0-8100-13afb0b0e4e7
+                  created_at: "2026-06-01T01:00:17.435Z"
+                  id: 019e80b2-1e9b-7364-829d-e274743490ab
                   name: 青竹园小区
                   rules: national
                   time_zone: Asia/Shanghai
@@ -248,8 +248,8 @@ paths:
                 $ref: "#/components/schemas/Community"
               example:
                 address: 青竹路1号
-                created_at: "2026-06-01T01:00:48.723Z"
-                id: 019e80b2-98d3-75d0-8100-13afb0b0e4e7
+                created_at: "2026-06-01T01:00:17.435Z"
+                id: 019e80b2-1e9b-7364-829d-e274743490ab
                 name: 青竹园小区
                 rules: national
                 time_zone: Asia/Shanghai
@@ -1499,10 +1499,10 @@ paths:
               example:
                 items:
                 - basis: certificate
-                  created_at: "2026-06-01T01:00:49.144Z"
-                  id: 019e80b2-9a78-7324-99ea-6add4bd4e3f2
+                  created_at: "2026-06-01T01:00:17.807Z"
+                  id: 019e80b2-200f-7087-9bd2-015195bcafa0
                   is_phone_change: false
-                  number: V1NEED2Z
+                  number: SWZRKNJ2
                   state: open
                   unit:
                     building: "1"
@@ -1574,7 +1574,7 @@ paths:
               $ref: "#/components/schemas/Confirmation"
             example:
               answer: 已登记。
-              base: 019e80b2-9a5e-7ec1-b9f0-90794c5d2ceb
+              base: 019e80b2-1ff9-7cd0-970e-35da6feb8d78
               becomes: replaces
               id_number: "990104196009010262"
         required: true
@@ -1591,12 +1591,12 @@ paths:
                 $ref: "#/components/schemas/Claim"
               example:
                 basis: certificate
-                created_at: "2026-06-01T01:00:49.144Z"
-                decided_at: "2026-06-01T01:00:49.253Z"
-                id: 019e80b2-9a78-7324-99ea-6add4bd4e3f2
+                created_at: "2026-06-01T01:00:17.807Z"
+                decided_at: "2026-06-01T01:00:17.853Z"
+                id: 019e80b2-200f-7087-9bd2-015195bcafa0
                 is_phone_change: false
-                number: V1NEED2Z
-                roll: 019e80b2-9ae5-7baa-a85d-11b8925797ec
+                number: SWZRKNJ2
+                roll: 019e80b2-203d-7bd3-9fe0-e7e29ed92250
                 state: confirmed
                 unit:
                   building: "1"
@@ -1739,13 +1739,13 @@ paths:
                 $ref: "#/components/schemas/LookedAt"
               example:
                 area_centi_m2: 8900
-                base: 019e80b2-9a5e-7ec1-b9f0-90794c5d2ceb
+                base: 019e80b2-1ff9-7cd0-970e-35da6feb8d78
                 claim:
                   basis: certificate
-                  created_at: "2026-06-01T01:00:49.144Z"
-                  id: 019e80b2-9a78-7324-99ea-6add4bd4e3f2
+                  created_at: "2026-06-01T01:00:17.807Z"
+                  id: 019e80b2-200f-7087-9bd2-015195bcafa0
                   is_phone_change: false
-                  number: V1NEED2Z
+                  number: SWZRKNJ2
                   state: open
                   unit:
                     building: "1"
@@ -1757,9 +1757,9 @@ paths:
                   phone: "19900000008"
                 files:
                 - bytes: 629
-                  created_at: "2026-06-01T01:00:49.168Z"
+                  created_at: "2026-06-01T01:00:17.822Z"
                   digest: 001100387a3dab57376a3b26393b8e3e7ffceef4f8e81e3285034499569603f7
-                  id: 019e80b2-9a90-7a4b-9767-da627c6cf621
+                  id: 019e80b2-201e-7df0-a5e3-c3566ef5e310
                   media: image/jpeg
                 is_name_on_roll: false
                 is_owner_unknown: false
@@ -2457,9 +2457,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/Link"
               example:
-                expires_at: "2026-06-08T01:00:48.746Z"
-                id: 019e80b2-98ea-7bb6-a42b-7b9a9face9de
-                link: http://127.0.0.1:35105/invite#8ixbleMfVn7JHbmfUy-mjMPeEmm_3PfjlzoyQpUjnAU
+                expires_at: "2026-06-08T01:00:17.454Z"
+                id: 019e80b2-1eae-7f22-9d45-56242d715ba9
+                link: http://127.0.0.1:38643/invite#lSoFDankzPZEFnwspXcH5IQK-rVsQIs_twuDeexfYBw
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -5815,10 +5815,10 @@ paths:
               schema:
                 $ref: "#/components/schemas/Poll"
               example:
-                community: 019e80b2-98d3-75d0-8100-13afb0b0e4e7
+                community: 019e80b2-1e9b-7364-829d-e274743490ab
                 convener: preparatory_group
-                created_at: "2026-06-01T01:00:49.292Z"
-                id: rqDcW8Ec8RysNxe2Jhg7jM
+                created_at: "2026-06-01T01:00:17.875Z"
+                id: fLyXnBT4uj9eL3FDUWFdan
                 items:
                 - alternates: 0
                   candidates: []
@@ -5909,10 +5909,10 @@ paths:
               schema:
                 $ref: "#/components/schemas/Poll"
               example:
-                community: 019e80b2-98d3-75d0-8100-13afb0b0e4e7
+                community: 019e80b2-1e9b-7364-829d-e274743490ab
                 convener: preparatory_group
-                created_at: "2026-06-01T01:00:49.292Z"
-                id: rqDcW8Ec8RysNxe2Jhg7jM
+                created_at: "2026-06-01T01:00:17.875Z"
+                id: fLyXnBT4uj9eL3FDUWFdan
                 items:
                 - alternates: 0
                   candidates: []
@@ -6065,8 +6065,8 @@ paths:
             schema:
               $ref: "#/components/schemas/Announcement"
             example:
-              closes: "2026-07-16T01:00:53Z"
-              opens: "2026-07-08T01:00:53Z"
+              closes: "2026-07-16T01:00:21Z"
+              opens: "2026-07-08T01:00:21Z"
         required: true
       responses:
         "200":
@@ -6082,11 +6082,11 @@ paths:
               example:
                 candidates:
                   digest: 337d670c99de3629a370d7087cbcf25d26971bf177cac9e0ba0bbbfaef70e4be
-                  published_at: "2026-06-11T01:00:53.049Z"
-                community: 019e80b2-98d3-75d0-8100-13afb0b0e4e7
+                  published_at: "2026-06-11T01:00:21.501Z"
+                community: 019e80b2-1e9b-7364-829d-e274743490ab
                 convener: preparatory_group
-                created_at: "2026-06-01T01:00:49.292Z"
-                id: rqDcW8Ec8RysNxe2Jhg7jM
+                created_at: "2026-06-01T01:00:17.875Z"
+                id: fLyXnBT4uj9eL3FDUWFdan
                 items:
                 - alternates: 0
                   candidates:
@@ -6140,13 +6140,13 @@ paths:
                   vote: up_to_seats
                 late: []
                 meeting:
-                  announced_at: "2026-06-21T01:00:53.373Z"
-                  closes: "2026-07-16T01:00:53Z"
-                  opens: "2026-07-08T01:00:53Z"
-                  package: 321c2fd50146a1c2b9a264a2b03e09561cb3ed09c49b80784b4cc6094c9a0e02
+                  announced_at: "2026-06-21T01:00:21.854Z"
+                  closes: "2026-07-16T01:00:21Z"
+                  opens: "2026-07-08T01:00:21Z"
+                  package: 3e269f4722577bd95898b7439053709f28f0c93ef2c97f926038f5eff411145f
                 overrides: []
                 periods:
-                - began: "2026-06-01T01:00:49.462Z"
+                - began: "2026-06-01T01:00:17.958Z"
                   ends: "2026-06-08T16:00:00Z"
                   lacks_photos: false
                   last_day: "2026-06-08"
@@ -6155,7 +6155,7 @@ paths:
                     zh: 名册公示期
                   period: roll
                   waits_for_notice: false
-                - began: "2026-06-11T01:00:53.207Z"
+                - began: "2026-06-11T01:00:21.729Z"
                   ends: "2026-06-18T16:00:00Z"
                   lacks_photos: false
                   last_day: "2026-06-18"
@@ -6164,7 +6164,7 @@ paths:
                     zh: 候选人公示期
                   period: candidates
                   waits_for_notice: false
-                - began: "2026-06-21T01:00:53.373Z"
+                - began: "2026-06-21T01:00:21.854Z"
                   ends: "2026-07-06T16:00:00Z"
                   lacks_photos: true
                   last_day: "2026-07-06"
@@ -6173,8 +6173,8 @@ paths:
                     zh: 会议公告期
                   period: notice
                   waits_for_notice: false
-                - began: "2026-07-08T01:00:53Z"
-                  ends: "2026-07-16T01:00:53Z"
+                - began: "2026-07-08T01:00:21Z"
+                  ends: "2026-07-16T01:00:21Z"
                   lacks_photos: false
                   last_day: "2026-07-16"
                   name:
@@ -6183,9 +6183,9 @@ paths:
                   period: vote_window
                   waits_for_notice: false
                 roll:
-                  digest: 2c0dba1d7efa235097cf95794575291f157d98dc73845dbed86349806004fb69
+                  digest: b17905324cf420e511d3c87a4d35d3b8a13282fb46290d7b1e8ac99cabe634fd
                   masked_digest: 200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757
-                  published_at: "2026-06-01T01:00:49.334Z"
+                  published_at: "2026-06-01T01:00:17.894Z"
                 round: 1
                 rules:
                   digest: 38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582
@@ -6319,8 +6319,8 @@ paths:
             schema:
               $ref: "#/components/schemas/Attestation"
             example:
-              pairing: "5251"
-              serial: ZYGT-NKW3
+              pairing: "7212"
+              serial: SPH1-9BFG
         required: true
       responses:
         "204":
@@ -6442,8 +6442,8 @@ paths:
             schema:
               $ref: "#/components/schemas/Attestation"
             example:
-              pairing: "5251"
-              serial: ZYGT-NKW3
+              pairing: "7212"
+              serial: SPH1-9BFG
         required: true
       responses:
         "200":
@@ -9251,9 +9251,9 @@ paths:
                 $ref: "#/components/schemas/NominationLookedAt"
               example:
                 nomination:
-                  created_at: "2026-06-11T01:00:50.249Z"
-                  id: 019eb432-36c9-72d7-8285-7066eef639ce
-                  number: 3VK537QC
+                  created_at: "2026-06-11T01:00:18.479Z"
+                  id: 019eb431-baaf-7c8f-9f92-56104ddd5910
+                  number: BPRW662D
                   origin: self_nominated
                   standing: in_review
                   version: 1
@@ -9779,9 +9779,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/Nomination"
               example:
-                created_at: "2026-06-11T01:00:50.249Z"
-                id: 019eb432-36c9-72d7-8285-7066eef639ce
-                number: 3VK537QC
+                created_at: "2026-06-11T01:00:18.479Z"
+                id: 019eb431-baaf-7c8f-9f92-56104ddd5910
+                number: BPRW662D
                 origin: self_nominated
                 standing: in_review
                 version: 2
@@ -10089,8 +10089,8 @@ paths:
                 $ref: "#/components/schemas/Notice"
               example:
                 corrected_by: []
-                created_at: "2026-06-01T01:00:49.366Z"
-                id: 019e80b2-9b56-7003-84d9-2dc5cfde81d7
+                created_at: "2026-06-01T01:00:17.911Z"
+                id: 019e80b2-2077-799c-9d76-e68933fa409c
                 kind: roll
                 missing:
                 - code: part_unfinished
@@ -10111,7 +10111,7 @@ paths:
                 - part: time_window
                   text: 公示期：2026年6月1日 至 2026年6月8日 24:00。晚贴出的，贴好以后仍要公示满 7 天。
                 - part: place_and_way
-                  text: 附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:35105 。
+                  text: 附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:38643 。
                 - part: objections
                   text: 有异议的，请在2026年6月8日 24:00 前（晚贴出的，到公示期满）向筹备组书面提出，或者在网上提出。受理人：【请填写】；地点：【请填写】；电话：【请填写】。每一条异议都会答复。
                 - part: annexes
@@ -10122,7 +10122,7 @@ paths:
                   text: 2026年6月1日
                 places:
                 - 1栋公告栏
-                poll: rqDcW8Ec8RysNxe2Jhg7jM
+                poll: fLyXnBT4uj9eL3FDUWFdan
                 warnings: []
                 window:
                   from: "2026-06-01"
@@ -10287,7 +10287,7 @@ paths:
               - part: time_window
                 text: 公示期：2026年6月1日 至 2026年6月8日 24:00。晚贴出的，贴好以后仍要公示满 7 天。
               - part: place_and_way
-                text: 附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:35105 。
+                text: 附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:38643 。
               - part: objections
                 text: 有异议的，请在2026年6月8日 24:00 前（晚贴出的，到公示期满）向筹备组书面提出，或者在网上提出。受理人：北门活动室；地点：北门活动室；电话：北门活动室。每一条异议都会答复。
               - part: annexes
@@ -10315,8 +10315,8 @@ paths:
                 $ref: "#/components/schemas/Notice"
               example:
                 corrected_by: []
-                created_at: "2026-06-01T01:00:49.366Z"
-                id: 019e80b2-9b56-7003-84d9-2dc5cfde81d7
+                created_at: "2026-06-01T01:00:17.911Z"
+                id: 019e80b2-2077-799c-9d76-e68933fa409c
                 kind: roll
                 missing: []
                 names:
@@ -10333,7 +10333,7 @@ paths:
                 - part: time_window
                   text: 公示期：2026年6月1日 至 2026年6月8日 24:00。晚贴出的，贴好以后仍要公示满 7 天。
                 - part: place_and_way
-                  text: 附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:35105 。
+                  text: 附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:38643 。
                 - part: objections
                   text: 有异议的，请在2026年6月8日 24:00 前（晚贴出的，到公示期满）向筹备组书面提出，或者在网上提出。受理人：北门活动室；地点：北门活动室；电话：北门活动室。每一条异议都会答复。
                 - part: annexes
@@ -10344,7 +10344,7 @@ paths:
                   text: 2026年6月1日
                 places:
                 - 1栋公告栏
-                poll: rqDcW8Ec8RysNxe2Jhg7jM
+                poll: fLyXnBT4uj9eL3FDUWFdan
                 warnings: []
                 window:
                   from: "2026-06-01"
@@ -10495,14 +10495,14 @@ paths:
                 $ref: "#/components/schemas/Notice"
               example:
                 corrected_by: []
-                created_at: "2026-06-01T01:00:49.366Z"
-                digest: 30c1e732dc0b6baf7a7eb69a5d7714f7ab3b2d6b945e313d0e525a28e1f42112
-                frozen_at: "2026-06-01T01:00:49.436Z"
+                created_at: "2026-06-01T01:00:17.911Z"
+                digest: 0ddd431a6eef1a3b01456711f27ec43dc3f35a840f33ebadd89fd5618aeef91a
+                frozen_at: "2026-06-01T01:00:17.944Z"
                 hung:
                   interrupted: []
                   missing:
                   - 1栋公告栏
-                id: 019e80b2-9b56-7003-84d9-2dc5cfde81d7
+                id: 019e80b2-2077-799c-9d76-e68933fa409c
                 kind: roll
                 missing: []
                 names:
@@ -10519,7 +10519,7 @@ paths:
                 - part: time_window
                   text: 公示期：2026年6月1日 至 2026年6月8日 24:00。晚贴出的，贴好以后仍要公示满 7 天。
                 - part: place_and_way
-                  text: 附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:35105 。
+                  text: 附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:38643 。
                 - part: objections
                   text: 有异议的，请在2026年6月8日 24:00 前（晚贴出的，到公示期满）向筹备组书面提出，或者在网上提出。受理人：北门活动室；地点：北门活动室；电话：北门活动室。每一条异议都会答复。
                 - part: annexes
@@ -10530,7 +10530,7 @@ paths:
                   text: 2026年6月1日
                 places:
                 - 1栋公告栏
-                poll: rqDcW8Ec8RysNxe2Jhg7jM
+                poll: fLyXnBT4uj9eL3FDUWFdan
                 warnings: []
                 window:
                   from: "2026-06-01"
@@ -10757,12 +10757,12 @@ paths:
               schema:
                 $ref: "#/components/schemas/Posting"
               example:
-                at: "2026-06-01T01:00:49.462Z"
-                id: 019e80b2-9bbe-7349-b0d7-f51ef50b673b
+                at: "2026-06-01T01:00:17.958Z"
+                id: 019e80b2-20aa-798f-b851-596b8743bd65
                 photo: 001100387a3dab57376a3b26393b8e3e7ffceef4f8e81e3285034499569603f7
                 place: 1栋公告栏
-                recorded_at: "2026-06-01T01:00:49.47Z"
-                recorded_by: 019e80b2-993d-77a8-8204-484b198e0c27
+                recorded_at: "2026-06-01T01:00:17.962Z"
+                recorded_by: 019e80b2-1ede-77b4-a1a3-c7602d4eff35
                 seen: hangs
         "400":
           $ref: "#/components/responses/BadRequest"
@@ -11447,11 +11447,11 @@ paths:
               example:
                 candidates:
                   digest: 3d6d776945ec145e53c4ff13043fa24f376ce5a23530e98a1b4c5479420e8c0f
-                  published_at: "2027-01-02T05:42:21.083Z"
-                community: 01a2d4eb-92f9-769b-a027-c187953c8ae4
+                  published_at: "2027-01-03T02:29:06.969Z"
+                community: 01a2d961-0dc2-77e6-9309-1d49549319ea
                 convener: preparatory_group
-                created_at: "2027-01-02T05:42:18.609Z"
-                id: wvainBXFoqdMXDy1LMqqkF
+                created_at: "2027-01-03T02:29:06.214Z"
+                id: 3C65USY8CbGorC4gdCF5im
                 items:
                 - alternates: 0
                   candidates:
@@ -11493,32 +11493,32 @@ paths:
                   vote: up_to_seats
                 late: []
                 meeting:
-                  announced_at: "2027-01-02T05:42:21.346Z"
-                  closes: "2027-01-02T05:43:31.303Z"
-                  opens: "2027-01-02T05:42:31.303Z"
-                  package: 02453498021aef955ad7a99bed9653107f951ab530b1f69e3603e21f0763358f
+                  announced_at: "2027-01-03T02:29:07.042Z"
+                  closes: "2027-01-03T02:30:17.029Z"
+                  opens: "2027-01-03T02:29:17.029Z"
+                  package: 2f902d036a51f7bf63a28755fda8b9fc912af60665503f0a5ac3a89f2dd5ad34
                 overrides:
-                - at: "2027-01-02T05:42:19.475Z"
+                - at: "2027-01-03T02:29:06.496Z"
                   due: "2027-01-11T16:00:00Z"
                   period: roll
                   reason: 试用，结果不作数。
-                - at: "2027-01-02T05:42:21.346Z"
+                - at: "2027-01-03T02:29:07.042Z"
                   due: "2027-01-11T16:00:00Z"
                   period: candidates
                   reason: 试用，结果不作数。
-                - at: "2027-01-02T05:42:21.346Z"
+                - at: "2027-01-03T02:29:07.042Z"
                   due: "2027-01-18T16:00:00Z"
                   period: notice
                   reason: 试用，结果不作数。
-                - at: "2027-01-02T05:42:21.346Z"
-                  due: "2027-01-07T05:42:31.303Z"
+                - at: "2027-01-03T02:29:07.042Z"
+                  due: "2027-01-08T02:29:17.029Z"
                   period: vote_window
                   reason: 试用，结果不作数。
-                - at: "2027-01-02T05:42:23.88Z"
+                - at: "2027-01-03T02:29:07.696Z"
                   period: notice
                   reason: 试用，结果不作数。
                 periods:
-                - began: "2027-01-02T05:42:19.427Z"
+                - began: "2027-01-03T02:29:06.47Z"
                   ends: "2027-01-11T16:00:00Z"
                   lacks_photos: false
                   last_day: "2027-01-11"
@@ -11527,7 +11527,7 @@ paths:
                     zh: 名册公示期
                   period: roll
                   waits_for_notice: false
-                - began: "2027-01-02T05:42:21.083Z"
+                - began: "2027-01-03T02:29:06.969Z"
                   ends: "2027-01-11T16:00:00Z"
                   lacks_photos: false
                   last_day: "2027-01-11"
@@ -11536,7 +11536,7 @@ paths:
                     zh: 候选人公示期
                   period: candidates
                   waits_for_notice: false
-                - began: "2027-01-02T05:42:21.346Z"
+                - began: "2027-01-03T02:29:07.042Z"
                   ends: "2027-01-18T16:00:00Z"
                   lacks_photos: true
                   last_day: "2027-01-18"
@@ -11545,19 +11545,19 @@ paths:
                     zh: 会议公告期
                   period: notice
                   waits_for_notice: false
-                - began: "2027-01-02T05:42:31.303Z"
-                  ends: "2027-01-02T05:43:31.303Z"
+                - began: "2027-01-03T02:29:17.029Z"
+                  ends: "2027-01-03T02:30:17.029Z"
                   lacks_photos: false
-                  last_day: "2027-01-02"
+                  last_day: "2027-01-03"
                   name:
                     en: the voting period
                     zh: 投票期
                   period: vote_window
                   waits_for_notice: false
                 roll:
-                  digest: 05ffb94a673db24f49499bf8a13fa22872ff9a3dac169db872534eb9df82146a
+                  digest: 2b5b5e019a57cfb09fabf7d22d4c0f2a9f33712cdde4d9147a380be5f9b3c8c6
                   masked_digest: b94976305744b677322148ccd6149a14933b26f2d6c5ef4eccd160e17e7b87d8
-                  published_at: "2027-01-02T05:42:19.427Z"
+                  published_at: "2027-01-03T02:29:06.47Z"
                 round: 1
                 rules:
                   digest: 38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582
@@ -11684,10 +11684,10 @@ paths:
               schema:
                 $ref: "#/components/schemas/Poll"
               example:
-                community: 019e80b2-98d3-75d0-8100-13afb0b0e4e7
+                community: 019e80b2-1e9b-7364-829d-e274743490ab
                 convener: preparatory_group
-                created_at: "2026-06-01T01:00:49.292Z"
-                id: rqDcW8Ec8RysNxe2Jhg7jM
+                created_at: "2026-06-01T01:00:17.875Z"
+                id: fLyXnBT4uj9eL3FDUWFdan
                 items:
                 - alternates: 0
                   candidates: []
@@ -11700,7 +11700,7 @@ paths:
                 late: []
                 overrides: []
                 periods:
-                - began: "2026-06-01T01:00:49.462Z"
+                - began: "2026-06-01T01:00:17.958Z"
                   ends: "2026-06-08T16:00:00Z"
                   lacks_photos: false
                   last_day: "2026-06-08"
@@ -11710,9 +11710,9 @@ paths:
                   period: roll
                   waits_for_notice: false
                 roll:
-                  digest: 2c0dba1d7efa235097cf95794575291f157d98dc73845dbed86349806004fb69
+                  digest: b17905324cf420e511d3c87a4d35d3b8a13282fb46290d7b1e8ac99cabe634fd
                   masked_digest: 200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757
-                  published_at: "2026-06-01T01:00:49.334Z"
+                  published_at: "2026-06-01T01:00:17.894Z"
                 round: 1
                 rules:
                   digest: 38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582
@@ -11881,12 +11881,13 @@ paths:
               schema:
                 $ref: "#/components/schemas/OpeningShown"
               example:
-                digest: 8efee908b937945767c37f5836e0a631bc96441ef9d9fd7c4a2b0245335653c9
+                digest: 01623c4ab2eeb291eee887bb45dff6cd1d50339a941c127a7131d09c196f7834
                 due:
                 - action: open
-                  at: "2026-07-08T01:00:53Z"
-                phi: GQvIhgyJxEEtqo32+uaoY4woThAJaYK4Fdvy7uQJszQ
-                prepared_at: "2026-06-21T01:00:54.505Z"
+                  at: "2026-07-08T01:00:21Z"
+                phi: bZCKrVeL72VaD2grDXyxzjWH3oBlGBvee6RM17DYH+k
+                prepared_at: "2026-06-21T01:00:22.618Z"
+                service_key: false
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -13881,11 +13882,11 @@ paths:
               example:
                 candidates:
                   digest: 337d670c99de3629a370d7087cbcf25d26971bf177cac9e0ba0bbbfaef70e4be
-                  published_at: "2026-06-11T01:00:53.049Z"
-                community: 019e80b2-98d3-75d0-8100-13afb0b0e4e7
+                  published_at: "2026-06-11T01:00:21.501Z"
+                community: 019e80b2-1e9b-7364-829d-e274743490ab
                 convener: preparatory_group
-                created_at: "2026-06-01T01:00:49.292Z"
-                id: rqDcW8Ec8RysNxe2Jhg7jM
+                created_at: "2026-06-01T01:00:17.875Z"
+                id: fLyXnBT4uj9eL3FDUWFdan
                 items:
                 - alternates: 0
                   candidates:
@@ -13940,7 +13941,7 @@ paths:
                 late: []
                 overrides: []
                 periods:
-                - began: "2026-06-01T01:00:49.462Z"
+                - began: "2026-06-01T01:00:17.958Z"
                   ends: "2026-06-08T16:00:00Z"
                   lacks_photos: false
                   last_day: "2026-06-08"
@@ -13949,7 +13950,7 @@ paths:
                     zh: 名册公示期
                   period: roll
                   waits_for_notice: false
-                - began: "2026-06-11T01:00:53.049Z"
+                - began: "2026-06-11T01:00:21.501Z"
                   ends: "2026-06-18T16:00:00Z"
                   lacks_photos: true
                   last_day: "2026-06-18"
@@ -13959,9 +13960,9 @@ paths:
                   period: candidates
                   waits_for_notice: false
                 roll:
-                  digest: 2c0dba1d7efa235097cf95794575291f157d98dc73845dbed86349806004fb69
+                  digest: b17905324cf420e511d3c87a4d35d3b8a13282fb46290d7b1e8ac99cabe634fd
                   masked_digest: 200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757
-                  published_at: "2026-06-01T01:00:49.334Z"
+                  published_at: "2026-06-01T01:00:17.894Z"
                 round: 1
                 rules:
                   digest: 38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582
@@ -14098,11 +14099,11 @@ paths:
               example:
                 candidates:
                   digest: 337d670c99de3629a370d7087cbcf25d26971bf177cac9e0ba0bbbfaef70e4be
-                  published_at: "2026-06-11T01:00:53.049Z"
-                community: 019e80b2-98d3-75d0-8100-13afb0b0e4e7
+                  published_at: "2026-06-11T01:00:21.501Z"
+                community: 019e80b2-1e9b-7364-829d-e274743490ab
                 convener: preparatory_group
-                created_at: "2026-06-01T01:00:49.292Z"
-                id: rqDcW8Ec8RysNxe2Jhg7jM
+                created_at: "2026-06-01T01:00:17.875Z"
+                id: fLyXnBT4uj9eL3FDUWFdan
                 items:
                 - alternates: 0
                   candidates:
@@ -14156,13 +14157,13 @@ paths:
                   vote: up_to_seats
                 late: []
                 meeting:
-                  announced_at: "2026-06-21T01:00:53.373Z"
-                  closes: "2026-07-16T01:00:53Z"
-                  opens: "2026-07-08T01:00:53Z"
-                  package: 321c2fd50146a1c2b9a264a2b03e09561cb3ed09c49b80784b4cc6094c9a0e02
+                  announced_at: "2026-06-21T01:00:21.854Z"
+                  closes: "2026-07-16T01:00:21Z"
+                  opens: "2026-07-08T01:00:21Z"
+                  package: 3e269f4722577bd95898b7439053709f28f0c93ef2c97f926038f5eff411145f
                 overrides: []
                 periods:
-                - began: "2026-06-01T01:00:49.462Z"
+                - began: "2026-06-01T01:00:17.958Z"
                   ends: "2026-06-08T16:00:00Z"
                   lacks_photos: false
                   last_day: "2026-06-08"
@@ -14171,7 +14172,7 @@ paths:
                     zh: 名册公示期
                   period: roll
                   waits_for_notice: false
-                - began: "2026-06-11T01:00:53.207Z"
+                - began: "2026-06-11T01:00:21.729Z"
                   ends: "2026-06-18T16:00:00Z"
                   lacks_photos: false
                   last_day: "2026-06-18"
@@ -14180,7 +14181,7 @@ paths:
                     zh: 候选人公示期
                   period: candidates
                   waits_for_notice: false
-                - began: "2026-06-21T01:00:53.595Z"
+                - began: "2026-06-21T01:00:22.021Z"
                   ends: "2026-07-06T16:00:00Z"
                   lacks_photos: false
                   last_day: "2026-07-06"
@@ -14189,8 +14190,8 @@ paths:
                     zh: 会议公告期
                   period: notice
                   waits_for_notice: false
-                - began: "2026-07-08T01:00:53Z"
-                  ends: "2026-07-16T01:00:53Z"
+                - began: "2026-07-08T01:00:21Z"
+                  ends: "2026-07-16T01:00:21Z"
                   lacks_photos: false
                   last_day: "2026-07-16"
                   name:
@@ -14198,7 +14199,7 @@ paths:
                     zh: 投票期
                   period: vote_window
                   waits_for_notice: false
-                - began: "2026-07-16T01:01:04.465Z"
+                - began: "2026-07-16T01:00:30.58Z"
                   ends: "2026-07-20T16:00:00Z"
                   lacks_photos: false
                   last_day: "2026-07-20"
@@ -14207,7 +14208,7 @@ paths:
                     zh: 结果公布期限
                   period: result_publish
                   waits_for_notice: false
-                - began: "2026-07-16T01:01:04.914Z"
+                - began: "2026-07-16T01:00:30.833Z"
                   ends: "2026-07-23T16:00:00Z"
                   lacks_photos: true
                   last_day: "2026-07-23"
@@ -14216,7 +14217,7 @@ paths:
                     zh: 结果公示期
                   period: result_comment
                   waits_for_notice: false
-                - began: "2026-07-16T01:01:04.465Z"
+                - began: "2026-07-16T01:00:30.58Z"
                   ends: "2026-08-17T16:00:00Z"
                   lacks_photos: false
                   last_day: "2026-08-17"
@@ -14226,9 +14227,9 @@ paths:
                   period: filing
                   waits_for_notice: false
                 roll:
-                  digest: 2c0dba1d7efa235097cf95794575291f157d98dc73845dbed86349806004fb69
+                  digest: b17905324cf420e511d3c87a4d35d3b8a13282fb46290d7b1e8ac99cabe634fd
                   masked_digest: 200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757
-                  published_at: "2026-06-01T01:00:49.334Z"
+                  published_at: "2026-06-01T01:00:17.894Z"
                 round: 1
                 rules:
                   digest: 38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582
@@ -14401,7 +14402,7 @@ paths:
             schema:
               $ref: "#/components/schemas/Publication"
             example:
-              roll_version: 019e80b2-9ae5-7baa-a85d-11b8925797ec
+              roll_version: 019e80b2-203d-7bd3-9fe0-e7e29ed92250
         required: true
       responses:
         "200":
@@ -14415,10 +14416,10 @@ paths:
               schema:
                 $ref: "#/components/schemas/Poll"
               example:
-                community: 019e80b2-98d3-75d0-8100-13afb0b0e4e7
+                community: 019e80b2-1e9b-7364-829d-e274743490ab
                 convener: preparatory_group
-                created_at: "2026-06-01T01:00:49.292Z"
-                id: rqDcW8Ec8RysNxe2Jhg7jM
+                created_at: "2026-06-01T01:00:17.875Z"
+                id: fLyXnBT4uj9eL3FDUWFdan
                 items:
                 - alternates: 0
                   candidates: []
@@ -14431,7 +14432,7 @@ paths:
                 late: []
                 overrides: []
                 periods:
-                - began: "2026-06-01T01:00:49.334Z"
+                - began: "2026-06-01T01:00:17.894Z"
                   ends: "2026-06-08T16:00:00Z"
                   lacks_photos: true
                   last_day: "2026-06-08"
@@ -14441,9 +14442,9 @@ paths:
                   period: roll
                   waits_for_notice: false
                 roll:
-                  digest: 2c0dba1d7efa235097cf95794575291f157d98dc73845dbed86349806004fb69
+                  digest: b17905324cf420e511d3c87a4d35d3b8a13282fb46290d7b1e8ac99cabe634fd
                   masked_digest: 200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757
-                  published_at: "2026-06-01T01:00:49.334Z"
+                  published_at: "2026-06-01T01:00:17.894Z"
                 round: 1
                 rules:
                   digest: 38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582
@@ -15952,67 +15953,67 @@ paths:
                 slips:
                 - area: 7050
                   building: "1"
-                  link: http://127.0.0.1:35105/v/rqDcW8Ec8RysNxe2Jhg7jM#3uAm5-KBmrtC-AweB3-YBpyUx.MB7V5GRW
+                  link: http://127.0.0.1:38643/v/fLyXnBT4uj9eL3FDUWFdan#7VxGe-swUT58-tc4Aq-HQ5ovQ.C3AFX6HN
                   name: 丁**
                   number: 1
                   room: 1-1-101
-                  serial: MB7V-5GRW
+                  serial: C3AF-X6HN
                   stair: "1"
                 - area: 8900
                   building: "1"
-                  link: http://127.0.0.1:35105/v/rqDcW8Ec8RysNxe2Jhg7jM#JL6HZ-gSDxqw-G3DBW-Qn8VRS.QSDPWW4Q
+                  link: http://127.0.0.1:38643/v/fLyXnBT4uj9eL3FDUWFdan#nnfxD-nAis4E-4B2Bu-zpVbib.4E5157HE
                   name: 王**
                   number: 2
                   room: 1-1-102
-                  serial: QSDP-WW4Q
+                  serial: 4E51-57HE
                   stair: "1"
                 - area: 7050
                   building: "1"
-                  link: http://127.0.0.1:35105/v/rqDcW8Ec8RysNxe2Jhg7jM#m5tSV-Sur6nS-SLvbj-AvSqTu.YXR2AQD9
+                  link: http://127.0.0.1:38643/v/fLyXnBT4uj9eL3FDUWFdan#mPzdj-ZhhBVD-MrRSS-XyXNwN.5Q76ZZFP
                   name: 叶**
                   number: 3
                   room: 1-1-201
-                  serial: YXR2-AQD9
+                  serial: 5Q76-ZZFP
                   stair: "1"
                 - area: 8900
                   building: "1"
-                  link: http://127.0.0.1:35105/v/rqDcW8Ec8RysNxe2Jhg7jM#mjX6u-5BxEa2-o93R1-6EBrPK.410XNR21
+                  link: http://127.0.0.1:38643/v/fLyXnBT4uj9eL3FDUWFdan#VP4kb-9W2iQA-MDdi7-DkQt6x.8M66FD4J
                   name: 刘**
                   number: 4
                   room: 1-1-202
-                  serial: 410X-NR21
+                  serial: 8M66-FD4J
                   stair: "1"
                 - area: 7050
                   building: "1"
-                  link: http://127.0.0.1:35105/v/rqDcW8Ec8RysNxe2Jhg7jM#aaBP7-uJayo7-sbzsf-Y7B784.FCZFRAMW
+                  link: http://127.0.0.1:38643/v/fLyXnBT4uj9eL3FDUWFdan#eBkGk-ob5Zgg-bcJCz-efGMhs.A6XR0RXA
                   name: 李**
                   number: 5
                   room: 1-1-301
-                  serial: FCZF-RAMW
+                  serial: A6XR-0RXA
                   stair: "1"
                 - area: 8900
                   building: "1"
-                  link: http://127.0.0.1:35105/v/rqDcW8Ec8RysNxe2Jhg7jM#1c7HC-bB6UYR-CSzA4-iHRbDP.G7FB9ND5
+                  link: http://127.0.0.1:38643/v/fLyXnBT4uj9eL3FDUWFdan#dEAFH-n1o9fm-zCoDu-eXxgJ8.JG2VWV17
                   name: 陈**
                   number: 6
                   room: 1-1-302
-                  serial: G7FB-9ND5
+                  serial: JG2V-WV17
                   stair: "1"
                 - area: 7050
                   building: "1"
-                  link: http://127.0.0.1:35105/v/rqDcW8Ec8RysNxe2Jhg7jM#8Kw2C-fwub38-XnJip-xQR3k3.9Z330Z1P
+                  link: http://127.0.0.1:38643/v/fLyXnBT4uj9eL3FDUWFdan#TmSAG-PTo9fk-AeAuk-Zfs9T9.GS13ZG2V
                   name: 林**
                   number: 7
                   room: 1-1-401
-                  serial: 9Z33-0Z1P
+                  serial: GS13-ZG2V
                   stair: "1"
                 - area: 8900
                   building: "1"
-                  link: http://127.0.0.1:35105/v/rqDcW8Ec8RysNxe2Jhg7jM#hjF2A-Wg1FxS-Uvc4B-KTu6oE.ZP975KNE
+                  link: http://127.0.0.1:38643/v/fLyXnBT4uj9eL3FDUWFdan#4QHDN-6BA7WM-M5YTu-mrnpSW.TTADADYZ
                   name: 赵**
                   number: 8
                   room: 1-1-402
-                  serial: ZP97-5KNE
+                  serial: TTAD-ADYZ
                   stair: "1"
         "400":
           $ref: "#/components/responses/BadRequest"
@@ -16656,11 +16657,11 @@ paths:
                 $ref: "#/components/schemas/TeamInvitations"
               example:
                 invitations:
-                - expires_at: "2027-01-09T05:42:18.665Z"
-                  link: http://127.0.0.1:42081/invite#7GL9M19hiJIgZ45bJumWMvgx0zvI0-RqjdVAxduM0k0
+                - expires_at: "2027-01-10T02:29:06.226Z"
+                  link: http://127.0.0.1:37429/invite#ClA2pgM-rnBzZY3nFlu-FaXCUKV3TiwI7yYZjBp-xsA
                   place: 2
-                - expires_at: "2027-01-09T05:42:18.665Z"
-                  link: http://127.0.0.1:42081/invite#m0Fr-mGuF3rJILyzx8yIj6V485IIQRzfUuLx2mMpB44
+                - expires_at: "2027-01-10T02:29:06.226Z"
+                  link: http://127.0.0.1:37429/invite#4GOQYjKoeFyja4KcPPIDKXNhFGcj6Bqe5RSRp2LlMWA
                   place: 3
         "400":
           $ref: "#/components/responses/BadRequest"
@@ -16750,7 +16751,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/TrusteeLink"
               example:
-                link: http://127.0.0.1:42081/trustee#qWUUldGp1baiWGRFK-mei6Rz-pxJSdSFqVSneqiLxe4
+                link: http://127.0.0.1:37429/trustee#g19VB6OlXuMVnvzwNVKxrbJcuBQ8jUyDJzF7jS3nJ2I
                 name: 周明
                 place: 1
         "400":
@@ -17056,13 +17057,13 @@ paths:
                 $ref: "#/components/schemas/TrusteeLinks"
               example:
                 links:
-                - link: http://127.0.0.1:35105/trustee#GQthBDwRdVuc4EEGS_B1-lkC8fMjGuPWRac-Devy9gE
+                - link: http://127.0.0.1:38643/trustee#_ylXokbtD0PWQeXf9NwgfEY1RMfzU0exPIHKg2ZzDZs
                   name: 街道办事处
                   place: 1
-                - link: http://127.0.0.1:35105/trustee#hAnYSNgh5709qrzcc9gUh1tH15x0UrNN-yF7o2j3Tlw
+                - link: http://127.0.0.1:38643/trustee#WZ8x5GL_M5AcjhYOSK7VCiZ9uLrWcLpV0kccwh3NfcQ
                   name: 社区居民委员会
                   place: 2
-                - link: http://127.0.0.1:35105/trustee#BfrVr810wcWc7o0TZu-x5gtza89yJ6Uk-oayDvarVUA
+                - link: http://127.0.0.1:38643/trustee#_cwk_eYDn8dNXOb6Mz_lx9r9a0G6f3ZDxjJva9zUkhU
                   name: 业主代表
                   place: 3
         "400":
@@ -17816,9 +17817,9 @@ paths:
               example:
                 because: 业主同意由系统制作
                 changed_phones: 1
-                frozen_at: "2026-06-21T01:00:54.474Z"
+                frozen_at: "2026-06-21T01:00:22.598Z"
                 made_by: service
-                roll_version: 019e80b2-9ae5-7baa-a85d-11b8925797ec
+                roll_version: 019e80b2-203d-7bd3-9fe0-e7e29ed92250
                 voters: 8
                 waiting: 0
         "400":
@@ -18700,11 +18701,11 @@ paths:
               schema:
                 $ref: "#/components/schemas/RollImport"
               example:
-                base: 019e80b2-9ae5-7baa-a85d-11b8925797ec
-                begun_at: "2026-07-16T01:01:05.869Z"
-                begun_by: 019e80b2-993d-77a8-8204-484b198e0c27
+                base: 019e80b2-203d-7bd3-9fe0-e7e29ed92250
+                begun_at: "2026-07-16T01:00:31.266Z"
+                begun_by: 019e80b2-1ede-77b4-a1a3-c7602d4eff35
                 file_digest: 9637e8320d85c5d9b613284702198f63fd7820aebf7c572b3550fae07acc1484
-                id: 019f6871-07cd-794e-acd5-a0dbcc81fe3b
+                id: 019f6870-80a2-7ce7-bcf1-d1d7a29e5acd
                 state: open
         "400":
           $ref: "#/components/responses/BadRequest"
@@ -18926,10 +18927,10 @@ paths:
               schema:
                 $ref: "#/components/schemas/RollImport"
               example:
-                begun_at: "2026-06-01T01:00:49.077Z"
-                begun_by: 019e80b2-993d-77a8-8204-484b198e0c27
+                begun_at: "2026-06-01T01:00:17.744Z"
+                begun_by: 019e80b2-1ede-77b4-a1a3-c7602d4eff35
                 file_digest: 7b343f3d6e4fbd45ceb232bd810235ce9aa05d2264cd1b1c09ff550a31a2ceaa
-                id: 019e80b2-9a35-725c-ba4a-632fb701bce2
+                id: 019e80b2-1fd0-7ed1-bdc3-3f5976ec5ff2
                 state: open
         "400":
           $ref: "#/components/responses/BadRequest"
@@ -19410,7 +19411,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/RowsDecided"
               example:
-                id: 01a2d4eb-942b-7602-a1a3-ec119b796c07
+                id: 01a2d961-0e00-73cc-8766-6d68f6008aa1
                 rows: 6
                 waiting: 0
         "400":
@@ -20407,10 +20408,10 @@ paths:
               example:
                 changed: true
                 version:
-                  digest: 1767932053e5c28bbc50174177f4b7c278c8b720c816d696da954e135d681d6c
-                  id: 019e80b2-9a5e-7ec1-b9f0-90794c5d2ceb
-                  made_at: "2026-06-01T01:00:49.124Z"
-                  made_by: 019e80b2-993d-77a8-8204-484b198e0c27
+                  digest: bc0fe56135d8805f8e78da807a829ec7d98b7743240aa6a024f8030458044152
+                  id: 019e80b2-1ff9-7cd0-970e-35da6feb8d78
+                  made_at: "2026-06-01T01:00:17.792Z"
+                  made_by: 019e80b2-1ede-77b4-a1a3-c7602d4eff35
                   masked_digest: 3646f298133c8a46e0bf09ba226f1781ef9cf953997e52125ab078ce59a1a7a1
                   number: 1
                   origin: import
@@ -23591,8 +23592,8 @@ paths:
             example:
               login: operator
               name: 钱运维
-              password: ne21oukzynPfbfyUAeB4hm7H
-              secret: bUeUB5IYR_yivzvg_nw2P534u6X6BQGi5epGdGrsxjQ
+              password: BOXxnsw2ukkpS-daFg5rr1mp
+              secret: nJ_vcFPHxPehiC0U0aZ8EiSoD55JyRcz8n5KOW-sq_k
         required: true
       responses:
         "201":
@@ -23602,7 +23603,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Accepted"
               example:
-                account: 019e80b2-985d-723f-aba1-c6d5784177e0
+                account: 019e80b2-1e58-72f0-8a06-35162aca5292
         "400":
           $ref: "#/components/responses/BadRequest"
         "409":
@@ -23677,7 +23678,7 @@ paths:
             schema:
               $ref: "#/components/schemas/Join"
             example:
-              secret: bC_NJ78N_TpwMrUm6bCCUWa-kQeyjNcCo64AzXspQwE
+              secret: k1v7Ld6K5Vn1xnGJKQC7lc5gSQdVEtq4zil0DsSrtys
         required: true
       responses:
         "204":
@@ -25513,9 +25514,9 @@ paths:
                 $ref: "#/components/schemas/KeptFile"
               example:
                 bytes: 629
-                created_at: "2026-06-01T01:00:49.168Z"
+                created_at: "2026-06-01T01:00:17.822Z"
                 digest: 001100387a3dab57376a3b26393b8e3e7ffceef4f8e81e3285034499569603f7
-                id: 019e80b2-9a90-7a4b-9767-da627c6cf621
+                id: 019e80b2-201e-7df0-a5e3-c3566ef5e310
                 media: image/jpeg
         "400":
           $ref: "#/components/responses/BadRequest"
@@ -26328,8 +26329,8 @@ paths:
               schema:
                 $ref: "#/components/schemas/ClaimMade"
               example:
-                number: V1NE-ED2Z
-                secret: eMWtv3uSqgrF7B1-vKsq09ZWBVcQs1G21OkuVDtvgP8
+                number: SWZR-KNJ2
+                secret: dR8srd0ZD0WfytDFkcOtbFvQLox0Kfr8MFr9bLR3ngg
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -29344,13 +29345,13 @@ paths:
               example:
                 candidates:
                   digest: 337d670c99de3629a370d7087cbcf25d26971bf177cac9e0ba0bbbfaef70e4be
-                  published_at: "2026-06-11T01:00:53.049Z"
+                  published_at: "2026-06-11T01:00:21.501Z"
                 changed_phones: 1
-                community: 019e80b2-98d3-75d0-8100-13afb0b0e4e7
+                community: 019e80b2-1e9b-7364-829d-e274743490ab
                 community_name: 青竹园小区
                 convener: preparatory_group
-                created_at: "2026-06-01T01:00:49.292Z"
-                id: rqDcW8Ec8RysNxe2Jhg7jM
+                created_at: "2026-06-01T01:00:17.875Z"
+                id: fLyXnBT4uj9eL3FDUWFdan
                 identity_checks: 0
                 items:
                 - alternates: 0
@@ -29405,13 +29406,13 @@ paths:
                   vote: up_to_seats
                 late: []
                 meeting:
-                  announced_at: "2026-06-21T01:00:53.373Z"
-                  closes: "2026-07-16T01:00:53Z"
-                  opens: "2026-07-08T01:00:53Z"
-                  package: 321c2fd50146a1c2b9a264a2b03e09561cb3ed09c49b80784b4cc6094c9a0e02
+                  announced_at: "2026-06-21T01:00:21.854Z"
+                  closes: "2026-07-16T01:00:21Z"
+                  opens: "2026-07-08T01:00:21Z"
+                  package: 3e269f4722577bd95898b7439053709f28f0c93ef2c97f926038f5eff411145f
                 overrides: []
                 periods:
-                - began: "2026-06-01T01:00:49.462Z"
+                - began: "2026-06-01T01:00:17.958Z"
                   ends: "2026-06-08T16:00:00Z"
                   lacks_photos: false
                   last_day: "2026-06-08"
@@ -29420,7 +29421,7 @@ paths:
                     zh: 名册公示期
                   period: roll
                   waits_for_notice: false
-                - began: "2026-06-11T01:00:53.207Z"
+                - began: "2026-06-11T01:00:21.729Z"
                   ends: "2026-06-18T16:00:00Z"
                   lacks_photos: false
                   last_day: "2026-06-18"
@@ -29429,7 +29430,7 @@ paths:
                     zh: 候选人公示期
                   period: candidates
                   waits_for_notice: false
-                - began: "2026-06-21T01:00:53.595Z"
+                - began: "2026-06-21T01:00:22.021Z"
                   ends: "2026-07-06T16:00:00Z"
                   lacks_photos: false
                   last_day: "2026-07-06"
@@ -29438,8 +29439,8 @@ paths:
                     zh: 会议公告期
                   period: notice
                   waits_for_notice: false
-                - began: "2026-07-08T01:00:53Z"
-                  ends: "2026-07-16T01:00:53Z"
+                - began: "2026-07-08T01:00:21Z"
+                  ends: "2026-07-16T01:00:21Z"
                   lacks_photos: false
                   last_day: "2026-07-16"
                   name:
@@ -29449,9 +29450,9 @@ paths:
                   waits_for_notice: false
                 record_access: public
                 roll:
-                  digest: 2c0dba1d7efa235097cf95794575291f157d98dc73845dbed86349806004fb69
+                  digest: b17905324cf420e511d3c87a4d35d3b8a13282fb46290d7b1e8ac99cabe634fd
                   masked_digest: 200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757
-                  published_at: "2026-06-01T01:00:49.334Z"
+                  published_at: "2026-06-01T01:00:17.894Z"
                 round: 1
                 rules:
                   digest: 38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582
@@ -29623,8 +29624,8 @@ paths:
             schema:
               $ref: "#/components/schemas/NewBallot"
             example:
-              ballot: "{\"election_uuid\":\"rqDcW8Ec8RysNxe2Jhg7jM\",\"election_hash\":\"GQvIhgyJxEEtqo32+uaoY4woThAJaYK4Fdvy7uQJszQ\",\"credential\":\"e106d2292633546d30d7e01867e2f19f75b5a822c2459698e5c412fb07be2f2d\",\"answers\":[{\"choices\":[{\"alpha\":\"3a77c9294e6f909aa4f162297e89e611d1de2be23b660b6fad849ae69dc5b491\",\"beta\":\"8e4755504549cced893f559c41804cc9901b2c425650929d9b3143452ea8c7b8\"},{\"alpha\":\"cd49d6dbf001c8c019de1d3328c515ac8802c15e513d4adb45a71978438bf8db\",\"beta\":\"531eae284664bef70d84238e626439badff92d8e26bf16126f3385249a985f26\"},{\"alpha\":\"f14a319fd53a3352787c69c511d8625c18b871136ad273c503c868eac583d988\",\"beta\":\"05ee375597a6e5d9e2bc70aa62874c042fe8aee20b61848044e5ae8fd550c907\"},{\"alpha\":\"41b5e6a02dffa6694e7108e22591f89c7f2e6af3fd99c8589ef250a38c9ba57f\",\"beta\":\"9bbaaf96ecb87f68d023117e25b49f89dabfe5145672d68ed86c42eed3c152f7\"},{\"alpha\":\"3e746ba2236046991be1dcedd1ef5c87206efd4ceeaa168ac98de8eb09376962\",\"beta\":\"021c84a5b07f65a3c4340a881b75a657046b509e3bfa836648274c27ec2a67de\"},{\"alpha\":\"62e242c1e557320ee0c5a09a65234467aa3e46825400602d008eb12b65eaf9e0\",\"beta\":\"3b2d759bc047b07a097948ef06334a729a68500af2bb825e1d9c8e2c1cd2a419\"},{\"alpha\":\"60242dacd52aea1190477696815cce0609e729694f9cdaf0febfb9f4bc7e3de8\",\"beta\":\"c28fbcfba33b083f9cc704181e5e02df66d10e18b60c837e481a8bbfbe236206\"}],\"individual_proofs\":[[{\"challenge\":\"697031591095445689206784491723041877680895310009696983704079060304737881191\",\"response\":\"5273482341180096712986057946558153498713633482979443987469585817568596081838\"},{\"challenge\":\"6018480818963396850778231998011130063835535353951528900312218895706121166031\",\"response\":\"5496669202800540978432644858500638276245435975286223018510410175926557174657\"}],[{\"challenge\":\"222178080594599111751519773339471800507034944742677110010168446044317085181\",\"response\":\"5964971930735088192442792032846548953617484552263098078186368429392776415346\"},{\"challenge\":\"6578156469021398523111467455187150570735525206619000532002888734186384324324\",\"response\":\"6275790393736560545898666109004812270700844083529801841575176391590496600618\"}],[{\"challenge\":\"6831740216175452830965386265278032644012295321461324878253812225042343062104\",\"response\":\"2207104124055711447742142931032426601092286187361189359760345839976697093543\"},{\"challenge\":\"3762880971402608605942549230347710546937635179504040474578231869457698140598\",\"response\":\"5182075174199921952282734205908946754829618121953589322841352561617722521198\"}],[{\"challenge\":\"5657163521614802970884848545634180434708439423016341079599685658876737569296\",\"response\":\"242483850307507054122296895301215365455785545475147496353861901889877125142\"},{\"challenge\":\"2157597137492144106304601332532364952957937934836236895102369855387986312751\",\"response\":\"605115309725399486659793772938218727233838142523258721278461621548446358994\"}],[{\"challenge\":\"4510316065569949857514987963091571909369417371259940437468115990400393794529\",\"response\":\"7178769620631977516097286967289639724588619659357155414405554315539645494337\"},{\"challenge\":\"5343672399560567088202040332069543644971766990219118318992386059538948088216\",\"response\":\"5978305484906929003679297620802642171888738340618818177461795282910134918970\"}],[{\"challenge\":\"3852596539208294041058678732702178331736978167437318124798738939674364572956\",\"response\":\"5507058850478571829702868827042035539381387162982952668492916183537281439982\"},{\"challenge\":\"1545161956769603278152443301214739031800961726058780784611453261490826405095\",\"response\":\"4456016618739344213047524558902512564287410642414082201894884176533119761599\"}],[{\"challenge\":\"5133027418788940983088691362249905814813159164241681714397067168250403876518\",\"response\":\"1708308627877645007368562891598584455289673929811438700800878019959533522767\"},{\"challenge\":\"1479818029625667442244030871447734410834875467779136993569081849388620326572\",\"response\":\"1708598801822263810944041214983340311244285013872326045683399301441526096185\"}]],\"overall_proof\":[{\"challenge\":\"2661189456371288363621836181973745570648399694329125180681892297330398323849\",\"response\":\"6919729230733989554432741078363197471368043758925716057237520773422089196889\"},{\"challenge\":\"5411439322543385957228778860605277166886299750602342898222152322345638942887\",\"response\":\"4415722280413284625388252228521846728182023933307140598899035631354157993032\"},{\"challenge\":\"1362809427710041487869765784711497623131691971144697223171149941016250216017\",\"response\":\"2246069882547661046157670250314877111000694906677160477531574468513526266935\"},{\"challenge\":\"2480282248067808693765798660669631303789066838039164645584648853812696168635\",\"response\":\"569444444302287064028305581861979757198963257666172409618246577395986672752\"},{\"challenge\":\"427122974432738527850849605091855152115729096499217191986959638015991761673\",\"response\":\"1201055643011917598646805507696426697169383163504784616007205390469405541191\"},{\"challenge\":\"7095947664433450599019653339358396458842648506533895980733243873145366932243\",\"response\":\"2994236664140156969450722955308759535287151960646465663480617032636462203491\"}],\"blank_proof\":[{\"challenge\":\"7174038086161827127199865628627822354662690623440190474741050673137880136392\",\"response\":\"3182308571578894842810272410361371288958894741181676523098597434574869102930\"},{\"challenge\":\"744754476868609472721056455442129899734119874455096431758209203003179709912\",\"response\":\"5900375408965627460759855529724457589107608563737059823808220268044636783746\"}]}],\"signature\":{\"hash\":\"zD3OsOYh29RfbDDamej9Fu9rftEb1HaBMek6XdeFygg\",\"proof\":{\"challenge\":\"2258017704962285790628454998831705063610823045988451792732520134648393353326\",\"response\":\"2028289843671540068433629502769178230505266373958862904414542986741227206981\"}}}"
-              hints: M3230zWM/ovo2nSk9z9NQKlDausfzYEV05VGRRL/i1398OGixN+vOF2ReLPx43j24/NRhg17102WzGdtEguDZC1YGnvbVvdBS8dCTaySrAG0iHGyXnylWxDjSjAbC7J8QtOk1wNlzr92JB2Q2eewA8G7pomoZ7xb0AIGlmLSkgn3tNaUzTpmPdTxcFQi8UOR45uXVrTNPGPtc3j0FJJ12Sy4S+MQournPArtXsLgJMoNdQjVoj1wvtmnJTNJJFaNm/ObbfR0UbOboSyzPBF85aPzoa//B7KeCKLHCezaIzKuh5qYU+L29SutQyPdp8o9uuS2RVFOghbwpC4rKy7QAVY9ZcO9jBiRZ5JIkOtfDDWMawRhdn997KgoqGRyhApFgCjW2XAcOqGKpalVUCKNNVLMQEnUgnS8cxFUtxvea8amah+hveqEdWR4Sk/6La6jcr5+dB4Hgozw7Z5YlWNdIAwSPMjz8QUsoDTMnQOtVctWvspargZUQfGJyo4YHsY8cA0deH2F32hRzgTvRxli9h4T3X706kRgtHgYC/Rj4AhQvRMWB0n8bNZiu2R/42/Z0zvOYuqB2CMJjOL+Dovd6TNe6LLe/7HOBjfZIXaG7eQrgi0/MuOC4+XOemt8SVVtSfmyk/PpVddq57mt862ZyzZgSKIMV2dTt9BARJp3IhgK+uhuqlE/Wd4Eyzg8j5aPDYIzEeY6SFhzP/mxhSDtid9la3lLCHtLsdMtdwEK03iKU4/F0N8/Lzzf0E8ZDQ9WywS5zcNE9wFNZh+YDWLUJECDtMPrCM/8IwhmwfewFoSTiEC7EHdvS9+lOhB3+NZDGvzg+VHuOgOudBp6CvGzoYTana9CwVqlLCh0s7GYLJe8b9J3JZfnfJS7CYPCBR61zBhUfSgNEyEqmWUMugjqpNTuudLqn38M494qvXP05cYex045DVI8M/d1nfvLVQl3b2m1p6UWB6/U28upcZjEWdsFmbCcfCDlZgiHGtvt9T3K787f/nI6gMRPnZLptYnSiSeFRejg7hqoZ6MiunK7iWDyzGfJph2ennngJIaZ+MWvmIbH63v1yC35vKKzqdahmquLvmKw5Or9PEZgoYJr9lJ1mWmEyTFV88uA4j21ac1XdBVIZtMs3XbtLknFEM0Ie28RKaEWRWDrmfhU5OAHLJIGtcWTJxRL6VYNoZDdecOCMJWfcBRE4ixstbK+AjJxF9HKTc0Y1YFQYmh24LLxzxHvgaveU+6/xlEw4ijPi2pGUSwmqXZHWcucxFmjr6uhsHM3g/sfS9j4cWMiJIDpteUEpkOUCdqmx6X/AhNLmf7f+racHqPM+USC0/Smz3sFCzRQrrpRHCYZ7Rg6wLk70WL8unTfnMlepUcXI8wb9qQOhFr8g+cqduabAprMCCEl+6MiuZc/3hLAoaVCpWlyl7abhsI2c+/XnKHYvTcBQ8gtGyI2u4djZ5jZdXkWbcdatTjByObyNUrn44nNYOaDSAh3IXIQjQTltH98WJmq94Fv5fHIYLjnfa+9ZxnhE1C5nmLOxpzaCSJuQ4ycmTm/4ZZFHOQ/rOEvb14Q3nRTukaTRGBOVNNcazKj6s9oUgdXA2TqbuSLz3z6G749aFEZjmjHRudpCNw+XU4dT9jwKFrhYolx/HecCPQKs3KqQBpbRhXxKL5I19/Ng6W15cyQ6fl6mD1YpDmZ4Qk8qStyDwvfm4FvC7/eoB1sGziEy34N5VqtZR1MeOs3XR/xehQ880SCjTl8ptgn97Jy1HKHG3gwa2zglTQm6c3n31Tj4Eao8Pli8joLM7cNtlzCAZTBCofy+16yr7bnpzPTdj/A3QnJezJz3g/1WSdBo23Gq2hd1HzTytatfgVuELOhOtky8CXUKdAd3Su/7BrjGqPkYiCqW9m/0h7PlhZytpB188Nc7RVGsXgOzEUBfPZrY84Bfp99ihNT02GSperG4aoGG5+lMjMQHPo02A5aoVvi5Q71McR5569ZdClSrgocR+KpRb01UOmbn8ttfjSCUrcHVngxlkj89PpBaewlLAKDFPH+WBmV23d78iaDWCnheKUfND56sLk0uCdR6BvEkm/N0U7ncE896fi8YcBGmguCf7eg+Pgm4GHktj3HH+OKb/kxuNHTYWP1GaIvAZoC6dBAdAHQBWF5sbTlfjK2Rlb7TP2Rpk6QBFiKWYOfBVrIM4e8DhKkhCiwOxccowsBtlt2LlslxCjLBDSPm2lAMHIwLOt6Sv0Y8a7Gxqe/NO7zJ+L086gcm5U8s2UM60aKgitxTZeki2KSvLS9k+m2NKbGqeC+3+0onrVqSpD49jtSmO8PV1Cppiw6uvrsNSUWpor9cn3rB7H05KtUCF1Hh19xvEYIjBMSQWIXzI0N7cHqWBtou/SMt1f+XWEtq28Qg2kgCFGZvQmmIfiKJZ2YdujliIP5HGtF6OpIYpiAiSmwtXGwXY83I+83kgnpyaFXUpsKkEU=
+              ballot: "{\"election_uuid\":\"fLyXnBT4uj9eL3FDUWFdan\",\"election_hash\":\"bZCKrVeL72VaD2grDXyxzjWH3oBlGBvee6RM17DYH+k\",\"credential\":\"be814fb415c05a5a44d4b2f746d4d0eba7f475767a160bfbb409c23e920d8ca7\",\"answers\":[{\"choices\":[{\"alpha\":\"d48a79d8faf0b07ccfb6ecb8e36e1a1f26fc42697e7df4f6b436bb433f27b7b3\",\"beta\":\"984a736aab653dba4e3306a280657dbeef3f193d5907fdd2cc7f02d2eea26c92\"},{\"alpha\":\"b3f9846562ddaf62ee7f9ce32149dc4dd57352f73a6b4e7ac5e9203e6b2e6609\",\"beta\":\"80d4d7ded70601cb57d1ef1756cd3f2ee263f8cd86b25ad724050f23fddaf0d8\"},{\"alpha\":\"1ef1920afbfa972034b7c7d7e662491177fa1ce34dabcf1d7c59862fe58dd261\",\"beta\":\"770aeb7806da591bd28c838e85fee291d4d7d5e571163f904a3f7b671b41d6f0\"},{\"alpha\":\"695ed22363a507bb4892923e346884b4ccd0a2c89cb05dba249ea5098d75255a\",\"beta\":\"76a12dcd195a376e806608b60590d176ca2d5c1d44abe83e371e436495ec3df3\"},{\"alpha\":\"356e371425957397a9d6e15768b1c35679cce176bdd0be72f321e14d5db33225\",\"beta\":\"4653ee38bcd19c4a8b130b743ac40b824a061e77742894eb29f2378d57a28249\"},{\"alpha\":\"df1a236c41aa0e5fa6c27d6ce133a669e3d9fb9638bcd6dd09982e34b505ee5d\",\"beta\":\"bc34499ddcbc5b06acdbd93dd6fdc9ad694ba67e42db8d72a26f9230e308e542\"},{\"alpha\":\"6d58f1f68006b0c8d7174162389c6ea0940726298e02590cbb7f5aa949492176\",\"beta\":\"1eadba7e3235d671041081cf0a9edac5422fa779c54ba34671b9a54315eac076\"}],\"individual_proofs\":[[{\"challenge\":\"538732434856387854521998942674486795354557271884487407643923974942033114812\",\"response\":\"7157605589659301407490911562088283491269157189425734791584788711151014948607\"},{\"challenge\":\"6288930837095149578099496742816684253011440352627774203215447008420230784818\",\"response\":\"3045174496095812947787497945186010767356966657096279380763049586334222307813\"}],[{\"challenge\":\"5682719111268123506836256740097734654516037420162297406895054727555999039878\",\"response\":\"1050327160985952186589970883765273592995879397773450021242965064446426930024\"},{\"challenge\":\"1468805693222216648254616898486071895572945839431832035946400451955666875520\",\"response\":\"3554260035459546145899527070991402023431958348425410300418973514916545355907\"}],[{\"challenge\":\"2915677220326259825829621497027710013432547164008676724118187861286436712586\",\"response\":\"40912119774933192230106558345382330611005226722756662990583454824943519664\"},{\"challenge\":\"3229246081434649685841107552758749655168215926797047701115725370256163676012\",\"response\":\"5794038173504638997330849048319761123472860584755844999919077146770918779068\"}],[{\"challenge\":\"6267153278916113138751457825539210349891654555183038131284461336034016507778\",\"response\":\"3349683375388693399364402980482381707587733697467284366978060136484329109006\"},{\"challenge\":\"941785489233410925450017446339048592464365643791958708243572623746445145142\",\"response\":\"4337136772611064992037759153260634933146748367251161031562034625063211271863\"}],[{\"challenge\":\"6337071421661280767197715470366516639858399019000437622237527547291296041840\",\"response\":\"3847941265063099900278861933949696004244712571328726292766425673452872415185\"},{\"challenge\":\"3092441765375619010433888928965351141251547817146037249702874877801564566124\",\"response\":\"5095436927765151515667264339348111284880298296390666919684388529702432519012\"}],[{\"challenge\":\"3063188600514497325087864850174176519296386335555468288520823465674091682328\",\"response\":\"225890405572356775942373404600343406704083429788442030520482037527218580571\"},{\"challenge\":\"6638508075894437383522754649605758668520476352965942311593963239423427674612\",\"response\":\"5068748613397305001763471897854639331507468198163188468452169967399159995191\"}],[{\"challenge\":\"6570707157973853056839098301079723349841467454754205297977046348979201071023\",\"response\":\"3605565807848378513270716528257612830218310084670198385227712804772452287258\"},{\"challenge\":\"1565688266546173911733760549784818393009952125965055059829233205300877805556\",\"response\":\"6724442359752864130877450594862004245134864311591796434845859650749195522635\"}]],\"overall_proof\":[{\"challenge\":\"5260359558027703112822508318700019153274285501387707167394202715159528913377\",\"response\":\"6394472538664715709309851839345906020201172698604041828103875473956402341163\"},{\"challenge\":\"3002987398988036104585371018403403415462517370761341307092712466640412548471\",\"response\":\"4920821296687640302108615301013654571368401644159597889279594248808219686664\"},{\"challenge\":\"575813591112542685652747391966344287070299168897138152013638430424416316470\",\"response\":\"6487649169287382166941515317145768762495710169540959150478822270977180252353\"},{\"challenge\":\"2636804675855386209672375452412354196981111777034969843162447856593496157606\",\"response\":\"3265232522446054284255834585174541647753673022543069727746165705706315568471\"},{\"challenge\":\"6124102873589183581400087531176577741893861033201834699890172954409682792050\",\"response\":\"6428873494394999212822102529690082111747717443866275425455314046260247631790\"},{\"challenge\":\"762599035909513568948007813520299401657426134896116750774626613519290970126\",\"response\":\"6013105415823117488080765086923252780094686005270432173085385444869215205712\"}],\"blank_proof\":[{\"challenge\":\"472174859982296313274457964253434115415901549968471703148777277521727068545\",\"response\":\"2922099376228302627422020080073222797824362648321168736388414251467879674704\"},{\"challenge\":\"1038872509675510862852530466485523261371521919072768908996545725701116658461\",\"response\":\"3125041495283207808945404981986021477967271485021620989264952419735262432586\"}]}],\"signature\":{\"hash\":\"+hIinmzBp1FPfd/Ed0DEaIC9rEUfiL6/T5zJ+JlxfMA\",\"proof\":{\"challenge\":\"4469621569581259218073717967988980024508514052933629790182245127210852168754\",\"response\":\"2274526852863582425834077197850369653476157965316971406403706701574118366301\"}}}"
+              hints: uUTWpr6D/ub5e9uk7wiBfNDVEJ+asoxhdKL4SuXXynWQx4g0e7V27wjUeA9eNvUQcVFxXAwfXlr7DpzEIovwAWYDP5IJv/llCSzu0DXwbH6mLFW2TluzOeTBbPN9dED7nxvQ6KECGQ2kdopGeNuQGP19VW+UiGgIu4cEmq0oXFnMhLKHh33WEBB2LK+a687FD3w1GXTzX/0nH03lLvhmdmwXuqmKrJYJLgW86NBEAzGaYM6MF1RHS+g7l1iKnbFoFGcF6gmByTBmG1YXs0ftl/WPw7ctbjW2GjYakm9cLOdqWnFUZK+0tk81CPlvbTs77b7T3dLMfN7u/Ww04b1jM7zglaVnAxg+2mbh49yfg+FNNzjs83Gn/j9Zh9QRflrRER43nrPuHpkGjPOKKXt5cw0uFeR4t3rAK5S+1UpFps3yjDC80x5PN9skkllwNQwMzAEB9QWWNElTkmZVy6GgII8qpcBEsbPih/4R3F9EGI298FaZYlRW40NmV2MX4LtzOZn1yoXiMv7CDwmnLyUeH8eoFP4FZYxyu6KTpowMxwXLDIv+jxTEIS7wX2+Att8woU50pdMfsYbjzR6BYLUdPjskkJ2xCQhBykL3U/vCiAM1EQQCdc9EBUowjloTFQUjprcBpAeidUOhcsiGi86ifaXZuwI4bgL9JVhP1K3YVcZc1fJU1970IbKV/7Pn3MDHxWIQc7uXJSIJaltzToaFWyvT6iFmLuW/0CcU0nWQeCnyXZa9iVu1+6yXAUERaWAGZyUyKacejVNR1/dKnTocPDq9wK5H2/BUpvFUmrtcNGLV7xJWirh37JqVRKFWOJJBUvo6kkXA5TwajJtNka/Pw03mOO1RKZ7pRX7rGXX9czCqNuJjgaHznfDF1IUiI8PPs6YPWhUvR6fm+ZGj2WeSjvjCAV3oK9pKK7/bZ9vLpBKFNtuVdufT3FbPiA2x3qUt4EvWCvZCMQoqLnYm2qcqfrWCOWJi70Lw6vfra57x0pePyPi44UGQnQKV3WDGCuDXkIA7gJcjPUm3WAhzqFdqBVLTFklv9zFM0cg/kkHFK4lt8ue2Oh7ugENs8ZpfmH9CWZ39R3mxz84QT2PlPWA8iGIaK/HpG13H665/ZmoEdcX2FzV3+hZkcSbB/5gT+LKmoKJg28E4w2fHZ+PCcx7Klb7ptittN0Sq5NY1qf+ZaRjQs58wOSPDo3gJJp4LI394AEPydgpMXpaP32gQM5+BpR/EY/sjNIskTSXNWHZLkU2pSegZdGp97byKQlM1D2Lp2bF+hiiFwSVMAcmENQldRZ7balRy1fJ+5wNlmuGzbFGKVsNkJhCeQ+D3aUlsDpmWaq0rFffGuJJHMdSj0Gwy9ySTYyrCYFr542PvWIozFu9NIBa+3k563sKlEANBE03B7/iyjknStkokYjTjgHF+Pc1Xy288iFuDMEDbamSucuLggtcVMY0i6jT+W437PRGJqGpIc9opnuD5qRYOSslo4KiGWWlJuJXfLh4ZW9HA+0Lc9K/fYa8WGdpF3QMLp5GN4q0OYHTKMZxFYJtqdvRguiAfeqiYjYcDtDaMUBpkmO6Ix2VyQxHNddpWQhXIWFRNNFiEMg2+x7JbB2x9VgoOIjakf0fNPDwGyXKijhw6Y5x9Z+Lk3A5f/Yngqavr/UBwWhRHMBGl095vNGL8XQiarbC2qOk8C/McVmWl/KmOZZdvKHEPr6TGWNsa9OBR88rM5yU+++6DHu1JtqmC0DsqLjSz1CzQVz642CDK2dOEY6FB+2p9tbBN9GOmiUOzTLlg7GUT4KIYa9KCWnkc6wcfN+M6QsZyS+yL89O+Go56hQhAQZNbzVZ1aD9AqsMCU97Jm/wl2wkDdaAenn010YYEN5IerYOr7dGvTr9KsQXktflnztV8KWLqucg9bPLtT5bFOs8wUzflqYwhrNBsaeM+zBkoPuu/VcRGg0PL4tOtgmZS2RZq5/uNgTGuNjJxIFuEJytU3qGvFb3NssomrkA51hNRgpPASH74ULhIFPKsKM/pTp2Gjexu8WOYjIqtSlEb5aoBU/D088+5NroTw8lQRIVWOriMnZ4pLqWQsaOwYGbjwabmyZoJ5OwQgZOOZakzp2AWg22UmmfYz8QNwCMDdW3OTEbGRmBfC7EEuR10MCu/AZzj36vw0G4+sHksYU660rwfKnEQS1zz1HBAS0G5imVmGpdy9i8/+eeDChhRBcVgI8knax1w6OQ55+MWP996pmRxR/EqpFrepDlQP/tLM0SMplILstYI0ata+6OgA4W4ag/OGr1bzN7uSv2euwQutgwPc9t5waVWQoSS+VKq8m+F9X9u80vq7iSHITyqKOWBnBjAVZ2DyANAictPSmvErxh/6zmoPzaVFuG0edOHCtwNVJc5sUs/6AL7r4Mjuua/YEj7EpdEjE26ypXhfpBFtQ7Ftwhg0N8Dqlp/niGBzd4bKMKimCAHkVmTZPF+vTU=
         required: true
       responses:
         "201":
@@ -29636,16 +29637,16 @@ paths:
               example:
                 receipt: |
                   yepiao/receipt/v1
-                  127.0.0.1:35105/rqDcW8Ec8RysNxe2Jhg7jM
-                  GQvIhgyJxEEtqo32+uaoY4woThAJaYK4Fdvy7uQJszQ
+                  127.0.0.1:38643/fLyXnBT4uj9eL3FDUWFdan
+                  bZCKrVeL72VaD2grDXyxzjWH3oBlGBvee6RM17DYH+k
                   1
-                  f068edc2eb4309f329a59f2d8783b9fc76e42dbb183f7d97bb154675114b43b4
-                  awLKumHEv4dD0NSNgnb7RRWceIcvZmKe55Y46pXiAlw
-                  1783472456025
-                  {"credential":"e106d2292633546d30d7e01867e2f19f75b5a822c2459698e5c412fb07be2f2d","index":1,"nonce":"2c8896155dcbfc8e419750e914b7cd18","sha256":"6b02caba61c4bf8743d0d48d8276fb45159c78872f66629ee79638ea95e2025c","time":1783472456025,"type":"ballot"}
+                  7727721c8e71db8356faa7cb1bb29c9055ef610b59d2374d00c56e0e0ba2f750
+                  HC75r7d3v85PG6sHuFax4S8ZKzsUw1M0aN+XQCxRCL8
+                  1783472423794
+                  {"credential":"be814fb415c05a5a44d4b2f746d4d0eba7f475767a160bfbb409c23e920d8ca7","index":1,"nonce":"a86f89bc8d2637c04f295d336f9e5cda","sha256":"1c2ef9afb777bfce4f1bab07b856b1e12f192b3b14c3533468df97402c5108bf","time":1783472423794,"type":"ballot"}
 
-                  — 127.0.0.1:35105/rqDcW8Ec8RysNxe2Jhg7jM JeAGSX/+sXP0jzJ5+txVlez31zolOoHlSoSYTrT/d9Hh9NVzuWAyrrWPw0ewI1SU+qRVCpmzAjxwy6GGy6iN5i+k1gE=
-                tracker: awLKumHEv4dD0NSNgnb7RRWceIcvZmKe55Y46pXiAlw
+                  — 127.0.0.1:38643/fLyXnBT4uj9eL3FDUWFdan y27SoLLRqcUipeOTls+CQ08FtP/fCwK6w8gsNyqYsMPlGOO7WS+3w1TN+qbVb6ASSwr3IwJM1a/4+NMCktdIPNOyPQg=
+                tracker: HC75r7d3v85PG6sHuFax4S8ZKzsUw1M0aN+XQCxRCL8
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -29865,12 +29866,12 @@ paths:
             schema:
               $ref: "#/components/schemas/NewSession"
             example:
-              credential: e106d2292633546d30d7e01867e2f19f75b5a822c2459698e5c412fb07be2f2d
-              nonce: 0000019f3f3fd3c279e264f2ca2076c1537b6902b521e945d23af7f7c70020c0
+              credential: be814fb415c05a5a44d4b2f746d4d0eba7f475767a160bfbb409c23e920d8ca7
+              nonce: 0000019f3f3f5776b84a8417ddf1ec2ddd3d18be86d0c70fc24a5cdfc0a06174
               proof:
-                challenge: "5728603283722941730767396064827897190855673439056327913106275913607134726321"
-                response: "1804083618494006291631007240890025631391412370869375200728008792276238711911"
-              serial: MB7V5GRW
+                challenge: "4718521747360252107990915430993700517028023877076210360982030480209068490356"
+                response: "2040266038824499229712162821136142283555207870081976995919518384545521547616"
+              serial: C3AFX6HN
         required: true
       responses:
         "201":
@@ -29880,14 +29881,14 @@ paths:
               schema:
                 $ref: "#/components/schemas/CastSession"
               example:
-                expires_at: "2026-07-08T01:30:55.442Z"
+                expires_at: "2026-07-08T01:30:23.614Z"
                 levels:
                 - sms
                 - witness
-                pairing: "0542"
+                pairing: "9224"
                 paper_requested: false
                 revote: "no"
-                session: e2aNQjk_oRQ_AIEbjL-BMPCtR4PVVas6Xjau3Hka8po
+                session: P7JLbDHRszMRZrU0URMHf4BtnMAj4KjMq-q85Y9GjQY
                 voter:
                   area: 7050
                   building: "1"
@@ -30017,7 +30018,7 @@ paths:
             schema:
               $ref: "#/components/schemas/TheSession"
             example:
-              session: e2aNQjk_oRQ_AIEbjL-BMPCtR4PVVas6Xjau3Hka8po
+              session: P7JLbDHRszMRZrU0URMHf4BtnMAj4KjMq-q85Y9GjQY
         required: true
       responses:
         "201":
@@ -30027,10 +30028,10 @@ paths:
               schema:
                 $ref: "#/components/schemas/CastCodeSent"
               example:
-                challenge: I3IAfqcB9q-6MN51_fnOfL87G__DYnFBeNYz4Pjn_ZA
-                expires_at: "2026-07-08T01:10:55.484Z"
+                challenge: Ft-g8B0rpUnIcE7B-qG-Wgv5mOcaRYtP1PmOgBODelo
+                expires_at: "2026-07-08T01:10:23.637Z"
                 phone: 199****0001
-                sends_at: "2026-07-08T01:00:55.484Z"
+                sends_at: "2026-07-08T01:00:23.637Z"
                 wait_seconds: 0
         "400":
           $ref: "#/components/responses/BadRequest"
@@ -30128,10 +30129,10 @@ paths:
             schema:
               $ref: "#/components/schemas/SecondFactor"
             example:
-              challenge: I3IAfqcB9q-6MN51_fnOfL87G__DYnFBeNYz4Pjn_ZA
+              challenge: Ft-g8B0rpUnIcE7B-qG-Wgv5mOcaRYtP1PmOgBODelo
               level: sms
-              session: e2aNQjk_oRQ_AIEbjL-BMPCtR4PVVas6Xjau3Hka8po
-              typed: "387568"
+              session: P7JLbDHRszMRZrU0URMHf4BtnMAj4KjMq-q85Y9GjQY
+              typed: "850451"
         required: true
       responses:
         "200":
@@ -30141,10 +30142,10 @@ paths:
               schema:
                 $ref: "#/components/schemas/CastToken"
               example:
-                access_token: eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjctMDEtMDIifQ.eyJhdWQiOiJjYXN0Iiwic3ViIjoiZTEwNmQyMjkyNjMzNTQ2ZDMwZDdlMDE4NjdlMmYxOWY3NWI1YTgyMmMyNDU5Njk4ZTVjNDEyZmIwN2JlMmYyZCIsInBvbGwiOiJycURjVzhFYzhSeXNOeGUySmhnN2pNIiwic2lkIjoiOTlmYTJjYjQzZmEyZTY5Y2E4OGNiMDkzM2U1MDBiNWU4YmExNWI4NzljNjZhYzk1NzU1MTg0NjU0OTc3YzUwOCIsInNsaXAiOiIwMTllZTdiMS1kZjRhLTdmMzktYTRjYS0zNDU0NTQwYjBhNzciLCJsZXZlbCI6InNtcyIsImlhdCI6MTc4MzQ3MjQ1NSwiZXhwIjoxNzgzNDczMDU1fQ.CjT0kegUi22A7_Y838FiVrtkbOBjV5sJUC4PHYrAMhupNUSUJ-r1ZRyixEnecacCP4LdZFnJ_NzJdg0uZ2guCA
-                expires_at: "2026-07-08T01:10:55Z"
+                access_token: eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjctMDEtMDMifQ.eyJhdWQiOiJjYXN0Iiwic3ViIjoiYmU4MTRmYjQxNWMwNWE1YTQ0ZDRiMmY3NDZkNGQwZWJhN2Y0NzU3NjdhMTYwYmZiYjQwOWMyM2U5MjBkOGNhNyIsInBvbGwiOiJmTHlYbkJUNHVqOWVMM0ZEVVdGZGFuIiwic2lkIjoiNjAzZTdiNWNhZmZmY2Y4YTE0YjU4M2QwY2YyNWU3M2FlMGEwMzI2YTg5ZDkwZjA0OWEwYjc0ZmIxZWJjYTJjNCIsInNsaXAiOiIwMTllZTdiMS02MmM2LTc0ODQtOTU2My05ZDIzYzIxNzFmY2QiLCJsZXZlbCI6InNtcyIsImlhdCI6MTc4MzQ3MjQyMywiZXhwIjoxNzgzNDczMDIzfQ.RAFaHvNzTf7nAKZiQq-dx06RHYfhUAvIrAgPPgbXVCjxm4UQalcxhWQ1D2rfTxF_b7TK0-d-1oedvQed5igABg
+                expires_at: "2026-07-08T01:10:23Z"
                 level: sms
-                renewable_until: "2026-07-08T01:40:55.974Z"
+                renewable_until: "2026-07-08T01:40:23.767Z"
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -30398,12 +30399,12 @@ paths:
             schema:
               $ref: "#/components/schemas/Renewal"
             example:
-              credential: 912ae33f080980396a3f58ac04866b3a855cca1f071b69a570d4a5081fcdd223
-              nonce: 000001a2d4eda145938a3238e5e8270507f3ab4f8f2d6b02bad100c3b0e63e18
+              credential: 87a622998673c7cf923f706812957f955b2a09368fcb6182d83c3dac190c60bf
+              nonce: 000001a2d96310cb95807e1d33eea9e174bd0f667b54c36982d52682403abfa2
               proof:
-                challenge: "5082886925270351338437598608292690525833562206569293464617700007934973112515"
-                response: "10305026984188594243846986289393329009455158538154334406066140912072590463"
-              session: DEsfkvzZ99EvFb50NY6b5nFWFjFvi6iqNcab9-wa8HI
+                challenge: "1381365878930245276172730084165067511849225165840188782945564941594598025013"
+                response: "5922211329873883384403881912112710772715999198045794843435673044991893666243"
+              session: h7dSAtCCvAZCJ-nM1N36s8q_wxZ8SFcCShyK9exJL7w
         required: true
       responses:
         "200":
@@ -30413,10 +30414,10 @@ paths:
               schema:
                 $ref: "#/components/schemas/CastToken"
               example:
-                access_token: eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjctMDEtMDIifQ.eyJhdWQiOiJjYXN0Iiwic3ViIjoiOTEyYWUzM2YwODA5ODAzOTZhM2Y1OGFjMDQ4NjZiM2E4NTVjY2ExZjA3MWI2OWE1NzBkNGE1MDgxZmNkZDIyMyIsInBvbGwiOiJ3dmFpbkJYRm9xZE1YRHkxTE1xcWtGIiwic2lkIjoiNzk5NjI3OTVjNGNhYTA3NzhiMjEzMjlhMTI5YzU4MzA4NGI5OWRlYTYxYzUxNThmM2VhYTkyOWU1MTRhYjZkZSIsInNsaXAiOiIwMWEyZDRlYi1hODliLTczN2EtODllMC1kODNhY2Q0MjAyMTMiLCJsZXZlbCI6IndpdG5lc3MiLCJpYXQiOjE3OTg4Njg1NTIsImV4cCI6MTc5ODg2OTE1Mn0.HX8jji-1MSaAEClh5V4PdNUknqxCTc-9lkGE58B7ud2mmIpDfuOpy14iPM6eiscWj8236uTyZj-DCDPtXcmMAQ
-                expires_at: "2027-01-02T05:52:32Z"
+                access_token: eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjctMDEtMDMifQ.eyJhdWQiOiJjYXN0Iiwic3ViIjoiODdhNjIyOTk4NjczYzdjZjkyM2Y3MDY4MTI5NTdmOTU1YjJhMDkzNjhmY2I2MTgyZDgzYzNkYWMxOTBjNjBiZiIsInBvbGwiOiIzQzY1VVNZOENiR29yQzRnZENGNWltIiwic2lkIjoiZmMxZmY2ZjE5MDY5M2YzMDgzZjAwNDg0NWNkNzMwOGNhOTk3NDEzY2E1NTNkMTAxNGI2MThhZTM3MzgyOWU1OSIsInNsaXAiOiIwMWEyZDk2MS0xM2I4LTdkYzktYjk1NS03YTk5MmVlZjM3MDQiLCJsZXZlbCI6IndpdG5lc3MiLCJpYXQiOjE3OTg5NDMzNTcsImV4cCI6MTc5ODk0Mzk1N30.tSc-8_5FB6YgtsDJkGj9QfF20E9S3SMl4qnuZyoD4sIC9mbEFhUbgWl51R4E8TOuVw12WcqoPdJ2xr5_A09VCg
+                expires_at: "2027-01-03T02:39:17Z"
                 level: witness
-                renewable_until: "2027-01-02T06:22:32.865Z"
+                renewable_until: "2027-01-03T03:09:17.969Z"
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -30513,7 +30514,7 @@ paths:
             text/plain:
               schema:
                 type: string
-              example: eyJhbGciOiJFZERTQSIsImtpZCI6IlU2Sng4NUoyYzEzejNXaURwVkQwOUNBSWk4WTRwS0diazQxdTNYX0dPejQiLCJ0eXAiOiJ5ZXBpYW8tY2VydGlmaWNhdGUtdjErandzIn0.eyJjaGVja3BvaW50Ijp7InJvb3QiOiIxZDBiZTdmZjM2NjZmMGYxM2U3MTZjZWI1NTI2OWMzZjliZWY5OWUwMTA2NDU3OTMxNmUyOTRiNzFhZGZhYzY1Iiwic2l6ZSI6MTJ9LCJmaWxlcyI6eyJhcmVhLmJlbCI6IjZjMGU1OTRlYjhiMjY3Yzk5MDgxNTBjNmMxNzA1OTgyNjJkYTAzOTIzNzBlYjZjNWY5OTY3ZGIwMmQzNzcwMDEiLCJiYWxsb3RzLmpzb25sIjoiN2M0ZDk4NzkzNDI3NWQzMDAzZjkzOWJmZmY3ODVjYzRiZjIyZTdjZjNlNWY0MzM2YWYxMWMyM2ZkYWQ2MWQ0YyIsImNhc3QuanNvbmwiOiJiOWNkNTY1ZjJiNzZkNTJjNGZhOWE0NTI5YzY3YjYzNmVjYjcxYWUyOWYyNjE0NGI3YmQ1ZDg0ZWI3MmI4NGIwIiwiY2hlY2twb2ludCI6IjQ2YWYxNTZkMGNkMWIzYjJjZjg1MTdmNzM0MmMyNTNlZTFiMGM2ZGY4NjFlYzE2Nzc3NzM4NmRkOGU0ZmU3MDIiLCJjbG9zaW5nLmpzb24iOiI3ZjA3OTJjMmU4MzVmYTM0N2NiZjU1YmFkYzZiMDE3NWJhOWJhMWYyNDZlZjY4OTgyN2ZiODhjNjg2YzQ3YmM4IiwibG9nLmpzb25sIjoiMjBmM2I0ZmMyOWM4YjZjMDAwY2FkNzYxNzhhMTlmYjRkOTdiOTBmZDc2OWMwOTNlYTFkZGMwMmM1Zjg1ODlmNyIsIm9wZW5pbmcuanNvbiI6IjhlZmVlOTA4YjkzNzk0NTc2N2MzN2Y1ODM2ZTBhNjMxYmM5NjQ0MWVmOWQ5ZmQ3YzRhMmIwMjQ1MzM1NjUzYzkiLCJwYWNrYWdlLmpzb24iOiIzMjFjMmZkNTAxNDZhMWMyYjlhMjY0YTJiMDNlMDk1NjFjYjNlZDA5YzQ5YjgwNzg0YjRjYzYwOTRjOWEwZTAyIiwicGFwZXIuanNvbiI6IjM1N2FmYjk5OGMxZjViNDZkNmZmMmVmYTBhNzFlYzkxY2ZlNjQ0YjA0ZTFlYTlmNWU5MzMzODNhYTgxODM1OTkiLCJwZW9wbGUuYmVsIjoiZGU5NzhhNTRhZTNjZDUwYzc1Zjk1Yzc0NWMyOWRmOGQxNTdmNzQyMTkwZWVkNDRhYjQxNzNiZTcyOTYxM2MxMSIsInJvbGwuanNvbiI6IjIwMGU0ZjkzYWRlNGQwZDlkNzQ4N2RhZjcwOWZiZDMyOGNkMDczYTg4ZWUzN2ZhZGI2MmY1NmJlZDIwZWY3NTciLCJydWxlcy50b21sIjoiMzhmYTI0ZmU5MzQyMzlkNjNiMzEzOWJkMTY2ZGU3MGE4YzBjZWNmODAwZjViNTA5YTM0MjgxMjVjZDM3NDU4MiIsInN0cm9uZy8xLmpzb24iOiI0ZDk5YzVlM2ZlYzI2NDdkMzJlNDlkNGIwYzU4NGEzMzAyMjE4ZjRmMGIzMGQyMTNlODNiNGEyNTNhNzQyNWVkIiwic3Ryb25nLzMuanNvbiI6IjJiNzE2MDljMDY2ZmY0MWJmOTY0OTViOWI0OTMzOTBiNTM1ZDBkNjcwMTdiZWVkNDA5ZjQyYjQyZjE4NDc5YmYiLCJ0dXJub3V0Lmpzb24iOiJkY2I4YjhmOTdjNzQyOTFmYjliNjVkZWMzNTkyMDcxYjcyOGJhMTc5ZTZhMmIxZjdjZDE4YmFiNTc3ZTA4ZWY0In0sIml0ZW1zIjpbeyJhbHRlcm5hdGVfcGxhY2VzIjowLCJhbHRlcm5hdGVzIjpbXSwiZWFjaCI6ZmFsc2UsImVsZWN0ZWQiOlt7Im5hbWUiOiLkuIHmlofljY4iLCJwb3NpdGlvbiI6MH0seyJuYW1lIjoi546L56eA5YWwIiwicG9zaXRpb24iOjF9LHsibmFtZSI6IuWPtuW7uuWbvSIsInBvc2l0aW9uIjoyfSx7Im5hbWUiOiLliJjmoYLoi7EiLCJwb3NpdGlvbiI6M30seyJuYW1lIjoi5p2O5b-X5by6IiwicG9zaXRpb24iOjR9XSwibGVhc3QiOjUsIm9wdGlvbnMiOlt7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLkuIHmlofljY4iLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLnjovnp4DlhbAiLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLlj7blu7rlm70iLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLliJjmoYLoi7EiLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLmnY7lv5flvLoiLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6MCwicGVvcGxlIjowfSwiZWxlY3Ryb25pYyI6eyJhcmVhIjowLCJwZW9wbGUiOjB9LCJuYW1lIjoi6LW15bCP5piOIiwicGFwZXIiOnsiYXJlYSI6MCwicGVvcGxlIjowfX1dLCJyZWFkaW5ncyI6eyJieV9ydWxlIjp7ImFsdGVybmF0ZXMiOltdLCJhcHByb3ZhbHMiOlt7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjp0cnVlLCJzdGFuZGluZyI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9fSx7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjpmYWxzZSwic3RhbmRpbmciOnsiYXJlYSI6ImJlbG93IiwicGVvcGxlIjoiYmVsb3cifX1dLCJlbGVjdGVkIjpbMCwxLDIsMyw0XSwicGFydGljaXBhdGlvbiI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9LCJ0aWVzIjpbXSwidG9va19wYXJ0Ijp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9LCJ2ZXJkaWN0IjoiY29tcGxldGUifSwib3RoZXJ3aXNlIjp7ImFsdGVybmF0ZXMiOltdLCJhcHByb3ZhbHMiOlt7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjp0cnVlLCJzdGFuZGluZyI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9fSx7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjpmYWxzZSwic3RhbmRpbmciOnsiYXJlYSI6ImJlbG93IiwicGVvcGxlIjoiYmVsb3cifX1dLCJlbGVjdGVkIjpbMCwxLDIsMyw0XSwicGFydGljaXBhdGlvbiI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9LCJ0aWVzIjpbXSwidG9va19wYXJ0Ijp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9LCJ2ZXJkaWN0IjoiY29tcGxldGUifX0sInNlYXRzIjo1LCJzZW50ZW5jZXMiOlt7ImVuIjoiNyBvd25lcnMgd2l0aCA1NDkuMDAgbcKyIHRvb2sgcGFydCBvZiA4IG93bmVycyB3aXRoIDYzOC4wMCBtwrIsIGJvdGggbW9yZSB0aGFuIHR3byB0aGlyZHM6IHRoZSB2b3RlIGlzIHZhbGlkIChDaXZpbCBDb2RlLCBhcnRpY2xlIDI3OCkuIiwiemgiOiLlj4LliqDooajlhrPnmoTkuJrkuLsgNyDkurrjgIHpnaLnp68gNTQ5LjAwIOOOoe-8iOWFqOS9kyA4IOS6uuOAgemdouenryA2MzguMDAg446h77yJ77yM6YO96LaF6L-H5LiJ5YiG5LmL5LqM77yM6KGo5Yaz5pyJ5pWI77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6IjUgZWxlY3RlZCBmb3IgNSBzZWF0cy4iLCJ6aCI6IuW6lOmAiSA1IOS6uu-8jOW9k-mAiSA1IOS6uuOAgiJ9LHsiZW4iOiLkuIHmlofljY46IDcgb3duZXJzIHdpdGggNTQ5LjAwIG3CsiBpbiBmYXZvdXIsIGJvdGggbW9yZSB0aGFuIGhhbGYgb2YgdGhvc2Ugd2hvIHRvb2sgcGFydDogZWxlY3RlZCAoQ2l2aWwgQ29kZSwgYXJ0aWNsZSAyNzgpLiIsInpoIjoi5LiB5paH5Y2O5b6X5YiwIDcg5Lq644CB6Z2i56evIDU0OS4wMCDjjqHlkIzmhI_vvIzpg73ov4fljYrmlbDvvIzlvZPpgInvvIjmsJHms5XlhbjnrKzkuoznmb7kuIPljYHlhavmnaHvvInjgIIifSx7ImVuIjoi546L56eA5YWwOiA3IG93bmVycyB3aXRoIDU0OS4wMCBtwrIgaW4gZmF2b3VyLCBib3RoIG1vcmUgdGhhbiBoYWxmIG9mIHRob3NlIHdobyB0b29rIHBhcnQ6IGVsZWN0ZWQgKENpdmlsIENvZGUsIGFydGljbGUgMjc4KS4iLCJ6aCI6IueOi-engOWFsOW-l-WIsCA3IOS6uuOAgemdouenryA1NDkuMDAg446h5ZCM5oSP77yM6YO96L-H5Y2K5pWw77yM5b2T6YCJ77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6IuWPtuW7uuWbvTogNyBvd25lcnMgd2l0aCA1NDkuMDAgbcKyIGluIGZhdm91ciwgYm90aCBtb3JlIHRoYW4gaGFsZiBvZiB0aG9zZSB3aG8gdG9vayBwYXJ0OiBlbGVjdGVkIChDaXZpbCBDb2RlLCBhcnRpY2xlIDI3OCkuIiwiemgiOiLlj7blu7rlm73lvpfliLAgNyDkurrjgIHpnaLnp68gNTQ5LjAwIOOOoeWQjOaEj--8jOmDvei_h-WNiuaVsO-8jOW9k-mAie-8iOawkeazleWFuOesrOS6jOeZvuS4g-WNgeWFq-adoe-8ieOAgiJ9LHsiZW4iOiLliJjmoYLoi7E6IDcgb3duZXJzIHdpdGggNTQ5LjAwIG3CsiBpbiBmYXZvdXIsIGJvdGggbW9yZSB0aGFuIGhhbGYgb2YgdGhvc2Ugd2hvIHRvb2sgcGFydDogZWxlY3RlZCAoQ2l2aWwgQ29kZSwgYXJ0aWNsZSAyNzgpLiIsInpoIjoi5YiY5qGC6Iux5b6X5YiwIDcg5Lq644CB6Z2i56evIDU0OS4wMCDjjqHlkIzmhI_vvIzpg73ov4fljYrmlbDvvIzlvZPpgInvvIjmsJHms5XlhbjnrKzkuoznmb7kuIPljYHlhavmnaHvvInjgIIifSx7ImVuIjoi5p2O5b-X5by6OiA3IG93bmVycyB3aXRoIDU0OS4wMCBtwrIgaW4gZmF2b3VyLCBib3RoIG1vcmUgdGhhbiBoYWxmIG9mIHRob3NlIHdobyB0b29rIHBhcnQ6IGVsZWN0ZWQgKENpdmlsIENvZGUsIGFydGljbGUgMjc4KS4iLCJ6aCI6IuadjuW_l-W8uuW-l-WIsCA3IOS6uuOAgemdouenryA1NDkuMDAg446h5ZCM5oSP77yM6YO96L-H5Y2K5pWw77yM5b2T6YCJ77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6Iui1teWwj-aYjjogMCBvd25lcnMgd2l0aCAwLjAwIG3CsiBpbiBmYXZvdXIsIGJvdGggbm90IG1vcmUgdGhhbiBoYWxmIG9mIHRob3NlIHdobyB0b29rIHBhcnQ6IG5vdCBlbGVjdGVkIChDaXZpbCBDb2RlLCBhcnRpY2xlIDI3OCkuIiwiemgiOiLotbXlsI_mmI7lvpfliLAgMCDkurrjgIHpnaLnp68gMC4wMCDjjqHlkIzmhI_vvIzpg73mnKrov4fljYrmlbDvvIzmnKrlvZPpgInvvIjmsJHms5XlhbjnrKzkuoznmb7kuIPljYHlhavmnaHvvInjgIIifV0sInRpdGxlIjoi6YCJ5Li-5Lia5Li75aeU5ZGY5Lya5aeU5ZGYIiwidHVybm91dCI6eyJib3RoIjp7ImJsYW5rIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sImludmFsaWQiOnsiYXJlYSI6MCwicGVvcGxlIjowfSwidG90YWwiOnsiYXJlYSI6NjM4MDAsInBlb3BsZSI6OH0sInZhbGlkIjp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9fSwiZWxlY3Ryb25pYyI6eyJibGFuayI6eyJhcmVhIjowLCJwZW9wbGUiOjB9LCJpbnZhbGlkIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sInRvdGFsIjp7ImFyZWEiOjYzODAwLCJwZW9wbGUiOjh9LCJ2YWxpZCI6eyJhcmVhIjo1NDkwMCwicGVvcGxlIjo3fX0sInBhcGVyIjp7ImJsYW5rIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sImludmFsaWQiOnsiYXJlYSI6MCwicGVvcGxlIjowfSwidG90YWwiOnsiYXJlYSI6NjM4MDAsInBlb3BsZSI6OH0sInZhbGlkIjp7ImFyZWEiOjAsInBlb3BsZSI6MH19fSwidHlwZSI6ImNvbW1pdHRlZSJ9XSwib3JpZ2luIjoiMTI3LjAuMC4xOjM1MTA1L3JxRGNXOEVjOFJ5c054ZTJKaGc3ak0iLCJwYXJ0aWNpcGF0aW9uIjp7ImFzc2lzdGVkIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVudGl0bGVkIjp7ImFyZWEiOjYzODAwLCJwZW9wbGUiOjh9LCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9LCJ0b29rX3BhcnQiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N319LCJwaGkiOiJHUXZJaGd5SnhFRXRxbzMyK3Vhb1k0d29UaEFKYVlLNEZkdnk3dVFKc3pRIiwicm9sbCI6eyJwYXJraW5nX2NvdW50cyI6ZmFsc2UsIndpdGhfcGFya2luZyI6eyJhcmVhIjo2MzgwMCwicGVvcGxlIjo4fSwid2l0aG91dF9wYXJraW5nIjp7ImFyZWEiOjYzODAwLCJwZW9wbGUiOjh9fSwicnVsZXMiOiIzOGZhMjRmZTkzNDIzOWQ2M2IzMTM5YmQxNjZkZTcwYThjMGNlY2Y4MDBmNWI1MDlhMzQyODEyNWNkMzc0NTgyIiwidXVpZCI6InJxRGNXOEVjOFJ5c054ZTJKaGc3ak0ifQ.WiprzE0BjLMy8rCfww3RY2GArMGMYYFFoTMf1pD1g2GNhu4Tuc2Dpwgovl28h141W9ddgggYW-IROCWmFbplDQ
+              example: eyJhbGciOiJFZERTQSIsImtpZCI6ImNCbHhaZFQ5NXFlUkxtMXZiVGlRcWREQTdVWWlaN0V5anYzTWV2bzFtZjgiLCJ0eXAiOiJ5ZXBpYW8tY2VydGlmaWNhdGUtdjErandzIn0.eyJjaGVja3BvaW50Ijp7InJvb3QiOiIxOGJmNGY4MDBiMGFjZDBhYzE3NTU1ZWFjZjZhMGRlZDQzYzhiZjRjNjE3M2Q1Mjk3YTJiZjdmYTgzYzZlMWY5Iiwic2l6ZSI6MTJ9LCJmaWxlcyI6eyJhcmVhLmJlbCI6ImJhYWVhYzlmMjIzNmU3ODIwYWZlMjY4OTFmNGJmYzM5OWM2YTI5M2MxMDlkZGVhMDI5OTUyZmIxYTYwMjQ5YTYiLCJiYWxsb3RzLmpzb25sIjoiMzdlZTdmZDdkMjQyYWQyMjVhZmI0ZTgxMjJlYWYyODZkZmI4YWY4OTUyYzgxODUwNzkyNjQ4NGU5Zjc3NmE4MyIsImNhc3QuanNvbmwiOiJiNTI0YTg3MzUxODhiMDE5NTU3MzYxY2YwZmE2OGFiNDk2NWMwNTdiZGFiMmUxNjEyOWQ4MGNjNmFhMTFiZDFjIiwiY2hlY2twb2ludCI6IjBiMzlmZWQxY2E0ODdkZGJhZTQ4ZDA1MzRhNGVlZDExZTg1M2I1MmNmYWQyMjA3Zjk2NjA5OTU1YjVmMzI0ZDgiLCJjbG9zaW5nLmpzb24iOiI5Y2RmOWYyMmM2YzQzYTM5MGE3YWI3Mjk0NDk2ZmEwZjI1YjY5ZTk1YjIxNzZiN2EyOTY1NmI4OTE0MWVjYWNjIiwibG9nLmpzb25sIjoiYzk1NjliYWVkMjk5ZDg1M2Q0ZjU4M2E1ZDg3Yjk1YjMyYWJmYzc5MDU0NWZiNWEwNzgxMTVhZDAxNjUyZDY0OSIsIm9wZW5pbmcuanNvbiI6IjAxNjIzYzRhYjJlZWIyOTFlZWU4ODdiYjQ1ZGZmNmNkMWQ1MDMzOWE5NDFjMTI3YTcxMzFkMDljMTk2Zjc4MzQiLCJwYWNrYWdlLmpzb24iOiIzZTI2OWY0NzIyNTc3YmQ5NTg5OGI3NDM5MDUzNzA5ZjI4ZjBjOTNlZjJjOTdmOTI2MDM4ZjVlZmY0MTExNDVmIiwicGFwZXIuanNvbiI6IjQwNTM2N2RjMTAwNjQ2ZmJhMDJkM2YxMDdkNzEwMzk5ODFlMDhkZTRjZmVlMjUzMDhmZmIwYzAxYWQ2Njg3ZDQiLCJwZW9wbGUuYmVsIjoiNWYzNWY5YzlkOTk2MjU4MTg2Y2YwY2YwZDhkZTgxMDZlYWQ3ZGY0YTQzYzFmZjU3ODNiNDQyNzIxNjcwZTM0NSIsInJvbGwuanNvbiI6IjIwMGU0ZjkzYWRlNGQwZDlkNzQ4N2RhZjcwOWZiZDMyOGNkMDczYTg4ZWUzN2ZhZGI2MmY1NmJlZDIwZWY3NTciLCJydWxlcy50b21sIjoiMzhmYTI0ZmU5MzQyMzlkNjNiMzEzOWJkMTY2ZGU3MGE4YzBjZWNmODAwZjViNTA5YTM0MjgxMjVjZDM3NDU4MiIsInN0cm9uZy8xLmpzb24iOiIyN2Y5ZmM5OWUwYmY4NTM2YjExN2YwMjRjYmMwOTQ4YzE4ODk5ZmUwM2E1NTk1ZDhmMzNhNWRhZDJlZGEyNDNiIiwic3Ryb25nLzMuanNvbiI6IjNkMDkwMzM1MzJiNzUyYjE4ZWMxODU3ODU0NzUyZjc4ZGQxNTM1YWQ0YjFkMTE3N2I5OTE2YjM2ZmRlZDFlYjEiLCJ0dXJub3V0Lmpzb24iOiJkY2I4YjhmOTdjNzQyOTFmYjliNjVkZWMzNTkyMDcxYjcyOGJhMTc5ZTZhMmIxZjdjZDE4YmFiNTc3ZTA4ZWY0In0sIml0ZW1zIjpbeyJhbHRlcm5hdGVfcGxhY2VzIjowLCJhbHRlcm5hdGVzIjpbXSwiZWFjaCI6ZmFsc2UsImVsZWN0ZWQiOlt7Im5hbWUiOiLkuIHmlofljY4iLCJwb3NpdGlvbiI6MH0seyJuYW1lIjoi546L56eA5YWwIiwicG9zaXRpb24iOjF9LHsibmFtZSI6IuWPtuW7uuWbvSIsInBvc2l0aW9uIjoyfSx7Im5hbWUiOiLliJjmoYLoi7EiLCJwb3NpdGlvbiI6M30seyJuYW1lIjoi5p2O5b-X5by6IiwicG9zaXRpb24iOjR9XSwibGVhc3QiOjUsIm9wdGlvbnMiOlt7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLkuIHmlofljY4iLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLnjovnp4DlhbAiLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLlj7blu7rlm70iLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLliJjmoYLoi7EiLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLmnY7lv5flvLoiLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6MCwicGVvcGxlIjowfSwiZWxlY3Ryb25pYyI6eyJhcmVhIjowLCJwZW9wbGUiOjB9LCJuYW1lIjoi6LW15bCP5piOIiwicGFwZXIiOnsiYXJlYSI6MCwicGVvcGxlIjowfX1dLCJyZWFkaW5ncyI6eyJieV9ydWxlIjp7ImFsdGVybmF0ZXMiOltdLCJhcHByb3ZhbHMiOlt7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjp0cnVlLCJzdGFuZGluZyI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9fSx7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjpmYWxzZSwic3RhbmRpbmciOnsiYXJlYSI6ImJlbG93IiwicGVvcGxlIjoiYmVsb3cifX1dLCJlbGVjdGVkIjpbMCwxLDIsMyw0XSwicGFydGljaXBhdGlvbiI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9LCJ0aWVzIjpbXSwidG9va19wYXJ0Ijp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9LCJ2ZXJkaWN0IjoiY29tcGxldGUifSwib3RoZXJ3aXNlIjp7ImFsdGVybmF0ZXMiOltdLCJhcHByb3ZhbHMiOlt7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjp0cnVlLCJzdGFuZGluZyI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9fSx7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjpmYWxzZSwic3RhbmRpbmciOnsiYXJlYSI6ImJlbG93IiwicGVvcGxlIjoiYmVsb3cifX1dLCJlbGVjdGVkIjpbMCwxLDIsMyw0XSwicGFydGljaXBhdGlvbiI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9LCJ0aWVzIjpbXSwidG9va19wYXJ0Ijp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9LCJ2ZXJkaWN0IjoiY29tcGxldGUifX0sInNlYXRzIjo1LCJzZW50ZW5jZXMiOlt7ImVuIjoiNyBvd25lcnMgd2l0aCA1NDkuMDAgbcKyIHRvb2sgcGFydCBvZiA4IG93bmVycyB3aXRoIDYzOC4wMCBtwrIsIGJvdGggbW9yZSB0aGFuIHR3byB0aGlyZHM6IHRoZSB2b3RlIGlzIHZhbGlkIChDaXZpbCBDb2RlLCBhcnRpY2xlIDI3OCkuIiwiemgiOiLlj4LliqDooajlhrPnmoTkuJrkuLsgNyDkurrjgIHpnaLnp68gNTQ5LjAwIOOOoe-8iOWFqOS9kyA4IOS6uuOAgemdouenryA2MzguMDAg446h77yJ77yM6YO96LaF6L-H5LiJ5YiG5LmL5LqM77yM6KGo5Yaz5pyJ5pWI77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6IjUgZWxlY3RlZCBmb3IgNSBzZWF0cy4iLCJ6aCI6IuW6lOmAiSA1IOS6uu-8jOW9k-mAiSA1IOS6uuOAgiJ9LHsiZW4iOiLkuIHmlofljY46IDcgb3duZXJzIHdpdGggNTQ5LjAwIG3CsiBpbiBmYXZvdXIsIGJvdGggbW9yZSB0aGFuIGhhbGYgb2YgdGhvc2Ugd2hvIHRvb2sgcGFydDogZWxlY3RlZCAoQ2l2aWwgQ29kZSwgYXJ0aWNsZSAyNzgpLiIsInpoIjoi5LiB5paH5Y2O5b6X5YiwIDcg5Lq644CB6Z2i56evIDU0OS4wMCDjjqHlkIzmhI_vvIzpg73ov4fljYrmlbDvvIzlvZPpgInvvIjmsJHms5XlhbjnrKzkuoznmb7kuIPljYHlhavmnaHvvInjgIIifSx7ImVuIjoi546L56eA5YWwOiA3IG93bmVycyB3aXRoIDU0OS4wMCBtwrIgaW4gZmF2b3VyLCBib3RoIG1vcmUgdGhhbiBoYWxmIG9mIHRob3NlIHdobyB0b29rIHBhcnQ6IGVsZWN0ZWQgKENpdmlsIENvZGUsIGFydGljbGUgMjc4KS4iLCJ6aCI6IueOi-engOWFsOW-l-WIsCA3IOS6uuOAgemdouenryA1NDkuMDAg446h5ZCM5oSP77yM6YO96L-H5Y2K5pWw77yM5b2T6YCJ77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6IuWPtuW7uuWbvTogNyBvd25lcnMgd2l0aCA1NDkuMDAgbcKyIGluIGZhdm91ciwgYm90aCBtb3JlIHRoYW4gaGFsZiBvZiB0aG9zZSB3aG8gdG9vayBwYXJ0OiBlbGVjdGVkIChDaXZpbCBDb2RlLCBhcnRpY2xlIDI3OCkuIiwiemgiOiLlj7blu7rlm73lvpfliLAgNyDkurrjgIHpnaLnp68gNTQ5LjAwIOOOoeWQjOaEj--8jOmDvei_h-WNiuaVsO-8jOW9k-mAie-8iOawkeazleWFuOesrOS6jOeZvuS4g-WNgeWFq-adoe-8ieOAgiJ9LHsiZW4iOiLliJjmoYLoi7E6IDcgb3duZXJzIHdpdGggNTQ5LjAwIG3CsiBpbiBmYXZvdXIsIGJvdGggbW9yZSB0aGFuIGhhbGYgb2YgdGhvc2Ugd2hvIHRvb2sgcGFydDogZWxlY3RlZCAoQ2l2aWwgQ29kZSwgYXJ0aWNsZSAyNzgpLiIsInpoIjoi5YiY5qGC6Iux5b6X5YiwIDcg5Lq644CB6Z2i56evIDU0OS4wMCDjjqHlkIzmhI_vvIzpg73ov4fljYrmlbDvvIzlvZPpgInvvIjmsJHms5XlhbjnrKzkuoznmb7kuIPljYHlhavmnaHvvInjgIIifSx7ImVuIjoi5p2O5b-X5by6OiA3IG93bmVycyB3aXRoIDU0OS4wMCBtwrIgaW4gZmF2b3VyLCBib3RoIG1vcmUgdGhhbiBoYWxmIG9mIHRob3NlIHdobyB0b29rIHBhcnQ6IGVsZWN0ZWQgKENpdmlsIENvZGUsIGFydGljbGUgMjc4KS4iLCJ6aCI6IuadjuW_l-W8uuW-l-WIsCA3IOS6uuOAgemdouenryA1NDkuMDAg446h5ZCM5oSP77yM6YO96L-H5Y2K5pWw77yM5b2T6YCJ77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6Iui1teWwj-aYjjogMCBvd25lcnMgd2l0aCAwLjAwIG3CsiBpbiBmYXZvdXIsIGJvdGggbm90IG1vcmUgdGhhbiBoYWxmIG9mIHRob3NlIHdobyB0b29rIHBhcnQ6IG5vdCBlbGVjdGVkIChDaXZpbCBDb2RlLCBhcnRpY2xlIDI3OCkuIiwiemgiOiLotbXlsI_mmI7lvpfliLAgMCDkurrjgIHpnaLnp68gMC4wMCDjjqHlkIzmhI_vvIzpg73mnKrov4fljYrmlbDvvIzmnKrlvZPpgInvvIjmsJHms5XlhbjnrKzkuoznmb7kuIPljYHlhavmnaHvvInjgIIifV0sInRpdGxlIjoi6YCJ5Li-5Lia5Li75aeU5ZGY5Lya5aeU5ZGYIiwidHVybm91dCI6eyJib3RoIjp7ImJsYW5rIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sImludmFsaWQiOnsiYXJlYSI6MCwicGVvcGxlIjowfSwidG90YWwiOnsiYXJlYSI6NjM4MDAsInBlb3BsZSI6OH0sInZhbGlkIjp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9fSwiZWxlY3Ryb25pYyI6eyJibGFuayI6eyJhcmVhIjowLCJwZW9wbGUiOjB9LCJpbnZhbGlkIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sInRvdGFsIjp7ImFyZWEiOjYzODAwLCJwZW9wbGUiOjh9LCJ2YWxpZCI6eyJhcmVhIjo1NDkwMCwicGVvcGxlIjo3fX0sInBhcGVyIjp7ImJsYW5rIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sImludmFsaWQiOnsiYXJlYSI6MCwicGVvcGxlIjowfSwidG90YWwiOnsiYXJlYSI6NjM4MDAsInBlb3BsZSI6OH0sInZhbGlkIjp7ImFyZWEiOjAsInBlb3BsZSI6MH19fSwidHlwZSI6ImNvbW1pdHRlZSJ9XSwib3JpZ2luIjoiMTI3LjAuMC4xOjM4NjQzL2ZMeVhuQlQ0dWo5ZUwzRkRVV0ZkYW4iLCJwYXJ0aWNpcGF0aW9uIjp7ImFzc2lzdGVkIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVudGl0bGVkIjp7ImFyZWEiOjYzODAwLCJwZW9wbGUiOjh9LCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9LCJ0b29rX3BhcnQiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N319LCJwaGkiOiJiWkNLclZlTDcyVmFEMmdyRFh5eHpqV0gzb0JsR0J2ZWU2Uk0xN0RZSCtrIiwicm9sbCI6eyJwYXJraW5nX2NvdW50cyI6ZmFsc2UsIndpdGhfcGFya2luZyI6eyJhcmVhIjo2MzgwMCwicGVvcGxlIjo4fSwid2l0aG91dF9wYXJraW5nIjp7ImFyZWEiOjYzODAwLCJwZW9wbGUiOjh9fSwicnVsZXMiOiIzOGZhMjRmZTkzNDIzOWQ2M2IzMTM5YmQxNjZkZTcwYThjMGNlY2Y4MDBmNWI1MDlhMzQyODEyNWNkMzc0NTgyIiwidXVpZCI6ImZMeVhuQlQ0dWo5ZUwzRkRVV0ZkYW4ifQ.KfwL3DfB6-G-Hda4xcLmfQabdJWwbGSac311ZbbZ0gNdHXt4yaoDCYvvU_dlNTeXH0nHPuYBwIgQxGYAvGWvAw
         "400":
           $ref: "#/components/responses/BadRequest"
         "404":
@@ -30589,8 +30590,8 @@ paths:
               schema:
                 $ref: "#/components/schemas/Challenge"
               example:
-                expires_at: "2026-07-08T01:02:55.426Z"
-                nonce: 0000019f3f3fd3c279e264f2ca2076c1537b6902b521e945d23af7f7c70020c0
+                expires_at: "2026-07-08T01:02:23.606Z"
+                nonce: 0000019f3f3f5776b84a8417ddf1ec2ddd3d18be86d0c70fc24a5cdfc0a06174
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
@@ -30648,7 +30649,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/CountShown"
               example:
-                poll: rqDcW8Ec8RysNxe2Jhg7jM
+                poll: fLyXnBT4uj9eL3FDUWFdan
                 stage: voting
                 threshold: 2
                 title: 青竹园小区第一次业主大会会议
@@ -30699,10 +30700,10 @@ paths:
                 keys:
                 - alg: EdDSA
                   crv: Ed25519
-                  kid: U6Jx85J2c13z3WiDpVD09CAIi8Y4pKGbk41u3X_GOz4
+                  kid: cBlxZdT95qeRLm1vbTiQqdDA7UYiZ7Eyjv3Mevo1mf8
                   kty: OKP
                   use: sig
-                  x: KEOPqPxRVMGb3TxwyHyxgmfuULTw824NRJmuE-ZmzfQ
+                  x: ql-vmi739AwCeKYEg_oypdJs11JogEhlLip5TvQec1o
         "404":
           $ref: "#/components/responses/NotFound"
         "429":
@@ -30733,11 +30734,11 @@ paths:
               schema:
                 type: string
               example: |
-                127.0.0.1:35105/rqDcW8Ec8RysNxe2Jhg7jM
+                127.0.0.1:38643/fLyXnBT4uj9eL3FDUWFdan
                 2
-                h+VsDXRc5Iks6i79YrFY5ExW6cjmQgXQ76toZsL3l18=
+                STdwTM45cXVwKOj0jDehkIW3yLGOvxcUh/zpFcPgjW4=
 
-                — 127.0.0.1:35105/rqDcW8Ec8RysNxe2Jhg7jM IeaOfxrLSgnk/IQrVJo4vL7cfLpTvdhaV3jSnXiwfwI80oJGYFvmu3qbkg9vK/mWjLM/lQEyI0oOgVZkieR7nk83VAY=
+                — 127.0.0.1:38643/fLyXnBT4uj9eL3FDUWFdan Oqf72H2ID960tR2aZwswpJrtKErYvGL7SQKzZCepYqcSTEi+g+OPpLc7twNrJQRnZFKoOn8vUzCSZpYKDC3JZL/Fvgg=
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
@@ -30938,9 +30939,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/Proof"
               example:
-                leaf: f068edc2eb4309f329a59f2d8783b9fc76e42dbb183f7d97bb154675114b43b4
+                leaf: 7727721c8e71db8356faa7cb1bb29c9055ef610b59d2374d00c56e0e0ba2f750
                 proof:
-                - 36444a039c4a2e5445b269000e13f523f0472c4bf4edf9f09b6312e8491cce94
+                - e70c1fb4bd310809ac1d543ade1f4071628c1e01acc0a231bf86fe1fb1c367d6
         "400":
           $ref: "#/components/responses/BadRequest"
         "404":
@@ -31071,8 +31072,8 @@ paths:
             schema:
               $ref: "#/components/schemas/SelfNomination"
             example:
-              challenge: el3RZScdXqOw9315qscXB0qOqOrAddLIgLZU5uxqJSU
-              code: "473854"
+              challenge: hswZ8V6QzrBuCMfT3Y8-QT6W2kgRIwigRTbwzxaPpTs
+              code: "332767"
               form:
                 birth:
                   month: 5
@@ -31105,9 +31106,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/NominationMade"
               example:
-                id: 019eb432-36c9-72d7-8285-7066eef639ce
-                number: 3VK5-37QC
-                secret: dpszQtpW4PKl6R1trwC_lnZ3YATej2KUDKaYPMuU-tA
+                id: 019eb431-baaf-7c8f-9f92-56104ddd5910
+                number: BPRW-662D
+                secret: NQhdKaJbs3zJnEbhC9_-NXRAeNN5Fnnkz2X18Tj-X8M
         "400":
           $ref: "#/components/responses/BadRequest"
         "404":
@@ -31208,9 +31209,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/CodeSent"
               example:
-                again_at: "2026-06-11T01:01:49.596Z"
-                challenge: el3RZScdXqOw9315qscXB0qOqOrAddLIgLZU5uxqJSU
-                expires_at: "2026-06-11T01:10:49.596Z"
+                again_at: "2026-06-11T01:01:18.054Z"
+                challenge: hswZ8V6QzrBuCMfT3Y8-QT6W2kgRIwigRTbwzxaPpTs
+                expires_at: "2026-06-11T01:10:18.054Z"
         "400":
           $ref: "#/components/responses/BadRequest"
         "404":
@@ -31367,9 +31368,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/NominationMade"
               example:
-                id: 01a2d4eb-987b-739a-964b-1c00407cb7cf
-                number: DR64-JYR6
-                secret: hV_BASM_v0feYAoAqaKZ_exSjO2l5P-21Sajc_HRa5o
+                id: 01a2d961-0f4f-727e-bf1c-216f61de6bd1
+                number: TZB6-ENKC
+                secret: qN-LRWxZaZrICh8Sd8V1VUFvAFkObOCyQ2beyHLouOk
         "400":
           $ref: "#/components/responses/BadRequest"
         "404":
@@ -31907,11 +31908,11 @@ paths:
             application/json:
               schema: {}
               example:
-                credential_authority: yepiao/opening/v1:8efee908b937945767c37f5836e0a631bc96441ef9d9fd7c4a2b0245335653c9
+                credential_authority: yepiao/opening/v1:01623c4ab2eeb291eee887bb45dff6cd1d50339a941c127a7131d09c196f7834
                 description: ""
                 group: Ed25519
                 name: 青竹园小区第一次业主大会会议
-                public_key: fa6efb38f63c3d87f25c0d23e97da38ac1ff298a36a6c2a46065f605800daa21
+                public_key: 6eb6c7101bbd14c17c4a9d784d6e7dcc50c89eb466523ec3c62d3045c89559ef
                 questions:
                 - answers:
                   - 丁文华
@@ -31924,7 +31925,7 @@ paths:
                   max: 5
                   min: 1
                   question: 选举业主委员会委员
-                uuid: rqDcW8Ec8RysNxe2Jhg7jM
+                uuid: fLyXnBT4uj9eL3FDUWFdan
                 version: 1
         "401":
           description: |-
@@ -32444,26 +32445,26 @@ paths:
                 $ref: "#/components/schemas/PollResult"
               example:
                 annulled: []
-                certificate_digest: 878ab43675105b793e12cc66e6f449e8c78bee81bc56ea67b20f7d57db931fbc
+                certificate_digest: 7dd171fe4af2ab3169f7dddb874d272ee61daac9a49724ad6240034ca6c18ae9
                 certified:
                   checkpoint:
-                    root: 1d0be7ff3666f0f13e716ceb55269c3f9bef99e01064579316e294b71adfac65
+                    root: 18bf4f800b0acd0ac17555eacf6a0ded43c8bf4c6173d5297a2bf7fa83c6e1f9
                     size: 12
                   files:
-                    area.bel: 6c0e594eb8b267c9908150c6c170598262da0392370eb6c5f9967db02d377001
-                    ballots.jsonl: 7c4d987934275d3003f939bfff785cc4bf22e7cf3e5f4336af11c23fdad61d4c
-                    cast.jsonl: b9cd565f2b76d52c4fa9a4529c67b636ecb71ae29f26144b7bd5d84eb72b84b0
-                    checkpoint: 46af156d0cd1b3b2cf8517f7342c253ee1b0c6df861ec167777386dd8e4fe702
-                    closing.json: 7f0792c2e835fa347cbf55badc6b0175ba9ba1f246ef689827fb88c686c47bc8
-                    log.jsonl: 20f3b4fc29c8b6c000cad76178a19fb4d97b90fd769c093ea1ddc02c5f8589f7
-                    opening.json: 8efee908b937945767c37f5836e0a631bc96441ef9d9fd7c4a2b0245335653c9
-                    package.json: 321c2fd50146a1c2b9a264a2b03e09561cb3ed09c49b80784b4cc6094c9a0e02
-                    paper.json: 357afb998c1f5b46d6ff2efa0a71ec91cfe644b04e1ea9f5e933383aa8183599
-                    people.bel: de978a54ae3cd50c75f95c745c29df8d157f742190eed44ab4173be729613c11
+                    area.bel: baaeac9f2236e7820afe26891f4bfc399c6a293c109ddea029952fb1a60249a6
+                    ballots.jsonl: 37ee7fd7d242ad225afb4e8122eaf286dfb8af8952c818507926484e9f776a83
+                    cast.jsonl: b524a8735188b019557361cf0fa68ab4965c057bdab2e16129d80cc6aa11bd1c
+                    checkpoint: 0b39fed1ca487ddbae48d0534a4eed11e853b52cfad2207f96609955b5f324d8
+                    closing.json: 9cdf9f22c6c43a390a7ab7294496fa0f25b69e95b2176b7a29656b89141ecacc
+                    log.jsonl: c9569baed299d853d4f583a5d87b95b32abfc790545fb5a078115ad01652d649
+                    opening.json: 01623c4ab2eeb291eee887bb45dff6cd1d50339a941c127a7131d09c196f7834
+                    package.json: 3e269f4722577bd95898b7439053709f28f0c93ef2c97f926038f5eff411145f
+                    paper.json: 405367dc100646fba02d3f107d71039981e08de4cfee25308ffb0c01ad6687d4
+                    people.bel: 5f35f9c9d996258186cf0cf0d8de8106ead7df4a43c1ff5783b442721670e345
                     roll.json: 200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757
                     rules.toml: 38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582
-                    strong/1.json: 4d99c5e3fec2647d32e49d4b0c584a3302218f4f0b30d213e83b4a253a7425ed
-                    strong/3.json: 2b71609c066ff41bf96495b9b493390b535d0d67017beed409f42b42f18479bf
+                    strong/1.json: 27f9fc99e0bf8536b117f024cbc0948c18899fe03a5595d8f33a5dad2eda243b
+                    strong/3.json: 3d09033532b752b18ec1857854752f78dd1535ad4b1d1177b9916b36fded1eb1
                     turnout.json: dcb8b8f97c74291fb9b65dec3592071b728ba179e6a2b1f7cd18bab577e08ef4
                   items:
                   - alternate_places: 0
@@ -32685,7 +32686,7 @@ paths:
                           area: 0
                           people: 0
                     type: committee
-                  origin: 127.0.0.1:35105/rqDcW8Ec8RysNxe2Jhg7jM
+                  origin: 127.0.0.1:38643/fLyXnBT4uj9eL3FDUWFdan
                   participation:
                     assisted:
                       area: 0
@@ -32702,7 +32703,7 @@ paths:
                     took_part:
                       area: 54900
                       people: 7
-                  phi: GQvIhgyJxEEtqo32+uaoY4woThAJaYK4Fdvy7uQJszQ
+                  phi: bZCKrVeL72VaD2grDXyxzjWH3oBlGBvee6RM17DYH+k
                   roll:
                     parking_counts: false
                     with_parking:
@@ -32713,18 +32714,21 @@ paths:
                       people: 8
                   rules: 38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582
                 comments_until: "2026-07-23T16:00:00Z"
-                counted_at: "2026-07-16T01:01:04.465Z"
+                counted_at: "2026-07-16T01:00:30.58Z"
                 disclosure:
                   clean: true
                   could_change: false
                   items_in_doubt: []
+                  level: fact
                   lines:
                   - en: No ballots are uncounted or disputed, and no legal period was shortened.
+                    level: fact
+                    with_figures: true
                     zh: 没有未计入或有争议的选票，各项期限没有缩短。
                 objections_unanswered: 0
-                poll: rqDcW8Ec8RysNxe2Jhg7jM
-                published_at: "2026-07-16T01:01:04.914Z"
-                record_digest: 6670108fa135baae64132648da8fd55599271241ab6e41cf622c04c2230350f2
+                poll: fLyXnBT4uj9eL3FDUWFdan
+                published_at: "2026-07-16T01:00:30.833Z"
+                record_digest: 6e96927af7416202262348c349137bbe7410e9517080dde94313df5e87e55494
                 rulings: []
                 state: published
                 title: 青竹园小区第一次业主大会会议
@@ -33616,8 +33620,8 @@ paths:
             schema:
               $ref: "#/components/schemas/HandedIn"
             example:
-              message: "{\"message\":\"{\\\"context\\\":{\\\"group\\\":\\\"Ed25519\\\",\\\"size\\\":3,\\\"threshold\\\":2,\\\"index\\\":1},\\\"verification\\\":\\\"2ef36f2489eab404c96fb92ef03c471934f32333a8098494c74911efc4bd54cd\\\",\\\"encryption\\\":\\\"25dc1f34e4623349ed3b14cdd40f895e158734fe0ec77d501f7fd535da2cb041\\\"}\",\"signature\":{\"challenge\":\"4930092907109646601960835790532140433399219845844673061233106810997660118526\",\"response\":\"4877102695273519033264877216076471461101392219480995429145537815840321078337\"}}"
-              secret: GQthBDwRdVuc4EEGS_B1-lkC8fMjGuPWRac-Devy9gE
+              message: "{\"message\":\"{\\\"context\\\":{\\\"group\\\":\\\"Ed25519\\\",\\\"size\\\":3,\\\"threshold\\\":2,\\\"index\\\":1},\\\"verification\\\":\\\"76f3648f54da2e1eb99b9918cbda7f4b09bc45a148714101f78f1ac1def3389c\\\",\\\"encryption\\\":\\\"25f66c4b3184b3f1fd4fec4534c120a82a5e8372da92a37b56cf52d712bed14c\\\"}\",\"signature\":{\"challenge\":\"6241542056661010993392399610907478698027855027917345035212898622117182522216\",\"response\":\"6730592817614562564848544858078168918023227823841595671367191211827331408871\"}}"
+              secret: _ylXokbtD0PWQeXf9NwgfEY1RMfzU0exPIHKg2ZzDZs
               step: 1
         required: true
       responses:
@@ -33629,10 +33633,10 @@ paths:
                 $ref: "#/components/schemas/TrusteeView"
               example:
                 place: 1
-                poll: rqDcW8Ec8RysNxe2Jhg7jM
+                poll: fLyXnBT4uj9eL3FDUWFdan
                 table:
                   messages:
-                  - message: "{\"message\":\"{\\\"context\\\":{\\\"group\\\":\\\"Ed25519\\\",\\\"size\\\":3,\\\"threshold\\\":2,\\\"index\\\":1},\\\"verification\\\":\\\"2ef36f2489eab404c96fb92ef03c471934f32333a8098494c74911efc4bd54cd\\\",\\\"encryption\\\":\\\"25dc1f34e4623349ed3b14cdd40f895e158734fe0ec77d501f7fd535da2cb041\\\"}\",\"signature\":{\"challenge\":\"4930092907109646601960835790532140433399219845844673061233106810997660118526\",\"response\":\"4877102695273519033264877216076471461101392219480995429145537815840321078337\"}}"
+                  - message: "{\"message\":\"{\\\"context\\\":{\\\"group\\\":\\\"Ed25519\\\",\\\"size\\\":3,\\\"threshold\\\":2,\\\"index\\\":1},\\\"verification\\\":\\\"76f3648f54da2e1eb99b9918cbda7f4b09bc45a148714101f78f1ac1def3389c\\\",\\\"encryption\\\":\\\"25f66c4b3184b3f1fd4fec4534c120a82a5e8372da92a37b56cf52d712bed14c\\\"}\",\"signature\":{\"challenge\":\"6241542056661010993392399610907478698027855027917345035212898622117182522216\",\"response\":\"6730592817614562564848544858078168918023227823841595671367191211827331408871\"}}"
                     place: 1
                     step: 1
                   threshold: 2
@@ -33704,8 +33708,8 @@ paths:
             schema:
               $ref: "#/components/schemas/ShareGiven"
             example:
-              secret: GQthBDwRdVuc4EEGS_B1-lkC8fMjGuPWRac-Devy9gE
-              share: "{\"statement\":\"yepiao/close/v1|GQvIhgyJxEEtqo32+uaoY4woThAJaYK4Fdvy7uQJszQ|12|1d0be7ff3666f0f13e716ceb55269c3f9bef99e01064579316e294b71adfac65|2a0d8ea3c696f88e7b73881fd70d5922742d9e376abe2be1203ed1012e8892e7|1a4dc1bc0ddb2b66810a6558c22aa7d3e0fff8906a52578bdec9fdcefbef18a5\",\"owner\":1,\"people\":{\"decryption_factors\":[[\"e91f3218bf7016bb670692dd38e04e5e27dc0ea80158532913582fbf553b57b3\",\"f115e026d6f67a618a9f1f75a3a99be1f8b7568cdf6531707f638f6351ea3a4c\",\"234ce80daddbb4d867e775941403406ac8f2dec311e51bc5095e9a4a13f35202\",\"b775a64e15d38449f09d06ce8cdc1fb9630f4a16caa3f762163e2e5da0df043f\",\"dcb280e403c9760954820134e0922742741de312df8a012d9eb00db59efba532\",\"881c3a02745835e77092d82fd28c3a8dc6626c1f72edbe2e27500e1c70e9b3df\",\"e2f03dbe6baad15cc333c66e5781f73d373a7c998675244945d7f769e905ff2b\"]],\"decryption_proofs\":[[{\"challenge\":\"6995211917636118258645848354819065336622274900732310536679029869324168504646\",\"response\":\"1534314796691326102649968059459719008356677706931413575404269520367839304538\"},{\"challenge\":\"6607529816703822440295271962881407639530477674005172371647166129989673567364\",\"response\":\"1485910135521520189662156991797859850082739307096889968585392350890810414261\"},{\"challenge\":\"2824714678342744841763814078274303639620122424843257101748040963253638408690\",\"response\":\"46895399591886067648024654064892629050802004345859631050098075915657867473\"},{\"challenge\":\"1186897668517907234669712089860768626174177502340407718072976270823255842309\",\"response\":\"3130306614750123072528274995413760214661682036703721758695476122402937920808\"},{\"challenge\":\"3835736286501881217191112819854228223269973566877281199761341669187095044012\",\"response\":\"998334982569850567307229168939498558934224005637798956072053246667740121383\"},{\"challenge\":\"1263545252078167231968633855256283732476269403828920790081087397469605408123\",\"response\":\"1020518725314806765230481417800096032747564497488862914653042970851483073635\"},{\"challenge\":\"1492367162376478135817096292700119526284229097261854329258740086051729067241\",\"response\":\"724732370834937634934824003289917813111103615624112465769233031839450292740\"}]]},\"area\":{\"decryption_factors\":[[\"4db8872d73993d08ac9884445180c180f1c591b98898387883ffaf334962f09e\",\"20fd07e0a6738c67cd61290b4b56768dda06fe7c8c197a9b1cfbc0cdea801e1c\",\"4f0e7bd89bab39d2a6e191b00d3e2d35a1950fcef244c3c6cd03adfaf18b4842\",\"8263f31202b4d490513b78b63d0f7c91c959e3b002a5f853aa60148ae35bae27\",\"0e35a0a8a90b766d05252d6281854514649d6b8a5aba6b9c65c5dbf12da8702f\",\"49804f0cf66f6d89a67b11222147564fdb55374898af2c49787e15cce3dd147b\",\"cfa1e2c0228c1ffd873901d59b0304ee9ac782e42ce308db4c935461c0fa7880\"]],\"decryption_proofs\":[[{\"challenge\":\"2340905569147061494885833953366569603761514289744015808194551032162943930172\",\"response\":\"947051974848111399739211153378285570909110807825867317920622583087026571476\"},{\"challenge\":\"1986131155015238327113023204138150239755250795652259782205605232919486501023\",\"response\":\"6523216959101999301273790565385028588667778019398418404109643969848851507458\"},{\"challenge\":\"889988932281715803043553834734834542563571764032310226295918975794857747727\",\"response\":\"2605391140396025964016583162647045467240138206029683671728832948901584310334\"},{\"challenge\":\"6910935748723738154374358801770482916048007666690691522646555760152933884808\",\"response\":\"6785566052480000530324407256581673849940628793019439003943601387885720823057\"},{\"challenge\":\"3466189111854191769120409787671942750794596448152053242793895177846876124893\",\"response\":\"4815622421471506807839340458076005157247640522280058911540941055265288556156\"},{\"challenge\":\"4071441770525001028888847418995669251245675352519173459322607480042476461721\",\"response\":\"5754624040557617501898034291324769632625110737375920228061370616182205616182\"},{\"challenge\":\"4541811696938277665249220913183824632912826594448158597897984733537428441304\",\"response\":\"386695415886639369800110917588098460185400086010130699868288328973177153838\"}]]},\"strong\":{\"owner\":1,\"proof\":{\"challenge\":\"5195340744971477618262237712590348280819425709127696560921065246320633903903\",\"response\":\"1261678202665528927245602902278604365141624760992680365662463808632506724654\"}}}"
+              secret: _ylXokbtD0PWQeXf9NwgfEY1RMfzU0exPIHKg2ZzDZs
+              share: "{\"statement\":\"yepiao/close/v1|bZCKrVeL72VaD2grDXyxzjWH3oBlGBvee6RM17DYH+k|12|18bf4f800b0acd0ac17555eacf6a0ded43c8bf4c6173d5297a2bf7fa83c6e1f9|1b34cc72c9ba5d57f469e21c56daa070c1713a92c54b535da3f76d3468602d44|bde5fb255e82b8c2a8efba80f3a4336faa3f804be77ec4f630f158f71466718b\",\"owner\":1,\"people\":{\"decryption_factors\":[[\"e695259a4c424aa5c3bea22349089008b1eccc07dc7994add204ac362b7957f5\",\"6d8a97ff33929b2f66bb5068c7930362f133c31e559bfa3987911dfd32573c5c\",\"b693f7cfe2147e14e9b102e9bec96b33461a1a1a77471e3f7e4e652c92d1d29c\",\"21fb4a4b67de7a3a175b318fa1879e65b20f338b9ce8d01545f3ef1d6104135e\",\"5e65716f45be3782ed88653f430cd61d4cc310f54e63240583fff10884a5afbd\",\"c9d2d02432b8461cbe22fb8b2c88d6cc1dc16f762a6c6deb459da445a2443d07\",\"c77a5eb63683f8869e98d57c8871a3fbe250b61f3b36b3d263104c5078a01f49\"]],\"decryption_proofs\":[[{\"challenge\":\"5906526989358404607432990919567036073895080836000029957509588310290829889296\",\"response\":\"2650914527488183392411373272772846903886706586535410355737889127594806808214\"},{\"challenge\":\"2772104306489287446334920212590055500169014441403588214199054927191263896027\",\"response\":\"2507244748834167261065487297631038710585719642893242008563100618763633445210\"},{\"challenge\":\"415503109591056560857481210727551504533745141270616540341393270652527285014\",\"response\":\"6230199878702745063045909516409457790936640163424670968579268719175696354149\"},{\"challenge\":\"2539020315168800697624430468144577169402902467480506869885414810872178799835\",\"response\":\"1447364798862969995742838250506228911542029970094331965022381991065502577333\"},{\"challenge\":\"1726321725884116495673528930700480978188570728322985966445257561406544638997\",\"response\":\"752418893702467987858007108062539892900582141535517164134426978683761702248\"},{\"challenge\":\"2050472629553203548911792357049677203969999379925631256085891642003869047161\",\"response\":\"6526019103838593405543024272637619671272576402546553933333776246820174698347\"},{\"challenge\":\"2346166570064078081450902822246860114201296501189074959711394176484391256123\",\"response\":\"2952117013589285109729822655979158226815725677660701068205144460987802896551\"}]]},\"area\":{\"decryption_factors\":[[\"5064cf94fa93d957ed33e558cb9baccea4ee468bdeb15e510be9337886ba8882\",\"adbbb41b62ff5a5ab961f18be097b644e5561e6d6dd4238d178447ea8d177f3b\",\"620cd40688137857917a9d5306774d0d39a77bacdb70a667cc12d1f1357b7b0a\",\"f6e25010f049f5b33dc99993ee5f5957cee344d39df4142a3d1633d9dab7f1fc\",\"803ece3d4f5c61aa7c3a002379d69f6ae226c8c3a1235bd58099062e35f46ac6\",\"2dc64174c59c229899c0d95c30e8bd4ae235a919e1acdf9d7f3a32dc4174f468\",\"b9fe8a30eef39d49b41d26bef5d570f8f3751375a87a8169e8756380764c1667\"]],\"decryption_proofs\":[[{\"challenge\":\"153653828242629250943563917466253714542856055438408753210878933594881028009\",\"response\":\"7002946852584674962860955299182346113578269152982244206861012441390528129667\"},{\"challenge\":\"6631719202483218128270517828190851250368895847417094731572400236472819296993\",\"response\":\"5626002856372971565314455819172889552515622761306555244456248276258106226485\"},{\"challenge\":\"5136933586596920537666906679868284219157962545342338862017789744660442559858\",\"response\":\"6628515479183053729581161497638972768353329866908533155655457559942114113544\"},{\"challenge\":\"144040646417518948547349694651598875294771697260369241976563283978864446722\",\"response\":\"982086315746651030676560479145476866337903330567562895547302970574249000726\"},{\"challenge\":\"3912334709428223375517728048830983525013896113096177648252216154066262326386\",\"response\":\"3815766396864769110004103245049452452155666193238728810221586901341823182209\"},{\"challenge\":\"4814305590635495973940002349067851187981102214438525162268370221634362700677\",\"response\":\"734403655003882916619859239060790894579260129281197204212007916155428151648\"},{\"challenge\":\"365503665244990021847672359516893948959542622750612898515145019404565194920\",\"response\":\"6683475581375785010313004488423653785199330198093124823158952561129614978434\"}]]},\"strong\":{\"owner\":1,\"proof\":{\"challenge\":\"5952499702328349191051646976818007359594747716747782229842646726405898761201\",\"response\":\"729329296865144179152834870350345782571579751630390184193080523221989393017\"}}}"
         required: true
       responses:
         "200":
@@ -33718,27 +33722,27 @@ paths:
                 count:
                   area_centi_m2: 54900
                   ballots: 7
-                  poll: rqDcW8Ec8RysNxe2Jhg7jM
+                  poll: fLyXnBT4uj9eL3FDUWFdan
                   stage: decrypting
-                  statement: yepiao/close/v1|GQvIhgyJxEEtqo32+uaoY4woThAJaYK4Fdvy7uQJszQ|12|1d0be7ff3666f0f13e716ceb55269c3f9bef99e01064579316e294b71adfac65|2a0d8ea3c696f88e7b73881fd70d5922742d9e376abe2be1203ed1012e8892e7|1a4dc1bc0ddb2b66810a6558c22aa7d3e0fff8906a52578bdec9fdcefbef18a5
-                  statement_digest: a24dae91f464402f92fe5afba613cef6688cf515cc6924b26c8a917bfcabdd43
+                  statement: yepiao/close/v1|bZCKrVeL72VaD2grDXyxzjWH3oBlGBvee6RM17DYH+k|12|18bf4f800b0acd0ac17555eacf6a0ded43c8bf4c6173d5297a2bf7fa83c6e1f9|1b34cc72c9ba5d57f469e21c56daa070c1713a92c54b535da3f76d3468602d44|bde5fb255e82b8c2a8efba80f3a4336faa3f804be77ec4f630f158f71466718b
+                  statement_digest: 32dda6ef10605e740c0cb17de2dac45a89ee9d1dc6487f4e348926dfc6954525
                   threshold: 2
                   title: 青竹园小区第一次业主大会会议
                   trustees:
                   - name: 街道办事处
                     place: 1
-                    shared_at: "2026-07-16T01:01:03.239Z"
-                    signature: "{\"signature\":{\"challenge\":\"5623908150732419616015868411541757435849463965126380678925886148776981201977\",\"owner\":1,\"response\":\"2634767313488726958413457018362124271423054961020819859667134197087155462668\"},\"statement\":\"yepiao/close/v1|GQvIhgyJxEEtqo32+uaoY4woThAJaYK4Fdvy7uQJszQ|12|1d0be7ff3666f0f13e716ceb55269c3f9bef99e01064579316e294b71adfac65|2a0d8ea3c696f88e7b73881fd70d5922742d9e376abe2be1203ed1012e8892e7|1a4dc1bc0ddb2b66810a6558c22aa7d3e0fff8906a52578bdec9fdcefbef18a5\"}"
-                    signed_at: "2026-07-16T01:01:02.615Z"
+                    shared_at: "2026-07-16T01:00:29.97Z"
+                    signature: "{\"signature\":{\"challenge\":\"832312484742584712445567750311226863837604133098748118050723417385768982343\",\"owner\":1,\"response\":\"5312233716486858057731826493094251114979524679308571773293150477474459464023\"},\"statement\":\"yepiao/close/v1|bZCKrVeL72VaD2grDXyxzjWH3oBlGBvee6RM17DYH+k|12|18bf4f800b0acd0ac17555eacf6a0ded43c8bf4c6173d5297a2bf7fa83c6e1f9|1b34cc72c9ba5d57f469e21c56daa070c1713a92c54b535da3f76d3468602d44|bde5fb255e82b8c2a8efba80f3a4336faa3f804be77ec4f630f158f71466718b\"}"
+                    signed_at: "2026-07-16T01:00:29.722Z"
                   - name: 社区居民委员会
                     place: 2
                   - name: 业主代表
                     place: 3
-                    signature: "{\"signature\":{\"challenge\":\"247358176324761419332533726190816129850319331850670869758736635966339374240\",\"owner\":3,\"response\":\"993218729561226480147406435878736313816064436932957496042668814118493744984\"},\"statement\":\"yepiao/close/v1|GQvIhgyJxEEtqo32+uaoY4woThAJaYK4Fdvy7uQJszQ|12|1d0be7ff3666f0f13e716ceb55269c3f9bef99e01064579316e294b71adfac65|2a0d8ea3c696f88e7b73881fd70d5922742d9e376abe2be1203ed1012e8892e7|1a4dc1bc0ddb2b66810a6558c22aa7d3e0fff8906a52578bdec9fdcefbef18a5\"}"
-                    signed_at: "2026-07-16T01:01:02.888Z"
+                    signature: "{\"signature\":{\"challenge\":\"4542708356189210952307258383119458883157772365360903900965329331793232788226\",\"owner\":3,\"response\":\"5269928241796483877898316400964224427586635679159691588777883258015235373399\"},\"statement\":\"yepiao/close/v1|bZCKrVeL72VaD2grDXyxzjWH3oBlGBvee6RM17DYH+k|12|18bf4f800b0acd0ac17555eacf6a0ded43c8bf4c6173d5297a2bf7fa83c6e1f9|1b34cc72c9ba5d57f469e21c56daa070c1713a92c54b535da3f76d3468602d44|bde5fb255e82b8c2a8efba80f3a4336faa3f804be77ec4f630f158f71466718b\"}"
+                    signed_at: "2026-07-16T01:00:29.816Z"
                 name: 街道办事处
                 place: 1
-                record: /api/v1/public/polls/rqDcW8Ec8RysNxe2Jhg7jM/record
+                record: /api/v1/public/polls/fLyXnBT4uj9eL3FDUWFdan/record
         "400":
           $ref: "#/components/responses/BadRequest"
         "404":
@@ -33806,8 +33810,8 @@ paths:
             schema:
               $ref: "#/components/schemas/SignatureGiven"
             example:
-              secret: GQthBDwRdVuc4EEGS_B1-lkC8fMjGuPWRac-Devy9gE
-              signature: "{\"signature\":{\"challenge\":\"5623908150732419616015868411541757435849463965126380678925886148776981201977\",\"owner\":1,\"response\":\"2634767313488726958413457018362124271423054961020819859667134197087155462668\"},\"statement\":\"yepiao/close/v1|GQvIhgyJxEEtqo32+uaoY4woThAJaYK4Fdvy7uQJszQ|12|1d0be7ff3666f0f13e716ceb55269c3f9bef99e01064579316e294b71adfac65|2a0d8ea3c696f88e7b73881fd70d5922742d9e376abe2be1203ed1012e8892e7|1a4dc1bc0ddb2b66810a6558c22aa7d3e0fff8906a52578bdec9fdcefbef18a5\"}"
+              secret: _ylXokbtD0PWQeXf9NwgfEY1RMfzU0exPIHKg2ZzDZs
+              signature: "{\"signature\":{\"challenge\":\"832312484742584712445567750311226863837604133098748118050723417385768982343\",\"owner\":1,\"response\":\"5312233716486858057731826493094251114979524679308571773293150477474459464023\"},\"statement\":\"yepiao/close/v1|bZCKrVeL72VaD2grDXyxzjWH3oBlGBvee6RM17DYH+k|12|18bf4f800b0acd0ac17555eacf6a0ded43c8bf4c6173d5297a2bf7fa83c6e1f9|1b34cc72c9ba5d57f469e21c56daa070c1713a92c54b535da3f76d3468602d44|bde5fb255e82b8c2a8efba80f3a4336faa3f804be77ec4f630f158f71466718b\"}"
         required: true
       responses:
         "200":
@@ -33820,24 +33824,24 @@ paths:
                 count:
                   area_centi_m2: 54900
                   ballots: 7
-                  poll: rqDcW8Ec8RysNxe2Jhg7jM
+                  poll: fLyXnBT4uj9eL3FDUWFdan
                   stage: signing
-                  statement: yepiao/close/v1|GQvIhgyJxEEtqo32+uaoY4woThAJaYK4Fdvy7uQJszQ|12|1d0be7ff3666f0f13e716ceb55269c3f9bef99e01064579316e294b71adfac65|2a0d8ea3c696f88e7b73881fd70d5922742d9e376abe2be1203ed1012e8892e7|1a4dc1bc0ddb2b66810a6558c22aa7d3e0fff8906a52578bdec9fdcefbef18a5
-                  statement_digest: a24dae91f464402f92fe5afba613cef6688cf515cc6924b26c8a917bfcabdd43
+                  statement: yepiao/close/v1|bZCKrVeL72VaD2grDXyxzjWH3oBlGBvee6RM17DYH+k|12|18bf4f800b0acd0ac17555eacf6a0ded43c8bf4c6173d5297a2bf7fa83c6e1f9|1b34cc72c9ba5d57f469e21c56daa070c1713a92c54b535da3f76d3468602d44|bde5fb255e82b8c2a8efba80f3a4336faa3f804be77ec4f630f158f71466718b
+                  statement_digest: 32dda6ef10605e740c0cb17de2dac45a89ee9d1dc6487f4e348926dfc6954525
                   threshold: 2
                   title: 青竹园小区第一次业主大会会议
                   trustees:
                   - name: 街道办事处
                     place: 1
-                    signature: "{\"signature\":{\"challenge\":\"5623908150732419616015868411541757435849463965126380678925886148776981201977\",\"owner\":1,\"response\":\"2634767313488726958413457018362124271423054961020819859667134197087155462668\"},\"statement\":\"yepiao/close/v1|GQvIhgyJxEEtqo32+uaoY4woThAJaYK4Fdvy7uQJszQ|12|1d0be7ff3666f0f13e716ceb55269c3f9bef99e01064579316e294b71adfac65|2a0d8ea3c696f88e7b73881fd70d5922742d9e376abe2be1203ed1012e8892e7|1a4dc1bc0ddb2b66810a6558c22aa7d3e0fff8906a52578bdec9fdcefbef18a5\"}"
-                    signed_at: "2026-07-16T01:01:02.615Z"
+                    signature: "{\"signature\":{\"challenge\":\"832312484742584712445567750311226863837604133098748118050723417385768982343\",\"owner\":1,\"response\":\"5312233716486858057731826493094251114979524679308571773293150477474459464023\"},\"statement\":\"yepiao/close/v1|bZCKrVeL72VaD2grDXyxzjWH3oBlGBvee6RM17DYH+k|12|18bf4f800b0acd0ac17555eacf6a0ded43c8bf4c6173d5297a2bf7fa83c6e1f9|1b34cc72c9ba5d57f469e21c56daa070c1713a92c54b535da3f76d3468602d44|bde5fb255e82b8c2a8efba80f3a4336faa3f804be77ec4f630f158f71466718b\"}"
+                    signed_at: "2026-07-16T01:00:29.722Z"
                   - name: 社区居民委员会
                     place: 2
                   - name: 业主代表
                     place: 3
                 name: 街道办事处
                 place: 1
-                record: /api/v1/public/polls/rqDcW8Ec8RysNxe2Jhg7jM/record
+                record: /api/v1/public/polls/fLyXnBT4uj9eL3FDUWFdan/record
         "400":
           $ref: "#/components/responses/BadRequest"
         "404":
@@ -33973,7 +33977,7 @@ paths:
               $ref: "#/components/schemas/SignIn"
             example:
               login: operator
-              password: ne21oukzynPfbfyUAeB4hm7H
+              password: BOXxnsw2ukkpS-daFg5rr1mp
         required: true
       responses:
         "201":
@@ -33983,9 +33987,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/Session"
               example:
-                access_token: eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjctMDEtMDIifQ.eyJhdWQiOiJzdGFmZiIsInN1YiI6IjAxOWU4MGIyLTk4NWQtNzIzZi1hYmExLWM2ZDU3ODQxNzdlMCIsInNpZCI6IjAxOWU4MGIyLTk4YzEtNzFjOS04Zjg0LWI1ZmRjZmRiZTA2ZCIsImlhdCI6MTc4MDI3NTY0OCwiZXhwIjoxNzgwMjc2NTQ4fQ.C1DigkCkxLU_UDJu9mNDqZ9WStVXgi3oludP3SRjXs-gffAi2q0iXMsupDqr4gXYzr8z5VQQqqgL36Xg6NuQAg
-                account: 019e80b2-985d-723f-aba1-c6d5784177e0
-                expires_at: "2026-06-01T01:15:48.706Z"
+                access_token: eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjctMDEtMDMifQ.eyJhdWQiOiJzdGFmZiIsInN1YiI6IjAxOWU4MGIyLTFlNTgtNzJmMC04YTA2LTM1MTYyYWNhNTI5MiIsInNpZCI6IjAxOWU4MGIyLTFlOTEtN2M1Yy1iOGVlLTRmMThkZWQyZmNmYyIsImlhdCI6MTc4MDI3NTYxNywiZXhwIjoxNzgwMjc2NTE3fQ.EoleAdXSO1laHJGh8hsHjmo-657r_m5qPrWfnkQyQCbI97EFxB6QMpA3GytB2sfp-Vt4NIMNzMHHFxJSr7LXAQ
+                account: 019e80b2-1e58-72f0-8a06-35162aca5292
+                expires_at: "2026-06-01T01:15:17.428Z"
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -54885,7 +54889,7 @@ components:
             - code: malformed
               detail: Expected a string
               pointer: /name
-            instance: urn:uuid:019f6871-0a6c-7fa8-a6d1-598499fbf1f0
+            instance: urn:uuid:019f6870-8130-7055-b91f-d9d52b0c3a84
             status: 400
             title: The request body is invalid. Correct the fields listed in “errors”, or reload if you are using the web app
             type: /problems/bad_body
@@ -54902,7 +54906,7 @@ components:
             $ref: "#/components/schemas/Problem"
           example:
             code: too_large
-            instance: urn:uuid:019f6871-0add-75a9-b88d-351f6f9c1ef9
+            instance: urn:uuid:019f6870-817b-7d57-be6d-4c524d290b9d
             status: 413
             title: The upload is too large. Split it up, or choose a smaller file
             type: /problems/too_large
@@ -54920,7 +54924,7 @@ components:
           example:
             code: forbidden
             hint: "This call needs one of these roles: `operator`. See its description for conditions and exceptions."
-            instance: urn:uuid:019f6871-0ac4-7f24-9226-4342672ff3e7
+            instance: urn:uuid:019f6870-816e-7480-b62c-96f8b477efcd
             status: 403
             title: You do not have permission to do this. Ask someone who does
             type: /problems/forbidden
@@ -54937,7 +54941,7 @@ components:
             $ref: "#/components/schemas/Problem"
           example:
             code: not_found
-            instance: urn:uuid:019f6871-0acb-77b3-a260-555a862255ad
+            instance: urn:uuid:019f6870-8171-7a13-9efe-8378636cb808
             status: 404
             title: This was not found, or you do not have access to it. Check the address, or sign in with another account
             type: /problems/not_found
@@ -54965,7 +54969,7 @@ components:
             $ref: "#/components/schemas/Problem"
           example:
             code: stale
-            instance: urn:uuid:019f6871-0ad3-7f40-a3d5-67fcdaa4ec2a
+            instance: urn:uuid:019f6870-8174-74a2-9abd-1e9aeb2a6b2b
             status: 412
             title: Someone else has just changed this. Reload and try again
             type: /problems/stale
@@ -54982,7 +54986,7 @@ components:
             $ref: "#/components/schemas/Problem"
           example:
             code: version_required
-            instance: urn:uuid:019f6871-0af0-7f32-9001-1a651c1ef0ae
+            instance: urn:uuid:019f6870-8183-7cfc-b086-13c5d39f73ad
             status: 428
             title: Fetch the resource first, then send its ETag in If-Match
             type: /problems/version_required
@@ -55010,7 +55014,7 @@ components:
             $ref: "#/components/schemas/Problem"
           example:
             code: not_signed_in
-            instance: urn:uuid:019f6871-0a72-79e4-a5d4-7c2eff9a888a
+            instance: urn:uuid:019f6870-8136-7fa5-bdc0-f35e38fcac5f
             status: 401
             title: Sign in first
             type: /problems/not_signed_in
@@ -55031,7 +55035,8 @@ components:
             - code: empty
               detail: Please fill this in
               pointer: /name
-            instance: urn:uuid:019f6871-0ae9-713a-81da-1f80217def04
+            hint: The fields are described under `communities_found` in /api/docs.
+            instance: urn:uuid:019f6870-8180-7690-bdc7-4554d0ca25f2
             status: 422
             title: Some fields need correcting
             type: /problems/field_invalid
@@ -55048,7 +55053,7 @@ components:
             $ref: "#/components/schemas/Problem"
           example:
             code: not_json
-            instance: urn:uuid:019f6871-0ae4-7fcb-b4d8-497fa941edc3
+            instance: urn:uuid:019f6870-817d-7d43-bed0-e2b7060c954f
             status: 415
             title: The request body must be JSON (application/json)
             type: /problems/not_json

@@ -247,6 +247,7 @@ async function confirmLateBox({ story, first, second }: Election, closesAt: numb
   await pressButton(first, '填好了，请另一位确认');
   await pressButton(second, '我是另一位，确认无误');
   await second.getByText('还差 1 个').waitFor();
+  await second.getByLabel('从哪个票箱取出的').selectOption('社区服务站');
   await enter(second, [serial]);
   await expect(second.locator('.verdict.bad')).toBeVisible();
 
