@@ -37,7 +37,7 @@ fn the_winners_come_before_a_withdrawn_candidate_and_a_harmless_slip(server: &Se
     let notice = draft["parts"].to_string();
 
     assert_order(&poster, &["表决有效", "赵七", "丁一（本人已退出）", "王二（未当选）", NOTE]);
-    assert_order(&notice, &["表决有效", "赵七", "本人已退出", "不改变计票结果", NOTE]);
+    assert_order(&notice, &["表决有效", "赵七", "本人已退出", "供业主了解", NOTE]);
     assert_order(&summary, &["赵七", NOTE, "丁一（本人已退出）", "附：情况说明", DETAIL]);
     for text in [&poster, &notice, &members, &minutes] {
         assert_order(text, &["表决有效", "赵七", NOTE]);

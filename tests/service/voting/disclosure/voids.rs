@@ -109,7 +109,7 @@ fn an_objection_upheld_after_the_count_reaches_the_log_and_a_waiting_draft(serve
     uphold_objection(&open, 0);
 
     let frozen = request_freeze(chair, &notice, "\"2\"").ok(200).to_string();
-    assert_contains(&frozen, &["仍然计入：1 人", "不改变计票结果"]);
+    assert_contains(&frozen, &["仍然计入：1 人", "供业主了解"]);
     assert!(!frozen.contains(CLEAN), "{frozen}");
     let log = server.get(&open.path("log/entries?limit=200")).text;
     assert_eq!(log.matches("challenged").count(), 1, "{log}");

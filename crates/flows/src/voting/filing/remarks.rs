@@ -2,7 +2,7 @@
 
 use crate::voting::disclosure::PrintedDisclosure;
 
-const NOTES_INTRODUCTION: &str = "以下情况不改变计票结果：";
+const NOTES_INTRODUCTION: &str = "另有以下情况，供业主了解：";
 
 /// Returns the warnings, followed by the notes.
 pub fn list_remarks(disclosure: &PrintedDisclosure) -> Vec<String> {

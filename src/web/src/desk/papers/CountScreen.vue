@@ -75,9 +75,6 @@ async function refresh(): Promise<void> {
       @changed="asked.again()"
     />
     <template v-else-if="stage === 'counting' && canCount">
-      <FoldPart v-if="!isRecount && boxes.openings.length > 0" :title="t(BOXES.photos)">
-        <FolderPart :community="community" :poll="poll" folder="boxes" :name="t(BOXES.photos)" @changed="refresh" />
-      </FoldPart>
       <PairCheck
         :key="session.me?.id ?? ''"
         :poll="details"
@@ -86,6 +83,9 @@ async function refresh(): Promise<void> {
       >
         <BundleCount :poll="details" :papers="papers" @submitted="refresh" />
       </PairCheck>
+      <FoldPart v-if="!isRecount && boxes.openings.length > 0" :title="t(BOXES.photos)">
+        <FolderPart :community="community" :poll="poll" folder="boxes" :name="t(BOXES.photos)" @changed="refresh" />
+      </FoldPart>
       <ChangeCounters v-if="papers.entered.length > 0" :community="community" :poll="poll" @done="refresh" />
     </template>
     <template v-else>

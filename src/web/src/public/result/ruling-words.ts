@@ -16,7 +16,7 @@ export const RULING_NAMES: Readonly<Record<Ruling['kind'], Bilingual>> = {
 export const TEXTS = {
   rulings: bilingual('处理决定', 'Rulings'),
   disclosure: bilingual('需要说明的情况', 'What you should know about this result'),
-  notes: bilingual('以下情况不改变计票结果：', 'The following cannot change the outcome:'),
+  notes: bilingual('另有以下情况，供业主了解：', 'For your information:'),
   fullReport: bilingual('完整报告', 'Full report'),
   proposed: bilingual('还没有确认，暂不算数', 'Not yet confirmed'),
   revoked: bilingual('已收回', 'Revoked'),

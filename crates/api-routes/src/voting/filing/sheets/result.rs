@@ -161,7 +161,7 @@ fn add_remarks(report: &mut Report, result: &ResultFigures) -> Vec<String> {
     }
 
     report.add_text(result.headline_warning.as_ref().map_or_else(
-        || "另有几条不改变计票结果的情况，见后附的“情况说明”。".to_owned(),
+        || "其他情况见后附的“情况说明”。".to_owned(),
         |warning| format!("注意：以上结论须连同后附的“情况说明”一起看（{warning}）。"),
     ));
     [disclosure.warnings.as_slice(), &disclosure.notes, &disclosure.details].concat()
