@@ -770,8 +770,10 @@ test('a poll with a registrar and paper ballots goes from announcement to filing
       .setInputFiles({ name: 'filing.zip', mimeType: 'application/zip', buffer: zipped });
     await page.getByText('其他说明').click({ timeout: 60_000 });
     expect(await page.locator('main').innerText()).toMatch(
-      /1 张纸质选票是委托代投[^]*1 张纸质选票是监护人代投[^]*1 张纸质选票是上门帮扶[^]*1 张纸质选票是两人事后补录/,
+      /1 张纸质选票是委托代投[^]*1 张纸质选票是监护人代投[^]*1 张纸质选票是上门帮扶/,
     );
+    // Both of the envelopes that were recorded afterwards came from the box.
+    expect(await page.locator('main').innerText()).not.toContain('事后补录');
     expect(await page.locator('main').innerText()).toContain('档案检查通过，但有情况需要注意');
   });
 
