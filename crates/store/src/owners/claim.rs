@@ -255,6 +255,25 @@ pub fn decide(
         == 1)
 }
 
+/// Takes back the confirmation of a claim, so that the same transaction can decide it again.
+pub fn reopen(conn: &mut Connection, id: &ClaimId) -> Result<()> {
+    let change = (
+        claims::state.eq(ClaimStatus::Open),
+        claims::decided_at.eq(None::<Millis>),
+        claims::roll_id.eq(None::<&str>),
+    );
+    diesel::update(claims::table.find(id)).set(change).execute(conn)?;
+    Ok(())
+}
+
+/// A community's confirmed claims, in the order of their confirmation.
+pub fn list_confirmed(conn: &mut Connection, community: &CommunityId) -> Result<Vec<Claim>> {
+    let rows = claims::table
+        .filter(claims::community_id.eq(community))
+        .filter(claims::state.eq(ClaimStatus::Confirmed));
+    Ok(rows.order((claims::decided_at, claims::id)).select(Claim::as_select()).load(conn)?)
+}
+
 /// Erases the personal data of a claim.
 pub fn erase(conn: &mut Connection, id: &ClaimId) -> Result<()> {
     let keys = (filed_claims::phone_key.eq(None::<&str>), filed_claims::holder.eq(None::<&str>));

@@ -5,7 +5,7 @@ use yepiao_election::roll::Counting;
 use crate::base::prelude::*;
 use crate::base::schema::rolls;
 use crate::ids::{AccountId, CommunityId, RollId};
-use crate::{Connection, Millis, Result, column_enum};
+use crate::{BATCH_SIZE, Connection, Millis, Result, column_enum};
 
 column_enum! {
     /// How a version of the roll was made.
@@ -50,6 +50,11 @@ impl Version {
     /// Whether this version corrects individual units of the previous version.
     pub fn is_amendment(&self) -> bool {
         self.origin == RollOrigin::Amendment
+    }
+
+    /// Whether this version was copied from earlier ones. Unlike a file, that needs a reason.
+    pub fn is_restoration(&self) -> bool {
+        self.origin == RollOrigin::Import && self.reason.is_some()
     }
 }
 
@@ -105,6 +110,15 @@ pub fn by_id(
     let rows =
         rolls::table.find(id).filter(rolls::community_id.eq(community)).filter(rolls::complete);
     Ok(rows.select(Version::as_select()).first(conn).optional()?)
+}
+
+pub fn by_ids(conn: &mut Connection, ids: &[&RollId]) -> Result<Vec<Version>> {
+    let mut versions = Vec::new();
+    for ids in ids.chunks(BATCH_SIZE) {
+        let rows = rolls::table.filter(rolls::id.eq_any(ids)).filter(rolls::complete);
+        versions.extend(rows.select(Version::as_select()).load(conn)?);
+    }
+    Ok(versions)
 }
 
 pub fn by_number(

@@ -91,6 +91,9 @@ struct ClaimDetails {
     is_name_on_roll: bool,
     /// Whether the roll has only a placeholder for the unit's owner.
     is_owner_unknown: bool,
+    /// Whether the claim is confirmed, and rejecting it with `undo` would revert its change.
+    #[schema(required = false)]
+    can_undo: bool,
     /// Present after the confirmation if the claimant needs a second person's approval to vote.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -132,6 +135,9 @@ struct Rejection {
     /// The answer for the claimant.
     #[schema(min_length = 1, max_length = 500)]
     answer: String,
+    /// Set this to reject a claim that was confirmed by mistake. The claimant is removed from the
+    /// roll and any replaced owners return. A unit that the claim added is removed.
+    undo: Option<bool>,
 }
 
 /// A request to confirm a claim. It also says how the roll changes.
@@ -356,6 +362,7 @@ fn show_claim(call: Call, path: PathParams<ClaimPath>) -> PendingAnswer {
                 .map(|row| SecondReview::new(row, &access.caller().account)),
             is_owner_unknown: details.unit.as_ref().is_some_and(UnitContent::is_owner_unknown),
             is_name_on_roll,
+            can_undo: details.can_undo,
             is_phone_proven: details.person.as_ref().is_some_and(|person| person.is_phone_proven),
             claim: details.claim.into(),
             claimant: details.person.map(|person| Claimant {
@@ -464,9 +471,10 @@ fn reject_claim(call: Call, path: PathParams<ClaimPath>, body: Body<Rejection>) 
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Permission::DecideClaims)?;
         let version = version?;
-        let Rejection { reason, answer } = body.read()?;
+        let Rejection { reason, answer, undo } = body.read()?;
 
-        let row = claims::reject(ctx, &access, &path.claim, version, &reason, &answer)?;
+        let reject = if undo == Some(true) { claims::undo } else { claims::reject };
+        let row = reject(ctx, &access, &path.claim, version, &reason, &answer)?;
         let version = row.version;
         Ok(reply::with_version(reply::json(200, &Claim::from(row))?, version))
     })

@@ -14,7 +14,7 @@ use yepiao_flows::{FieldError, Permission, Refusal};
 
 use crate::owners::rolls::imports::ImportPath;
 use crate::owners::rolls::rows::load_preview;
-use crate::owners::rolls::views::RollEffects;
+use crate::owners::rolls::views::{ImportWarning, RollEffects};
 
 /// Query parameters for listing an import's changes.
 #[derive(Debug, Deserialize, utoipa::IntoParams)]
@@ -57,6 +57,10 @@ struct ImportChanges {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     effects_keeping_others: Option<RollEffects>,
+    /// The units that keep their registered owners despite the file. Missing if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    warnings: Vec<ImportWarning>,
     #[serde(flatten)]
     page: Page<RollChange>,
 }
@@ -146,6 +150,7 @@ async fn list_import_changes(
                 changed,
                 effects,
                 effects_keeping_others,
+                warnings: diff.kept_registrations.iter().map(ImportWarning::from).collect(),
                 page,
             },
         )

@@ -29,7 +29,7 @@ use yepiao_store::owners::roll_import::{Import, ImportStatus, ImportSummary};
 
 use crate::owners::rolls::decisions::CheckedChange;
 use crate::owners::rolls::versions::RollVersion;
-use crate::owners::rolls::views::{ColumnMapping, Sheet};
+use crate::owners::rolls::views::{ColumnMapping, ImportWarning, Sheet};
 
 /// Path parameters of an import.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
@@ -245,6 +245,10 @@ struct ImportResult {
     /// Whether the roll changed. If not, `version` is the existing newest version.
     changed: bool,
     version: RollVersion,
+    /// The units that keep their registered owners despite the file. Missing if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    warnings: Vec<ImportWarning>,
 }
 
 pub(super) fn routes(router: &mut Router) {
@@ -401,6 +405,9 @@ async fn show_import(call: Call, path: PathParams<ImportPath>) -> Answer {
 /// the upload, unless `over` is the id of the newest version. On success, the uploaded file is
 /// deleted. Only the chair and members may do this.
 ///
+/// A confirmed claim survives if the file repeats the unit's former owners or omits a unit that the
+/// claim added. The response's `warnings` list these units. Any other owner in the file applies.
+///
 /// If you get `rows_wait`, list the problems with `GET …/imports/{import}/causes`, and resolve each
 /// with `POST …/causes/decisions`. Then try again with the `ETag` of the last decision.
 #[utoipa::path(
@@ -444,12 +451,13 @@ async fn complete_import(
         let saved =
             complete::complete_import(ctx, &access, &path.import, version, prepared.get()?)?;
 
+        let warnings = prepared.get()?.kept_registrations.iter().map(ImportWarning::from).collect();
         let changed = matches!(saved, SavedVersion::Created(_));
         let roll = saved.version();
         let location = format!("/api/v1/communities/{}/roll/versions/{}", path.community, roll.id);
         let response = reply::json(
             if changed { 201 } else { 200 },
-            &ImportResult { changed, version: RollVersion::from_row(roll)? },
+            &ImportResult { changed, version: RollVersion::from_row(roll)?, warnings },
         )?;
         Ok(reply::with_header(response, "Location", location))
     })

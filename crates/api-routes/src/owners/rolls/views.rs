@@ -10,6 +10,7 @@ use yepiao_assembly::roll_import::{Action, Column, Field, Layout, RowPosition};
 use yepiao_enums::inline_schemas;
 use yepiao_flows::owners::rolls::effects::Effects;
 use yepiao_flows::owners::rolls::import::RecordedDecision;
+use yepiao_flows::owners::rolls::registrations::KeptRegistration;
 
 /// The effects that a roll change would have on owners.
 #[derive(Serialize, ToSchema)]
@@ -19,11 +20,41 @@ pub(super) struct RollEffects {
     lapsing_lines: u64,
     /// The number of right holders whose SMS number would be added, changed or removed.
     changed_phones: usize,
+    /// The number of owners with a confirmed claim who would no longer be listed for their unit.
+    /// Missing if there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    lost_registrations: Option<usize>,
 }
 
 impl From<Effects> for RollEffects {
     fn from(effects: Effects) -> Self {
-        Self { lapsing_lines: effects.lapsing_lines, changed_phones: effects.changed_phones }
+        Self {
+            lapsing_lines: effects.lapsing_lines,
+            changed_phones: effects.changed_phones,
+            lost_registrations: Some(effects.lost_registrations).filter(|count| *count > 0),
+        }
+    }
+}
+
+/// A unit for which the file is ignored, because it predates a confirmed claim. If the claim was
+/// wrong, reject it with `undo`.
+#[derive(Serialize, ToSchema)]
+pub(super) struct ImportWarning {
+    #[schema(example = "registration_kept")]
+    code: &'static str,
+    /// The claim's reference number.
+    claim_number: String,
+    /// The warning in Chinese.
+    zh: String,
+    /// The warning in English.
+    en: String,
+}
+
+impl From<&KeptRegistration> for ImportWarning {
+    fn from(kept: &KeptRegistration) -> Self {
+        let [zh, en] = kept.describe();
+        Self { code: "registration_kept", claim_number: kept.claim_number.clone(), zh, en }
     }
 }
 

@@ -277,6 +277,11 @@ actions! {
         ),
         /// A version of the roll was made by amending the previous one.
         RollAmended => ("roll.amended", ["更正名册", "Roll corrected"]),
+        /// A meeting was announced with the published roll and its corrections, despite an import.
+        RollKept => (
+            "roll.kept",
+            ["沿用公示的名册和后来的更正", "Published roll kept with its corrections"]
+        ),
         /// An older version of the roll was restored as the current one.
         RollRestored => (
             "roll.restored",
@@ -346,6 +351,7 @@ actions! {
             ["复核业主登记，不准予投票", "Late registration declined for voting"]
         ),
         ClaimRejected => ("claim.rejected", ["退回业主登记", "Owner registration rejected"]),
+        ClaimUndone => ("claim.undone", ["撤销已确认的业主登记", "Confirmed registration undone"]),
         /// Somebody nominated themselves or another person.
         NominationMade => ("nomination.made", ["收到候选人报名", "Nomination received"]),
         /// A nominee accepted the nomination or changed the form, or a photo was added.
@@ -637,6 +643,10 @@ actions! {
         EnvelopeFound => (
             "papers.envelope_found",
             ["在票箱里扫到登记过的信封", "Found an envelope in a box that was already recorded"]
+        ),
+        SignerRecorded => (
+            "papers.signer_recorded",
+            ["记下未计入的信封是谁签的", "Recorded who signed an uncounted envelope"]
         ),
         RejectionReversed => (
             "papers.rejection_reversed",

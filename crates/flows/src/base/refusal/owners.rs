@@ -29,8 +29,8 @@ refusal_table! {
         409,
         "roll_moved",
         [
-            "上传以后名册又改过（例如确认了业主登记），收进这份文件会把那些修改盖掉；请先看清最新版本",
-            "The roll has changed since this file was uploaded, perhaps through an owner registration. Importing the file would undo those changes, so check the latest version first"
+            "上传以后名册又改过（例如更正了一户），收进这份文件可能把那些修改盖掉；请先看清最新版本",
+            "The roll has changed since this file was uploaded, perhaps through a correction. Importing the file could undo those changes, so check the latest version first"
         ]
     ),
     /// The import contains no accepted row.

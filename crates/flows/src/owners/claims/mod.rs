@@ -15,6 +15,7 @@ mod confirm;
 mod late;
 mod own;
 mod review;
+mod undo;
 
 pub use approval::Approval;
 pub(crate) use approval::find_approval_at;
@@ -28,6 +29,7 @@ pub use own::{
 pub(crate) use review::address;
 pub use review::{claimant_name, get_details, get_file, page, reject};
 use serde::{Deserialize, Serialize};
+pub use undo::undo;
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::serial::Serial;

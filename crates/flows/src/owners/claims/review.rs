@@ -47,6 +47,8 @@ pub struct ClaimDetails {
     pub roll_version: Option<RollId>,
     /// The claimed unit in the newest version of the roll.
     pub unit: Option<UnitContent>,
+    /// Whether the confirmation can be taken back.
+    pub can_undo: bool,
 }
 
 /// The address of the unit that a claim is about.
@@ -70,7 +72,8 @@ pub fn get_details(
     let (person, files) = super::load_private_data(ctx, &claim)?;
     let base = rolls::latest(ctx, access.community())?.map(|version| version.id);
     let unit = amend::find_unit(ctx, access.community(), &address(&claim))?;
-    Ok(ClaimDetails { claim, person, files, roll_version: base, unit })
+    let can_undo = super::undo::find_undoable(ctx, &claim)?.is_some();
+    Ok(ClaimDetails { claim, person, files, roll_version: base, unit, can_undo })
 }
 
 /// Returns one document of a claim. The access is recorded in the audit log.

@@ -19,6 +19,7 @@ use crate::owners::rolls::create::{
 };
 use crate::owners::rolls::import::ImportDraft;
 use crate::owners::rolls::namesakes::carry_merges;
+use crate::owners::rolls::registrations::{KeptRegistration, carry_registrations};
 use crate::owners::rolls::version::{Version, latest, lock_latest_version};
 use crate::{CommunityAccess, Context, Refusal, Result};
 
@@ -78,6 +79,7 @@ pub struct PreparedImport {
     base: Option<RollId>,
     next: NextVersion,
     phones: Vec<PhoneUpdate>,
+    pub kept_registrations: Vec<KeptRegistration>,
 }
 
 /// The phone numbers of the right holders in a file.
@@ -115,9 +117,20 @@ pub(super) fn add_other_units(
     })
 }
 
+/// Applies to a file's units what staff have established since: registrations and merged namesakes.
+pub(super) fn carry_decisions(
+    ctx: &mut Context<'_>,
+    base: &Version,
+    units: &mut Vec<Unit>,
+    phones: &mut GivenPhones,
+) -> Result<Vec<KeptRegistration>> {
+    carry_merges(ctx, base, units, phones)?;
+    carry_registrations(ctx, base, units, phones)
+}
+
 /// Computes the next version of the roll from a checked import. Writes nothing.
 ///
-/// A file replaces the whole roll. Changes made since its upload, such as a confirmed claim, would
+/// A file replaces the whole roll. Changes made since its upload, such as a corrected unit, would
 /// be lost, and an owner could lose their vote. The import is therefore refused if the roll has
 /// changed since the upload, unless the caller has checked the newest version and passes it in
 /// [`ReplaceOptions::overwritten_version_id`].
@@ -142,9 +155,10 @@ pub fn prepare_import(
     if let Some(previous) = previous.as_ref().filter(|_| options.keep_other_units) {
         add_other_units(ctx, previous, &mut units, |_| true)?;
     }
-    if let Some(previous) = &previous {
-        carry_merges(ctx, previous, &mut units, &mut phones)?;
-    }
+    let kept_registrations = match &previous {
+        Some(previous) => carry_decisions(ctx, previous, &mut units, &mut phones)?,
+        None => Vec::new(),
+    };
 
     let new = NewVersion {
         id: ctx.new_id(),
@@ -159,7 +173,14 @@ pub fn prepare_import(
             .map_or(RemovalLimit::Default, RemovalLimit::AtMost),
     };
     let (next, phones) = prepare_version(ctx, access, new)?;
-    Ok(PreparedImport { id: id.to_owned(), version: checked.version, base, next, phones })
+    Ok(PreparedImport {
+        id: id.to_owned(),
+        version: checked.version,
+        base,
+        next,
+        phones,
+        kept_registrations,
+    })
 }
 
 impl PreparedImport {

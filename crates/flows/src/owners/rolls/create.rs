@@ -339,6 +339,13 @@ impl PreparedVersion {
     /// Makes the version visible after all its rows are written, and returns it. This may remove a
     /// committee member who no longer owns a flat.
     pub(super) fn publish(&self, ctx: &mut Context<'_>) -> Result<Version> {
+        let version = self.make_visible(ctx)?;
+        reactions::after_roll_changed(ctx, &self.row.community_id, &self.row.made_by)?;
+        Ok(version)
+    }
+
+    /// Like [`Self::publish`], but nothing reacts to the version.
+    pub(super) fn make_visible(&self, ctx: &mut Context<'_>) -> Result<Version> {
         let made_at = ctx.now;
         if !roll::record_heartbeat(ctx.conn, &self.row.id, made_at)?
             || !roll::publish(ctx.conn, &self.row.id)?
@@ -347,7 +354,6 @@ impl PreparedVersion {
         }
 
         roll_unit::cache_building_counts(ctx.conn, &self.row.community_id, self.row.number)?;
-        reactions::after_roll_changed(ctx, &self.row.community_id, &self.row.made_by)?;
         Ok(Version { made_at, complete: true, ..self.row.clone() })
     }
 

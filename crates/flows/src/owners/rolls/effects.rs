@@ -6,6 +6,7 @@ use crate::owners::phone_changes;
 use crate::owners::rolls::contact::GivenPhones;
 use crate::owners::rolls::content::Unit;
 use crate::owners::rolls::create::compare_units;
+use crate::owners::rolls::registrations;
 use crate::owners::rolls::version::{Version, compute_holder_keys};
 use crate::{Context, Refusal, Result, reactions};
 
@@ -14,6 +15,8 @@ pub struct Effects {
     pub lapsing_lines: u64,
     /// The number of right holders whose SMS number would be added, changed or removed.
     pub changed_phones: usize,
+    /// The number of confirmed claims whose claimant would no longer be listed for the unit.
+    pub lost_registrations: usize,
 }
 
 /// Predicts the effects of replacing `base` with these units and numbers. Writes nothing.
@@ -30,9 +33,11 @@ pub(super) fn predict(
     let lapsing_lines = reactions::count_lapsing_responses(ctx, community, &roll, &holder_keys)?;
     drop(roll);
 
+    let lost_registrations = registrations::count_lost(ctx, base, &units)?;
     let updates = compare_units(ctx, community, Some(base), units, phones)?.phones;
     Ok(Effects {
         lapsing_lines,
+        lost_registrations,
         changed_phones: phone_changes::count_changes(ctx, community, &updates)?,
     })
 }

@@ -5,16 +5,17 @@ use std::collections::BTreeSet;
 use yepiao_assembly::roll_import::Preview;
 use yepiao_election::roll::{Change, Counting};
 
-use crate::owners::rolls::complete::{add_other_units, collect_phones};
+use crate::owners::rolls::complete::{add_other_units, carry_decisions, collect_phones};
 use crate::owners::rolls::contact::GivenPhones;
 use crate::owners::rolls::content::{Death, Unit};
 use crate::owners::rolls::effects::{self, Effects};
-use crate::owners::rolls::namesakes::carry_merges;
+use crate::owners::rolls::registrations::KeptRegistration;
 use crate::owners::rolls::unknown;
 use crate::owners::rolls::version::{Version, latest, load_roll};
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
 /// The differences between the newest version of the roll and an import's accepted rows.
+#[derive(Default)]
 pub struct ImportChanges {
     /// The newest version; `None` if there is none.
     pub base: Option<Version>,
@@ -23,6 +24,7 @@ pub struct ImportChanges {
     /// The changes, ordered by building, stairwell and room. A unit with an undecided row does not
     /// count as removed.
     pub changes: Vec<Change>,
+    pub kept_registrations: Vec<KeptRegistration>,
 }
 
 /// Compares an import with the newest version of the roll.
@@ -34,7 +36,7 @@ pub fn compare_with_latest(
 ) -> Result<ImportChanges> {
     let community = access.community();
     let Some(base) = latest(ctx, community)? else {
-        return Ok(ImportChanges { base: None, units_before: 0, changes: Vec::new() });
+        return Ok(ImportChanges::default());
     };
 
     // Hash the import's ID numbers, so that they can be compared with the keyed digests in the
@@ -46,7 +48,7 @@ pub fn compare_with_latest(
         &preview.list_deceased(),
         Death::default(),
     );
-    carry_merges(ctx, &base, &mut units, &mut GivenPhones::new())?;
+    let kept_registrations = carry_decisions(ctx, &base, &mut units, &mut GivenPhones::new())?;
     let new = Unit::build_roll(&units, counting).map_err(|_| Refusal::RollContradicts)?;
     let old = load_roll(ctx, community, &base.id)?.1;
 
@@ -55,7 +57,12 @@ pub fn compare_with_latest(
     changes.retain(|change| {
         change.after.is_some() || !waiting_units.contains(&change.address.sort_key())
     });
-    Ok(ImportChanges { base: Some(base), units_before: old.units().len(), changes })
+    Ok(ImportChanges {
+        base: Some(base),
+        units_before: old.units().len(),
+        changes,
+        kept_registrations,
+    })
 }
 
 /// The sort keys of the units that have an undecided row.
@@ -88,7 +95,7 @@ pub fn predict_import(
     }
 
     let mut phones = collect_phones(ctx, community, &preview.taken);
-    carry_merges(ctx, base, &mut units, &mut phones)?;
+    carry_decisions(ctx, base, &mut units, &mut phones)?;
     match effects::predict(ctx, base, counting, units, phones) {
         Err(Error::Refused(Refusal::RollContradicts)) => Ok(None),
         predicted => predicted.map(Some),

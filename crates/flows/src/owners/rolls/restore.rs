@@ -66,7 +66,7 @@ pub fn predict_restoration(
     effects::predict(ctx, &base, old.counting(), units, GivenPhones::new())
 }
 
-fn load_units(ctx: &mut Context<'_>, version: &Version) -> Result<Vec<Unit>> {
+pub(super) fn load_units(ctx: &mut Context<'_>, version: &Version) -> Result<Vec<Unit>> {
     expiry::check_not_erased(ctx, &version.id)?;
     Ok(Unit::list_by_version(ctx, &version.community_id, version.number)?
         .into_iter()

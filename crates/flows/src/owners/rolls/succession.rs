@@ -114,7 +114,7 @@ impl<'s> Successions<'s> {
 }
 
 /// A merge can change a name's script, as from 陳國華 to 陈国华.
-fn normalized_name(owner: &Owner) -> String {
+pub(super) fn normalized_name(owner: &Owner) -> String {
     name::to_key(&typed::name(&owner.name))
 }
 

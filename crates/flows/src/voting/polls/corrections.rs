@@ -4,18 +4,34 @@
 
 use std::sync::Arc;
 
+use serde::{Deserialize, Serialize};
 use yepiao_assembly::course::Phase;
 use yepiao_election::package::Part;
 use yepiao_election::roll::{Change, Facet};
 use yepiao_store::ids::{PollId, RollId};
 use yepiao_store::owners::roll;
+use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::published;
 
+use crate::accounts::audit::Action;
 use crate::owners::masked_lists::{self, MaskedList};
 use crate::owners::rolls::version::Version;
 use crate::owners::rolls::{self, unknown};
+use crate::voting::memos::{self, MemoContent};
 use crate::voting::polls::{Context, InternalError, Poll, Refusal, load_public};
 use crate::{Result, ResultExt as _};
+
+/// A memo which records that the announcement applied corrections but left out later imports. The
+/// published version then cannot be found by going back from the frozen one.
+#[derive(Serialize, Deserialize)]
+pub(super) struct SkippedImports {
+    pub(super) published: RollId,
+}
+
+impl MemoContent for SkippedImports {
+    const KIND: MemoKind = MemoKind::SkippedImports;
+    const ACTION: Action = Action::RollKept;
+}
 
 /// The published version of a roll and a later version that differs only by corrections.
 pub(super) struct Corrections {
@@ -54,6 +70,11 @@ impl Corrections {
 
         // After the announcement, the poll refers to the corrected version instead of the published
         // one.
+        if let Some(skipped) = memos::read::<SkippedImports>(ctx, poll)?.pop() {
+            let published = roll::by_id(ctx.conn, community, &skipped.published)?;
+            return Ok(published.map(|published| Self { published, corrected: current }));
+        }
+
         let Some((since, _)) = published::roll_publication_period(ctx.conn, &poll.row.id)? else {
             return Ok(None);
         };

@@ -6,17 +6,20 @@ use yepiao_assembly::course::{LegalPeriod, Phase};
 use yepiao_assembly::english::english_flat;
 use yepiao_election::parameters::Question;
 use yepiao_election::record;
-use yepiao_election::roll::{Change, MaskedRoll};
+use yepiao_election::roll::{MaskedRoll, UnitAddress};
 use yepiao_election::rules::{Revote, RuleSet};
 use yepiao_store::accounts::community::Community;
 use yepiao_store::ids::{PollId, RollId};
+use yepiao_store::owners::roll;
 use yepiao_store::voting::published::{self, PublishedRoll};
 
 use crate::accounts::audit::{self, Action as Entry};
 use crate::base::column;
 use crate::owners::masked_lists::{self, MaskedList};
+use crate::owners::rolls::replay::{ImportEffect, Replay};
 use crate::owners::rolls::{self, StoredRoll, overlaps};
-use crate::voting::polls::corrections::Corrections;
+use crate::voting::memos;
+use crate::voting::polls::corrections::{Corrections, SkippedImports};
 use crate::voting::polls::holidays::add_missing_holidays;
 use crate::voting::polls::scope::check_parts_on_roll;
 use crate::voting::polls::{
@@ -123,9 +126,9 @@ pub(super) fn check_record_capacity(
 /// roll was published, so that the affected owners can vote. This is called before the roll is
 /// frozen.
 ///
-/// If a newer roll was imported from another file, this fails and lists the units that differ. That
-/// roll must be published first. To ignore it instead, pass the published version's id as
-/// `keep_version`.
+/// If later imports changed any unit in the poll's scope, this fails and lists those units. The new
+/// roll must be published first. To ignore the imports instead, pass the published version's id as
+/// `keep_version`. The corrections apply in either case.
 pub(super) fn apply_corrections(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -133,31 +136,33 @@ pub(super) fn apply_corrections(
     keep_version: Option<&RollId>,
 ) -> Result<()> {
     let Some(published) = poll.row.roll_version_id.clone() else { return Ok(()) };
+    memos::remove_all::<SkippedImports>(ctx, poll)?;
     let Some(latest) = rolls::lock_latest_version(ctx, access.community())?
         .filter(|latest| latest.id != published)
     else {
         return Ok(());
     };
-    if keep_version == Some(&published) {
-        return Ok(());
+
+    let original = roll::by_id(ctx.conn, access.community(), &published)?.ok_or(Error::NotFound)?;
+    let mut corrected = Corrections::find(ctx, poll)?
+        .map_or_else(|| original.clone(), |corrections| corrections.corrected);
+    let has_imports = corrected.id != latest.id;
+    if has_imports {
+        let replay = Replay::load(ctx, &original, corrected, latest, &poll.scope)?;
+        if !replay.differences.is_empty() && keep_version != Some(&published) {
+            return Err(newer_roll_error(&replay.differences, &published));
+        }
+        corrected = replay.into_version(ctx, access)?;
     }
 
-    let old = rolls::open_part(ctx, access.community(), &published, &poll.scope)?;
-    let new = rolls::open_part(ctx, access.community(), &latest.id, &poll.scope)?;
-    let newer_versions = rolls::version::page(
-        ctx,
-        access,
-        i64::MAX,
-        latest.number.saturating_sub(old.version.number),
-    )?;
-    let are_all_corrections = newer_versions.iter().all(rolls::version::Version::is_amendment);
-    // A new import does not affect this poll if all of its changes are outside the poll's scope.
-    if !are_all_corrections && !poll.scope.is_empty() && new.roll == old.roll {
+    if corrected.id == published {
         return Ok(());
     }
-    if !are_all_corrections {
-        return Err(newer_roll_error(&new, &old, &published));
+    if has_imports {
+        memos::add(ctx, access, poll, &SkippedImports { published })?;
     }
+
+    let new = rolls::open_part(ctx, access.community(), &corrected.id, &poll.scope)?;
     check_publishable(ctx, access, poll, &new)?;
 
     poll.row.roll_version_id = Some(new.version.id.clone());
@@ -168,31 +173,31 @@ pub(super) fn apply_corrections(
 
 const MAX_LISTED_UNITS: usize = 100;
 
-fn newer_roll_error(new: &StoredRoll, old: &StoredRoll, published: &RollId) -> Error {
-    let changes = new.roll.changes_since(&old.roll);
+fn newer_roll_error(changes: &[(UnitAddress, ImportEffect)], published: &RollId) -> Error {
     let count = changes.len();
-    let to_field_error = |change: &Change| {
-        let unit = &change.address;
+    let to_field_error = |(unit, effect): &(UnitAddress, ImportEffect)| {
         let flat = english_flat(unit);
-        let messages = match (&change.before, &change.after) {
-            (None, _) => {
+        let messages = match effect {
+            ImportEffect::Added => {
                 [format!("{unit}：公示的名册上没有"), format!("{flat}: not on the published roll")]
             }
-            (_, None) => [
+            ImportEffect::Removed => [
                 format!("{unit}：只在公示的名册上有"),
                 format!("{flat}: on the published roll only"),
             ],
-            _ => [format!("{unit}：业主或面积不同"), format!("{flat}: different owner or area")],
+            ImportEffect::Changed => {
+                [format!("{unit}：业主或面积不同"), format!("{flat}: different owner or area")]
+            }
         };
         InvalidField { pointer: "/keep_roll".into(), code: "unit_differs", messages }
     };
 
     let messages = [
         format!(
-            "公示以后又收进了另一份名册，有 {count} 套房屋不同。请退回名册公示，公示新的一版；确实要用公示的那一版，请确认（keep_roll: \"{published}\"），这些修改本次不算"
+            "公示以后又收进了另一份名册，有 {count} 套房屋不同。请退回名册公示，公示新的一版；确实要用公示的那一版，请确认（keep_roll: \"{published}\"），这些修改本次不算，业主登记和单户更正仍然算"
         ),
         format!(
-            "A new roll has been imported since this one was published, and {count} units differ. Go back and publish the new version, or keep the published one (keep_roll: \"{published}\") and ignore the changes for this vote"
+            "A new roll has been imported since this one was published, and {count} units differ. Go back and publish the new version, or keep the published one (keep_roll: \"{published}\") and ignore these changes for this vote. Registrations and corrections still apply"
         ),
     ];
     let fields = changes.iter().take(MAX_LISTED_UNITS).map(to_field_error).collect();

@@ -13,7 +13,8 @@ import SecondReview from '../owner-changes/SecondReview.vue';
 import ClaimPaper from './ClaimPaper.vue';
 import { flatOf, type Claim } from './claims.ts';
 import DecisionForm from './DecisionForm.vue';
-import { STATES, TEXTS } from './words.ts';
+import UndoDialog from './UndoDialog.vue';
+import { DECISION_TEXTS, STATES, TEXTS } from './words.ts';
 import './claims.css';
 
 const { community, claim, mayDecide } = defineProps<{
@@ -38,6 +39,12 @@ async function reloadAfterConflict(): Promise<void> {
   wasChangedElsewhere.value = true;
 }
 const isNameOnRoll = computed(() => claimQuery.value?.value.is_name_on_roll ?? false);
+
+const isUndoing = ref(false);
+async function finishUndoing(): Promise<void> {
+  isUndoing.value = false;
+  await claimQuery.again();
+}
 
 const heading = useTemplateRef<HTMLElement>('heading');
 onMounted(() => heading.value?.focus());
@@ -165,6 +172,17 @@ onMounted(() => heading.value?.focus());
             :review="details.second_review"
             :may-decide="mayDecide"
             @reviewed="claimQuery.again()"
+          />
+          <button v-if="mayDecide && details.can_undo" type="button" class="quiet" @click="isUndoing = true">
+            {{ t(DECISION_TEXTS.undo) }}
+          </button>
+          <UndoDialog
+            v-if="isUndoing"
+            :community="community"
+            :claim="claim.id"
+            :version="version"
+            @close="isUndoing = false"
+            @done="finishUndoing"
           />
         </template>
       </section>

@@ -110,7 +110,6 @@ const consequences = computed(() => {
     ...voidedResponseWarnings,
     ...(isRollOnDisplay ? [DECISION_TEXTS.shownAsCorrected] : []),
     ...(isRollFrozen ? [afterFreeze] : []),
-    DECISION_TEXTS.final,
   ];
 });
 

@@ -101,6 +101,11 @@ export const DECISION_TEXTS = {
   sendPhoneChange: bilingual('换成新号码，看下一份', 'Change the number and continue'),
   sendReject: bilingual('不通过，看下一份', 'Reject and continue'),
   final: bilingual('按了以后不能撤回。', 'This cannot be undone.'),
+  undo: bilingual('撤销这个登记', 'Undo this registration'),
+  undoEffect: bilingual(
+    '确认错了才撤销。登记人会从这一户去掉，原来的业主恢复；登记时补上的房屋也会去掉。已经发布会议公告的表决，房屋和面积不变，换回业主要第二个人复核。',
+    'Use this only if the registration was confirmed by mistake. The applicant is removed and the former owners return. A flat that it added is removed too. Announced polls keep their flats and areas, and need a second reviewer to change an owner.',
+  ),
   phoneUse: bilingual(
     '以后的验证码都发到这个新号码；已经锁定名册的表决除外。请先确认是本人：看证件，或者打原来的电话问。',
     'SMS codes will be sent to the new number, except in polls whose roll is already frozen. First confirm the owner’s identity by checking their ID or calling the old number.',

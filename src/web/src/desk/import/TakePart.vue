@@ -14,6 +14,7 @@ import { readWhole } from '../whole.ts';
 import { usePlace } from '../work.ts';
 import { describeDecidedRows } from './causes.ts';
 import type { DraftImport } from './draft-import.ts';
+import KeptPart from './KeptPart.vue';
 import { FLAT_STAYS } from './options.ts';
 import TakeDialog from './TakeDialog.vue';
 import { TEXTS } from './words.ts';
@@ -133,7 +134,9 @@ const describeRemoved = (diff: Schema<'ImportChanges'>) =>
       </ul>
     </div>
     <AskedPart v-slot="{ value: diff }" :asked="changes">
+      <KeptPart v-if="diff.warnings" :community="path.community" :kept="diff.warnings" />
       <p v-if="!diff.base">{{ t(TEXTS.firstRoll) }}</p>
+      <p v-else-if="diff.items.length === 0 && diff.warnings">{{ t(TEXTS.sameOtherwise) }}</p>
       <p v-else-if="diff.items.length === 0">{{ t(effects?.changed_phones ? TEXTS.sameFlats : TEXTS.noChanges) }}</p>
       <template v-else>
         <h3>{{ t(TEXTS.changes) }}</h3>

@@ -185,6 +185,13 @@ export const TEXTS = {
     'You left these rows out. A flat with no other row in the file will not be on the roll and will have no vote. You can undo this under “Decisions”.',
   ),
   firstRoll: bilingual('这会是第一份业主名册。', 'This will be the first roll.'),
+  registrationsKept: bilingual('已经确认的业主登记不受这份文件影响', 'Confirmed registrations are kept'),
+  seeRegistration: bilingual('看登记', 'View the registration'),
+  undoRegistration: bilingual(
+    '登记确认错了的，请打开那个登记撤销。业主后来又变了的，请在名册里更正那一户。',
+    'If a registration was confirmed by mistake, open it and undo it. If the flat has changed hands since, correct it on the roll.',
+  ),
+  sameOtherwise: bilingual('其余的房屋和业主和现在的名册一样。', 'The other flats and owners match the current roll.'),
   noChanges: bilingual('和现在的名册一样，没有要改的。', 'The file matches the current roll.'),
   sameFlats: bilingual(
     '房屋和业主和现在的名册一样，只有手机号不同。',

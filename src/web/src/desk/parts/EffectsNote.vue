@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Warns how many responses a roll change would invalidate, and how many phone numbers it would change. */
+/** Warns how many registrations, responses and phone numbers a roll change would affect. */
 import { count } from '../../base/figures.ts';
 import type { Schema } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
@@ -11,6 +11,11 @@ const describeLapsedResponses = (lines: number) =>
     `正在进行的记名表决和意见调查里，有 ${count(lines)} 户已经交的回答会不再计入，因为签名的人不再是那套房的业主。`,
     `When a flat changes hands, its responses to ongoing surveys and recorded votes no longer count. Responses affected: ${count(lines)}.`,
   );
+const describeLostRegistrations = (owners: number) =>
+  bilingual(
+    `有 ${count(owners)} 位业主的登记已经确认过，这样改会把他们的名字从那套房去掉。请先核实。`,
+    `Owners with a confirmed registration whose name will be removed from their flat: ${count(owners)}. Check this first.`,
+  );
 const describeChangedPhones = (owners: number) =>
   bilingual(
     `有 ${count(owners)} 位业主的手机号会新登记、更改或删除。`,
@@ -19,7 +24,10 @@ const describeChangedPhones = (owners: number) =>
 </script>
 
 <template>
-  <div v-if="effects.lapsing_lines > 0 || effects.changed_phones > 0">
+  <div v-if="effects.lapsing_lines > 0 || effects.changed_phones > 0 || effects.lost_registrations">
+    <p v-if="effects.lost_registrations" class="panel warn">
+      <strong>{{ t(describeLostRegistrations(effects.lost_registrations)) }}</strong>
+    </p>
     <p v-if="effects.lapsing_lines > 0" class="panel warn">
       <strong>{{ t(describeLapsedResponses(effects.lapsing_lines)) }}</strong>
     </p>

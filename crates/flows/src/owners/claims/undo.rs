@@ -1,0 +1,64 @@
+//! Takes back a claim that was confirmed by mistake.
+
+use yepiao_store::ids::ClaimId;
+use yepiao_store::owners::claim::{self, Claim, ClaimStatus};
+
+use crate::accounts::audit::{self, Action};
+use crate::base::fields;
+use crate::owners::claims::review::{get, reject};
+use crate::owners::claims::{PersonalData, late};
+use crate::owners::phone_changes::Cause;
+use crate::owners::rolls::contact::GivenPhones;
+use crate::owners::rolls::registrations::{self, Registration};
+use crate::owners::rolls::{self, Amendment, UnitChange};
+use crate::{CommunityAccess, Context, Error, Refusal, Result};
+
+/// Rejects a confirmed claim and reverts its change to the roll. Like any correction, this is
+/// published, and needs a second person in polls whose roll is frozen.
+pub fn undo(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &ClaimId,
+    version: i64,
+    reason: &str,
+    answer: &str,
+) -> Result<Claim> {
+    late::lock_frozen_polls(ctx, access.community())?;
+    let claim = get(ctx, access, id)?;
+    if claim.version != version {
+        return Err(Refusal::Stale.into());
+    }
+    if claim.state != ClaimStatus::Confirmed {
+        return reject(ctx, access, id, version, reason, answer);
+    }
+
+    let Some(registration) = find_undoable(ctx, &claim)? else {
+        let messages = [
+            "这个登记不能撤销：它只改了手机号，材料已经删除，或者这一户后来又换了业主。请直接更正名册上的这一户",
+            "This registration cannot be undone: it only changed a phone number, its data has been \
+             erased, or the flat has changed hands since. Correct the flat on the roll instead",
+        ];
+        return Err(fields::invalid_field("undo", "unknown", messages));
+    };
+
+    let new_content = registration.revert();
+    let change = UnitChange { unit: registration.current.address, new_content };
+    let amendment = Amendment { change, phones: GivenPhones::new() };
+    let base = rolls::latest(ctx, access.community())?.ok_or(Error::NotFound)?;
+    let roll_reason = format!("撤销业主登记 {}", claim.number);
+    rolls::amend(ctx, access, &base.id, amendment, Cause::Claim(id), &roll_reason)?;
+
+    claim::reopen(ctx.conn, id)?;
+    audit::record_in_community(ctx, access, Action::ClaimUndone, id, &[])?;
+    reject(ctx, access, id, version, reason, answer)
+}
+
+pub(super) fn find_undoable(ctx: &mut Context<'_>, claim: &Claim) -> Result<Option<Registration>> {
+    if claim.state != ClaimStatus::Confirmed || PersonalData::unseal(ctx, claim)?.is_none() {
+        return Ok(None);
+    }
+
+    let base = rolls::latest(ctx, &claim.community_id)?.ok_or(Error::NotFound)?;
+    let registration = registrations::load(ctx, &base, std::slice::from_ref(claim))?.pop();
+    Ok(registration.filter(Registration::is_in_force))
+}
