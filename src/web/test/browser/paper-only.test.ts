@@ -296,11 +296,7 @@ test('an envelope counts although voting never opened and its box was sealed lat
   await story.confirmStep(chair, '确认投过票，准备计票');
 
   await confirmLateBox(election, closesAt, paper?.serial ?? '');
-  await second.getByText('还有 1 个信封是更正票箱以前扫的').waitFor();
-  await expect(second.getByRole('button', { name: '登记开箱' })).toBeHidden();
-
-  await pressButton(election.first, '票箱已经更正，把这 1 个改为有效');
-  await expect(election.first.locator('.verdict.good')).toBeVisible();
+  await second.getByText('扫过的信封有 1 个有效').waitFor();
   await second.getByRole('button', { name: '登记开箱' }).waitFor();
   await story.finish();
 });

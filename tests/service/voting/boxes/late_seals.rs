@@ -97,12 +97,60 @@ fn an_excluded_box_that_cannot_matter_delays_nothing(server: &Server) {
     team.try_finalize().ok(200);
 }
 
+fn envelopes_count_once_their_late_box_is_corrected(server: &Server) {
+    let mut team = Team::start(server, 6);
+    team.end_voting(1);
+    team.confirm(&seal_late(&team, 6, "late"));
+    team.scan(BOX, &team.serials[0], "torn").ok(200);
+    for serial in &team.serials[1..] {
+        team.scan(BOX, serial, "sound").ok(200);
+    }
+
+    let mut correction = team.seal(BOX, 6);
+    correction["reason"] = json!("看错了封条");
+    team.post(Who::Issuer, "boxes/seals", &correction).ok(204);
+    assert_eq!(team.get("papers")["balance"]["valid"], 0);
+    team.post(Who::Scanner, "boxes/seals", &correction).ok(204);
+    assert_eq!(team.get("papers")["balance"]["valid"], 5);
+
+    let piles = json!({ "counted": 5, "uncounted": [team.serials[0]] });
+    assert_eq!(team.get("papers/boxes")["boxes"][0]["piles"], piles);
+
+    // Clients for 0.6.0 go on to reverse each envelope.
+    assert_eq!(team.reverse(Who::Issuer, &team.serials[1]).ok(200)["fate"], "valid");
+
+    let disclosure = team.finish(5, &["的封箱记录"]).to_string();
+    for kind in ["boxes_excluded", "envelope_late", "rejection_reversed"] {
+        assert!(!disclosure.contains(kind), "{disclosure}");
+    }
+    team.try_finalize().ok(200);
+}
+
+fn a_second_envelope_follows_its_box_in_both_directions(server: &Server) {
+    let mut team = Team::start(server, 3);
+    let second = team.reissue(0);
+    for serial in &team.serials {
+        team.receive(serial, "sound").ok(200);
+    }
+    team.end_voting(1);
+    team.confirm(&team.seal(BOX, 1));
+    assert_eq!(team.scan(BOX, &second, "sound").ok(200)["fate"], "duplicate");
+
+    let late = seal_late(&team, 1, "late");
+    for (seal, unsettled) in [(late.clone(), 0), (team.seal(BOX, 1), 1), (late, 0)] {
+        correct(&team, seal);
+        assert_eq!(team.get("papers/boxes")["unsettled"], unsettled);
+    }
+    team.finish(3, &[]);
+}
+
 fn envelopes_that_stay_void_after_their_box_is_accepted_are_weighed(server: &Server) {
     let mut team = Team::start(server, 3);
     team.end_voting(1);
     team.confirm(&seal_late(&team, 3, "late"));
+    // Nobody has a mandate, so these scans would have been refused in a punctual box.
     for serial in &team.serials {
-        team.scan(BOX, serial, "sound").ok(200);
+        team.scan(BOX, serial, "by_agent").ok(200);
     }
 
     correct(&team, seal_late(&team, 3, "no_late_ballots"));
@@ -135,6 +183,8 @@ fn a_decisive_box_that_is_corrected_from_late_to_punctual_gets_a_warning(server:
 }
 
 stories!(
+    envelopes_count_once_their_late_box_is_corrected,
+    a_second_envelope_follows_its_box_in_both_directions,
     a_decisive_box_that_is_corrected_from_late_to_punctual_gets_a_warning,
     a_slightly_late_box_counts_if_two_people_vouch_for_it,
     a_decisive_excluded_box_needs_a_ruling,

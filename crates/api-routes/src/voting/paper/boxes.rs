@@ -10,6 +10,7 @@ use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::documents;
 use yepiao_flows::voting::paper::balance::{self, BoxBalance, BoxState};
+use yepiao_flows::voting::paper::box_corrections::{self, Piles};
 use yepiao_flows::voting::paper::{boxes, doubles, offline, seals};
 use yepiao_flows::voting::polls::{self, Poll};
 use yepiao_store::ids::AccountId;
@@ -133,6 +134,19 @@ struct BallotBox {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     proposal: Option<BoxStatement>,
+    /// Present if a correction has admitted or excluded the box.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    piles: Option<BoxPiles>,
+}
+
+/// How to sort a box's scanned envelopes after a correction.
+#[derive(Serialize, ToSchema)]
+struct BoxPiles {
+    /// The number of envelopes that count.
+    counted: usize,
+    /// The serials of the others, which must stay sealed.
+    uncounted: Vec<String>,
 }
 
 /// What one or two people stated about a box.
@@ -156,7 +170,7 @@ struct BoxStatement {
 }
 
 impl BallotBox {
-    fn new(balance: &BoxBalance, poll: &Poll, account: &AccountId) -> Self {
+    fn new(balance: &BoxBalance, poll: &Poll, account: &AccountId, piles: Option<Piles>) -> Self {
         let to_view = |statement: &seals::Statement| BoxStatement {
             sealed_at: to_rfc3339(statement.seal.sealed_at),
             envelopes: statement.seal.envelopes,
@@ -173,6 +187,7 @@ impl BallotBox {
             scanned: balance.scanned,
             seal: balance.ballot_box.confirmed.last().map(to_view),
             proposal: balance.ballot_box.proposal.as_ref().map(to_view),
+            piles: piles.map(|Piles { counted, uncounted }| BoxPiles { counted, uncounted }),
         }
     }
 }
@@ -220,12 +235,18 @@ fn show_boxes(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
             poll.phase() >= Phase::Closed
         };
 
+        let mut views = Vec::new();
+        for one in &balances {
+            let piles = box_corrections::find_piles(ctx, &poll, &one.ballot_box)?;
+            views.push(BallotBox::new(one, &poll, account, piles));
+        }
+
         let boxes = Boxes {
             openings: openings.collect(),
             takes_entries,
             emptied_afterwards: seals::uses_ballot_boxes(ctx, &poll)?,
             seals: balances.iter().filter_map(BoxSeal::new).collect(),
-            boxes: balances.iter().map(|one| BallotBox::new(one, &poll, account)).collect(),
+            boxes: views,
             unsettled: doubles::count_unsettled(ctx, &poll)?,
             balanced,
             photos: documents::list(ctx, &poll, documents::BALLOT_BOX_FOLDER)?.len(),
@@ -240,6 +261,9 @@ fn show_boxes(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 /// envelopes. Once two people have entered the same details, the box's envelopes can be recorded
 /// with `…/papers/return`. Until then, entering different details replaces the earlier ones. To
 /// correct a confirmed box, two people send the same new details with the same `reason`.
+///
+/// If a correction admits a late box, its scanned envelopes are judged again. If it excludes a box,
+/// the envelopes that are already logged stay in the count, and need a ruling if they are decisive.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/boxes/seals",

@@ -16,6 +16,7 @@
 
 mod addenda;
 pub mod balance;
+pub mod box_corrections;
 pub mod boxes;
 mod count;
 pub mod counters;

@@ -14,6 +14,7 @@ use yepiao_store::Millis;
 use yepiao_store::ids::PollId;
 pub use yepiao_store::voting::envelope::EnvelopeVerdict;
 use yepiao_store::voting::paper::{self, InvalidReason, PaperReturn, PaperStatus};
+use yepiao_store::voting::voter::Voter;
 use yepiao_store::voting::{envelope as envelopes, log as logs};
 
 use crate::accounts::audit::{self, Action};
@@ -24,7 +25,7 @@ use crate::voting::paper::{
     check_teller, find, load_voter, offline, replacement, wrong_phase_error,
 };
 use crate::voting::polls::Poll;
-use crate::voting::{casting, log, mandates, opening};
+use crate::voting::{casting, counting, log, mandates, opening};
 use crate::{CommunityAccess, Context, Error, InternalError, Refusal, Result, ResultExt as _};
 
 /// Why the envelope is void; `None` if it is valid.
@@ -233,14 +234,7 @@ pub(super) fn record_return(
     let verdict = if let Some(reason) = fault {
         Verdict::Invalid(reason)
     } else {
-        // Compare whole minutes, because tellers record times without seconds.
-        let issued_at = minute(row.issued_at.unwrap_or_default().unsigned_abs());
-        if delayed_record.as_ref().is_some_and(|record| issued_at > record.entry.received) {
-            return Err(Refusal::PaperAfterSeal.into());
-        }
-        casting::holders::check_may_vote(ctx, access.community(), &voter)?;
-
-        let mandate = mandates::find_for_envelope(ctx, poll, number, envelope, arrived_at)?;
+        let mandate = check_acceptable(ctx, poll, row, &voter, envelope, delayed_record.as_ref())?;
         let credential_text = voter
             .point
             .clone()
@@ -262,6 +256,7 @@ pub(super) fn record_return(
                     if let Some(mandate) = mandate {
                         mandate.apply_to_note(ctx, poll, &mut note)?;
                     }
+                    counting::check_envelope_note(ctx, poll, &note, &appended.leaf)?;
                     let sha256 = save_note(ctx, id, &note)?;
                     writer.append(ctx, Entry::Notice { sha256 })?;
                 }
@@ -324,7 +319,27 @@ pub(super) fn record_return(
     returned.describe(ctx, poll, verdict)
 }
 
-fn judge_first_envelope(
+/// Checks that a sound and timely envelope may be accepted, and returns the mandate that it uses.
+pub(super) fn check_acceptable(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    row: &paper::Paper,
+    voter: &Voter,
+    envelope: EnvelopeVerdict,
+    delayed_record: Option<&DelayedRecord>,
+) -> Result<Option<mandates::Mandate>> {
+    // Compare whole minutes, because tellers record times without seconds.
+    let issued_at = minute(row.issued_at.unwrap_or_default().unsigned_abs());
+    if delayed_record.is_some_and(|record| issued_at > record.entry.received) {
+        return Err(Refusal::PaperAfterSeal.into());
+    }
+    casting::holders::check_may_vote(ctx, &poll.row.community_id, voter)?;
+
+    let arrived_at = delayed_record.map_or(ctx.now, DelayedRecord::latest_arrival);
+    mandates::find_for_envelope(ctx, poll, voter.number, envelope, arrived_at)
+}
+
+pub(super) fn judge_first_envelope(
     ctx: &mut Context<'_>,
     returned: &Envelope,
     replaces_ballot: bool,

@@ -21,7 +21,7 @@ use crate::voting::memos::{self, MemoContent};
 use crate::voting::paper::receive::{
     DelayedRecord, Envelope, EnvelopeVerdict, ReceivedPaper, Verdict, record_return,
 };
-use crate::voting::paper::{MAX_ACTS, check_teller_or_chair, offline};
+use crate::voting::paper::{MAX_ACTS, box_corrections, check_teller_or_chair, offline};
 use crate::voting::polls::Poll;
 use crate::voting::team::pairs::Act;
 use crate::{CommunityAccess, Context, FieldError, Refusal, Result};
@@ -249,7 +249,7 @@ pub fn confirm(
         return Err(fields::invalid_field("envelopes", "unknown", messages));
     }
 
-    let seal = BoxSeal { name, reason, ..*stated };
+    let seal = BoxSeal { name: name.clone(), reason, ..*stated };
     let account = caller.account().to_owned();
     let teller = match ballot_box.proposal.filter(|first| first.is_seconded_by(&account, &seal)) {
         Some(first) => {
@@ -259,7 +259,12 @@ pub fn confirm(
         }
         None => caller.name().to_owned(),
     };
-    memos::add(ctx, access, poll, &SealMemo { account, teller, seal })
+    memos::add(ctx, access, poll, &SealMemo { account, teller, seal })?;
+
+    match find_box(ctx, poll, &name)?.filter(|updated| updated.proposal.is_none()) {
+        Some(confirmed) => box_corrections::follow(ctx, access, poll, &confirmed),
+        None => Ok(()),
+    }
 }
 
 fn check_sealing_time(
@@ -347,6 +352,10 @@ pub fn receive(
         let record = statement.to_record(poll);
         record_return(ctx, access, poll, &people, &paper, condition, Some(record))?
     };
+
+    if matches!(received.verdict, Verdict::Invalid(_)) {
+        box_corrections::remember_signer(ctx, access, poll, &paper.row.id, condition)?;
+    }
     Ok(ReceivedPaper { scanned: Some(scanned.saturating_add(1)), ..received })
 }
 

@@ -10,6 +10,7 @@ import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import MinuteField from '../parts/MinuteField.vue';
 import { closeOf } from '../timeline/dates.ts';
+import BoxPiles from './BoxPiles.vue';
 import { readCount } from './tally.ts';
 import { describeSeal, SEALS } from './words.ts';
 
@@ -89,6 +90,7 @@ function toggleCorrection({ sealed_at, envelopes }: Statement): void {
         {{ t(SEALS.correct) }}
       </button>
     </div>
+    <BoxPiles v-if="box" :box="box" />
     <p v-if="box?.proposal && !isCorrecting" class="panel" :class="{ warn: box.proposal.late }">
       <span lang="zh-CN">{{ box.proposal.tellers.join('、') }}</span> · <b>{{ t(describeSeal(box.proposal)) }}</b>
       <span lang="zh-CN">{{ box.proposal.reason }}</span>

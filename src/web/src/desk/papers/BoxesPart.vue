@@ -14,6 +14,7 @@ import { useDraft } from '../draft.ts';
 import FolderPart from '../parts/FolderPart.vue';
 import MinuteField from '../parts/MinuteField.vue';
 import SheetButton from '../parts/SheetButton.vue';
+import BoxPiles from './BoxPiles.vue';
 import { suggestBoxNames } from './issue.ts';
 import { splitNames } from './witnesses.ts';
 import { BOXES, describeSeal } from './words.ts';
@@ -68,8 +69,9 @@ const record = (): Promise<void> =>
       <span lang="zh-CN">{{ opening.place }} · {{ opening.witnesses.join('、') }} {{ opening.remark }}</span>
     </p>
     <p v-if="boxes.takes_entries && canRecord" class="panel good">{{ t(BOXES.ready) }}</p>
-    <template v-for="{ box, seal } in boxes.boxes" v-else :key="box">
-      <p v-if="seal"><strong lang="zh-CN">{{ box }}</strong> {{ t(describeSeal(seal)) }}</p>
+    <template v-for="box in boxes.boxes" v-else :key="box.box">
+      <p v-if="box.seal"><strong lang="zh-CN">{{ box.box }}</strong> {{ t(describeSeal(box.seal)) }}</p>
+      <BoxPiles v-if="poll.state === 'closed'" :box="box" />
     </template>
     <div
       v-if="canRecord || boxes.openings.length > 0"

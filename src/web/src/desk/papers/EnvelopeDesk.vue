@@ -1,7 +1,6 @@
 <script setup lang="ts">
 /** Everything that happens to envelopes: confirming the boxes, scanning, reviewing, and recording the opening. */
-import { computed, ref } from 'vue';
-import TickField from '../../base/parts/TickField.vue';
+import { computed } from 'vue';
 import { t } from '../../i18n/index.ts';
 import { deadline } from '../calendar.ts';
 import { linkTo } from '../link.ts';
@@ -13,7 +12,7 @@ import ReviewPart from './ReviewPart.vue';
 import ScanPart from './ScanPart.vue';
 import SealsPart from './SealsPart.vue';
 import UnfinishedEntries from './UnfinishedEntries.vue';
-import { REVIEW, SEALS, TEXTS } from './words.ts';
+import { SEALS, TEXTS } from './words.ts';
 
 const { overview, isTeller } = defineProps<{ overview: PaperOverview; isTeller: boolean }>();
 defineEmits<{ changed: [] }>();
@@ -30,8 +29,6 @@ const isBalanced = computed(
 const canScan = computed(() => (isEmptyingBoxes.value ? confirmedBoxes.value.length > 0 : isTeller));
 
 /** Recording the opening is the last chance for the envelopes that were scanned before their box was corrected. */
-const strandedCount = ref(0);
-const leavesStranded = ref(false);
 </script>
 
 <template>
@@ -54,13 +51,9 @@ const leavesStranded = ref(false);
     {{ t(TEXTS.ownPapers(overview.papers.own_outstanding)) }}
   </p>
   <ScanPart v-if="canScan" :path="path" :boxes="confirmedBoxes" @recorded="$emit('changed')" />
-  <ReviewPart :path="path" :papers="overview.papers" @changed="$emit('changed')" @stranded="strandedCount = $event" />
-  <div v-if="isBalanced && strandedCount > 0" class="panel warn">
-    <p>{{ t(REVIEW.stranded(strandedCount)) }}</p>
-    <TickField v-model="leavesStranded">{{ t(REVIEW.leaveStranded) }}</TickField>
-  </div>
+  <ReviewPart :path="path" :papers="overview.papers" @changed="$emit('changed')" />
   <BoxesPart
-    v-if="isBalanced && (strandedCount === 0 || leavesStranded)"
+    v-if="isBalanced"
     :poll="overview.details"
     :boxes="overview.boxes"
     can-record

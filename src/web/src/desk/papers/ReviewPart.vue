@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Lists the envelopes that need a second look: two from one voter, and those that a teller rejected. */
-import { computed, reactive, shallowRef, watch } from 'vue';
+import { reactive, shallowRef, watch } from 'vue';
 import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
@@ -14,7 +14,7 @@ import VerdictLine from './VerdictLine.vue';
 import { ENVELOPES, REJECTIONS, REVIEW, STATES } from './words.ts';
 
 const { path, papers } = defineProps<{ path: PollPath; papers: Schema<'Papers'> }>();
-const emit = defineEmits<{ changed: []; stranded: [count: number] }>();
+const emit = defineEmits<{ changed: [] }>();
 
 const SOUND_CONDITIONS = ['sound', 'by_agent', 'by_voter'] as const;
 type Condition = (typeof SOUND_CONDITIONS)[number];
@@ -34,32 +34,14 @@ const reversing = reactive(new Set<string>());
 const verdict = shallowRef<Verdict & { serial: string }>();
 const { sending, problem, send } = useForm();
 
-/** The envelopes that are void only because their box was excluded before it was corrected. */
-const stranded = computed(() =>
-  (review.value?.rejected ?? []).filter(({ because, reversible }) => because === 'late' && reversible),
-);
-const correctedSerials = computed(() => stranded.value.filter(({ mine }) => !mine).map(({ serial }) => serial));
-watch(stranded, ({ length }) => emit('stranded', length));
-
-async function sendReversal(serial: string, envelope: Condition): Promise<Verdict> {
-  const received = await read(
-    api.POST('/api/v1/communities/{community}/polls/{poll}/papers/reversals', { params, body: { serial, envelope } }),
-  );
-  verdict.value = { serial, ...toVerdict(received) };
-  return verdict.value;
-}
-
-/** Stops at the first envelope that the teller has to do something about. */
-const reverse = (serials: readonly string[], envelope: Condition): Promise<void> =>
+const reverse = (serial: string, envelope: Condition): Promise<void> =>
   send(async () => {
-    try {
-      for (const serial of serials) {
-        const { isRoutine } = await sendReversal(serial, envelope);
-        if (!isRoutine) break;
-      }
-    } finally {
-      emit('changed');
-    }
+    const received = await read(
+      api.POST('/api/v1/communities/{community}/polls/{poll}/papers/reversals', { params, body: { serial, envelope } }),
+    );
+
+    verdict.value = { serial, ...toVerdict(received) };
+    emit('changed');
   });
 
 function describeState(isUnsettled: boolean | undefined, settledBy: readonly string[]): Bilingual {
@@ -112,17 +94,13 @@ const settle = (serial: string): Promise<void> =>
   <section v-if="review.value?.rejected.length" class="card">
     <h2>{{ t(REVIEW.rejected) }}</h2>
     <p>{{ t(REVIEW.rejectedHow) }}</p>
-    <p v-if="correctedSerials.length > 0">
-      <button type="button" class="button main" :disabled="sending" @click="reverse(correctedSerials, 'sound')">
-        {{ t(REVIEW.acceptCorrected(correctedSerials.length)) }}
-      </button>
-    </p>
     <ul class="lines">
       <li v-for="{ serial, address, because, by, mine, reversible } in review.value.rejected" :key="serial">
         <b>{{ serial }}</b>
         {{ t(room(address)) }} · {{ t(REJECTIONS[because] ?? STATES.void) }} ·
         <span lang="zh-CN">{{ by }}</span>
         <template v-if="reversible">
+          <b v-if="because === 'late'" class="apart">{{ t(REVIEW.checkSigner) }}</b>
           <span v-if="mine" class="soft apart">{{ t(REVIEW.own) }}</span>
           <p v-else-if="reversing.has(serial)" class="actions">
             {{ t(REVIEW.actually) }}
@@ -132,7 +110,7 @@ const settle = (serial: string): Promise<void> =>
               type="button"
               class="button"
               :disabled="sending"
-              @click="reverse([serial], condition)"
+              @click="reverse(serial, condition)"
             >
               {{ t(ENVELOPES[condition]) }}
             </button>

@@ -269,6 +269,17 @@ export const SEALS = {
     'Scroll down, review any envelopes listed there, and record the box opening to start the count.',
   ),
   lateMark: bilingual('（封晚了，不计入）', ' (sealed late, so not counted)'),
+  admitted: (count: number): Bilingual =>
+    bilingual(
+      `票箱更正以后，扫过的信封有 ${count} 个有效，不用再扫，请和有效的放在一起。`,
+      `Scanned envelopes that are valid after the correction: ${count}. Put them with the valid ones without scanning them again.`,
+    ),
+  stillCounted: (count: number): Bilingual =>
+    bilingual(
+      `已经记为有效的 ${count} 个信封不能撤回，请照常计票。结果里会写明；可能改变结果的，结果不会自动生效。`,
+      `Envelopes that were already accepted and cannot be taken back: ${count}. Count them as usual. The result discloses this, and needs a ruling if they could change it.`,
+    ),
+  uncounted: bilingual('这些不计入，不要拆：', 'Keep these sealed and do not count them: '),
   balanced: bilingual('都扫完了', 'All scanned'),
   remaining: (scanned: number, remaining: number): Bilingual =>
     bilingual(`已扫 ${scanned} 个，还差 ${remaining} 个`, `${scanned} scanned, ${remaining} to go`),
@@ -311,16 +322,12 @@ export const REVIEW = {
     '请另一位把这些信封再看一遍。判错了的，登记开箱以前都能改回来。',
     'The other teller should look at these again. A mistake can be reversed until the box opening is recorded.',
   ),
-  stranded: (count: number): Bilingual =>
-    bilingual(
-      `还有 ${count} 个信封是更正票箱以前扫的，现在仍算作废。请没有扫这些信封的计票人或负责人登录，在上面改为有效，再登记开箱。`,
-      `Envelopes that are still void because they were scanned before their box was corrected: ${count}. Before you record the opening, ask the chair or a teller who did not scan them to accept them above.`,
-    ),
-  leaveStranded: bilingual('这些信封另有问题，就是不计入', 'These envelopes have other defects and must not count'),
+  checkSigner: bilingual(
+    '票箱已经更正，这个不算迟交了。请看是谁签的，再改为有效',
+    'Its box was corrected, so it is no longer late. Check who signed it, then reverse the rejection',
+  ),
   own: bilingual('要改的话，请另一位登录来改', 'Only a colleague can reverse your rejection'),
   reverse: bilingual('判错了，改为有效', 'Reverse the rejection'),
-  acceptCorrected: (count: number): Bilingual =>
-    bilingual(`票箱已经更正，把这 ${count} 个改为有效`, `Accept the corrected boxes’ envelopes (${count})`),
   actually: bilingual('这个信封其实是：', 'The envelope is actually:'),
 };
 
