@@ -21,6 +21,7 @@ mod own_issues;
 mod owner_home;
 pub(crate) mod petition_reach;
 pub(crate) mod petitions;
+mod reinstatement;
 mod relayed;
 mod remembered_answers;
 mod resolutions;

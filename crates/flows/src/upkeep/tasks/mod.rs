@@ -20,6 +20,7 @@ mod delays;
 mod doors;
 mod duty_tasks;
 mod duty_words;
+mod failed_jobs;
 mod kind;
 mod lists;
 mod next_step;
@@ -62,6 +63,7 @@ use crate::accounts::communities;
 use crate::governance::duties::{self, OpenDuty};
 use crate::governance::meetings;
 use crate::owners::sms_health;
+use crate::upkeep::failed_jobs::FailedJobs;
 use crate::upkeep::tasks::backlogs::{CommunityBacklogs, WorkScope};
 use crate::upkeep::tasks::duty_tasks::DutyFacts;
 use crate::upkeep::tasks::kind::TaskKind;
@@ -98,7 +100,11 @@ pub struct DoneTask {
 
 /// Computes a community's tasks. Chairs, members and supervisors also see each other's tasks, while
 /// other staff see only their own.
-pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<CommunityTasks> {
+pub fn load(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    failures: &FailedJobs,
+) -> Result<CommunityTasks> {
     let sees_all_tasks = access.has_permission(Permission::SeeTerm);
     let community = communities::get(ctx, access)?;
     let outage = sms_health::read_outage(ctx)?;
@@ -115,7 +121,7 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Community
     let open_duties = list_all_duties(ctx, access, &backlogs)?;
     let recalls = term::list_own_recalls(ctx, access, term.as_ref())?;
 
-    let mut tasks = Vec::new();
+    let mut tasks = failed_jobs::list_tasks(ctx, access, &failures.list())?;
     let mut running_polls = Vec::new();
     let mut failed_polls = Vec::new();
     for counted in &backlogs.polls {
@@ -208,6 +214,7 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Community
 
     if let Some(stored_term) = &term {
         tasks.extend(term::list_undated_tasks(ctx, access, stored_term, &backlogs, &open_duties)?);
+        term::put_reinstatements_first(&stored_term.term, &mut tasks);
     }
 
     restrict_completion_to_own_duties(&mut tasks, &backlogs.duties);

@@ -5,16 +5,19 @@ use jiff::civil::Date;
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::english::english_flat;
 use yepiao_assembly::list::table::label_unit;
-use yepiao_assembly::term::{EventKind, Member, Office, Term};
-use yepiao_store::ids::{CommunityId, PollId};
+use yepiao_assembly::term::{Event, EventKind, Member, Office, Term};
+use yepiao_store::accounts::membership::{self, Role};
+use yepiao_store::ids::PollId;
 use yepiao_store::owners::roll;
 
 use crate::accounts::committee::{self, StoredTerm};
 use crate::governance::duties::OpenDuty;
 use crate::owners::rolls::holders;
 use crate::upkeep::tasks::backlogs::{BacklogKind, CommunityBacklogs};
+use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Stakes, Task};
 use crate::upkeep::tasks::{days, term_words as words};
+use crate::voting::ties;
 use crate::{CommunityAccess, Context, Result};
 
 /// How many days after a member's sale the roll is checked for the seller's name.
@@ -74,9 +77,14 @@ pub(super) fn list_undated_tasks(
     let term = &stored_term.term;
     let has_caretaker =
         term.caretaker.as_ref().is_some_and(|caretaker| caretaker.account.is_some());
+    let asks_for_chair =
+        counted.tasks.iter().any(|backlog| backlog.kind == BacklogKind::ChairMissing);
 
     let mut tasks = Vec::new();
-    if term.has_ended(today) {
+    if term.is_annulled() {
+        let has_chair = membership::count(ctx.conn, &stored_term.community, Role::Chair)? > 0;
+        tasks.extend((!has_chair && !asks_for_chair).then(|| words::TERM_ANNULLED.build()));
+    } else if term.has_ended(today) {
         tasks.extend(
             term.find_typist(&access.caller().account, today).map(|_| words::CORRECT_TERM.build()),
         );
@@ -91,8 +99,6 @@ pub(super) fn list_undated_tasks(
             tasks.push(words::HAND_OVER_TO_CARETAKER.build().with_subject(&stored_term.id));
         }
     } else {
-        let asks_for_chair =
-            counted.tasks.iter().any(|backlog| backlog.kind == BacklogKind::ChairMissing);
         if !has_caretaker && !asks_for_chair && committee::needs_caretaker(ctx, stored_term)? {
             tasks.push(words::INVITE_CARETAKER.build().with_stakes(Stakes::Nothing));
         }
@@ -100,22 +106,14 @@ pub(super) fn list_undated_tasks(
         let doubted = term.members.iter().filter(|member| member.is_in_doubt());
         tasks.extend(doubted.map(|member| words::MEMBER_IN_DOUBT.build().with_member(member)));
 
-        let has_revote = |tied: &PollId| {
-            counted.polls.iter().any(|other| other.poll.revote_of.as_ref() == Some(tied))
-        };
-        let tied_poll = term
-            .tied_seats
-            .as_ref()
-            .map(|seats| PollId::new(&seats.poll))
-            .filter(|tied| !has_revote(tied));
-        tasks.extend(tied_poll.map(|tied| Task { poll: Some(tied), ..words::SETTLE_TIE.build() }));
+        tasks.extend(find_tie_task(ctx, term, counted)?);
 
         for event in term.events.iter().filter(|event| event.kind == EventKind::SoldFlat) {
             let seller = term
                 .find_member(&event.member)
                 .filter(|_| days::count_days(event.day, today) <= SALE_REMINDER_DAYS);
             if let Some(seller) = seller {
-                tasks.extend(find_sale_task(ctx, &stored_term.community, seller)?);
+                tasks.extend(find_sale_task(ctx, stored_term, seller, event)?);
             }
         }
 
@@ -149,6 +147,23 @@ pub(super) fn list_undated_tasks(
     Ok(tasks.into_iter().map(|task| task.offer_to(access.roles())).collect())
 }
 
+/// The task to resolve a tie, unless a re-vote on it has begun.
+fn find_tie_task(
+    ctx: &mut Context<'_>,
+    term: &Term,
+    counted: &CommunityBacklogs,
+) -> Result<Option<Task>> {
+    let Some(seats) = &term.tied_seats else { return Ok(None) };
+    let tied_poll = PollId::new(&seats.poll);
+
+    for poll in counted.polls.iter().map(|other| &other.poll) {
+        if poll.revote_of.as_ref() == Some(&tied_poll) && !ties::is_outdated_revote(ctx, poll)? {
+            return Ok(None);
+        }
+    }
+    Ok(Some(Task { poll: Some(tied_poll), ..words::SETTLE_TIE.build() }))
+}
+
 /// Whether the last deputy left recently. Returns false if there is no director either, because a
 /// separate legal duty then requires choosing all officers again.
 fn has_lost_deputy(term: &Term, today: Date) -> bool {
@@ -161,12 +176,50 @@ fn has_lost_deputy(term: &Term, today: Date) -> bool {
         && term.sitting().all(|member| member.office != Office::Deputy)
 }
 
-/// The task to correct the roll, if it still has the seller as the owner of their flat.
+/// Hides the duties that follow from a departure while staff are asked to undo it.
+pub(super) fn put_reinstatements_first(term: &Term, tasks: &mut Vec<Task>) {
+    let is_reinstatement = |task: &Task| task.kind == TaskKind::Todo(Todo::ReinstateMember);
+    let is_in_question = |event: &&Event| {
+        tasks.iter().filter(|task| is_reinstatement(task)).any(|task| {
+            task.subject.as_ref() == Some(&event.id) || task.member.as_ref() == Some(&event.member)
+        })
+    };
+    let events: Vec<&String> =
+        term.events.iter().filter(is_in_question).map(|event| &event.id).collect();
+    if events.is_empty() {
+        return;
+    }
+
+    tasks.retain(|task| match task.kind {
+        TaskKind::Duty(Duty::FillSeat) => false,
+        TaskKind::Duty(_) => task.subject.as_ref().is_none_or(|subject| !events.contains(&subject)),
+        TaskKind::Backlog(_) | TaskKind::Todo(_) => true,
+    });
+    // Two members may be waiting for the same alternate to step down.
+    tasks.dedup_by(|one, other| is_reinstatement(one) && one.subject == other.subject);
+}
+
+/// The task to undo a departure. Its subject is the event to undo next. There is none if the owners
+/// have filled the seat in an election since.
+fn find_reinstatement_task(term: &Term, member: &Member, sale: &Event) -> Option<Task> {
+    let can_undo = |event: &Event| term.clone().withdraw(&event.id).is_ok();
+    if can_undo(sale) {
+        return Some(words::REINSTATE_MEMBER.build().with_member(member).with_subject(&sale.id));
+    }
+
+    let mut later = term.events.iter().rev().take_while(|event| event.id != sale.id);
+    let succession = later.find(|event| event.kind == EventKind::SteppedIn && can_undo(event))?;
+    Some(words::FREE_SEAT.build().with_member(member).with_subject(&succession.id))
+}
+
+/// The task for a member who left after a sale, if the roll lists them as the owner of their flat.
 fn find_sale_task(
     ctx: &mut Context<'_>,
-    community: &CommunityId,
+    stored_term: &StoredTerm,
     seller: &Member,
+    sale: &Event,
 ) -> Result<Option<Task>> {
+    let community = &stored_term.community;
     let Some(holding) = &seller.holding else { return Ok(None) };
     let number = roll::latest_version_number(ctx.conn, community)?;
     if holders::find_unit(ctx, community, number, &holding.unit)?
@@ -174,6 +227,11 @@ fn find_sale_task(
         .is_none()
     {
         return Ok(None);
+    }
+
+    // The roll itself suggested this sale, and has been changed back since.
+    if holding.is_in_doubt {
+        return Ok(find_reinstatement_task(&stored_term.term, seller, sale));
     }
 
     let parts = [&holding.unit.building, &holding.unit.stair, &holding.unit.room];

@@ -104,6 +104,34 @@ pub(super) const MEMBER_IN_DOUBT: Template = Template {
     },
 };
 
+pub(super) const REINSTATE_MEMBER: Template = Template {
+    kind: TaskKind::Todo(Todo::ReinstateMember),
+    area: Area::Term,
+    roles: TERM_MANAGERS,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["恢复{}的委员资格", "Reinstate {} on the committee"],
+        hint: [
+            "名册改动时按卖房登记了离任，现在名册上又是业主了。没有卖房的，请撤销离任；确实卖了房的，请更正名册",
+            "A change to the roll was recorded as a sale, but the roll lists them again. Undo the departure, or correct the roll if they did sell",
+        ],
+        button: ["撤销离任", "Undo the departure"],
+        screen: Screen::Community("term"),
+    },
+};
+
+pub(super) const FREE_SEAT: Template = Template {
+    wording: Wording {
+        hint: [
+            "名册上又是业主了，但席位已经有人递补。没有卖房的，请先撤销递补，再撤销离任；确实卖了房的，请更正名册",
+            "The roll lists them again, but an alternate has taken the seat. Undo that first and then the departure, or correct the roll if they did sell",
+        ],
+        button: ["先撤销递补", "Free the seat first"],
+        ..REINSTATE_MEMBER.wording
+    },
+    ..REINSTATE_MEMBER
+};
+
 pub(super) const RECORD_SALE: Template = Template {
     kind: TaskKind::Todo(Todo::RecordSale),
     area: Area::Term,
@@ -168,6 +196,19 @@ pub(super) const TERM_ENDED: Template = Template {
     },
 };
 
+/// Replaces [`TERM_ENDED`] if an annulment has left the community without a chair.
+pub(super) const TERM_ANNULLED: Template = Template {
+    wording: Wording {
+        title: ["选举已被撤销：邀请临时负责人", "The election was annulled: invite a caretaker"],
+        hint: [
+            "这一届的权限已经停止，要有人主持重新选举",
+            "The committee's roles are suspended, so somebody else must run the new election",
+        ],
+        ..TERM_ENDED.wording
+    },
+    ..TERM_ENDED
+};
+
 pub(super) const HAND_OVER_TO_CARETAKER: Template = Template {
     kind: TaskKind::Duty(Duty::HandOver),
     area: Area::Term,
@@ -176,7 +217,7 @@ pub(super) const HAND_OVER_TO_CARETAKER: Template = Template {
     wording: Wording {
         title: ["向临时负责人交接", "Hand over to the caretaker"],
         hint: [
-            "本届任期已满；交接以后，这一届的角色结束",
+            "本届任期已结束；交接以后，这一届的角色结束",
             "The term has ended. Handing over removes the outgoing members' roles",
         ],
         button: ["去交接", "Hand over"],

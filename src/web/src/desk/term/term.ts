@@ -31,7 +31,7 @@ export const findMember = (term: Term, id: string | undefined): Member | undefin
   term.members.find((member) => member.id === id);
 
 /** Returns the dialog that handles a task, if the committee screen has one. */
-export function findTaskAction({ kind, member: id }: Schema<'EstateTask'>, term: Term): Action | undefined {
+export function findTaskAction({ kind, member: id, subject }: Schema<'EstateTask'>, term: Term): Action | undefined {
   const member = findMember(term, id);
   if (kind === 'first_meeting' || kind === 'enter_offices' || kind === 'choose_deputy' || kind === 'correct_term')
     return { kind: 'offices' };
@@ -41,7 +41,9 @@ export function findTaskAction({ kind, member: id }: Schema<'EstateTask'>, term:
   if (kind === 'fill_seat') return member ? { kind: 'step_in', member } : { kind: 'by_election' };
   if (kind === 'invite_director') return member && { kind: 'invite', member };
   if (kind === 'member_in_doubt') return member && { kind: 'doubt', member };
-  return undefined;
+
+  const event = term.events.find((recorded) => recorded.id === subject);
+  return kind === 'reinstate_member' && event ? { kind: 'withdraw', event } : undefined;
 }
 
 /**

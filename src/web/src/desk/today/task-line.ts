@@ -58,7 +58,7 @@ const KIND_ICONS: readonly (readonly [IconNode, readonly string[]])[] = [
       'fill_seat',
     ],
   ],
-  [UserRound, ['claims', 'nominations', 'find_candidates', 'candidate_in_doubt', 'check_forms', 'member_in_doubt']],
+  [UserRound, ['claims', 'nominations', 'find_candidates', 'candidate_in_doubt', 'check_forms', 'member_in_doubt', 'reinstate_member']],
   [MessageSquareText, ['objections', 'list_comments']],
   [MessageSquareWarning, ['sms_out', 'sms_signature', 'failed_messages']],
   [CircleAlert, ['restored', 'log_waits', 'decide_opening', 'propose_ruling', 'confirm_ruling', 'recount_papers']],

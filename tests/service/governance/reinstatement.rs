@@ -1,0 +1,65 @@
+//! Tests that a mistake on the roll does not cost a committee member the seat.
+
+use serde_json::{Value, json};
+
+use crate::governance::terms::{Community, current, names};
+use crate::owners::namesakes::import_without_ids;
+use crate::stories;
+use crate::support::server::{Person, Server};
+use crate::upkeep::tasks::{find_task, list_kinds, read_list};
+
+const MEMBERS: [&str; 6] = ["张三", "李四", "王五", "赵六", "孙七", "周八"];
+
+/// Enters the wrong owner for 李四's flat, which ends her membership.
+fn unseat_by_mistake(server: &Server) -> (Community<'_>, Person<'_>) {
+    let operator = server.operator();
+    let id = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&id, "chair");
+
+    let mut file = String::from("楼栋,单元,房号,专有面积,权利人姓名\n1,1,201,80,冯十\n");
+    for (room, name) in (101..).zip(MEMBERS) {
+        file.push_str(&format!("1,1,{room},80,{name}\n"));
+    }
+    import_without_ids(&chair, &id, file.as_bytes());
+
+    let community = Community::new(server, &chair, &id, &MEMBERS, &["冯十"], 700);
+    community.correct_owner(&chair, "102", &json!({ "name": "吴兰" }));
+    assert_eq!(names(&current(&chair, &id), "left"), ["李四"]);
+    assert!(!list_kinds(&read_list(&chair, &id)).contains(&"reinstate_member"));
+    (community, chair)
+}
+
+/// Does what the task says, and returns the term.
+#[track_caller]
+fn follow_task(community: &Community<'_>, chair: &Person<'_>) -> Value {
+    let tasks = read_list(chair, &community.id);
+    for contrary in ["record_sale", "fill_seat", "return_papers"] {
+        assert!(!list_kinds(&tasks).contains(&contrary), "{contrary} in {tasks}");
+    }
+
+    let event = find_task(&tasks, "reinstate_member")["subject"].as_str().unwrap();
+    chair.request("DELETE", &format!("{}/events/{event}", community.term)).send().ok(204);
+    current(chair, &community.id)
+}
+
+fn correcting_the_roll_offers_to_reinstate_the_member(server: &Server) {
+    let (community, chair) = unseat_by_mistake(server);
+    community.correct_owner(&chair, "102", &json!({ "name": "李四" }));
+
+    assert_eq!(follow_task(&community, &chair)["members"], community.first["members"]);
+    assert!(!list_kinds(&read_list(&chair, &community.id)).contains(&"reinstate_member"));
+}
+
+fn an_alternate_gives_the_seat_back_first(server: &Server) {
+    let (community, chair) = unseat_by_mistake(server);
+    community.record(&chair, "stepped_in", "冯十").ok(201);
+    community.correct_owner(&chair, "102", &json!({ "name": "李四" }));
+
+    assert_eq!(names(&follow_task(&community, &chair), "alternate"), ["冯十"]);
+    assert_eq!(names(&follow_task(&community, &chair), "sitting"), MEMBERS);
+}
+
+stories!(
+    correcting_the_roll_offers_to_reinstate_the_member,
+    an_alternate_gives_the_seat_back_first
+);
