@@ -97,6 +97,8 @@ pub const MIGRATIONS: &[(i64, &str, &str)] = &[
     (98, "authenticators", include_str!("0098-authenticators.sql")),
     (99, "unsupported-places", include_str!("0099-unsupported-places.sql")),
     (100, "token-scopes", include_str!("0100-token-scopes.sql")),
+    (101, "supplements-and-repeats", include_str!("0101-supplements-and-repeats.sql")),
+    (102, "clock-doubts", include_str!("0102-clock-doubts.sql")),
 ];
 
 #[cfg(test)]

@@ -6,6 +6,7 @@ use clap::{Arg, ArgAction, ArgMatches, Command};
 use yepiao_api::background::checks::{self, Finding, KeyedSetup, Level, Setup};
 use yepiao_api::{Keys, SmsSender, check_identity};
 use yepiao_election::language::Language;
+use yepiao_flows::base::clock::Tolerance;
 use yepiao_flows::base::secrets::Secrets;
 use yepiao_flows::base::vault::Vault;
 use yepiao_store::Connection;
@@ -126,7 +127,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
 
     let setup = Setup {
         now: options::now(matches),
-        has_test_clock: matches.get_flag("test-clock"),
+        clock_tolerance: (!matches.get_flag("test-clock"))
+            .then(|| Tolerance::after_downtime(local_url.is_none())),
         is_running: false,
         is_brief: false,
         has_alert_webhook: super::alerts::read_webhook(matches).map(|webhook| webhook.is_some()),

@@ -533,9 +533,60 @@ impl Server {
         self.request("POST", path).json(body).send()
     }
 
+    /// Runs the binary with a watched clock that stands still. Jobs run only when the clock is moved
+    /// or [`Self::run_jobs`] is called.
+    pub(crate) fn simulated(extra_args: &[&str]) -> Self {
+        Self::spawn_with(None, extra_args).restarted_at(START_TIME.parse().unwrap())
+    }
+
+    /// Restarts the process as a [simulated](Self::simulated) one, with its clock at this time.
+    pub(crate) fn restarted_at(mut self, now: jiff::Timestamp) -> Self {
+        let file = self.folder().join("clock");
+        std::fs::write(&file, now.as_millisecond().to_string()).unwrap();
+        if !is_simulated(&self.extra_args) {
+            self.extra_args.extend(["--test-simulation".to_owned(), file.display().to_string()]);
+        }
+
+        let server = self.resumed();
+        server.run_jobs();
+        server
+    }
+
+    /// Runs a command on a simulated server's database, at this time.
+    pub(crate) fn command_at(&self, now: jiff::Timestamp, arguments: &[&str]) -> CommandOutput {
+        let [clock, secrets] =
+            ["clock", "secrets.toml"].map(|name| self.folder().join(name).display().to_string());
+        std::fs::write(&clock, now.as_millisecond().to_string()).unwrap();
+
+        let options =
+            ["--database", &self.database, "--secrets-file", &secrets, "--test-simulation", &clock];
+        program(&[arguments, &options].concat())
+    }
+
+    /// Makes a simulated clock jump.
+    #[track_caller]
+    pub(crate) fn set_clock(&self, now: jiff::Timestamp) {
+        self.simulate(&json!({ "now": now.to_string() }));
+    }
+
+    #[track_caller]
+    pub(crate) fn run_jobs(&self) {
+        self.simulate(&json!({}));
+    }
+
+    #[track_caller]
+    fn simulate(&self, step: &Value) {
+        assert_eq!(self.post("/api/test-simulation", step).ok(200)["failures"], json!([]));
+    }
+
     /// Advances the test clock.
     pub(crate) fn wait(&self, seconds: u32) {
-        self.post("/api/test-clock", &json!({ "seconds": seconds })).ok(204);
+        if is_simulated(&self.extra_args) {
+            let now = self.now() + Duration::from_secs(seconds.into());
+            self.simulate(&json!({ "now": now.to_string(), "elapsed": true }));
+        } else {
+            self.post("/api/test-clock", &json!({ "seconds": seconds })).ok(204);
+        }
         self.skipped.fetch_add(seconds, Ordering::Relaxed);
     }
 
@@ -722,25 +773,22 @@ fn start(service: Service) -> (Running, String) {
     (running, url)
 }
 
+fn is_simulated(extra_args: &[String]) -> bool {
+    extra_args.iter().any(|argument| argument == "--test-simulation")
+}
+
 fn run(database: &str, secrets: &Path, extra_args: &[String], skipped: u32) -> (Runtime, String) {
     // Ignoring SIGXFSZ makes a write beyond the file size limit fail instead of killing the
     // process. See [`Server::full_disk`].
     let mut command = Command::new("sh");
     command.args(["-c", "trap '' XFSZ; exec \"$@\"", "sh"]).arg(binary());
-    command.args([
-        "--lang",
-        "en",
-        "serve",
-        "--listen",
-        "127.0.0.1:0",
-        "--log-format",
-        "json",
-        "--test-clock",
-    ]);
+    command.args(["--lang", "en", "serve", "--listen", "127.0.0.1:0", "--log-format", "json"]);
     // Log everything, unless `extra_args` sets another level.
     command.env("YEPIAO_LOG", "trace");
-    let now = unset_clock() + Duration::from_secs(skipped.into());
-    command.args(["--test-clock-from", &now.to_string()]);
+    if !is_simulated(extra_args) {
+        let now = unset_clock() + Duration::from_secs(skipped.into());
+        command.args(["--test-clock", "--test-clock-from", &now.to_string()]);
+    }
     command
         .args(["--public-url", "https://vote.example.cn", "--database", database, "--secrets-file"])
         .arg(secrets);

@@ -20,4 +20,5 @@ pub(crate) mod retention;
 pub(crate) mod setup;
 pub(crate) mod system;
 pub(crate) mod tasks;
+mod test_hooks;
 pub(crate) mod tls;

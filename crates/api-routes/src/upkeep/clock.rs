@@ -6,16 +6,23 @@ use yepiao_api::http::reply;
 use yepiao_api::state::clock::parse_time_field;
 use yepiao_api::{Body, Call, PendingAnswer, Router, add_routes, to_rfc3339};
 use yepiao_flows::Refusal;
-use yepiao_flows::upkeep::clock_check;
+use yepiao_flows::base::clock;
+use yepiao_flows::upkeep::clock_check::{self, Stakes};
 
 /// The service's clock.
 #[derive(Serialize, ToSchema)]
 struct ClockState {
     #[schema(format = DateTime)]
     now: String,
-    /// Whether the clock has jumped. Until it is corrected or confirmed, polls neither open nor
-    /// close, and ballots fail with `clock_doubted`.
+    /// Whether the time must be corrected or confirmed. Until then, polls neither open nor close,
+    /// and ballots and other steps fail with `clock_doubted`.
     doubted: bool,
+    /// The last time that the service trusted. It is later than `now` if the clock has gone back,
+    /// and null unless the clock is doubted.
+    #[schema(format = DateTime)]
+    last_seen_at: Option<String>,
+    /// Whether confirming the time would end a vote, an objection period or a consultation.
+    passes_deadline: bool,
     /// Whether you may confirm the time.
     may_confirm: bool,
 }
@@ -34,6 +41,9 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// Check whether the time needs to be confirmed.
+///
+/// The service asks after its clock has jumped in either direction. A service without a public
+/// address also asks if a deadline passed while it was stopped. Restarting does not end the doubt.
 #[utoipa::path(
     get,
     path = "/api/v1/system/clock",
@@ -42,9 +52,14 @@ pub(crate) fn routes(router: &mut Router) {
 )]
 fn show_clock(call: Call) -> PendingAnswer {
     call.query_signed_in(|ctx, caller| {
+        let jump = clock::find_jump(ctx)?;
+        let stakes = jump.map(|jump| clock_check::find_stakes(ctx, jump)).transpose()?;
+
         let state = ClockState {
             now: to_rfc3339(ctx.now),
-            doubted: clock_check::is_doubted(ctx)?,
+            doubted: jump.is_some(),
+            last_seen_at: jump.map(|jump| to_rfc3339(jump.last_seen_at)),
+            passes_deadline: stakes == Some(Stakes::Deadline),
             may_confirm: clock_check::may_confirm(ctx, caller)?,
         };
         reply::json(200, &state)
@@ -54,7 +69,10 @@ fn show_clock(call: Call) -> PendingAnswer {
 /// Confirm that the service's clock is right.
 ///
 /// Polls whose end has passed then close, which cannot be undone. Operators may do this. On a
-/// service without a public address, other staff may confirm a gap of up to eight days.
+/// service without a public address, other staff may confirm a gap of up to eight days. If the gap
+/// passes a deadline or goes backwards, they must be a chair, member, supervisor or teller.
+///
+/// Confirming a time before the end of a poll that has already closed adds a warning to its result.
 #[utoipa::path(
     post,
     path = "/api/v1/system/clock/confirm",

@@ -1,20 +1,22 @@
 //! The scheduler. Checks once a second which steps are due, using the same clock as requests.
 
 use std::collections::{HashSet, VecDeque};
+use std::ops::Range;
 use std::time::Duration;
 
 use actix_web::web;
-use yepiao_flows::Error;
 use yepiao_flows::base::clock;
 use yepiao_flows::base::clock::ClockJump;
 use yepiao_flows::governance::lists::ending;
 use yepiao_flows::owners::rolls::{create, lookup};
+use yepiao_flows::upkeep::failed_jobs::Job;
 use yepiao_flows::upkeep::rehearsals;
 use yepiao_flows::upkeep::retention::erasure;
 use yepiao_flows::voting::casting::reminders;
 use yepiao_flows::voting::opening::schedule::{self, Timer};
 use yepiao_flows::voting::opening::voters;
-use yepiao_store::ids::{CommunityId, NamedListId};
+use yepiao_flows::{Context, Error};
+use yepiao_store::ids::{CommunityId, NamedListId, PollId};
 use yepiao_store::{self as store, Millis};
 
 use crate::background::disk;
@@ -32,6 +34,8 @@ const ERASURE_INTERVAL_MS: Millis = 10 * 60 * 1000;
 /// The number of communities checked at the start of a pass. Later rounds check only one each,
 /// because a community costs a dozen statements.
 const FIRST_ERASURE_BATCH: usize = 10;
+/// If rounds are further apart than this, the clock has not been watched between them.
+const MAX_ROUND_GAP_MS: Millis = 30 * 60 * 1000;
 /// Maximum number of lists closed per round. Each one loads a roll, which must not delay polls.
 const LISTS_PER_ROUND: usize = 10;
 
@@ -40,6 +44,8 @@ const LISTS_PER_ROUND: usize = 10;
 pub(super) struct Backlog {
     /// Whether the current round has completed work, which may have made more work due.
     has_progressed: bool,
+    /// The time during which the clock ran steadily but the database could not store it.
+    unsaved_time: Option<Range<Millis>>,
     /// The last timer of the previous batch, if that batch was full and more timers may be due.
     last_timer: Option<Timer>,
     /// The time of the last check for expired personal data.
@@ -97,7 +103,8 @@ fn run_due_jobs(service: &Service, should_log: bool, backlog: &mut Backlog) {
         );
     }
 
-    match check_clock(service) {
+    let jump = check_clock(service, &mut backlog.unsaved_time);
+    match service.failed_jobs().track(Job::Scheduler, jump) {
         Ok(None) => {}
         // Automatic steps cannot be undone, so none run while the clock may be wrong.
         Ok(Some(jump)) if should_log => return log_clock_jump(jump),
@@ -114,6 +121,11 @@ fn run_due_jobs(service: &Service, should_log: bool, backlog: &mut Backlog) {
                 return report(service, Subject::Service, "what is due cannot be read", &error);
             }
         };
+    if last_timer.is_none() && due.len() < schedule::BATCH_SIZE {
+        let is_due = |poll: &PollId| due.iter().any(|timer| timer.poll_id == *poll);
+        service.failed_jobs().forget(|job| matches!(job, Job::Timer(poll) if !is_due(poll)));
+    }
+
     for timer in &due {
         backlog.has_progressed |= run_timer(service, timer);
     }
@@ -135,6 +147,15 @@ fn run_due_jobs(service: &Service, should_log: bool, backlog: &mut Backlog) {
     service.metrics().record_scheduler_round();
 }
 
+/// Runs a job that staff must be told about if it fails.
+fn attempt<T>(
+    service: &Service,
+    job: Job,
+    flow: impl Fn(&mut Context<'_>) -> Result<T, Error>,
+) -> Result<T, Error> {
+    service.failed_jobs().track(job, transaction::write(service, flow))
+}
+
 /// Closes consultations whose deadline for entering responses has passed.
 fn close_due_lists(service: &Service, backlog: &mut Backlog) {
     let mut due = match transaction::read(service, ending::list_due) {
@@ -144,10 +165,14 @@ fn close_due_lists(service: &Service, backlog: &mut Backlog) {
         }
     };
 
+    let is_due = |list: &NamedListId| due.iter().any(|(_, other)| other == list);
+    service.failed_jobs().forget(|job| matches!(job, Job::CloseList(_, list) if !is_due(list)));
+
     due.retain(|(_, list)| !backlog.failed_lists.contains(list));
     for (community, list) in due.into_iter().take(LISTS_PER_ROUND) {
+        let job = Job::CloseList(community.clone(), list.clone());
         if let Err(error) =
-            transaction::write(service, |ctx| ending::close_due_list(ctx, &community, &list))
+            attempt(service, job, |ctx| ending::close_due_list(ctx, &community, &list))
         {
             report(service, Subject::List(&community, &list), "a list cannot be closed", &error);
             backlog.failed_lists.insert(list);
@@ -181,11 +206,11 @@ fn index_older_roll(service: &Service, backlog: &mut Backlog) {
     backlog.has_progressed = true;
 }
 
-/// Updates committee terms for elections finalised by an older version that did not track terms.
+/// Updates committee terms for elections that an older version finalised or annulled.
 fn update_terms(service: &Service) {
     let communities = match transaction::read(
         service,
-        yepiao_flows::governance::terms::list_communities_with_unapplied_polls,
+        yepiao_flows::governance::terms::list_communities_behind,
     ) {
         Ok(communities) => communities,
         Err(error) => {
@@ -193,9 +218,13 @@ fn update_terms(service: &Service) {
         }
     };
 
+    service
+        .failed_jobs()
+        .forget(|job| matches!(job, Job::UpdateTerm(id) if !communities.contains(id)));
+
     for community in communities {
-        if let Err(error) = transaction::write(service, |ctx| {
-            yepiao_flows::governance::terms::apply_final_polls(ctx, &community)
+        if let Err(error) = attempt(service, Job::UpdateTerm(community.clone()), |ctx| {
+            yepiao_flows::governance::terms::catch_up(ctx, &community)
         }) {
             report(
                 service,
@@ -212,8 +241,9 @@ fn update_terms(service: &Service) {
 fn continue_erasure(service: &Service, backlog: &mut Backlog) {
     let now = service.now();
     let mut batch_size = 1;
-    let is_check_due =
-        backlog.erasure_checked_at.is_none_or(|at| now.saturating_sub(at) >= ERASURE_INTERVAL_MS);
+    let is_check_due = backlog
+        .erasure_checked_at
+        .is_none_or(|at| !(0..ERASURE_INTERVAL_MS).contains(&now.saturating_sub(at)));
     if is_check_due {
         backlog.erasure_checked_at = Some(now);
         update_terms(service);
@@ -243,7 +273,7 @@ fn continue_erasure(service: &Service, backlog: &mut Backlog) {
                 Ok(())
             }
         });
-        if let Err(error) = result {
+        if let Err(error) = service.failed_jobs().track(Job::Erase(community.clone()), result) {
             report(
                 service,
                 Subject::Community(&community),
@@ -283,9 +313,34 @@ fn remove_incomplete_data(service: &Service) {
     }
 }
 
-/// Checks whether the machine's clock may be wrong.
-fn check_clock(service: &Service) -> Result<Option<ClockJump>, Error> {
-    if service.clock().is_movable() || !transaction::read(service, clock::is_due)? {
+/// Checks whether the machine's clock may be wrong. A database outage must not look like a jump,
+/// because polls would then wait for the operator.
+fn check_clock(
+    service: &Service,
+    unsaved_time: &mut Option<Range<Millis>>,
+) -> Result<Option<ClockJump>, Error> {
+    if service.clock().is_movable() {
+        return Ok(None);
+    }
+
+    let now = service.now();
+    let steady_time =
+        unsaved_time.take().filter(|time| now.saturating_sub(time.end) <= MAX_ROUND_GAP_MS);
+    let steady_since = steady_time.map(|time| time.start);
+
+    watch_clock(service, steady_since)
+        .inspect_err(|_| *unsaved_time = Some(steady_since.unwrap_or(now)..now))
+}
+
+fn watch_clock(
+    service: &Service,
+    steady_since: Option<Millis>,
+) -> Result<Option<ClockJump>, Error> {
+    if let Some(since) = steady_since {
+        transaction::write(service, |ctx| clock::watch_since(ctx, since))?;
+    }
+
+    if !transaction::read(service, clock::is_due)? {
         return Ok(None);
     }
     transaction::write(service, clock::watch)
@@ -309,10 +364,12 @@ fn send_reminders(service: &Service) {
         Err(error) => return report(service, Subject::Service, "reminders cannot be read", &error),
     };
 
+    let is_due = |poll: &PollId| due.contains_key(poll);
+    service.failed_jobs().forget(|job| matches!(job, Job::Reminders(poll) if !is_due(poll)));
+
     for (poll, numbers) in due {
-        if let Err(error) =
-            transaction::write(service, |ctx| reminders::send_due(ctx, &poll, &numbers))
-        {
+        let job = Job::Reminders(poll.clone());
+        if let Err(error) = attempt(service, job, |ctx| reminders::send_due(ctx, &poll, &numbers)) {
             report(service, Subject::Poll(&poll, "remind"), "reminders cannot be sent", &error);
         }
     }
@@ -344,7 +401,7 @@ fn delete_expired_rehearsals(service: &Service) {
 fn run_timer(service: &Service, timer: &Timer) -> bool {
     let poll = &timer.poll_id;
     let action = timer.action.as_str();
-    let outcome = transaction::write(service, |ctx| schedule::run(ctx, timer));
+    let outcome = attempt(service, Job::Timer(poll.clone()), |ctx| schedule::run(ctx, timer));
     let is_done = matches!(outcome, Ok(true));
 
     match outcome {

@@ -1,48 +1,160 @@
-//! Lets a person confirm the time after the service has detected a [clock jump](clock), as happens
-//! when a laptop wakes from sleep.
+//! Decides whether to trust the [clock] after downtime, and lets a person confirm a doubted time.
+
+use std::collections::BTreeSet;
 
 use yepiao_election::time::MINUTE_MS;
 use yepiao_store::Millis;
+use yepiao_store::accounts::membership::{self, Role};
+use yepiao_store::base::clock::{last_seen, set_last_seen};
+use yepiao_store::base::cursor::TimeCursor;
+use yepiao_store::governance::named_list;
+use yepiao_store::ids::CommunityId;
+use yepiao_store::voting::timer::{self, TimerAction};
 
 use crate::accounts::access::Caller;
 use crate::accounts::audit::{self, Action};
-use crate::base::clock;
+use crate::accounts::rehearsal;
+use crate::base::clock::{self, ClockJump, MAX_DOWNTIME_MS, Tolerance};
+use crate::voting::{early_end, polls};
 use crate::{Context, Error, Result};
 
 /// How far the clock may have moved since the person read it.
 const MAX_READING_AGE_MS: Millis = 10 * MINUTE_MS;
+/// The staff who may confirm more than a routine pause. Tellers may be alone at the count.
+const RESPONSIBLE_ROLES: [Role; 4] = [Role::Chair, Role::Member, Role::Supervisor, Role::Teller];
 
-pub fn is_doubted(ctx: &mut Context<'_>) -> Result<bool> {
-    Ok(clock::detect_runtime_jump(ctx.conn, ctx.now)?.is_some())
+/// What is at stake when somebody confirms the time.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Stakes {
+    /// Time has passed, but no deadline has.
+    Pause,
+    /// Voting, an objection period or a consultation would end.
+    Deadline,
+    /// The clock is behind a time that was trusted.
+    Setback,
+}
+
+/// Starts watching the clock. Returns the jump if somebody has to confirm the time first.
+///
+/// A server must close its polls unattended. A laptop's clock is less reliable, and whoever started
+/// it is there to be asked.
+pub fn start(ctx: &mut Context<'_>) -> Result<Option<ClockJump>> {
+    let jump = find_jump_after_downtime(ctx)?;
+    if jump.is_some() {
+        return Ok(jump);
+    }
+
+    if !ctx.has_public_address && passes_deadline(ctx)? {
+        clock::question(ctx)?;
+    } else {
+        clock::trust(ctx)?;
+    }
+    clock::find_jump(ctx)
+}
+
+/// Accepts harmless downtime when the database is opened, so that commands work while the service
+/// is stopped. It leaves deadlines to [`start`], and never turns the watch on, because the service
+/// may have a test clock.
+pub fn resume(ctx: &mut Context<'_>) -> Result<Option<ClockJump>> {
+    let jump = find_jump_after_downtime(ctx)?;
+
+    if jump.is_none() && last_seen(ctx.conn)?.is_some() && !passes_deadline(ctx)? {
+        clock::trust(ctx)?;
+    }
+    Ok(jump)
+}
+
+fn find_jump_after_downtime(ctx: &mut Context<'_>) -> Result<Option<ClockJump>> {
+    Ok(Tolerance::after_downtime(ctx.has_public_address).find_jump(ctx.conn, ctx.now)?)
+}
+
+fn passes_deadline(ctx: &mut Context<'_>) -> Result<bool> {
+    Ok(!list_communities_past_deadline(ctx)?.is_empty())
+}
+
+/// Lists the communities with a deadline between the last trusted time and now.
+fn list_communities_past_deadline(ctx: &mut Context<'_>) -> Result<BTreeSet<CommunityId>> {
+    let mut communities = BTreeSet::new();
+    let Some(seen_at) = last_seen(ctx.conn)? else { return Ok(communities) };
+
+    for timer in timer::list_due_timers(ctx.conn, ctx.now, TimeCursor::START, i64::MAX)? {
+        let poll = polls::load_as_system(ctx, &timer.poll_id)?;
+        let deadline = match timer.action {
+            // The computer may have been off for the whole of the voting.
+            TimerAction::Open => poll.course.announced().map(|announced| announced.closes),
+            TimerAction::Close | TimerAction::Final => Some(timer.due_at),
+        };
+
+        if deadline.is_some_and(|at| seen_at < at && at <= ctx.now)
+            && !rehearsal::is_rehearsal(ctx, &poll.row.community_id)?
+        {
+            communities.insert(poll.row.community_id);
+        }
+    }
+
+    let due_before = named_list::list_due(ctx.conn, seen_at)?;
+    let mut due_lists = named_list::list_due(ctx.conn, ctx.now)?;
+    due_lists.retain(|list| !due_before.contains(list));
+    communities.extend(due_lists.into_iter().map(|(community, _)| community));
+
+    Ok(communities)
+}
+
+pub fn find_stakes(ctx: &mut Context<'_>, jump: ClockJump) -> Result<Stakes> {
+    if jump.is_backward() {
+        return Ok(Stakes::Setback);
+    }
+
+    Ok(if passes_deadline(ctx)? { Stakes::Deadline } else { Stakes::Pause })
 }
 
 /// A wrong clock could close every community's polls, so normally only the operator may confirm the
 /// time.
 ///
 /// If the service has no public address, staff must be working on the server itself. They may then
-/// confirm any clock jump that a restart would accept anyway.
+/// confirm a jump that is no longer than an ordinary downtime.
 pub fn may_confirm(ctx: &mut Context<'_>, caller: &Caller) -> Result<bool> {
-    if caller.is_operator {
-        return Ok(true);
+    if caller.is_operator || ctx.has_public_address {
+        return Ok(caller.is_operator);
     }
 
-    Ok(!ctx.has_public_address && clock::detect_long_downtime(ctx.conn, ctx.now)?.is_none())
+    let Some(jump) = clock::find_jump(ctx)? else { return Ok(true) };
+    if jump.now.saturating_sub(jump.last_seen_at).saturating_abs() > MAX_DOWNTIME_MS {
+        return Ok(false);
+    }
+
+    let memberships = membership::list_by_account(ctx.conn, &caller.account)?;
+    let is_responsible = memberships.iter().any(|held| RESPONSIBLE_ROLES.contains(&held.role));
+    Ok(is_responsible || find_stakes(ctx, jump)? == Stakes::Pause)
 }
 
 /// Accepts the machine's time, provided that it is still the time that the caller has read.
 /// Check [`may_confirm`] first.
 pub fn confirm(ctx: &mut Context<'_>, caller: &Caller, read_time: Millis) -> Result<()> {
-    if !is_doubted(ctx)? {
-        return Ok(());
-    }
+    let Some(jump) = clock::find_jump(ctx)? else { return Ok(()) };
     if ctx.now.saturating_sub(read_time).saturating_abs() > MAX_READING_AGE_MS {
         let messages =
             ["时间已经变了，请再核对一次", "The time has changed. Please check it again"];
         return Err(Error::field("/now", "outdated", messages));
     }
 
-    clock::confirm(ctx)?;
-
+    // Only operators can read the service's audit log, but a supervisor must see who ended a vote.
     let account = &caller.account;
-    audit::record_in_service(ctx, Some(account), Action::ClockConfirmed, account, &[])
+    let details = [("last_seen_at", jump.last_seen_at.into())];
+    for community in list_communities_past_deadline(ctx)? {
+        audit::record(ctx, &community, Some(account), Action::ClockConfirmed, account, &details)?;
+    }
+    if jump.is_backward() {
+        early_end::record(ctx, account)?;
+    }
+
+    accept(ctx)?;
+    audit::record_in_service(ctx, Some(account), Action::ClockConfirmed, account, &details)
+}
+
+/// Accepts the machine's time, however far it is from the stored one.
+pub fn accept(ctx: &mut Context<'_>) -> Result<()> {
+    timer::reset_retries(ctx.conn)?;
+
+    Ok(set_last_seen(ctx.conn, ctx.now)?)
 }

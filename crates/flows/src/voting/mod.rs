@@ -1,6 +1,7 @@
 //! Flows for a poll, from its draft to the filed result.
 
 pub mod annexes;
+pub mod basis;
 pub mod card;
 pub mod casting;
 pub mod check_offer;
@@ -8,6 +9,7 @@ pub mod counting;
 pub mod disclosure;
 pub mod documents;
 pub mod doors;
+pub(crate) mod early_end;
 pub mod filing;
 pub mod findings;
 pub mod headline;

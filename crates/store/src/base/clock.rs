@@ -12,9 +12,29 @@ pub fn last_seen(conn: &mut Connection) -> Result<Option<Millis>> {
     Ok(dsl::clock.find(ROW_ID).select(dsl::seen_at).first(conn).optional()?)
 }
 
-/// Stores the latest time seen.
+/// What the service remembers about the clock.
+#[derive(Queryable, Debug, Clone, Copy)]
+pub struct Watch {
+    /// The latest time that was trusted.
+    pub seen_at: Millis,
+    /// Times from this one onwards need a person's confirmation.
+    pub doubted_from: Option<Millis>,
+}
+
+/// Returns `None` if the clock is not being monitored.
+pub fn load(conn: &mut Connection) -> Result<Option<Watch>> {
+    Ok(dsl::clock.find(ROW_ID).select((dsl::seen_at, dsl::doubted_from)).first(conn).optional()?)
+}
+
+pub fn set_doubted_from(conn: &mut Connection, from: Millis) -> Result<()> {
+    diesel::update(dsl::clock.find(ROW_ID)).set(dsl::doubted_from.eq(from)).execute(conn)?;
+    Ok(())
+}
+
+/// Stores a trusted time, which ends any doubt.
 pub fn set_last_seen(conn: &mut Connection, now: Millis) -> Result<()> {
-    if diesel::update(dsl::clock.find(ROW_ID)).set(dsl::seen_at.eq(now)).execute(conn)? == 0 {
+    let change = (dsl::seen_at.eq(now), dsl::doubted_from.eq(None::<Millis>));
+    if diesel::update(dsl::clock.find(ROW_ID)).set(change).execute(conn)? == 0 {
         diesel::insert_into(dsl::clock)
             .values((dsl::id.eq(ROW_ID), dsl::seen_at.eq(now)))
             .execute(conn)?;

@@ -456,6 +456,7 @@ diesel::table! {
         previous_poll_id -> Nullable<Text>,
         relayed_by -> Nullable<Text>,
         petition_id -> Nullable<Text>,
+        repeat_of -> Nullable<Text>,
     }
 }
 
@@ -786,6 +787,7 @@ diesel::table! {
     clock (id) {
         id -> BigInt,
         seen_at -> BigInt,
+        doubted_from -> Nullable<BigInt>,
     }
 }
 
@@ -1648,6 +1650,7 @@ diesel::table! {
         revised_readme -> Bool,
         corrections -> Nullable<Text>,
         corrected_record -> Nullable<Text>,
+        supplement_size -> Nullable<BigInt>,
     }
 }
 

@@ -9,6 +9,7 @@ use diesel::sql_types::{Array, BigInt, Text};
 use yepiao_election::log::leaf::State as LogState;
 use yepiao_election::log::rules::{ConflictRule, RevoteRule};
 
+use crate::base::clock::Watch;
 use crate::base::connection::MultiBackend;
 use crate::base::prelude::*;
 use crate::base::schema::{
@@ -45,7 +46,7 @@ pub struct Log {
     pub size: i64,
     /// Roots of the Merkle tree's complete subtrees, hexadecimal.
     pub parts: String,
-    /// Time of the last leaf.
+    /// Time of the last leaf, or of a later tally or ruling. No new leaf gets an earlier time.
     pub last_at: Millis,
     /// Time of the `close` entry.
     pub closed_at: Option<Millis>,
@@ -227,22 +228,24 @@ pub fn by_polls(conn: &mut Connection, polls: &[&PollId]) -> Result<Vec<Log>> {
     Ok(all)
 }
 
-/// Returns whether any of these logs is waiting for a checkpoint after a restore, and the latest
-/// time that the service has seen. Either can block new entries. This runs for every batch of
+/// Returns whether any of these logs is waiting for a checkpoint after a restore, and what the
+/// service knows about the clock. Either can block new entries. This runs for every batch of
 /// ballots, so it uses a single statement.
-pub fn find_obstacles(conn: &mut Connection, polls: &[&PollId]) -> Result<(bool, Option<Millis>)> {
+pub fn find_obstacles(conn: &mut Connection, polls: &[&PollId]) -> Result<(bool, Option<Watch>)> {
     let waiting = restored_logs::table.filter(restored_logs::confirmed_at.is_null());
     let seen_at = clock::table.select(clock::seen_at).single_value();
-    Ok(match polls {
-        [poll] => {
-            diesel::select((exists(waiting.filter(restored_logs::poll_id.eq(poll))), seen_at))
-                .get_result(conn)?
-        }
-        _ => {
-            diesel::select((exists(waiting.filter(restored_logs::poll_id.eq_any(polls))), seen_at))
-                .get_result(conn)?
-        }
-    })
+    let doubted_from = clock::table.select(clock::doubted_from).single_value();
+
+    let (is_waiting, seen_at, doubted_from): (bool, Option<Millis>, Option<Millis>) =
+        if let [poll] = polls {
+            let is_waiting = exists(waiting.filter(restored_logs::poll_id.eq(poll)));
+            diesel::select((is_waiting, seen_at, doubted_from)).get_result(conn)?
+        } else {
+            let is_waiting = exists(waiting.filter(restored_logs::poll_id.eq_any(polls)));
+            diesel::select((is_waiting, seen_at, doubted_from)).get_result(conn)?
+        };
+
+    Ok((is_waiting, seen_at.map(|seen_at| Watch { seen_at, doubted_from })))
 }
 
 /// Finds a log by its origin, `<host>/<poll>`.

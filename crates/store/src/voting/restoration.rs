@@ -1,6 +1,7 @@
 //! Records of database restores, and the state of each restored log.
 
 use diesel::dsl::max;
+use yepiao_election::time::HOUR_MS;
 
 use crate::base::prelude::*;
 use crate::base::schema::{audit_entries, logs, poll_timers, restorations, restored_logs};
@@ -114,11 +115,16 @@ pub fn mark_restored(
 
 /// The latest time at which the service is known to have written to this database.
 fn last_write_time(conn: &mut Connection, now: Millis) -> Result<Option<Millis>> {
-    let last_audit_at: Option<Millis> =
-        audit_entries::table.select(max(audit_entries::at)).first(conn)?;
-    let last_log_at: Option<Millis> = logs::table.select(max(logs::last_at)).first(conn)?;
     // A quiet service may have written nothing else for weeks.
     let last_seen_at = clock::last_seen(conn)?.filter(|seen_at| *seen_at <= now);
+    // Much later entries were dated by a clock that was ahead, and would hide the backup's age.
+    let limit = last_seen_at.map_or(Millis::MAX, |seen_at| seen_at.saturating_add(HOUR_MS));
+
+    let entries = audit_entries::table.filter(audit_entries::at.le(limit));
+    let last_audit_at: Option<Millis> = entries.select(max(audit_entries::at)).first(conn)?;
+    let last_log_at: Option<Millis> =
+        logs::table.filter(logs::last_at.le(limit)).select(max(logs::last_at)).first(conn)?;
+
     Ok(last_audit_at.max(last_log_at).max(last_seen_at))
 }
 

@@ -107,6 +107,13 @@ pub fn retry_refused(conn: &mut Connection, poll: &PollId, now: Millis) -> Resul
     Ok(())
 }
 
+/// Drops the pauses before all retries, because a clock that was ahead may have dated them.
+pub fn reset_retries(conn: &mut Connection) -> Result<()> {
+    let rows = dsl::poll_timers.filter(dsl::done_at.is_null()).filter(dsl::refused.is_not_null());
+    diesel::update(rows).set(dsl::try_at.eq(dsl::due_at)).execute(conn)?;
+    Ok(())
+}
+
 /// Deletes a poll's pending timers. Used when the poll will not continue.
 pub fn delete_pending_timers(conn: &mut Connection, poll: &PollId) -> Result<()> {
     diesel::delete(dsl::poll_timers.filter(dsl::poll_id.eq(poll)).filter(dsl::done_at.is_null()))

@@ -219,6 +219,7 @@ pub(in crate::cli) fn describe_undone_changes(since: Option<i64>, lang: Language
              \x20 · 当面核验：撤销过的又有效了，新做的不见了。请重新撤销，并通知业主重新核验\n\
              \x20 · 异议：“我没投过”、其他异议和答复不见了。请通知业主重新提出\n\
              \x20 · 其他：信封、委托、作废的选票、业主登记、名册更正、表决的步骤。请重新登记\n\
+             \x20 · 公示中的结果：重新计票和处理决定不见了。请重办，并核对公示期的最后一天\n\
              \x20 · 撤下的内容：公告、正文、意见、答复又公开了，里面可能有个人信息。请马上重新撤下\n\
              \x20 · 记名表决、征求意见：这以后的答复不见了，修改和撤回的不算了。纸上的请重新录入；小区主页会请业主核对\n\
              \x20 · 联名：这以后的签名不见了，撤回的签名又算数了。联名的页面会请发起人和业主核对；不要向组长、委员提起有没有联名\n\
@@ -239,6 +240,7 @@ pub(in crate::cli) fn describe_undone_changes(since: Option<i64>, lang: Language
              ask owners to raise them again\n\
              \x20 · envelopes, proxies, voided ballots, owner registrations, roll corrections, \
              poll steps: enter them again\n\
+             \x20 · results on display: recounts and rulings are gone; repeat them, and check the deadline for objections\n\
              \x20 · content that was taken down is public again, perhaps with personal data; \
              take it down again at once\n\
              \x20 · consultations: responses, changes and withdrawals are gone; re-enter the \

@@ -6,9 +6,12 @@ mod finality;
 mod findings;
 mod lock_outs;
 mod model;
+mod orders;
 mod people;
 mod random_disputes;
 mod recounts;
+mod restored;
+mod supplements;
 
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
@@ -187,7 +190,7 @@ impl<'s> Open<'s> {
 }
 
 /// Opens a poll on one proposal, with two tellers who joined before the meeting notice.
-fn open_with_team(server: &Server, voters: u32) -> Desk<'_> {
+pub(crate) fn open_with_team(server: &Server, voters: u32) -> Desk<'_> {
     let operator = server.operator();
     let community = operator.create_community("湖光小区");
     let chair = operator.add_staff(&community, "chair");

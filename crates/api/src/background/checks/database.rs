@@ -2,7 +2,6 @@
 
 use yepiao_election::language::Text;
 use yepiao_flows::accounts::community_rules::holidays;
-use yepiao_flows::base::clock;
 use yepiao_flows::upkeep::{moving, restoring};
 use yepiao_flows::voting::log::continuity::Replication;
 use yepiao_flows::voting::polls::{self, MissingHolidays};
@@ -165,20 +164,24 @@ fn check_guards(conn: &mut Connection) -> Finding {
 fn check_clock(conn: &mut Connection, setup: &Setup<'_>) -> Finding {
     let subject = Subject(Topic::Clock, ["时间", "clock"]);
     let [local_now, now] = describe_time(setup.now);
-    let detect_jump =
-        if setup.is_running { clock::detect_runtime_jump } else { clock::detect_long_downtime };
-    let jump = if setup.has_test_clock { Ok(None) } else { detect_jump(conn, setup.now) };
+    let jump = setup.clock_tolerance.map_or(Ok(None), |limits| limits.find_jump(conn, setup.now));
 
     match jump {
         Ok(None) => subject
             .good([&local_now, &now])
             .worded([format!("现在是{local_now}"), format!("The time is {now}")]),
-        Ok(Some(seen)) => {
-            let [local_seen, seen] = describe_time(seen);
+        Ok(Some(jump)) => {
+            let [local_seen, seen] = describe_time(jump.last_seen_at);
+            let [cause_zh, cause_en] = if jump.is_backward() {
+                ["比上次运行的时间还早", "is earlier than when the service last ran"]
+            } else {
+                ["还没有人核对", "has not been confirmed"]
+            };
+
             subject.bad(
                 [
-                    format!("{local_now} 离上次运行太远，表决都停着。"),
-                    format!("{now} is far from when the service last ran, and all polls wait. "),
+                    format!("{local_now} {cause_zh}，表决都停着。"),
+                    format!("{now} {cause_en}, and all polls wait. "),
                 ],
                 [
                     format!(
@@ -188,7 +191,7 @@ fn check_clock(conn: &mut Connection, setup: &Setup<'_>) -> Finding {
                         "Correct the clock if it is wrong; if it is right, confirm it in the staff console or run yepiao admin confirm-clock. The service last ran at {seen}"
                     ),
                 ],
-            ).in_english(format!("All polls are paused, because the clock has jumped to {now}"))
+            ).in_english(format!("All polls are paused, because the time ({now}) {cause_en}"))
         }
         Err(error) => subject.failed(&error, CHECK_DATABASE_ADVICE),
     }

@@ -32,6 +32,7 @@ pub(crate) use running::run_brief;
 use yepiao_election::language::Text;
 use yepiao_election::rules::HolidayTable;
 use yepiao_flows::base::budgets::Limits;
+use yepiao_flows::base::clock::Tolerance;
 use yepiao_flows::base::vault::Vault;
 use yepiao_flows::voting::log::continuity::Replication;
 use yepiao_store::{Connection, Link, Millis};
@@ -47,7 +48,8 @@ const CORRECT_SETTING: Text = ["请改正这项设置", "correct this setting"];
 /// The settings of the service that is checked. An `Err` says why a setting cannot be used.
 pub struct Setup<'s> {
     pub now: Millis,
-    pub has_test_clock: bool,
+    /// `None` for a test clock, which is not watched.
+    pub clock_tolerance: Option<Tolerance>,
     /// Whether the checks run inside the service, which is then known to be running.
     pub is_running: bool,
     /// Whether the checks may connect to the public address and to the SMS provider.

@@ -3,6 +3,7 @@
 use std::sync::PoisonError;
 use std::time::Duration;
 
+use yepiao_flows::base::clock::Tolerance;
 use yepiao_store::{self as store, Connection, Millis};
 
 use crate::background::checks::report_cache::Report;
@@ -43,7 +44,8 @@ fn run(service: &Service, now: Millis, is_brief: bool) -> Vec<Finding> {
 fn run_server_checks(service: &Service, now: Millis, is_brief: bool) -> Vec<Finding> {
     let setup = Setup {
         now,
-        has_test_clock: service.clock().is_movable(),
+        clock_tolerance: (!service.clock().is_movable())
+            .then(|| Tolerance::while_running(service.has_public_address())),
         is_running: true,
         may_connect: !is_brief,
         is_brief,

@@ -127,7 +127,7 @@ impl Service {
     /// Accepts the machine's time as correct, even if it differs greatly from the latest time that
     /// the service has seen.
     pub fn confirm_clock(&self) -> Result<String, StartFault> {
-        self.run_flow(flows::base::clock::confirm)?;
+        self.run_flow(flows::upkeep::clock_check::accept)?;
         Ok(to_rfc3339(self.now()))
     }
 }

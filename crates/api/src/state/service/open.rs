@@ -1,5 +1,6 @@
 //! Builds a service from its settings.
 
+use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
@@ -10,6 +11,7 @@ use yepiao_flows::accounts::password::HashCost;
 use yepiao_flows::base::budgets;
 use yepiao_flows::base::cache::DEFAULT_CACHE_BYTES;
 use yepiao_flows::base::vault::Vault;
+use yepiao_flows::upkeep::clock_check;
 use yepiao_flows::voting::log::continuity::{Replication, WrittenHeads};
 use yepiao_store::{self as store, Connection, Pool};
 
@@ -156,6 +158,7 @@ impl Service {
             clock,
             seeded_rngs: simulation.seed.map(SeededRngs::new),
             on_demand_jobs: is_simulated.then(OnDemandJobs::default),
+            failed_jobs: Arc::default(),
             vault,
             holidays: settings.holidays,
             caches: Caches::new(DEFAULT_CACHE_BYTES),
@@ -205,8 +208,7 @@ impl Service {
             return self.run_flow(flows::base::clock::disable);
         }
 
-        let check =
-            if is_starting { flows::base::clock::start } else { flows::base::clock::resume };
+        let check = if is_starting { clock_check::start } else { clock_check::resume };
         if let Some(jump) = self.run_flow(check)? {
             schedule::log_clock_jump(jump);
         }

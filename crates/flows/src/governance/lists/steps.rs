@@ -10,6 +10,7 @@ use yepiao_store::governance::named_list::StoredListState;
 
 use crate::accounts::audit::Action;
 use crate::accounts::{committee, community_rules, relay};
+use crate::base::clock;
 use crate::governance::lists::lines::RankedLine;
 use crate::governance::lists::signed_end::{self, SignedCount};
 use crate::governance::lists::voters::Electorate;
@@ -58,6 +59,7 @@ pub fn publish_list(
     access: &CommunityAccess,
     list: &mut NamedList,
 ) -> Result<()> {
+    clock::check(ctx)?;
     draft::check_is_draft(list)?;
     if list.row.purpose == Purpose::SignedVote {
         committee::check_may_convene(

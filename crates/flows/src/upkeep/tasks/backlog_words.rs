@@ -13,7 +13,7 @@ const OVERSEERS: &[Role] = &[Role::Chair, Role::Member, Role::Supervisor];
 const DELIVERERS: &[Role] = &[Role::Chair, Role::Member, Role::Teller, Role::Canvasser];
 
 /// What a restore may have undone, and what to do about each.
-pub(super) const UNDONE_BY_RESTORE: [Text; 7] = [
+pub(super) const UNDONE_BY_RESTORE: [Text; 8] = [
     [
         "如果那以后撤下过内容：它又公开了，里面可能有个人信息，请马上重新撤下。",
         "Any content that you took down since then is public again and may contain personal data. Take it down again now.",
@@ -36,6 +36,11 @@ pub(super) const UNDONE_BY_RESTORE: [Text; 7] = [
         "如果收到过异议：“我没投过”和其他异议不见了，请通知业主重新提出。",
         "Objections: recent objections were lost, including “I did not vote” reports. Ask owners \
          to raise them again.",
+    ],
+    [
+        "如果结果正在公示：那以后的重新计票和处理决定不见了，请重办。公示期可能已经重新起算，请核对最后一天，并告诉业主。",
+        "If a result is on display, repeat any recount or ruling made since then. The objection \
+         period may have started again, so check its last day and tell the owners.",
     ],
     [
         "信封、委托、作废的选票、业主登记、名册更正：请重新登记。",

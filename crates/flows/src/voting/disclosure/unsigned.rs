@@ -4,6 +4,8 @@ use yepiao_election::disclosure::{Line, Remark};
 use yepiao_election::language::Text;
 
 use crate::accounts::communities;
+use crate::voting::basis;
+use crate::voting::early_end;
 use crate::voting::polls::Poll;
 use crate::voting::rulings::{self, Awaited, Ruling, RulingKind};
 use crate::{Context, Result};
@@ -14,6 +16,12 @@ pub(super) fn list_lines(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Line>
 
     if let Some(awaited) = rulings::find_awaited(ctx, poll)? {
         lines.push(Line::new(Remark::PendingRuling, describe_wait(awaited)));
+    }
+    if let Some(lost) = basis::find_lost(ctx, poll)? {
+        lines.push(Line::new(Remark::Annulled, lost.describe()));
+    }
+    if let Some(text) = early_end::describe(ctx, poll)? {
+        lines.push(Line::new(Remark::ShortPeriod, text));
     }
     if let Some(place) = communities::find_unsupported_place(ctx, &poll.row.community_id)? {
         lines.push(Line::new(Remark::UnsupportedPlace, place.qualify_result()));

@@ -11,19 +11,26 @@
 //! A checkpoint cannot prove that it is the latest one. So every restore is published, whichever
 //! checkpoint was provided.
 
+use yepiao_assembly::course::Phase;
 use yepiao_election::log::checkpoint::Checkpoint;
 use yepiao_election::log::leaf::Entry;
 use yepiao_election::log::loss::Loss;
 use yepiao_election::log::note::{Note, NoteKey};
+use yepiao_election::time::HOUR_MS;
 use yepiao_store::Millis;
 use yepiao_store::ids::PollId;
-use yepiao_store::voting::log;
 use yepiao_store::voting::restoration::{self, RestoredLog};
+use yepiao_store::voting::{log, poll};
 
 use crate::voting::log::lost_receipts::{self, SignedReceipt};
 use crate::voting::log::proof::{contains_checkpoint, size};
 use crate::voting::log::{append, parse_hash, to_i64, to_u64};
+use crate::voting::polls;
 use crate::{Context, Error, InternalError, Refusal, Result};
+
+/// Objections are not in the log, so a checkpoint cannot show that none was lost. Only a gap as
+/// short as that of a failover or a planned move leaves the objection period as it is.
+const MAX_HARMLESS_GAP_MS: Millis = HOUR_MS;
 
 /// Fails if the poll's log was restored and is not confirmed yet. Nothing may be signed until then.
 pub fn check_may_sign(ctx: &mut Context<'_>, poll: &PollId) -> Result<()> {
@@ -218,6 +225,7 @@ fn handle_late_checkpoint(
     };
     restoration::record_lost_entries(ctx.conn, &row)?;
     resume_log(ctx, &row.poll_id, true)?;
+    restart_objection_period(ctx, &row.poll_id)?;
     Ok(verdict)
 }
 
@@ -255,6 +263,7 @@ fn resume_log(
 ) -> Result<Option<RestoreVerdict>> {
     // Lock first, so that no new pending receipt can be added after the pending receipts have been
     // logged.
+    poll::lock(ctx.conn, poll)?;
     let log_exists = log::lock(ctx.conn, poll)?.is_some();
 
     let rows = restoration::list(ctx.conn, poll)?;
@@ -269,6 +278,7 @@ fn resume_log(
         return Ok(verdict);
     }
 
+    let may_have_lost_disputes = proven_loss.is_some() || follows_long_gap(ctx, poll)?;
     restoration::confirm(ctx.conn, poll, ctx.now)?;
     // A receipt contains no tree root. If it is the only proof, the loss is recorded by the
     // receipt's own log entry.
@@ -284,7 +294,31 @@ fn resume_log(
     if log_exists {
         append_losses(ctx, poll)?;
     }
+    if may_have_lost_disputes {
+        restart_objection_period(ctx, poll)?;
+    }
     Ok(verdict)
+}
+
+/// Whether the log is about to resume from a backup that is not recent.
+fn follows_long_gap(ctx: &mut Context<'_>, poll: &PollId) -> Result<bool> {
+    let kept_until = restoration::latest(ctx.conn)?.and_then(|row| row.kept_until);
+    let is_long = kept_until.is_some_and(|at| ctx.now.saturating_sub(at) > MAX_HARMLESS_GAP_MS);
+
+    Ok(is_long && restoration::awaits_checkpoint(ctx.conn, poll)?)
+}
+
+/// Gives owners and staff the time to repeat lost objections and rulings. Otherwise a result that
+/// had been overturned could become final at once.
+fn restart_objection_period(ctx: &mut Context<'_>, id: &PollId) -> Result<()> {
+    if poll::by_id(ctx.conn, id)?.is_none_or(|row| row.state != Phase::Published) {
+        return Ok(());
+    }
+
+    let mut poll = polls::lock_as_system(ctx, id)?;
+    let result =
+        poll.course.result().ok_or(InternalError::Impossible("a publication of nothing"))?;
+    polls::supersede_result(ctx, &mut poll, result.digest)
 }
 
 /// All restores of a poll's log from a backup, oldest first.

@@ -110,6 +110,10 @@ impl Writer {
             return Err(InternalError::Impossible("a ballot without its bytes").into());
         }
 
+        if self.row.sheet_at.is_some() {
+            ctx.touched.polls.entry(self.row.poll_id.clone()).or_default();
+        }
+
         let appended = self.push(ctx, entry)?;
         match &appended.leaf.entry {
             Entry::Paper { credential } => {
@@ -326,11 +330,11 @@ impl Writer {
 }
 
 fn check_writable(ctx: &mut Context<'_>, polls: &[&PollId]) -> Result<()> {
-    let (awaits_checkpoint, last_seen_at) = log::find_obstacles(ctx.conn, polls)?;
+    let (awaits_checkpoint, watch) = log::find_obstacles(ctx.conn, polls)?;
     if awaits_checkpoint {
         return Err(Refusal::Restored.into());
     }
-    clock::check_since(last_seen_at, ctx.now)
+    clock::check_against(ctx, watch)
 }
 
 /// For each ballot: its leaf if it is already logged, `None` if it would be accepted, or the

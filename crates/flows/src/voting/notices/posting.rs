@@ -9,6 +9,7 @@ use yepiao_store::ids::PostingId;
 use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action as Entry};
+use crate::base::clock;
 use crate::base::files::{self, Kind as FileKind, Owner, SanitisedFile};
 use crate::voting::notices::{CommunityAccess, Context, Digest, Error, Notice, rows};
 use crate::voting::polls;
@@ -35,6 +36,8 @@ pub fn record_posting_check(
     observation: PostingCheck,
     photo: &SanitisedFile,
 ) -> Result<rows::Posting> {
+    clock::check(ctx)?;
+
     let frozen_at = notice.row.frozen_at.ok_or(Refusal::NoticeNotFrozen)?;
     let fault = |field, reason| Refusal::Field { field, reason };
     let is_same_place =
@@ -107,7 +110,10 @@ pub fn posting_summary(
     until: Millis,
 ) -> Result<Option<PostingSummary>> {
     let Some(digest) = notice.digest()? else { return Ok(None) };
+    summarize_postings(load_postings(ctx, notice)?, digest, &notice.places, until).map(Some)
+}
 
+pub(super) fn load_postings(ctx: &mut Context<'_>, notice: &Notice) -> Result<Vec<rows::Posting>> {
     let mut entries = Vec::new();
     let mut after = String::new();
     loop {
@@ -116,7 +122,7 @@ pub fn posting_summary(
         after = last.id.to_string();
         entries.extend(page);
     }
-    summarize_postings(entries, digest, &notice.places, until).map(Some)
+    Ok(entries)
 }
 
 /// Summarises where and for how long a notice was posted. `entries` must hold all of its postings,

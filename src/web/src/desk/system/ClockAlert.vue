@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Asks for the time to be confirmed after the service's computer has slept or been switched off. */
+/** Asks for the time to be confirmed after the service's computer has slept, been off or had its clock changed. */
 import { computed, useTemplateRef, watch } from 'vue';
 import { moment } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
@@ -13,18 +13,27 @@ import { tell } from '../told.ts';
 import { loadWork } from '../work.ts';
 import { loadReport, reportRevision } from './findings.ts';
 
-/** The service asks for confirmation only after a gap of an hour, so shorter pauses need no check. */
+/** A running service asks for confirmation only after a gap of an hour, so shorter pauses need no check. */
 const LONG_PAUSE_MS = 50 * 60_000;
 
 const TEXTS = {
   paused: bilingual(
-    '系统的时间跳了一大段，可能是电脑休眠或关机过。确认以前不能收票，投票也不会开始或截止。',
-    'The clock has jumped, perhaps because the computer slept or was off. Until the time is confirmed, no ballot is accepted and polls neither open nor close.',
+    '电脑休眠、关机过，或者改过时间，请先核对时间。核对以前不能收票，也不能办下一步。',
+    'The computer was asleep or off, or its clock was changed. Ballots and other steps must wait until you check the time.',
   ),
+  behind: bilingual(
+    '电脑的时间比上次使用时还早，两个时间里有一个是错的。核对以前不能收票，也不能办下一步。',
+    'The clock is earlier than when Yepiao was last used, so one of the two times is wrong. Ballots and other steps must wait until you check it.',
+  ),
+  deadline: bilingual(
+    '按电脑现在的时间，有投票、公示或征求意见已经到期。确认时间以后就会截止，不能恢复。',
+    'By this clock, a vote, an objection period or a consultation is over. Confirming the time ends it, and you cannot undo that.',
+  ),
+  lastUsed: bilingual('上次使用是：', 'It was last used on '),
   now: bilingual('系统认为现在是北京时间：', 'The service thinks that the time in Beijing is '),
   compare: bilingual(
-    '请和手机上的日期、时间对一下。不对就先改电脑的时间，不要确认：投票一旦截止，不能恢复。',
-    'Compare the date and time with your phone. If they differ, correct the computer’s clock instead, because a closed poll cannot be reopened.',
+    '请和手机上的日期、时间对一下。不对就先改电脑的时间，不要确认。',
+    'Compare the date and time with your phone. If they differ, correct the computer’s clock instead.',
   ),
   askOperator: bilingual(
     '请系统管理员（第一个账号）登录，在这里确认。',
@@ -36,20 +45,25 @@ const TEXTS = {
 
 const clock = useQuery(() => read(api.GET('/api/v1/system/clock')));
 const doubted = computed(() => (clock.value?.doubted ? clock.value : undefined));
+const cause = computed(() => {
+  const state = doubted.value;
+  if (state?.last_seen_at && Date.parse(state.now) < Date.parse(state.last_seen_at)) return TEXTS.behind;
+  return state?.passes_deadline ? TEXTS.deadline : TEXTS.paused;
+});
 const { sending, problem, send } = useForm();
 
 let tickedAt = Date.now();
-let hasSlept = false;
+let hasJumped = false;
 
 function check(): Promise<void> {
-  hasSlept = false;
+  hasJumped = false;
   return clock.again();
 }
 
 function needsCheck(): boolean {
-  hasSlept ||= Date.now() - tickedAt > LONG_PAUSE_MS;
+  hasJumped ||= Math.abs(Date.now() - tickedAt) > LONG_PAUSE_MS;
   tickedAt = Date.now();
-  return hasSlept || isClockDoubted.value;
+  return hasJumped || isClockDoubted.value;
 }
 
 useRepeat(needsCheck, check);
@@ -76,10 +90,11 @@ const confirmTime = (now: string): Promise<void> =>
 
 <template>
   <div v-if="doubted" ref="panel" class="panel warn" role="alert">
-    <p>{{ t(TEXTS.paused) }}</p>
+    <p>{{ t(cause) }}</p>
     <p>
       {{ t(TEXTS.now) }}<strong>{{ t(moment(doubted.now)) }}</strong>
     </p>
+    <p v-if="doubted.last_seen_at">{{ t(TEXTS.lastUsed) }}{{ t(moment(doubted.last_seen_at)) }}</p>
     <p>{{ t(doubted.may_confirm ? TEXTS.compare : TEXTS.askOperator) }}</p>
     <FormProblem :problem="problem" />
     <button

@@ -1,0 +1,2 @@
+-- Times from this one onwards need a person's confirmation, even after a restart.
+ALTER TABLE clock ADD COLUMN doubted_from BIGINT;
