@@ -13,6 +13,34 @@ use yepiao_election::rules::{NonResponse, Rules};
 
 /// The folder for the list of elected members and their positions.
 pub const MEMBERS_FOLDER: &str = "members";
+/// The folder for the members' written pledges.
+pub const PLEDGES_FOLDER: &str = "pledges";
+const APPLICATION_FOLDER: &str = "application";
+const MINUTES_FOLDER: &str = "minutes";
+const SUMMARY_FOLDER: &str = "summary";
+
+/// The part of a result that a document states. If it changes, the document is outdated.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum ResultPart {
+    /// The figures and the validity of every item.
+    Everything,
+    /// The figures and the validity of the election, and the outcome of any draw.
+    Election,
+    /// Who won a seat by the figures.
+    Winners,
+}
+
+impl ResultPart {
+    /// Returns `None` if the folder's documents do not depend on the result.
+    pub fn stated_in(folder: &str) -> Option<Self> {
+        match folder {
+            MINUTES_FOLDER | SUMMARY_FOLDER => Some(Self::Everything),
+            MEMBERS_FOLDER => Some(Self::Election),
+            APPLICATION_FOLDER | PLEDGES_FOLDER => Some(Self::Winners),
+            _ => None,
+        }
+    }
+}
 
 /// A document that staff must sign or obtain, and then upload.
 pub struct Paper {
@@ -39,11 +67,11 @@ pub fn list_papers(items: &[AgendaItem], rules: &Rules) -> Vec<Paper> {
     [
         (
             true,
-            "application",
+            APPLICATION_FOLDER,
             ["备案申请表（用受理单位的表格）", "Application, on the office's own form"],
         ),
-        (true, "minutes", ["会议记录和决定（签字）", "Minutes and decisions, signed"]),
-        (true, "summary", ["表决结果汇总表（签字）", "Summary of the result, signed"]),
+        (true, MINUTES_FOLDER, ["会议记录和决定（签字）", "Minutes and decisions, signed"]),
+        (true, SUMMARY_FOLDER, ["表决结果汇总表（签字）", "Summary of the result, signed"]),
         (
             elects || decides(Subject::RulesOfProcedure),
             "procedure",
@@ -55,7 +83,7 @@ pub fn list_papers(items: &[AgendaItem], rules: &Rules) -> Vec<Paper> {
             MEMBERS_FOLDER,
             ["当选名单（委员基本情况及分工）", "List of elected members, with their details and duties"],
         ),
-        (elects, "pledges", ["委员书面承诺", "Written pledges of the members"]),
+        (elects, PLEDGES_FOLDER, ["委员书面承诺", "Written pledges of the members"]),
         (
             hires,
             "selection",

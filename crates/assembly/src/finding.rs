@@ -37,6 +37,10 @@ pub enum Finding {
     Candidates(Warning),
     /// The seats and alternates have changed since the call for candidates stated these.
     SeatsChanged(String),
+    /// A by-election would give the committee more members than the rules allow.
+    TooManyMembers { size: u16, max: u16 },
+    /// A by-election would enlarge the committee to this even number of members.
+    EvenMembers(u16),
     /// The meeting notice would have to be posted everywhere by this day.
     PostingTight(Date),
     /// Voting would last only this many calendar days.
@@ -161,6 +165,7 @@ impl Finding {
             Self::Namesakes(_) => "namesakes",
             Self::Candidates(warning) => warning.code(),
             Self::SeatsChanged(_) => "seats_changed",
+            Self::TooManyMembers { .. } | Self::EvenMembers(_) => "committee_size",
             Self::PostingTight(_) => "posting_tight",
             Self::VotingShort(_) => "voting_short",
             Self::GroupLimit(_) => "group_limit",
@@ -247,6 +252,14 @@ impl Finding {
             }
             Self::Candidates(warning) => [Language::Chinese, Language::English]
                 .map(|language| warning.words(language).trim_end_matches(['。', '.']).to_owned()),
+            Self::TooManyMembers { size, max } => [
+                format!("补选以后委员会有 {size} 人，超过了 {max} 人的上限"),
+                format!("The committee would have {size} members, but at most {max} are allowed"),
+            ],
+            Self::EvenMembers(size) => [
+                format!("补选以后委员会增加到 {size} 人，不是单数"),
+                format!("The committee would grow to {size} members, which is not an odd number"),
+            ],
             Self::SeatsChanged(promised) => [
                 format!("《候选人报名通知》写的是“{promised}”，现在的名额不一样了"),
                 format!("The number of seats differs from the call for candidates: “{promised}”"),
@@ -385,6 +398,14 @@ impl Finding {
                 "Check that nobody was nominated twice, and that voters can tell them apart on the ballot",
             ],
             Self::Candidates(_) => return None,
+            Self::TooManyMembers { .. } => [
+                "请减少应选人数；有人已经离任的，先到“业委会”登记。否则多出的当选人只能列为候补",
+                "Reduce the seats, or record any departures under “Committee”. Otherwise the surplus winners become alternates",
+            ],
+            Self::EvenMembers(_) => [
+                "委员人数应当是单数。请修改应选人数；有人已经离任的，先到“业委会”登记",
+                "Change the number of seats, or record any departures under “Committee”",
+            ],
             Self::SeatsChanged(_) => [
                 "请改回去，或者打开那份通知，写更正公告",
                 "Change the number of seats back, or open the call for candidates and publish a \

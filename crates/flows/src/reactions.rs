@@ -125,6 +125,11 @@ pub(super) fn after_lot_drawn(ctx: &mut Context<'_>, poll: &PollId) -> Result<()
     terms::apply_tie_draw(ctx, poll)
 }
 
+/// Makes the first meeting due again if a recount has changed who is elected.
+pub(super) fn after_recount(ctx: &mut Context<'_>, poll: &polls::Poll) -> Result<()> {
+    crate::governance::duties::reopen_first_meeting(ctx, poll)
+}
+
 /// Updates the committee after these items of a poll were annulled or reinstated.
 pub(super) fn after_annulment_changed(
     ctx: &mut Context<'_>,

@@ -1,8 +1,21 @@
 //! What happens to a term when a court or an authority annuls an election or a recall.
 
 use jiff::civil::Date;
+use serde::{Deserialize, Serialize};
 
+use crate::role::Role;
 use crate::term::{Member, Office, Term, TermError};
+
+/// A staff role that is given back if the annulment is revoked.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct SuspendedRole {
+    pub account: String,
+    pub role: Role,
+    pub is_property_staff: bool,
+    pub granted_by: Option<String>,
+    /// In Unix milliseconds.
+    pub granted_at: i64,
+}
 
 fn stood_in(member: &Member, poll: &str) -> bool {
     member.candidacy.as_ref().is_some_and(|candidacy| candidacy.poll == poll)
@@ -12,6 +25,19 @@ impl Term {
     /// Whether the election that began this term is annulled.
     pub const fn is_annulled(&self) -> bool {
         self.end_before_annulment.is_some()
+    }
+
+    /// Whether the term is annulled, but its members still have their roles.
+    pub const fn awaits_suspension(&self) -> bool {
+        self.is_annulled() && self.suspended_roles.is_none()
+    }
+
+    /// Whether this poll's election began the term or added anybody to it.
+    pub fn includes_election(&self, poll: &str) -> bool {
+        let mut wins = self.events.iter().filter(|event| !event.kind.is_departure());
+        self.poll.as_deref() == Some(poll)
+            || self.members.iter().any(|member| stood_in(member, poll))
+            || wins.any(|event| event.poll.as_deref() == Some(poll))
     }
 
     /// Ends the term, so that `today` is the first day without it.
@@ -33,19 +59,24 @@ impl Term {
                 unseated.push(member.clone());
             }
         }
+
+        self.remove_added_seats(poll);
         unseated
     }
 
-    /// Undoes [`Self::annul`] or [`Self::unseat_winners`], and returns whether anything changed. A
-    /// winner whose seat was filled in the meantime becomes an alternate.
-    pub fn reinstate_election(&mut self, poll: &str) -> bool {
-        if self.poll.as_deref() == Some(poll) {
-            let Some(ends_on) = self.end_before_annulment.take() else { return false };
+    /// Undoes [`Self::annul`].
+    pub const fn reinstate(&mut self) {
+        if let Some(ends_on) = self.end_before_annulment.take() {
             self.ends_on = ends_on;
-            return true;
         }
+    }
 
-        let mut has_changed = false;
+    /// Undoes [`Self::unseat_winners`], and returns the ids of those who are back. A winner whose
+    /// seat was filled in the meantime becomes an alternate.
+    pub fn reseat_winners(&mut self, poll: &str, max_seats: u16) -> Vec<String> {
+        self.restore_added_seats(poll, max_seats);
+
+        let mut reseated = Vec::new();
         for id in std::mem::take(&mut self.unseated) {
             let has_vacancy = self.count_vacancies() > 0;
             let has_director = self.director().is_some();
@@ -60,9 +91,9 @@ impl Term {
             if has_director || !has_vacancy {
                 member.office = Office::Member;
             }
-            has_changed = true;
+            reseated.push(id);
         }
-        has_changed
+        reseated
     }
 
     /// Like [`Self::withdraw`], for an event that a poll decided.

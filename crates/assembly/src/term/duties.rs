@@ -47,7 +47,9 @@ impl Term {
                 open.push((Duty::FillSeat, changed_on));
             }
         }
-        open.push((Duty::BeginRenewal, self.ends_on));
+
+        let next_election = if self.is_annulled() { Duty::ElectAnew } else { Duty::BeginRenewal };
+        open.push((next_election, self.ends_on));
 
         let of_term = open.into_iter().map(|(duty, since)| TermDuty {
             duty,
@@ -87,7 +89,7 @@ impl Term {
     }
 
     /// Whether the event vacates a seat. An alternate's departure does not.
-    fn ends_seat(&self, event: &Event) -> bool {
+    pub(super) fn ends_seat(&self, event: &Event) -> bool {
         event.kind.is_departure()
             && self.find_member(&event.member).is_some_and(|member| member.seated_on.is_some())
     }

@@ -9,10 +9,12 @@ pub mod notices;
 pub mod ownership;
 pub mod proposal;
 mod recall;
+mod size;
 
 #[cfg(test)]
 mod tests;
 
+pub use annulment::SuspendedRole;
 pub use duties::TermDuty;
 use jiff::Span;
 use jiff::civil::Date;
@@ -21,6 +23,7 @@ use serde::{Deserialize, Serialize};
 use crate::term::ownership::Holding;
 use crate::term::proposal::{Proposal, Side, Typist};
 use crate::term::recall::RecallDraft;
+use crate::term::size::AddedSeats;
 
 /// A member's position. The committee elects its own officers.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -256,6 +259,15 @@ pub struct Term {
     /// The ids of the members who left because their by-election was annulled.
     #[serde(default)]
     unseated: Vec<String>,
+    /// The roles that were taken away because the election is annulled. `None` until that is done.
+    #[serde(default)]
+    pub suspended_roles: Option<Vec<SuspendedRole>>,
+    /// How many members the election's rules require to form a committee. `None` if the term was
+    /// entered manually or by an earlier version.
+    #[serde(default)]
+    pub min_members: Option<usize>,
+    #[serde(default)]
+    added_seats: Vec<AddedSeats>,
 }
 
 /// The last day of a term lasting `years`, clamped to the end of a shorter month (民法典 202).
@@ -287,6 +299,9 @@ impl Term {
             undone_seats: Vec::new(),
             end_before_annulment: None,
             unseated: Vec::new(),
+            suspended_roles: None,
+            min_members: None,
+            added_seats: Vec::new(),
         }
     }
 

@@ -164,10 +164,10 @@ fn term_after_by_election() -> Term {
 fn an_annulled_by_election_vacates_only_its_own_seats_until_it_is_reinstated() {
     let mut term = term_after_by_election();
     assert_eq!(term.unseat_winners("by-election", START).len(), 1);
-    assert!(!term.reinstate_election("another poll"));
+    assert!(term.reseat_winners("another poll", 11).is_empty());
     assert_eq!(term.count_vacancies(), 1);
 
-    assert!(term.reinstate_election("by-election"));
+    assert_eq!(term.reseat_winners("by-election", 11), ["m7"]);
     assert_eq!(term.members[7].standing(), Standing::Sitting);
 }
 
@@ -179,7 +179,14 @@ fn annulments_never_seat_more_members_than_there_are_seats() {
 
     term.unseat_winners("by-election", START);
     term.annul_event("Recalled m1").unwrap();
-    term.reinstate_election("by-election");
+    term.reseat_winners("by-election", 11);
     assert_eq!(term.members[1].standing(), Standing::Sitting);
     assert_eq!(term.members[7].standing(), Standing::Alternate);
+}
+
+#[test]
+fn a_by_election_adds_seats_only_up_to_the_maximum() {
+    let mut term = term();
+    term.make_room("by-election", 6, 11);
+    assert_eq!(term.seats, 11);
 }

@@ -101,7 +101,8 @@ fn list_staff_past_term(ctx: &mut Context<'_>, community_id: &CommunityId) -> Re
     staff.retain(|row| !current.is_caretaker(&row.membership.account_id));
 
     let mut outlived = BTreeSet::new();
-    if current.has_ended(communities::local_date(&community, ctx.now)?) {
+    // An annulled committee has no roles left, and those who ran its election have to repeat it.
+    if !current.is_annulled() && current.has_ended(communities::local_date(&community, ctx.now)?) {
         staff.sort_by_key(|row| row.membership.granted_at);
         for held in staff.iter().map(|row| &row.membership) {
             let is_from_term =

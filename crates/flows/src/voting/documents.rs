@@ -5,7 +5,7 @@ use std::collections::{HashMap, HashSet};
 
 use serde_json::Value;
 use yepiao_assembly::course::Phase;
-use yepiao_assembly::filing::list_papers;
+use yepiao_assembly::filing::{PLEDGES_FOLDER, ResultPart, list_papers};
 use yepiao_store::accounts::{account, audit as audit_rows};
 use yepiao_store::base::file::File;
 use yepiao_store::governance::duty;
@@ -15,6 +15,7 @@ use zeroize::Zeroizing;
 use crate::accounts::audit::{self, Action};
 use crate::base::column;
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
+use crate::voting::filing::Revisions;
 use crate::voting::paper::hand_out_lists;
 use crate::voting::polls::Poll;
 use crate::voting::{filing, mandates, paper};
@@ -119,9 +120,19 @@ fn owner_id(poll: &PollId, folder: &str) -> String {
     format!("{poll}/{folder}")
 }
 
-/// Lists a folder's files, oldest first. The caller must already have checked that the user may see
-/// the folder.
+/// Lists a folder's files, oldest first, except those that describe an earlier result. The caller
+/// must already have checked that the user may see the folder.
 pub fn list(ctx: &mut Context<'_>, poll: &Poll, folder: &str) -> Result<Vec<File>> {
+    let mut files = list_all(ctx, poll, folder)?;
+    if !files.is_empty() && ResultPart::stated_in(folder).is_some() {
+        let revisions = Revisions::load(ctx, poll)?;
+        files.retain(|file| !revisions.is_file_outdated(folder, file));
+    }
+    Ok(files)
+}
+
+/// Like [`list`], but includes outdated files.
+pub fn list_all(ctx: &mut Context<'_>, poll: &Poll, folder: &str) -> Result<Vec<File>> {
     files::list(ctx, Owner(Kind::Document, &owner_id(&poll.row.id, folder)))
 }
 
@@ -193,18 +204,20 @@ pub fn add(
 ) -> Result<File> {
     check_access(ctx, access, poll, folder, Operation::Add)?;
     let digest = upload.digest();
-    if let Some(existing) = list(ctx, poll, folder)?.into_iter().find(|file| file.digest == digest)
-    {
-        return Ok(existing);
-    }
+    let existing = list_all(ctx, poll, folder)?.into_iter().find(|file| file.digest == digest);
 
-    let file = files::save(
-        ctx,
-        access.community(),
-        Owner(Kind::Document, &owner_id(&poll.row.id, folder)),
-        upload,
-        None,
-    )?;
+    let file = if let Some(file) = existing {
+        // A member who keeps their seat in a recount need not sign a new pledge.
+        let is_renewed =
+            folder == PLEDGES_FOLDER && Revisions::load(ctx, poll)?.is_file_outdated(folder, &file);
+        if !is_renewed {
+            return Ok(file);
+        }
+        file
+    } else {
+        let owner = owner_id(&poll.row.id, folder);
+        files::save(ctx, access.community(), Owner(Kind::Document, &owner), upload, None)?
+    };
 
     let details =
         [("folder", folder.into()), ("file", file.id.as_str().into()), ("digest", digest.into())];

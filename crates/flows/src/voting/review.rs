@@ -18,7 +18,7 @@ use yepiao_election::rules::CalendarFault;
 use yepiao_store::upkeep::erasure;
 use yepiao_store::{self as store, Millis, text_enum};
 
-use crate::accounts::communities;
+use crate::accounts::{committee, communities};
 use crate::owners::rolls::namesakes;
 use crate::owners::sms_signature;
 use crate::voting::doors::register;
@@ -27,7 +27,7 @@ use crate::voting::notices::{self, PostingStatus, RequiredNotice};
 use crate::voting::polls::{
     Meeting, Poll, count_few_voters, find_effective_version, local_day, read_history,
 };
-use crate::voting::{documents, nominations, opening};
+use crate::voting::{documents, nominations, opening, rulings};
 use crate::{Context, Result};
 
 text_enum! {
@@ -97,6 +97,7 @@ pub fn review(
     concerns.extend(find_place_concern(ctx, poll)?);
     concerns.extend(find_trustee_concerns(ctx, poll)?);
     concerns.extend(find_title_concern(ctx, poll)?);
+    concerns.extend(find_size_concern(ctx, poll)?);
     concerns.extend(find_ballot_concerns(ctx, poll)?);
     if poll.phase() < Phase::Announced && !sms_signature::list_faults(ctx.conn)?.is_empty() {
         concerns.push(Concern::for_step(WarnedStep::Announce, Finding::SmsSignature));
@@ -265,7 +266,31 @@ pub(crate) fn find_officer_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result
     if !is_due || !documents::list(ctx, poll, MEMBERS_FOLDER)?.is_empty() {
         return Ok(None);
     }
+    if poll.has_provisional_result() && rulings::is_pending(ctx, poll)? {
+        return Ok(None);
+    }
     Ok(Some(Concern::for_step(WarnedStep::File, Finding::OfficersMissing)))
+}
+
+/// Warns if a by-election would enlarge the committee to a size that the rules do not allow.
+fn find_size_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Concern>> {
+    let can_change_seats = poll.phase() < Phase::Announced && poll.revote_of.is_none();
+    let by_election = poll.election().filter(|election| election.scope == Scope::Vacancies);
+    let Some(election) = by_election.filter(|_| can_change_seats) else { return Ok(None) };
+    let Some(stored_term) = committee::find_current(ctx, &poll.row.community_id)? else {
+        return Ok(None);
+    };
+
+    let recalls = u16::try_from(committee::list_recalls(&poll.items, &poll.meaning).len())?;
+    let size = stored_term.term.size_with(election.seats).saturating_sub(recalls);
+    let max = poll.rules.rules().seats.value.max;
+    let finding = match size {
+        _ if size <= stored_term.term.seats => return Ok(None),
+        _ if size > max => Finding::TooManyMembers { size, max },
+        _ if size.is_multiple_of(2) => Finding::EvenMembers(size),
+        _ => return Ok(None),
+    };
+    Ok(Some(Concern { finding, step: None, due: None, is_overdue: false }))
 }
 
 /// Finds the questions whose text is missing or is still the unedited template.

@@ -3,7 +3,7 @@
 use yepiao_assembly::course::Phase;
 
 use crate::base::prelude::*;
-use crate::base::schema::{polls, term_polls, terms};
+use crate::base::schema::{polls, results, term_polls, terms};
 use crate::ids::{CommunityId, PollId, TermId};
 use crate::{Connection, Millis, Result, plus_one};
 
@@ -70,6 +70,17 @@ pub fn list_unapplied_polls(
         Some(community) => rows.filter(polls::community_id.eq(community)).load(conn)?,
         None => rows.load(conn)?,
     })
+}
+
+/// The communities in which a ruling has corrected a result.
+pub fn list_communities_with_corrections(conn: &mut Connection) -> Result<Vec<CommunityId>> {
+    let rows = results::table.filter(results::corrections.is_not_null());
+    let corrected: Vec<PollId> = rows.select(results::poll_id).load(conn)?;
+    if corrected.is_empty() {
+        return Ok(Vec::new());
+    }
+
+    Ok(polls::table.filter(polls::id.eq_any(&corrected)).select(polls::community_id).load(conn)?)
 }
 
 pub fn is_applied(conn: &mut Connection, poll: &PollId) -> Result<bool> {

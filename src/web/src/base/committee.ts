@@ -12,6 +12,14 @@ export const OFFICES: Readonly<Record<Schema<'TermMember'>['office'], Bilingual>
 export const COMMITTEE = bilingual('业委会', 'Committee');
 export const UNCONFIRMED = bilingual('未经街道确认', 'Not confirmed by the subdistrict office');
 export const TERM_ENDED = bilingual('任期已结束', 'Term ended');
+export const TERM_ANNULLED = bilingual(
+  '本届的选举已被依法撤销，委员不再任职，要重新选举。',
+  'This committee’s election was annulled. Its members have left office, and a new election is needed.',
+);
+export const BELOW_MINIMUM = bilingual(
+  '委员还不到法定的最少人数，剩下的席位要补足。',
+  'The committee has not reached the legal minimum number of members. The remaining seats must be filled.',
+);
 
 export const describeAlternate = (rank: number): Bilingual => bilingual(`第 ${rank} 候补`, `Alternate ${rank}`);
 

@@ -17,7 +17,7 @@ use crate::voting::casting::world::{Open, roll};
 use crate::voting::opening::Announced;
 use crate::voting::paper::{Desk, matter, tally, weight};
 
-pub(super) fn unzip(bytes: Vec<u8>) -> BTreeMap<String, Vec<u8>> {
+pub(crate) fn unzip(bytes: Vec<u8>) -> BTreeMap<String, Vec<u8>> {
     let mut zip = zip::ZipArchive::new(Cursor::new(bytes)).unwrap();
     let read = |at| {
         let mut file = zip.by_index(at).ok()?;

@@ -2,7 +2,7 @@
 
 mod afterwards;
 mod box_photos;
-mod bundle;
+pub(super) mod bundle;
 mod mandates;
 mod offline;
 

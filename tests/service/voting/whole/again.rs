@@ -41,7 +41,7 @@ fn assert_photos_copied(server: &Server, before: &str, now: &str) {
 }
 
 /// Announces the tie-break poll, and returns it with the candidates in ballot order.
-fn announce_revote<'s>(
+pub(super) fn announce_revote<'s>(
     server: &'s Server,
     before: &Announced<'s>,
     version: &Value,
@@ -138,7 +138,7 @@ pub(super) fn run_tie_break_poll<'s>(
     before: &Announced<'s>,
     version: &Value,
     took_part: &[&Owner],
-) {
+) -> Open<'s> {
     let (poll, names) = announce_revote(server, before, version);
     let open = Open::with_plan(server, poll, &json!({}));
     let teller = open.poll.appoints("teller");
@@ -176,4 +176,5 @@ pub(super) fn run_tie_break_poll<'s>(
         "{term}"
     );
     assert_eq!((&term["number"], &term["events"][0]["kind"]), (&json!(1), &json!("elected")));
+    voting.open
 }

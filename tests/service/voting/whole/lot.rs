@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
 use super::community::Community;
+use super::corrected_filing::{list_outdated, upload_documents};
 use super::timeline::announce_election;
 use super::votes::Voting;
 use super::{BACKERS_OF_TIED, OTHERS_CHOICE, TIED, choice, owner, voter_of};
@@ -129,7 +130,9 @@ fn a_reproducible_drawing_of_lots_breaks_a_tie(server: &Server) {
 
     open.poll.step("make-final", &json!({ "override_reason": "全体业主都已确认结果" }));
     open.poll.wait(server, 3601);
+    upload_documents(&open, "tied");
     let drawn = seed(&open, SEED).ok(200);
+    assert_eq!(list_outdated(&open), ["members"]);
     seed(&open, "another").problem(409, "draw_missing");
     announce_draw(&open, later(server, 7200)).problem(409, "drawn_already");
 

@@ -1,8 +1,11 @@
 //! End-to-end tests from a messy roll file to a final result, with realistic problems on the way.
 
 mod again;
+mod annulments;
 mod committee;
 mod community;
+mod corrected_filing;
+mod corrected_term;
 mod lot;
 mod papers;
 mod quorum;
@@ -302,7 +305,8 @@ fn an_election_runs_from_a_messy_roll_file_to_a_final_result(server: &Server) {
     }
 
     // The rules require a second vote between the tied candidates.
-    again::run_tie_break_poll(server, &voting.open.poll, &version, &took_part);
+    let revote = again::run_tie_break_poll(server, &voting.open.poll, &version, &took_part);
+    annulments::annul_and_reinstate(&voting.open, &revote);
 
     // The elected committee convenes future polls.
     let chair = server.sign_in(&voting.open.poll.chair.login, crate::support::server::PASSWORD);

@@ -16,11 +16,11 @@ use crate::voting::casting::world::Open;
 use crate::voting::rulings::{annul, order, recount, revoke};
 
 /// The winners if tellers swap the rows of 丁一, whom everybody chose, and 钱八, whom nobody did.
-const SWAPPED: &[&str] = &["张三", "李四", "王小明", "欧阳春", "钱八"];
+pub(super) const SWAPPED: &[&str] = &["张三", "李四", "王小明", "欧阳春", "钱八"];
 
 /// Holds a paper election whose tellers give all votes to `wrong_winners`. Two members recount it.
 /// Returns the poll and these members.
-fn elect_after_recount<'s>(
+pub(super) fn elect_after_recount<'s>(
     server: &'s Server,
     wrong_winners: &'static [&'static str],
     after_publication: impl FnOnce(&Open<'_>),
@@ -49,6 +49,7 @@ fn elect_after_recount<'s>(
     after_publication(open);
     open.answer_with(open.raise_objection("result"), &json!({ "miscount": true })).ok(200);
     open.try_finalize().problem(409, "ruling_needed");
+    assert!(!open.has_own_task(&open.poll.chair, "first_meeting"), "the winners are in doubt");
 
     let candidate = json!({
         "secret": open.poll.chair.invite(&open.poll.community, "member"),
@@ -63,6 +64,7 @@ fn elect_after_recount<'s>(
 
     desk.tellers = logins.map(|login| server.sign_in(&login, PASSWORD));
     open.rule(desk.tellers.each_ref(), &recount());
+    assert!(!open.has_own_task(&open.poll.chair, "first_meeting"), "the recount is running");
     desk.count_and_seal(&voting, &pile, &voters, Choice { elects: &NOMINEES[..5], favours: true });
     (voting.open, desk.tellers)
 }

@@ -85,6 +85,8 @@ struct NewTerm {
 
     #[serde(default, rename = "unconfirmed")]
     _unconfirmed: IgnoredField,
+    #[serde(default, rename = "annulled")]
+    _annulled: IgnoredField,
 }
 
 #[derive(Deserialize, ToSchema)]
@@ -122,6 +124,8 @@ struct TermUpdate {
 
     #[serde(default, rename = "unconfirmed")]
     _unconfirmed: IgnoredField,
+    #[serde(default, rename = "annulled")]
+    _annulled: IgnoredField,
 }
 
 #[derive(Deserialize, ToSchema)]

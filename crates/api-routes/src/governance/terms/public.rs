@@ -25,12 +25,22 @@ struct PublicTerm {
     #[schema(format = Date)]
     ends_on: String,
     has_ended: bool,
+    /// Present and true if the term has ended because its election was annulled.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    annulled: bool,
     /// Whether the committee itself entered this term, extended it or added a member, without
     /// confirmation from a supervisor (未经街道确认).
     unconfirmed: bool,
     seats: u16,
-    /// Whether so few members remain that a new committee must be elected.
+    /// Whether the committee has too few members. Unless it is merely `below_minimum`, a whole new
+    /// committee has to be elected.
     has_too_few: bool,
+    /// Present and true if a tie has so far kept the committee from reaching its legal minimum
+    /// size. A re-vote, a draw or a by-election can complete it.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    below_minimum: bool,
     /// The id of the poll that elected the committee. Missing if it was elected outside this
     /// service.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -127,9 +137,11 @@ fn show_committee(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer 
                     starts_on: term.starts_on.to_string(),
                     ends_on: term.ends_on.to_string(),
                     has_ended: term.has_ended(today),
+                    annulled: term.is_annulled(),
                     unconfirmed: term.is_unconfirmed,
                     seats: term.seats,
-                    has_too_few: term.has_too_few(law),
+                    has_too_few: term.lacks_members(law),
+                    below_minimum: term.is_below_minimum(),
                     poll: term.poll.clone(),
                     members,
                     alternates: term.alternates().map(PublicMember::from).collect(),

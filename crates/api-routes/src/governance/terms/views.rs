@@ -28,6 +28,10 @@ pub(super) struct Term {
     #[schema(format = Date)]
     ends_on: String,
     has_ended: bool,
+    /// Present and true if the term has ended because its election was annulled.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    annulled: bool,
     /// Whether the committee itself entered this term, extended it or added a member, without
     /// confirmation from a supervisor (未经街道确认).
     unconfirmed: bool,
@@ -109,8 +113,14 @@ struct TermOutlook {
     duties: Vec<TermDuty>,
     /// The number of vacant seats, excluding seats that depend on an unresolved tie.
     vacancies: usize,
-    /// Whether so few members are left that a whole committee has to be elected.
+    /// Whether the committee has too few members. Unless it is merely `below_minimum`, a whole new
+    /// committee has to be elected.
     has_too_few: bool,
+    /// Present and true if a tie has so far kept the committee from reaching its legal minimum
+    /// size. A re-vote, a draw or a by-election can complete it.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    below_minimum: bool,
     /// The id of the election that has an unresolved tie for seats.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -254,7 +264,8 @@ impl TermOutlook {
             today: today.to_string(),
             duties: duties.collect(),
             vacancies: stored_term.term.count_vacancies(),
-            has_too_few: stored_term.term.has_too_few(law),
+            has_too_few: stored_term.term.lacks_members(law),
+            below_minimum: stored_term.term.is_below_minimum(),
             tied_poll: stored_term
                 .term
                 .tied_seats
@@ -307,6 +318,7 @@ impl Term {
             starts_on: term.starts_on.to_string(),
             ends_on: term.ends_on.to_string(),
             has_ended: !is_current || term.has_ended(today),
+            annulled: term.is_annulled(),
             unconfirmed: term.is_unconfirmed,
             seats: term.seats,
             poll: term.poll.clone(),

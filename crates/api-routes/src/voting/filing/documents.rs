@@ -12,6 +12,7 @@ use yepiao_flows::accounts::access;
 use yepiao_flows::accounts::audit::{self, Action};
 use yepiao_flows::base::files;
 use yepiao_flows::voting::documents::{self, Operation};
+use yepiao_flows::voting::filing::Revisions;
 use yepiao_flows::voting::polls;
 use yepiao_flows::{Error, Permission};
 use yepiao_store::base::file::{File, StoredMediaType};
@@ -63,11 +64,18 @@ struct PollDocument {
     digest: String,
     #[schema(format = DateTime)]
     added_at: String,
+    /// Present and true if a recount, an annulment or a draw has since changed what the document
+    /// states. The checklist and the filing bundle leave it out.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    outdated: bool,
 }
 
-impl From<File> for PollDocument {
-    fn from(File { id, media, bytes, digest, created_at, .. }: File) -> Self {
-        Self { id: id.into(), media, bytes, digest, added_at: to_rfc3339(created_at) }
+impl PollDocument {
+    fn new(file: File, folder: &str, revisions: &Revisions) -> Self {
+        let outdated = revisions.is_file_outdated(folder, &file);
+        let File { id, media, bytes, digest, created_at, .. } = file;
+        Self { id: id.into(), media, bytes, digest, added_at: to_rfc3339(created_at), outdated }
     }
 }
 
@@ -95,9 +103,11 @@ fn list_documents(call: Call, path: PathParams<FolderPath>) -> PendingAnswer {
             access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::See)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         documents::check_access(ctx, &access, &poll, &path.folder, Operation::View)?;
-        let documents = documents::list(ctx, &poll, &path.folder)?
+
+        let revisions = Revisions::load(ctx, &poll)?;
+        let documents = documents::list_all(ctx, &poll, &path.folder)?
             .into_iter()
-            .map(PollDocument::from)
+            .map(|file| PollDocument::new(file, &path.folder, &revisions))
             .collect();
 
         let mut is_allowed =
@@ -154,10 +164,10 @@ async fn add_document(call: Call, path: PathParams<FolderPath>, payload: Payload
         let access =
             access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::See)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
-        reply::json(
-            201,
-            &PollDocument::from(documents::add(ctx, &access, &poll, &path.folder, &upload)?),
-        )
+        let file = documents::add(ctx, &access, &poll, &path.folder, &upload)?;
+
+        let revisions = Revisions::load(ctx, &poll)?;
+        reply::json(201, &PollDocument::new(file, &path.folder, &revisions))
     })
     .await
 }

@@ -12,7 +12,7 @@ use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_api::{Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes};
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::documents::list as list_documents;
-use yepiao_flows::voting::filing::{self, ChecklistItem, OfficeEvent, OfficeExchange};
+use yepiao_flows::voting::filing::{self, ChecklistItem, OfficeEvent, OfficeExchange, Revisions};
 use yepiao_flows::voting::memos::Memo;
 use yepiao_flows::voting::polls;
 use yepiao_flows::{FieldError, Permission, Refusal};
@@ -71,7 +71,7 @@ struct FilingItem {
     zh: String,
     en: String,
     missing: bool,
-    /// The number of uploaded files. Always 0 outside the checklist.
+    /// The number of uploaded files that are not outdated. Always 0 outside the checklist.
     files: usize,
 }
 
@@ -115,6 +115,8 @@ struct NewOfficeContact {
 
     #[serde(default, rename = "before_count")]
     _before_count: IgnoredField,
+    #[serde(default, rename = "outdated")]
+    _outdated: IgnoredField,
 }
 
 /// A recorded contact with the filing office.
@@ -133,13 +135,17 @@ struct OfficeContactView {
     /// Such an entry does not satisfy any deadline.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     before_count: bool,
+    /// Present and true if the result was corrected after this submission or acceptance, so that
+    /// the filing has to be submitted again.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    outdated: bool,
 }
 
 impl OfficeContactView {
-    fn new(
-        Memo { id, author, content, .. }: Memo<OfficeExchange>,
-        counted_at: Option<i64>,
-    ) -> Self {
+    fn new(memo: Memo<OfficeExchange>, counted_at: Option<i64>, revisions: &Revisions) -> Self {
+        let outdated = revisions.is_exchange_outdated(&memo);
+        let Memo { id, author, content, .. } = memo;
         let before_count = counted_at.is_some_and(|counted_at| content.predates(counted_at));
         let OfficeExchange { event, at, office, text } = content;
         Self {
@@ -150,6 +156,7 @@ impl OfficeContactView {
             text,
             recorded_by: author,
             before_count,
+            outdated,
         }
     }
 }
@@ -189,8 +196,11 @@ fn show_filing(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
         let filing::Minutes { host, recorder, guests, remarks } = filing::read_minutes(ctx, &poll)?;
         let exchanges = filing::list_office_exchanges(ctx, &poll)?;
         let counted_at = filing::find_counted_at(ctx, &poll)?;
-        let dealings =
-            exchanges.into_iter().map(|memo| OfficeContactView::new(memo, counted_at)).collect();
+        let revisions = Revisions::load(ctx, &poll)?;
+        let dealings = exchanges
+            .into_iter()
+            .map(|memo| OfficeContactView::new(memo, counted_at, &revisions))
+            .collect();
         let minutes = Minutes { host, recorder, guests, remarks };
         let answer_files = list_documents(ctx, &poll, filing::ANSWER_FOLDER)?.len();
         let lacks_box_photos = filing::lacks_box_photos(ctx, &poll)?;

@@ -10,6 +10,7 @@ mod recalls;
 pub(crate) mod roles;
 mod running_polls;
 pub(crate) mod sides;
+pub(crate) mod suspension;
 mod titles;
 
 pub(crate) use guards::{

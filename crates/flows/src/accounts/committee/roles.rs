@@ -25,7 +25,7 @@ use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
 /// The roles that belong to the committee. Tellers, canvassers and supervisors keep their roles
 /// when the committee changes.
-const COMMITTEE_ROLES: [Role; 2] = [Role::Chair, Role::Member];
+pub(super) const COMMITTEE_ROLES: [Role; 2] = [Role::Chair, Role::Member];
 
 pub(crate) fn is_supervisor(access: &CommunityAccess) -> bool {
     access.roles().contains(&Role::Supervisor)
@@ -63,7 +63,7 @@ pub(crate) fn is_chair(
 }
 
 /// Gives an account this committee role and removes its other one. `None` removes both.
-fn set_role(
+pub(super) fn set_role(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     actor: Option<&AccountId>,
@@ -115,6 +115,10 @@ pub(crate) fn sync_roles_with_offices(
     stored_term: &StoredTerm,
     actor: Option<&AccountId>,
 ) -> Result<()> {
+    if stored_term.term.is_annulled() {
+        return Ok(());
+    }
+
     let community = &stored_term.community;
     let mut members_with_roles = Vec::new();
     for member in stored_term.term.sitting() {
@@ -199,6 +203,7 @@ pub(crate) fn restore_access(
         .sitting()
         .find(|member| member.id == id)
         .and_then(|member| member.account.as_ref().map(AccountId::new))
+        && !stored_term.term.is_annulled()
         && list_roles(ctx, &stored_term.community, &account)?.is_empty()
     {
         set_role(ctx, &stored_term.community, actor, &account, Some(Role::Member))?;

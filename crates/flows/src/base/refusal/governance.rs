@@ -15,7 +15,7 @@ refusal_table! {
         409,
         "term_ended",
         [
-            "本届业委会任期已满，不能再召集会议或作决定。换届选举请由换届小组、居委会或街道召集；其他事项要由街道/社区邀请的临时负责人办理。新一届已经选出的，由街道/社区或临时负责人登记；街道/社区还没有账号的，请找网站的运营方邀请",
+            "本届业委会任期已结束，不能再召集会议或作决定。换届选举请由换届小组、居委会或街道召集；其他事项要由街道/社区邀请的临时负责人办理。新一届已经选出的，由街道/社区或临时负责人登记；街道/社区还没有账号的，请找网站的运营方邀请",
             "The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one"
         ]
     ),

@@ -19,7 +19,9 @@ use crate::accounts::committee::StoredTerm;
 use crate::base::column;
 use crate::governance::board::PostedEntry;
 use crate::governance::lists::NamedList;
-use crate::voting::polls::{ItemDecision, read_decisions};
+use crate::voting::filing::Revisions;
+use crate::voting::polls::signed_result::SignedResult;
+use crate::voting::polls::{self, ItemDecision, list_decisions};
 use crate::voting::{documents, filing};
 use crate::{Context, Result};
 
@@ -49,7 +51,7 @@ pub(super) struct PollFacts {
     pub(super) meaning: PollMeaning,
     /// `None` until the result is published.
     pub(super) result: Option<PollResult>,
-    /// Whether the signed list of the members and their offices is uploaded.
+    /// Whether the current winners have signed an uploaded list of their offices.
     pub(super) has_member_list: bool,
     /// Whether the filing documents have been submitted to the subdistrict office.
     pub(super) is_handed_in: bool,
@@ -57,6 +59,8 @@ pub(super) struct PollFacts {
 
 pub(super) struct PollResult {
     pub(super) counted_at: Millis,
+    /// When the winners became known, which is later than the count if a recount changed them.
+    pub(super) elected_at: Millis,
     /// The outcome of each agenda item.
     pub(super) outcomes: Vec<ItemDecision>,
 }
@@ -169,17 +173,30 @@ pub(super) fn load_polls(
     let is_published =
         |row: &&PollItemsRow| matches!(row.state, Phase::Published | Phase::Final | Phase::Filed);
     let published: Vec<&PollId> = rows.iter().filter(is_published).map(|row| &row.id).collect();
-    let mut results = HashMap::new();
-    for (id, counted_at, certificate) in duty::list_certificates(ctx.conn, &published)? {
-        results.insert(id, PollResult { counted_at, outcomes: read_decisions(&certificate)? });
-    }
-
     let member_lists = documents::list_folders_with_files(
         ctx,
         published.iter().map(|poll| (*poll, MEMBERS_FOLDER)),
     )?;
-    let with_member_list: HashSet<PollId> =
+    let mut with_member_list: HashSet<PollId> =
         member_lists.into_iter().map(|(poll, _)| poll.to_owned()).collect();
+
+    let mut results = HashMap::new();
+    for (id, counted_at, certificate) in duty::list_certificates(ctx.conn, &published)? {
+        let result = SignedResult::parse(&certificate)?;
+        let mut elected_at = counted_at;
+
+        // Corrections are rare enough to have queries of their own.
+        if result.supersedes.is_some() {
+            let poll = polls::load_as_system(ctx, &id)?;
+            let revisions = Revisions::load(ctx, &poll)?;
+            elected_at = revisions.find_change_of_winners().unwrap_or(counted_at);
+            if !revisions.has_list_by_winners(ctx, &poll)? {
+                with_member_list.remove(&id);
+            }
+        }
+        results
+            .insert(id, PollResult { counted_at, elected_at, outcomes: list_decisions(&result) });
+    }
 
     let unfiled = rows.iter().filter(|row| matches!(row.state, Phase::Published | Phase::Final));
     let filings = filing::load_histories(ctx, &unfiled.map(|row| &row.id).collect::<Vec<_>>())?;

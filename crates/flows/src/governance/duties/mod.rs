@@ -7,10 +7,12 @@
 
 mod decisions;
 mod facts;
+mod first_meeting;
 mod rules;
 mod sources;
 mod term;
 
+pub(crate) use first_meeting::{defer_first_meeting, reopen_first_meeting};
 use jiff::civil::Date;
 pub(crate) use rules::find_term_years;
 pub use rules::find_unposted_rules;
@@ -158,6 +160,7 @@ fn derive_duties(
 ) -> Result<Vec<OpenDuty>> {
     let mut open_duties = poll_duties;
     open_duties.retain(|open_duty| sources::is_outstanding(open_duty, facts));
+    first_meeting::adjust_deadlines(day, facts, &mut open_duties)?;
     open_duties.extend(decisions::list_decision_duties(day, facts, ticks)?);
 
     if let Some(stored_term) = stored_term {

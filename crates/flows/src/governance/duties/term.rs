@@ -57,7 +57,7 @@ pub(super) fn list_outstanding(
             first_meeting.since = term.known_since();
         } else if let Some(result) = election.and_then(|poll| poll.result.as_ref()) {
             // The law counts from the election, and the term begins only when its result is final.
-            first_meeting.since = day.date_at(result.counted_at)?;
+            first_meeting.since = day.date_at(result.elected_at)?;
         }
     }
     Ok(duties)

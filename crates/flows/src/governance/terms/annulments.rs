@@ -1,21 +1,32 @@
 //! Updates the committee when an order annuls a final election or recall, or is revoked.
 //!
-//! Nobody regains access to the staff console this way, and an earlier committee does not return.
+//! An annulment gives nobody access to the staff console, and an earlier committee does not return.
+//! Revoking it leaves the committee as if the order had never been recorded.
 
 use jiff::civil::Date;
 use yepiao_assembly::term::EventKind;
-use yepiao_election::package::AgendaItem;
+use yepiao_election::package::{AgendaItem, Scope};
+use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::term;
 use yepiao_store::ids::AccountId;
+use yepiao_store::voting::{poll as poll_rows, revote};
 
 use crate::accounts::committee::{
-    StoredTerm, list_recalls, load_law_and_today, lock_current, roles,
+    StoredTerm, list_recalls, list_terms, load_law_and_day, load_law_and_today, lock_current,
+    roles, suspension,
 };
 use crate::accounts::two_people::TwoPeople;
-use crate::governance::terms::elections::apply_recalls;
+use crate::governance::terms::elections::{
+    apply_poll, apply_recalls, find_final_time, find_tied_seats,
+};
 use crate::governance::terms::{Announcement, post_announcement};
-use crate::voting::polls::Poll;
+use crate::voting::polls::{self, Poll};
 use crate::{Context, Result};
+
+const TERM_ANNULLED: &str =
+    "选举结果已被依法撤销，本届业主委员会的任期即日终止，委员在工作台的权限同时停止。";
+const ELECTION_REINSTATED: &str =
+    "撤销选举结果的决定已经收回，选举结果恢复有效。现任委员以业主委员会名单为准。";
 
 /// Brings the current term into line with these items, which were just annulled or reinstated.
 pub(crate) fn follow_annulment(
@@ -28,27 +39,11 @@ pub(crate) fn follow_annulment(
         return Ok(());
     }
     let community = &poll.row.community_id;
-    let Some(mut stored_term) = lock_current(ctx, community)? else { return Ok(()) };
     let (law, today) = load_law_and_today(ctx, community)?;
     let actor = Some(people.second().account());
 
     for &item in items {
-        let is_election = matches!(poll.items.get(item), Some(AgendaItem::Committee(_)));
-        let change = match (is_election, poll.is_annulled(item)) {
-            (true, true) => annul_election(ctx, &mut stored_term, poll, actor, today)?,
-            (true, false) => stored_term.term.reinstate_election(&poll.row.id).then(|| {
-                "撤销选举结果的决定已经收回，选举结果恢复有效。现任委员以业主委员会名单为准。"
-                    .to_owned()
-            }),
-            (false, true) => annul_recall(&mut stored_term, poll, item),
-            (false, false) if stored_term.term.has_ended(today) => None,
-            (false, false) => {
-                // A recall posts its own notice.
-                apply_recalls(ctx, &mut stored_term, poll, today)?;
-                None
-            }
-        };
-        let Some(change) = change else { continue };
+        let Some(change) = follow_item(ctx, poll, item, actor, today)? else { continue };
 
         let text =
             format!("《{}》：{change}\n登记人：{}。", poll.row.title, people.names().join("、"));
@@ -59,7 +54,37 @@ pub(crate) fn follow_annulment(
         };
         post_announcement(ctx, community, actor, announcement)?;
     }
-    stored_term.save(ctx)
+    Ok(())
+}
+
+/// Returns the sentence to post, if any.
+fn follow_item(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    item: usize,
+    actor: Option<&AccountId>,
+    today: Date,
+) -> Result<Option<String>> {
+    let is_election = matches!(poll.items.get(item), Some(AgendaItem::Committee(_)));
+    if is_election && !poll.is_annulled(item) {
+        return reinstate_election(ctx, poll, actor);
+    }
+
+    let Some(mut stored_term) = lock_current(ctx, &poll.row.community_id)? else { return Ok(None) };
+    let change = if is_election {
+        annul_election(ctx, &mut stored_term, poll, actor, today)?
+    } else if poll.is_annulled(item) {
+        annul_recall(&mut stored_term, poll, item)
+    } else if stored_term.term.has_ended(today) {
+        None
+    } else {
+        // A recall posts its own notice.
+        apply_recalls(ctx, &mut stored_term, poll, today)?;
+        None
+    };
+
+    stored_term.save(ctx)?;
+    Ok(change)
 }
 
 /// Ends the term or the seats that an election filled. Returns the sentence to post, if any.
@@ -72,16 +97,105 @@ fn annul_election(
 ) -> Result<Option<String>> {
     if stored_term.term.poll.as_deref() == Some(&poll.row.id) {
         stored_term.term.annul(today);
-        return Ok(Some("选举结果已被依法撤销，本届业主委员会的任期即日终止。".to_owned()));
+        suspension::suspend_roles(ctx, stored_term, actor)?;
+        return Ok(Some(TERM_ANNULLED.to_owned()));
     }
 
+    // A re-vote only completes the election, so its winners leave too.
     let mut names = Vec::new();
-    for member in stored_term.term.unseat_winners(&poll.row.id, today) {
-        roles::end_access(ctx, stored_term, actor, &member.id)?;
-        names.push(member.name);
+    for round in revote::list(ctx.conn, &poll.row.id)?.iter().chain([&poll.row.id]) {
+        for member in stored_term.term.unseat_winners(round, today) {
+            roles::end_access(ctx, stored_term, actor, &member.id)?;
+            names.push(member.name);
+        }
     }
     Ok((!names.is_empty())
         .then(|| format!("选举结果已被依法撤销，{}即日起不再是委员或候补委员。", names.join("、"))))
+}
+
+/// Undoes [`annul_election`]. Returns the sentence to post, if any.
+fn reinstate_election(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    actor: Option<&AccountId>,
+) -> Result<Option<String>> {
+    let id = &poll.row.id;
+    let current_term = lock_current(ctx, &poll.row.community_id)?;
+    if let Some(mut stored_term) = current_term.filter(|stored| stored.term.includes_election(id)) {
+        if stored_term.term.poll.as_deref() == Some(id) {
+            stored_term.term.reinstate();
+            suspension::restore_roles(ctx, &mut stored_term, actor)?;
+        } else {
+            reseat_winners(ctx, &mut stored_term, poll, actor)?;
+        }
+        stored_term.save(ctx)?;
+    } else if poll.has_elected_members() && is_unapplied(ctx, poll)? {
+        // The election was already annulled when its result became final.
+        apply_poll(ctx, poll)?;
+    } else {
+        return Ok(None);
+    }
+
+    apply_later_polls(ctx, poll)?;
+    Ok(Some(ELECTION_REINSTATED.to_owned()))
+}
+
+/// Brings back the winners of a by-election and of its re-vote, or else its tie.
+fn reseat_winners(
+    ctx: &mut Context<'_>,
+    stored_term: &mut StoredTerm,
+    poll: &Poll,
+    actor: Option<&AccountId>,
+) -> Result<()> {
+    let max_seats = poll.rules.rules().seats.value.max;
+    let mut members = stored_term.term.reseat_winners(&poll.row.id, max_seats);
+
+    let mut tied_seats = find_tied_seats(ctx, poll)?;
+    for id in revote::list(ctx.conn, &poll.row.id)? {
+        if term::is_applied(ctx.conn, &id)? {
+            tied_seats = None;
+            if polls::load_as_system(ctx, &id)?.has_elected_members() {
+                members.extend(stored_term.term.reseat_winners(&id, max_seats));
+            }
+        }
+    }
+    if stored_term.term.tied_seats.is_none() && stored_term.term.count_vacancies() > 0 {
+        stored_term.term.tied_seats = tied_seats;
+    }
+
+    for member in members {
+        roles::restore_access(ctx, stored_term, actor, &member)?;
+    }
+    Ok(())
+}
+
+/// Whether a final poll has seated nobody so far, and no newer term has begun since.
+fn is_unapplied(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    let community = &poll.row.community_id;
+    let final_at = find_final_time(ctx, poll)?;
+    let (_, final_on) = load_law_and_day(ctx, community, final_at)?;
+
+    let terms = list_terms(ctx, community, i64::MAX, i64::MAX)?;
+    Ok(terms.first().is_none_or(|newest| newest.term.starts_on <= final_on)
+        && !terms.iter().any(|stored| stored.term.includes_election(&poll.row.id)))
+}
+
+/// Applies the re-votes, by-elections and recalls that had no effect because they became final
+/// while `election` was annulled.
+fn apply_later_polls(ctx: &mut Context<'_>, election: &Poll) -> Result<()> {
+    let after = TimeCursor { at: election.row.created_at, id: &election.row.id };
+    for row in poll_rows::page(ctx.conn, &election.row.community_id, true, after, i64::MAX)? {
+        if !term::is_applied(ctx.conn, &row.id)? {
+            continue;
+        }
+
+        let poll = polls::load_as_system(ctx, &row.id)?;
+        let begins_term = poll.election().is_some_and(|item| item.scope == Scope::Whole);
+        if !begins_term && is_unapplied(ctx, &poll)? {
+            apply_poll(ctx, &poll)?;
+        }
+    }
+    Ok(())
 }
 
 /// Gives a recalled member their seat back, if it is still vacant. Returns the sentence to post.

@@ -9,6 +9,7 @@ use yepiao_assembly::term::{
     Candidacy, Event, EventKind, Member, Standing, Term, TiedSeats, add_years,
 };
 use yepiao_election::package::Scope;
+use yepiao_store::Millis;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::term;
 use yepiao_store::ids::{CommunityId, PollId};
@@ -32,17 +33,6 @@ struct Ranking {
     elected: Vec<usize>,
     alternates: Vec<usize>,
     ties: Vec<Tie>,
-}
-
-/// The communities that have a final poll whose result is not applied yet.
-pub fn list_communities_with_unapplied_polls(ctx: &mut Context<'_>) -> Result<Vec<CommunityId>> {
-    let mut communities: Vec<CommunityId> = term::list_unapplied_polls(ctx.conn, None)?
-        .into_iter()
-        .map(|(community, _)| community)
-        .collect();
-    communities.sort();
-    communities.dedup();
-    Ok(communities)
 }
 
 /// Applies the community's final polls that have not been applied, oldest first.
@@ -100,11 +90,15 @@ pub(crate) fn apply_tie_draw(ctx: &mut Context<'_>, poll: &PollId) -> Result<()>
     Ok(())
 }
 
-fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
+pub(super) fn find_final_time(ctx: &mut Context<'_>, poll: &Poll) -> Result<Millis> {
+    let final_at = poll_step::ended_at(ctx.conn, &poll.row.id)?;
+    Ok(final_at.ok_or(InternalError::Impossible("a final poll without its step"))?)
+}
+
+pub(super) fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     let id = &poll.row.id;
     let community = &poll.row.community_id;
-    let final_at = poll_step::ended_at(ctx.conn, id)?
-        .ok_or(InternalError::Impossible("a final poll without its step"))?;
+    let final_at = find_final_time(ctx, poll)?;
     let (law, day) = load_law_and_day(ctx, community, final_at)?;
 
     let mut current_term = lock_current(ctx, community)?;
@@ -119,7 +113,7 @@ fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     else {
         return Ok(());
     };
-    if is_outdated_revote(ctx, poll)? {
+    if ties::is_outdated_revote(ctx, poll)? {
         return Ok(());
     }
 
@@ -134,12 +128,9 @@ fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
         let ends_on =
             add_years(day, years).ok_or(InternalError::Impossible("a term beyond the calendar"))?;
 
-        let mut stored_term = insert_term(
-            ctx,
-            community,
-            current_term,
-            Term::new(day, ends_on, election.seats, Some(id.to_string())),
-        )?;
+        let mut term = Term::new(day, ends_on, election.seats, Some(id.to_string()));
+        term.min_members = Some(election.committee(poll.rules.rules()).least);
+        let mut stored_term = insert_term(ctx, community, current_term, term)?;
         audit::record(
             ctx,
             community,
@@ -155,20 +146,14 @@ fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
         current_term.as_mut().filter(is_running).filter(|_| election.scope == Scope::Vacancies)
     {
         // If a re-vote fails, the tied seats become ordinary vacancies.
-        stored_term.term.tied_seats = None;
+        stored_term.term.tied_seats.take_if(|tied| poll.revote_of.as_deref() == Some(&tied.poll));
         if has_winners {
+            stored_term.term.make_room(id, election.seats, poll.rules.rules().seats.value.max);
             seat_winners(ctx, stored_term, poll, &ranking, &names, Some(day))?;
         }
         stored_term.save(ctx)?;
     }
     Ok(())
-}
-
-/// Whether the poll is a re-vote on a tie that a recount or an annulment has since removed.
-fn is_outdated_revote(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
-    let Some(first_round) = &poll.revote_of else { return Ok(false) };
-    let election = counting::certified_result(ctx, first_round)?.result.into_election();
-    Ok(election.is_none_or(|item| item.readings.by_rule.ties.iter().all(|tie| tie.seats == 0)))
 }
 
 pub(super) fn apply_recalls(
@@ -231,7 +216,17 @@ fn load_ranking(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<(Ranking, V
     Ok(Some((ranking, names)))
 }
 
+/// Returns the seats that the election has left tied, unless a draw has filled them.
+pub(super) fn find_tied_seats(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<TiedSeats>> {
+    Ok(load_ranking(ctx, poll)?.and_then(|(ranking, _)| ranking.to_tied_seats(poll)))
+}
+
 impl Ranking {
+    fn to_tied_seats(&self, poll: &Poll) -> Option<TiedSeats> {
+        let count = self.ties.iter().map(|tie| tie.seats).fold(0, u16::saturating_add);
+        (count > 0).then(|| TiedSeats { poll: poll.row.id.to_string(), count })
+    }
+
     fn resolve_tie(&mut self, tie: &Tie, seated_candidates: Vec<usize>, alternates: Vec<usize>) {
         // Candidates who tied for a seat rank before all other alternates. Those who tied for the
         // last alternate places rank after them.
@@ -257,9 +252,7 @@ fn seat_winners(
     names: &[String],
     day: Option<Date>,
 ) -> Result<()> {
-    let tied_count = ranking.ties.iter().map(|tie| tie.seats).fold(0, u16::saturating_add);
-    stored_term.term.tied_seats =
-        (tied_count > 0).then(|| TiedSeats { poll: poll.row.id.to_string(), count: tied_count });
+    stored_term.term.tied_seats = ranking.to_tied_seats(poll);
 
     let mut ranked_members = Vec::new();
     for position in ranking.elected.iter().chain(&ranking.alternates) {
@@ -275,7 +268,7 @@ fn seat_winners(
     // them, because they tied for a seat.
     let is_by_election =
         poll.revote_of.is_none() && stored_term.term.poll.as_deref() != Some(&poll.row.id);
-    let may_follow_revote = poll.revote_of.is_none() && tied_count > 0;
+    let may_follow_revote = poll.revote_of.is_none() && stored_term.term.tied_seats.is_some();
     let ranks_last = is_by_election || may_follow_revote;
     let members = &mut stored_term.term.members;
     let first_alternate = members.iter().position(|member| member.seated_on.is_none());
@@ -284,7 +277,7 @@ fn seat_winners(
     members.extend(ranked_members.into_iter().chain(lower_ranked));
 
     for id in winners {
-        // A winner whose seat was filled in the meantime stays an alternate.
+        // A winner for whom the committee has no room stays an alternate.
         let has_vacancy = stored_term.term.count_vacancies() > 0;
         let starts_on = stored_term.term.starts_on;
         let unseated_winner = stored_term

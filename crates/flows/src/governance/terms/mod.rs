@@ -2,6 +2,7 @@
 //! [`committee`](crate::accounts::committee) loads and stores a term.
 
 mod annulments;
+mod catch_up;
 mod elected;
 mod elections;
 mod entry;
@@ -12,9 +13,10 @@ mod proposals;
 mod sales;
 
 pub(crate) use annulments::follow_annulment;
+pub use catch_up::{catch_up, list_communities_behind};
 pub use elected::{ElectedPerson, load_elected_people};
+pub use elections::apply_final_polls;
 pub(crate) use elections::apply_tie_draw;
-pub use elections::{apply_final_polls, list_communities_with_unapplied_polls};
 pub use entry::{NewMember, NewTerm, add_member, create_term, update_member, update_term};
 pub use events::{record_event, withdraw_event};
 pub use hand_over::{HandOverParties, list_own_hand_overs, load_hand_over_parties};

@@ -68,7 +68,7 @@ pub fn create_poll_draft(
     // The residents' committee convenes the poll if the owners' committee has too few members, or
     // if its chair is to be recalled.
     let choose_convener = |has_conflict_of_interest: bool| {
-        if has_conflict_of_interest || stored_term.term.has_too_few(law) {
+        if has_conflict_of_interest || stored_term.term.lacks_members(law) {
             Convener::ResidentsCommittee
         } else {
             Convener::OwnersCommittee

@@ -512,7 +512,10 @@ fn load_poll(
         _ => None,
     };
     let until = current_period_end(&poll, ctx.now).or(nomination_end);
-    let duties = duties::list_poll_duties(law, &poll)?;
+
+    let mut duties = duties::list_poll_duties(law, &poll)?;
+    duties::defer_first_meeting(ctx, &poll, &mut duties)?;
+
     Ok(PollBacklogs {
         poll,
         until,

@@ -2,12 +2,13 @@
 
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::term::Term;
+use yepiao_store::ids::PollId;
 
 use crate::accounts::committee::StoredTerm;
 use crate::governance::duties::OpenDuty;
 use crate::upkeep::tasks::task::Task;
 use crate::upkeep::tasks::term::describe_invitation;
-use crate::upkeep::tasks::{describe_duty, polls, term_words};
+use crate::upkeep::tasks::{describe_duty, polls, repeats, term_words};
 use crate::voting::polls::Poll;
 
 /// The data that duty tasks depend on. Callers load it, so that the overview can do so in bulk.
@@ -43,6 +44,17 @@ impl DutyFacts<'_> {
             (Duty::FillSeat, Some(member)) => {
                 let task = term_words::STEP_IN.build().with_member(member).with_deadline(deadline);
                 Task { subject: Some(open_duty.subject.clone()), ..task }
+            }
+            (Duty::FillSeat, None) if term.is_some_and(Term::is_below_minimum) => {
+                let reason = [
+                    "委员还不到法定的最少人数，要补足。",
+                    "The committee has not reached the legal minimum number of members.",
+                ];
+                Task { details: vec![reason.map(str::to_owned)], ..describe_duty(open_duty, None) }
+            }
+            (Duty::ElectAnew, _) if term.is_some_and(Term::is_annulled) => {
+                let task = repeats::REPEAT_ANNULLED.build().with_deadline(deadline);
+                Task { poll: term?.poll.as_ref().map(PollId::new), ..task }
             }
             _ => {
                 let poll = self.polls.iter().find(|poll| poll.row.id.as_str() == open_duty.subject);

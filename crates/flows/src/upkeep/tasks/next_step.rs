@@ -496,6 +496,7 @@ fn list_result_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec
             }
             FilingWait::Answer => Some(words::RECORD_ANSWER.build()),
             FilingWait::Correction => Some(words::CORRECT_FILING.build()),
+            FilingWait::Resubmission => Some(words::RESUBMIT_FILING.build()),
             FilingWait::LastStep => (poll.phase() == Phase::Final)
                 .then(|| words::RECORD_FILING.build().with_step(StepAction::File)),
         }

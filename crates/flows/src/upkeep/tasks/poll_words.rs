@@ -598,6 +598,18 @@ pub(super) const REVIEW_FILING: Template = Template {
     ..RECORD_ANSWER
 };
 
+pub(super) const RESUBMIT_FILING: Template = Template {
+    wording: Wording {
+        title: ["把更正后的结果交给街道", "Submit the corrected result to the subdistrict office"],
+        hint: [
+            "上次交的是更正以前的结果；重新交了以后记下来",
+            "The office has the earlier result. Resubmit the filing, then record that here",
+        ],
+        ..CORRECT_FILING.wording
+    },
+    ..CORRECT_FILING
+};
+
 pub(super) const CORRECT_FILING: Template = Template {
     kind: TaskKind::Todo(Todo::CorrectFiling),
     area: Area::Poll,

@@ -32,6 +32,14 @@ pub(super) const ELECT_AGAIN: Template = Template {
     },
 };
 
+pub(super) const REPEAT_ANNULLED: Template = Template {
+    wording: Wording {
+        title: ["选举已被撤销：请重新选举", "The election was annulled: hold it again"],
+        ..ELECT_AGAIN.wording
+    },
+    ..ELECT_AGAIN
+};
+
 pub(super) fn has_failed(poll: &Poll) -> bool {
     poll.phase() >= Phase::Published && poll.has_elected_nobody()
 }

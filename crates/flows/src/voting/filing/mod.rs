@@ -3,9 +3,11 @@
 
 pub mod figures;
 pub mod remarks;
+mod revisions;
 
 use std::collections::{HashMap, HashSet};
 
+pub use revisions::Revisions;
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::filing::list_papers;
@@ -290,6 +292,8 @@ pub fn find_counted_at(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Mill
 pub(crate) enum FilingWait {
     Answer,
     Correction,
+    /// The result was corrected after the office had received it.
+    Resubmission,
     /// The office has accepted the filing, and the chair still has to announce this.
     LastStep,
 }
@@ -303,7 +307,19 @@ pub(crate) fn find_progress(
     let id = &poll.row.id;
     let Some(counted_at) = find_counted_at(ctx, poll)? else { return Ok(None) };
     let history = load_histories(ctx, &[id])?.remove(id);
-    Ok(history.and_then(|history| Some((history.find_submission_time(counted_at)?, history.wait?))))
+    let progress =
+        history.and_then(|history| history.find_submission_time(counted_at).zip(history.wait));
+    let Some((submitted_at, wait)) = progress else { return Ok(None) };
+
+    let wait = if needs_resubmission(ctx, poll)? { FilingWait::Resubmission } else { wait };
+    Ok(Some((submitted_at, wait)))
+}
+
+fn needs_resubmission(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    let revisions = Revisions::load(ctx, poll)?;
+    let exchanges = list_office_exchanges(ctx, poll)?;
+    let latest = exchanges.iter().rfind(|memo| memo.content.event != OfficeEvent::Asked);
+    Ok(latest.is_some_and(|memo| revisions.is_exchange_outdated(memo)))
 }
 
 /// Records an exchange with the filing office. This is also allowed after filing, because the

@@ -31,9 +31,14 @@ impl Poll {
         self.annulled.contains(&item)
     }
 
+    /// Lists the positions of all items, or of none before the count.
+    pub(crate) fn list_counted_items(&self) -> impl Iterator<Item = usize> {
+        0..self.decisions.len()
+    }
+
     /// Lists the positions of the items that have been counted and not annulled.
     pub(crate) fn list_items_in_force(&self) -> Vec<usize> {
-        (0..self.decisions.len()).filter(|item| !self.is_annulled(*item)).collect()
+        self.list_counted_items().filter(|item| !self.is_annulled(*item)).collect()
     }
 
     /// Whether the owners voted on this subject and passed none of its proposals.
@@ -91,11 +96,7 @@ pub(crate) fn load_decisions(ctx: &mut Context<'_>, polls: &mut [Poll]) -> Resul
 /// Reads the decisions from a certificate. The signature is not verified, because that would take
 /// extra queries for each poll. This is used only for tasks, labels and suggestions. Result figures
 /// and committee members always come from a verified certificate.
-pub(crate) fn read_decisions(certificate: &str) -> Result<Vec<ItemDecision>> {
-    Ok(list_decisions(&SignedResult::parse(certificate)?))
-}
-
-fn list_decisions(result: &SignedResult) -> Vec<ItemDecision> {
+pub(crate) fn list_decisions(result: &SignedResult) -> Vec<ItemDecision> {
     let to_decision = |item: &ItemTotals| match item.readings.by_rule.verdict {
         Verdict::Carried | Verdict::Complete | Verdict::SeatsEmpty | Verdict::Tied => {
             ItemDecision::Carried(item.readings.by_rule.winner)

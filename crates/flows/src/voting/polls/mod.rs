@@ -40,6 +40,7 @@ mod staff;
 mod steps;
 mod strikes;
 mod term_guards;
+mod time;
 mod titles;
 
 pub(crate) use agenda::copy_agenda;
@@ -52,7 +53,7 @@ pub use contact::{Contact, MAX_LINE_LEN, set_contact, validate_box_places};
 pub(crate) use corrections::current_version_id;
 pub use corrections::{has_public_corrections, load_public_corrections};
 pub use deadlines::{check_candidates_public, hides_candidate_details, retention_deadlines};
-pub(crate) use decisions::{ItemDecision, load_decisions, read_decisions};
+pub(crate) use decisions::{ItemDecision, list_decisions, load_decisions};
 pub(crate) use gaps::{GAP_START, check_no_gaps};
 pub(crate) use holidays::add_missing_holidays;
 pub use holidays::{MissingHolidays, find_missing_holidays};
@@ -91,6 +92,7 @@ pub(crate) use strikes::{
     NewRemoval, log_pending_removals, mark_removed_candidates, remove_candidate,
 };
 pub use strikes::{RemovedCandidate, remove_candidate_by_chair};
+pub(crate) use time::take_time;
 pub(crate) use titles::find_free_title;
 use yepiao_assembly::course::{
     Act, Action, Actor, Course, LegalPeriod, NoticeRecord, NoticeRecords, PeriodDates,
@@ -117,8 +119,8 @@ use crate::accounts::audit::{self, Action as Entry};
 use crate::accounts::two_people::TwoPeople;
 use crate::accounts::{community_rules, community_search, rehearsal};
 use crate::base::{column, expiry};
-use crate::voting::notices::CurrentNotice;
 use crate::voting::{disclosure, log};
+use crate::voting::notices::CurrentNotice;
 use crate::{CommunityAccess, Context, Error, InternalError, Refusal, Result};
 
 /// A poll with its parsed columns. When polls are listed, the only related data loaded is the
@@ -374,7 +376,10 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess, id: &PollId) -> Res
 pub fn lock(ctx: &mut Context<'_>, access: &CommunityAccess, id: &PollId) -> Result<Poll> {
     poll::lock(ctx.conn, id)?;
     retry_refused_steps(ctx, id)?;
-    load(ctx, access, id)
+
+    let poll = load(ctx, access, id)?;
+    disclosure::watch(ctx, &poll)?;
+    Ok(poll)
 }
 
 /// Makes the scheduler retry the poll's refused steps, because any staff action may have unblocked
@@ -392,7 +397,10 @@ pub fn load_as_system(ctx: &mut Context<'_>, id: &PollId) -> Result<Poll> {
 /// Like [`load_as_system`], but locks the poll.
 pub(crate) fn lock_as_system(ctx: &mut Context<'_>, id: &PollId) -> Result<Poll> {
     poll::lock(ctx.conn, id)?;
-    load_as_system(ctx, id)
+
+    let poll = load_as_system(ctx, id)?;
+    disclosure::watch(ctx, &poll)?;
+    Ok(poll)
 }
 
 /// Like [`lock`], but fails if somebody else has changed the poll since `version`.
@@ -516,7 +524,7 @@ pub(crate) fn apply(
     action: Action,
     reasons: WaiverReasons,
 ) -> Result<()> {
-    let now = ctx.now;
+    let now = take_time(ctx, poll)?;
     apply_at(ctx, access, poll, action, reasons, now)
 }
 
@@ -568,7 +576,7 @@ pub(crate) fn apply_as_system(
     poll: &mut Poll,
     action: Action,
 ) -> Result<()> {
-    let now = ctx.now;
+    let now = take_time(ctx, poll)?;
     apply_as_system_at(ctx, poll, action, now)
 }
 
@@ -593,8 +601,8 @@ fn apply_by_ruling(
     action: Action,
     reason: Option<String>,
 ) -> Result<()> {
-    let act =
-        Act { by: Actor::Person(Office::Chair), at: ctx.now, action, override_reason: reason };
+    let at = take_time(ctx, poll)?;
+    let act = Act { by: Actor::Person(Office::Chair), at, action, override_reason: reason };
     let evidence = PeriodEvidence { notices: poll.notices(), ..PeriodEvidence::default() };
     let next = poll.course.apply_with(&act, &evidence, &poll.rules).map_err(Refusal::Course)?;
 
@@ -626,7 +634,6 @@ fn transition(
     override_reason: Option<String>,
     next: Course,
 ) -> Result<()> {
-    let waives_period = next.overrides().len() > poll.course.overrides().len();
     poll.course = next;
     match action {
         Action::PublishRoll { .. } => {
@@ -657,12 +664,7 @@ fn transition(
         StepAction::from(&action),
         action.reason().map(str::to_owned),
         override_reason,
-    )?;
-
-    if waives_period {
-        disclosure::log_if_changed(ctx, poll)?;
-    }
-    Ok(())
+    )
 }
 
 /// Saves the poll, and records the step in the poll's public list of steps and in the audit log.
@@ -679,7 +681,7 @@ fn record_step(
     let step = Step {
         poll_id: poll.row.id.clone(),
         seq: poll.row.next_step,
-        at: ctx.now,
+        at: poll.course.clamp_time(ctx.now),
         account_id: account.cloned(),
         action,
         state: phase,

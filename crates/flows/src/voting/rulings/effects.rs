@@ -26,7 +26,7 @@ pub(super) fn carry_out(
 ) -> Result<()> {
     let proposal = ruling.proposal.clone();
     match proposal.kind {
-        RulingKind::Stands => disclosure::log_if_changed(ctx, poll),
+        RulingKind::Stands => Ok(()),
         RulingKind::Recount => {
             ruling.first_count = Some(paper::recount::begin(ctx, poll)?);
             ruling.save(ctx, poll)
@@ -36,9 +36,8 @@ pub(super) fn carry_out(
             let (Some(Order { issuer, number }), Some(scan)) = (proposal.order, ruling.scan) else {
                 return Err(InternalError::Impossible("an order without its document").into());
             };
-            let remedy = Remedy::Order { items: proposal.items.clone(), issuer, number, scan };
-            correct(ctx, poll, ruling, remedy)?;
-            reactions::after_annulment_changed(ctx, poll, &proposal.items, people)
+            let remedy = Remedy::Order { items: proposal.items, issuer, number, scan };
+            correct(ctx, poll, ruling, remedy)
         }
         RulingKind::Publish => polls::publish_by_ruling(ctx, poll, people),
         RulingKind::Finalize => {
@@ -46,7 +45,7 @@ pub(super) fn carry_out(
             reactions::after_poll_finalized(ctx, &poll.row.community_id)
         }
         RulingKind::Cancel => cancel_poll(ctx, poll, people, &proposal.reason),
-        RulingKind::Revoke => revoke(ctx, poll, ruling, people),
+        RulingKind::Revoke => revoke(ctx, poll, ruling),
     }
 }
 
@@ -60,12 +59,7 @@ fn cancel_poll(
     paper::drafts::delete_keys(ctx, poll)
 }
 
-fn revoke(
-    ctx: &mut Context<'_>,
-    poll: &mut Poll,
-    ruling: Ruling,
-    people: &TwoPeople,
-) -> Result<()> {
+fn revoke(ctx: &mut Context<'_>, poll: &mut Poll, ruling: Ruling) -> Result<()> {
     let number =
         ruling.proposal.revokes.ok_or(InternalError::Impossible("a revocation of nothing"))?;
     let mut revoked = find(ctx, poll, number)?;
@@ -77,9 +71,8 @@ fn revoke(
     }
     if let Some(position) = revoked.correction {
         correct(ctx, poll, ruling, Remedy::Revoke { ruling: position })?;
-        reactions::after_annulment_changed(ctx, poll, &revoked.proposal.items, people)?;
     }
-    disclosure::log_if_changed(ctx, poll)
+    Ok(())
 }
 
 /// Corrects the result with the signed tally sheet of the running recount.
@@ -89,6 +82,7 @@ pub(crate) fn finish_recount(ctx: &mut Context<'_>, poll: &mut Poll, sheet: Stri
     recount.objections = objection::list_miscount_flags(ctx.conn, &poll.row.id)?;
 
     correct(ctx, poll, recount, Remedy::Recount { sheet })?;
+    reactions::after_recount(ctx, poll)?;
     drop_outdated_proposals(ctx, poll)
 }
 
@@ -111,17 +105,22 @@ fn correct(
         remedy,
         by: people.names().into(),
         reason: ruling.proposal.reason,
-        time: u64::try_from(ctx.now)?,
+        time: u64::try_from(polls::take_time(ctx, poll)?)?,
         facts: disclosure::load_facts(ctx, poll)?,
         superseded: before.certificate,
     };
     let certificate = counting::add_correction(ctx, poll, correction)?;
     polls::supersede_result(ctx, poll, certificate)?;
-    disclosure::log_if_changed(ctx, poll)?;
 
     let after = counting::certified_result(ctx, &id)?.result;
     cancel_outdated_second_rounds(ctx, poll, [&before.result, &after], &people)?;
-    cancel_outdated_repeats(ctx, poll, &undecided_before, &people)
+    cancel_outdated_repeats(ctx, poll, &undecided_before, &people)?;
+
+    // Several rulings can annul the same item, and only the first and the last change anything.
+    let has_changed =
+        |item: &usize| before.result.annulled.contains(item) != poll.is_annulled(*item);
+    let changed: Vec<usize> = poll.list_counted_items().filter(has_changed).collect();
+    reactions::after_annulment_changed(ctx, poll, &changed, &people)
 }
 
 fn find_seat_tie(result: &SignedResult) -> Option<&Tie> {
@@ -158,9 +157,13 @@ fn cancel_outdated_repeats(
     undecided_before: &[AgendaItem],
     people: &TwoPeople,
 ) -> Result<()> {
-    for item in undecided_before {
-        let is_decided = poll.list_undecided().all(|undecided| undecided != item);
-        if is_decided && let Some(id) = repeat::find_repeat_of_item(ctx, poll, item)? {
+    for (position, item) in poll.items.iter().enumerate() {
+        let is_newly_decided = undecided_before.contains(item)
+            && poll.list_undecided().all(|undecided| undecided != item);
+        if is_newly_decided && let Some(id) = repeat::find_repeat_of_item(ctx, poll, position)? {
+            // A counted repeat cannot be cancelled, so it needs the link to get its warning.
+            let mut later = polls::lock_as_system(ctx, &id)?;
+            repeat::link(ctx, &mut later, &poll.row.id)?;
             cancel_unless_counted(ctx, &id, people, REPEAT_REASON)?;
         }
     }

@@ -30,7 +30,7 @@ pub(crate) use doubts::{add_to_facts, check_settled, has_settled};
 pub(crate) use effects::finish_recount;
 pub use options::RulingOption;
 pub use overview::{OpenProposal, Overview, load_overview};
-pub(crate) use overview::{is_disputed, is_pending};
+pub(crate) use overview::{is_disputed, is_pending, is_recount_proposed};
 pub(crate) use panel::{check_may_recount, is_on_panel, list_impartial};
 pub(crate) use proposals::drop_outdated_proposals;
 pub use proposals::{confirm, open_scan, propose, save_scan, withdraw};
@@ -70,7 +70,7 @@ text_enum! {
 }
 
 /// The document with which a court or an authority annulled a decision.
-#[derive(Debug, Clone, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Order {
     pub issuer: String,
     pub number: String,
@@ -96,7 +96,6 @@ pub struct Proposal {
 pub struct Confirmation {
     pub by: Person,
     pub at: Millis,
-    was_result_final: bool,
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -111,11 +110,14 @@ pub struct Ruling {
     scan: Option<Digest>,
     /// The doubts that the proposer saw. A result can stand only against these.
     doubts: BTreeMap<Doubt, Weight>,
+    /// The omitted owners that the proposer saw.
+    #[serde(default)]
+    omitted: Weight,
     /// The answered objections that the ruling took into account, by number. The value is whether
     /// the answer admitted a miscount.
     objections: BTreeMap<i64, bool>,
     /// The ruling's position in `rulings.jsonl`, once it has changed the signed tally.
-    correction: Option<usize>,
+    pub(crate) correction: Option<usize>,
     /// The paper count that a recount replaces.
     first_count: Option<Count>,
 }
@@ -124,6 +126,18 @@ impl Ruling {
     /// Whether this is an order whose scan has not been uploaded yet.
     pub fn needs_scan(&self) -> bool {
         self.proposal.kind == RulingKind::Order && self.scan.is_none()
+    }
+
+    /// Whether this is an order about which the result warns until it is confirmed or withdrawn.
+    fn is_pending_order(&self) -> bool {
+        self.state == RulingState::Proposed && self.scan.is_some()
+    }
+
+    /// Whether `other` is another entry of the same order.
+    fn duplicates(&self, other: &Self) -> bool {
+        self.number != other.number
+            && self.proposal.order.is_some()
+            && self.proposal.order == other.proposal.order
     }
 
     fn is_confirmed(&self, kind: RulingKind) -> bool {
@@ -189,8 +203,13 @@ pub(crate) fn find_count_under_review(ctx: &mut Context<'_>, poll: &Poll) -> Res
     Ok(recount.and_then(|ruling| ruling.first_count))
 }
 
-pub(crate) fn is_recount_proposed(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
-    Ok(list(ctx, poll)?.iter().any(|ruling| {
-        ruling.state == RulingState::Proposed && ruling.proposal.kind == RulingKind::Recount
-    }))
+/// Returns when the item at this position was first annulled, even if that was revoked later.
+pub(crate) fn find_annulment_time(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    item: usize,
+) -> Result<Option<Millis>> {
+    let rulings = list(ctx, poll)?.into_iter();
+    let annulments = rulings.filter(|ruling| ruling.proposal.items.contains(&item));
+    Ok(annulments.filter_map(|ruling| Some(ruling.confirmation?.at)).min())
 }

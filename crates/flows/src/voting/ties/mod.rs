@@ -11,5 +11,6 @@ pub use lot::{
     TieDrawState, TieResult, announce_lot, get_tie_draw, read_tie_break, set_tie_draw_seed,
 };
 pub use revote::create_revote;
+pub(crate) use revote::is_outdated_revote;
 pub(crate) use run_off::awaits_run_off;
 pub use run_off::create_run_off;

@@ -8,18 +8,40 @@ use yepiao_assembly::course::Phase;
 use yepiao_assembly::meaning::ItemMeaning;
 use yepiao_election::package::{AgendaItem, CommitteeItem, Scope};
 use yepiao_election::rules::TieRule;
-use yepiao_store::voting::{poll, revote as revotes};
+use yepiao_election::ruling::Remedy;
+use yepiao_store::voting::revote as revotes;
 
-use crate::voting::polls::Poll;
+use crate::voting::counting::Edition;
 use crate::voting::polls::signed_result::{SignedResult, Tie};
+use crate::voting::polls::{self, Poll};
 use crate::voting::ties::second_round::{SecondRound, check_result_published};
 use crate::voting::{counting, nominations};
-use crate::{CommunityAccess, Context, InternalError, Refusal, Result};
+use crate::{CommunityAccess, Context, Refusal, Result};
 
 /// Finds the tie that leaves seats unfilled. A tie that affects only the order of alternates does
 /// not need a re-vote.
 fn find_seat_tie(result: SignedResult) -> Option<Tie> {
     result.into_election()?.readings.by_rule.ties.into_iter().find(|tie| tie.seats > 0)
+}
+
+/// Whether the poll is a re-vote on a tie that a recount or an annulment has since changed or
+/// removed.
+pub(crate) fn is_outdated_revote(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    let Some(first_round) = &poll.revote_of else { return Ok(false) };
+    let Some(tie) = find_seat_tie(counting::certified_result(ctx, first_round)?.result) else {
+        return Ok(true);
+    };
+
+    let created_at = u64::try_from(poll.row.created_at)?;
+    let precedes_recount = counting::list_corrections(ctx, first_round)?.iter().any(|correction| {
+        matches!(correction.remedy, Remedy::Recount { .. }) && created_at < correction.time
+    });
+    if !precedes_recount {
+        return Ok(false);
+    }
+
+    let original = counting::load_result(ctx, first_round, Edition::Original)?.result;
+    Ok(find_seat_tie(original) != Some(tie))
 }
 
 /// Creates a re-vote between the tied candidates, with a fixed question. The result of `tied_poll`
@@ -37,9 +59,8 @@ pub fn create_revote(
         return Err(Refusal::TieByLot.into());
     }
     for revote_id in revotes::list(ctx.conn, &tied_poll.row.id)? {
-        let revote = poll::by_id(ctx.conn, &revote_id)?
-            .ok_or(InternalError::Impossible("a re-vote that is no poll"))?;
-        if revote.state != Phase::Cancelled {
+        let revote = polls::load_as_system(ctx, &revote_id)?;
+        if revote.phase() != Phase::Cancelled && !is_outdated_revote(ctx, &revote)? {
             return Err(Refusal::RevoteBegun.into());
         }
     }

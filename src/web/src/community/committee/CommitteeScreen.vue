@@ -1,7 +1,14 @@
 <script setup lang="ts">
 /** The owners' committee (业委会): its term, members, alternates and changes of membership. */
 import { ChevronRight } from 'lucide';
-import { describeAlternate, describeSeats, describeTerm, OFFICES } from '../../base/committee.ts';
+import {
+  BELOW_MINIMUM,
+  describeAlternate,
+  describeSeats,
+  describeTerm,
+  OFFICES,
+  TERM_ANNULLED,
+} from '../../base/committee.ts';
 import { building, dayNamed } from '../../base/figures.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
@@ -52,8 +59,9 @@ const TEXTS = {
       <p>
         {{ t(describeTerm(term)) }}<br />{{ t(describeSeats(term.seats, term.members.length)) }}
       </p>
-      <p v-if="term.has_ended || term.has_too_few" class="panel warn">
-        {{ t(term.has_ended ? TEXTS.termEnded : TEXTS.tooFewMembers) }}
+      <p v-if="term.has_ended" class="panel warn">{{ t(term.annulled ? TERM_ANNULLED : TEXTS.termEnded) }}</p>
+      <p v-else-if="term.has_too_few" class="panel warn">
+        {{ t(term.below_minimum ? BELOW_MINIMUM : TEXTS.tooFewMembers) }}
       </p>
       <p v-if="term.unconfirmed" class="panel warn">{{ t(TEXTS.unconfirmed) }}</p>
       <section class="card people">

@@ -89,6 +89,7 @@ async function remove(): Promise<void> {
           </button>
         </p>
         <p v-if="entry.before_count && state !== 'filed'" class="note warn">{{ t(TEXTS.beforeCount) }}</p>
+        <p v-if="entry.outdated" class="note warn">{{ t(TEXTS.beforeCorrection) }}</p>
         <p class="soft small" lang="zh-CN">{{ entry.office }}</p>
         <p v-if="entry.text" class="text" :class="{ 'note warn': isReturnedOrRefused(entry) }" lang="zh-CN">
           {{ entry.text }}

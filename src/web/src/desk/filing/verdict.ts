@@ -13,9 +13,14 @@ export interface Verdict {
   readonly isDue: boolean;
 }
 
-/** Returns the latest submission or decision, ignoring document requests and entries dated before the count. */
-export const findLastStep = (dealings: readonly Schema<'DealingShown'>[]): Schema<'DealingShown'> | undefined =>
-  dealings.filter(({ event, before_count: isMisdated }) => event !== 'asked' && !isMisdated).pop();
+/**
+ * Returns the latest submission or decision, ignoring document requests and entries dated before the count. There is
+ * none if the result has been corrected since.
+ */
+export function findLastStep(dealings: readonly Schema<'DealingShown'>[]): Schema<'DealingShown'> | undefined {
+  const last = dealings.filter(({ event, before_count: isMisdated }) => event !== 'asked' && !isMisdated).pop();
+  return last?.outdated ? undefined : last;
+}
 
 const SIGN = bilingual('打印，签字，拍照上传。', 'Print, sign and upload the documents.');
 const HAND_IN = bilingual(

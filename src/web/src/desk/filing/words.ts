@@ -31,6 +31,7 @@ export const EVENTS = {
 export type OfficeEvent = keyof typeof EVENTS;
 
 export const TEXTS = {
+  beforeCorrection: bilingual('这是更正以前的结果。', 'This was before the result was corrected.'),
   beforeCount: bilingual(
     '这个日期在计票以前，不算数。请删去这一条，按实际的日期重记。',
     'This entry is dated before the count, so it is ignored. Delete it and enter the correct date.',

@@ -29,6 +29,11 @@ const TEXTS = {
   file: bilingual('文件', 'File'),
   remove: bilingual('删除', 'Delete'),
   removed: bilingual('文件已删除。', 'File deleted.'),
+  outdated: bilingual('已过时', 'Outdated'),
+  uploadAgain: bilingual(
+    '上传以后结果有变动，过时的文件不进备案包。请按现在的结果重新准备、上传。',
+    'The result has changed, so the outdated files are left out of the filing. Upload documents that match it.',
+  ),
   none: bilingual('还没有上传', 'nothing uploaded'),
 };
 
@@ -44,14 +49,17 @@ async function upload(event: Event): Promise<void> {
   input.value = '';
 }
 
-const remove = (file: string): Promise<void> =>
+const remove = ({ id: file, outdated }: Schema<'PollDocument'>): Promise<void> =>
   send(async () => {
     // Download the file first so that the deletion can be undone. It may be the only copy.
     const backup = new File([await fetchFile(file)], name);
     await api.DELETE('/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}', {
       params: { path: { ...path, file } },
     });
-    tell(TEXTS.removed, () => uploadDocuments(path, [backup]).then(refresh));
+
+    // Uploading an outdated file again would make it count as a current one.
+    const undo = (): Promise<void> => uploadDocuments(path, [backup]).then(refresh);
+    tell(TEXTS.removed, outdated ? undefined : undo);
     await refresh();
   });
 </script>
@@ -72,7 +80,7 @@ const remove = (file: string): Promise<void> =>
       <span v-if="value.documents.length === 0" class="soft">{{ t(TEXTS.none) }}</span>
       <span v-for="(scan, index) in value.documents" :key="scan.id">
         <button type="button" class="small-button" :disabled="sending" @click="saveDocument(scan)">
-          {{ '✓' }}
+          {{ scan.outdated ? t(TEXTS.outdated) : '✓' }}
           {{ t(TEXTS.file) }}
           {{ index + 1 }}
         </button>
@@ -82,10 +90,13 @@ const remove = (file: string): Promise<void> =>
           class="small-button apart"
           :aria-label="`${t(TEXTS.remove)} ${index + 1}`"
           :disabled="sending"
-          @click="remove(scan.id)"
+          @click="remove(scan)"
         >
           {{ t(TEXTS.remove) }}
         </button>
+      </span>
+      <span v-if="value.documents.length > 0 && value.documents.every(({ outdated }) => outdated)" class="note warn">
+        {{ t(TEXTS.uploadAgain) }}
       </span>
     </div>
   </AskedPart>

@@ -62,6 +62,7 @@ function isAllowed(kind: Action['kind']): boolean {
   const hasRole = (...roles: string[]): boolean =>
     rolesIn(context.community.value).some((role) => roles.includes(role));
   if (kind === 'caretaker') return hasRole('supervisor');
+  if (kind === 'offices' && currentTerm.value?.annulled) return false;
 
   if (kind === 'recall' || kind === 'by_election' || kind === 'renewal') {
     const isAlreadyStarted =

@@ -2,7 +2,7 @@
 /** Shows the committee's status, the progress of its term and a menu of less common actions. */
 import { ChevronDown, Users } from 'lucide';
 import { computed } from 'vue';
-import { TERM_ENDED, UNCONFIRMED } from '../../base/committee.ts';
+import { BELOW_MINIMUM, TERM_ANNULLED, TERM_ENDED, UNCONFIRMED } from '../../base/committee.ts';
 import { dayNamed } from '../../base/figures.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import '../../base/styles/figures.css';
@@ -22,7 +22,9 @@ const { term, outlook, isAllowed } = defineProps<{
 defineEmits<{ act: [Action] }>();
 
 const note = computed((): Bilingual => {
+  if (term.annulled) return TERM_ANNULLED;
   if (term.has_ended) return VERDICTS.ended;
+  if (outlook.below_minimum) return BELOW_MINIMUM;
   if (outlook.has_too_few) return VERDICTS.tooFew;
   if (outlook.polls.some(({ purpose }) => purpose === 'renewal')) return VERDICTS.renewing;
 

@@ -1,0 +1,84 @@
+//! The legal limits on the size of a committee.
+
+use serde::{Deserialize, Serialize};
+
+use crate::duties::Law;
+use crate::term::Term;
+
+/// The usual minimum size of a committee (业主大会和业主委员会指导规则 31).
+const DEFAULT_MIN_MEMBERS: usize = 5;
+
+/// The seats by which a by-election enlarged the committee (增补).
+#[derive(Clone, Serialize, Deserialize)]
+pub(super) struct AddedSeats {
+    poll: String,
+    count: u16,
+    is_annulled: bool,
+}
+
+impl Term {
+    /// The number of members if this many more were elected.
+    pub fn size_with(&self, newcomers: u16) -> u16 {
+        u16::try_from(self.sitting().count()).unwrap_or(u16::MAX).saturating_add(newcomers)
+    }
+
+    /// Adds the seats that a by-election needs beyond the vacant ones, up to a total of `max`.
+    pub fn make_room(&mut self, poll: &str, newcomers: u16, max: u16) {
+        self.grow_to(poll, self.size_with(newcomers).min(max));
+    }
+
+    fn grow_to(&mut self, poll: &str, seats: u16) {
+        let count = seats.saturating_sub(self.seats);
+        if count > 0 {
+            self.seats = seats;
+            self.added_seats.push(AddedSeats { poll: poll.to_owned(), count, is_annulled: false });
+        }
+    }
+
+    /// Removes the seats that an annulled by-election added, unless others have filled them since.
+    pub(super) fn remove_added_seats(&mut self, poll: &str) {
+        let vacancies = u16::try_from(self.count_vacancies()).unwrap_or(u16::MAX);
+        let added = self.added_seats.iter_mut().find(|added| added.poll == poll);
+        if let Some(added) = added.filter(|added| !added.is_annulled) {
+            added.is_annulled = true;
+            added.count = added.count.min(vacancies);
+            self.seats = self.seats.saturating_sub(added.count);
+        }
+    }
+
+    pub(super) fn restore_added_seats(&mut self, poll: &str, max: u16) {
+        let is_match = |added: &AddedSeats| added.poll == poll && added.is_annulled;
+        if let Some(index) = self.added_seats.iter().position(is_match) {
+            let added = self.added_seats.remove(index);
+            self.grow_to(poll, self.seats.saturating_add(added.count).min(max));
+        }
+    }
+
+    /// Whether a tie has so far kept the committee from reaching its legal minimum size. Members
+    /// who leave later merely cause vacancies.
+    pub fn is_below_minimum(&self) -> bool {
+        let minimum = self.min_members.unwrap_or(DEFAULT_MIN_MEMBERS).min(self.seats.into());
+        self.poll.is_some() && self.count_most_members() < minimum
+    }
+
+    /// Whether the committee never had enough members, or has lost too many.
+    pub fn lacks_members(&self, law: &Law) -> bool {
+        self.is_below_minimum() || self.has_too_few(law)
+    }
+
+    /// The largest number of members at any time, without those whose election is annulled.
+    fn count_most_members(&self) -> usize {
+        let mut count = self.sitting().count();
+        let mut most = count;
+        for event in self.events.iter().rev().filter(|event| !self.unseated.contains(&event.member))
+        {
+            if self.ends_seat(event) {
+                count = count.saturating_add(1);
+            } else if !event.kind.is_departure() {
+                count = count.saturating_sub(1);
+            }
+            most = most.max(count);
+        }
+        most
+    }
+}

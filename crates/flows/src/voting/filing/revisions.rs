@@ -1,0 +1,214 @@
+//! Finds the documents and submissions that describe a result which has since changed.
+//!
+//! Nothing is marked when the result changes. Instead, the result that was in force at the time of
+//! an upload is compared with the current one, so revoking an annulment makes the earlier documents
+//! valid again. The order of events comes from the audit log, because the clock may have been wrong.
+
+use std::collections::{BTreeSet, HashMap};
+
+use serde::Deserialize;
+use yepiao_assembly::filing::{MEMBERS_FOLDER, ResultPart};
+use yepiao_election::ruling::{Remedy, Ruling as Correction};
+use yepiao_election::weight::Weight;
+use yepiao_store::Millis;
+use yepiao_store::accounts::audit as audit_rows;
+use yepiao_store::base::file::File;
+use yepiao_store::voting::tie_lot;
+
+use crate::accounts::audit::Action;
+use crate::base::column;
+use crate::voting::filing::{OfficeEvent, OfficeExchange};
+use crate::voting::memos::Memo;
+use crate::voting::polls::Poll;
+use crate::voting::polls::signed_result::{ItemKind, SignedResult, parse_payload};
+use crate::voting::{counting, documents, rulings};
+use crate::{Context, Result};
+
+/// The position of an entry in the community's audit log.
+type Position = i64;
+
+/// The fields that identify the subject of an audit entry.
+#[derive(Deserialize)]
+struct Details {
+    file: Option<String>,
+    memo: Option<String>,
+    number: Option<i64>,
+}
+
+#[derive(PartialEq, Eq)]
+struct ItemFigures {
+    kind: ItemKind,
+    totals: Vec<Weight>,
+    /// The winners by the figures, even if the item is annulled.
+    elected: BTreeSet<usize>,
+    is_annulled: bool,
+}
+
+/// What one certificate says.
+#[derive(Default, PartialEq, Eq)]
+struct Figures(Vec<ItemFigures>);
+
+impl Figures {
+    fn parse(certificate: &str) -> Result<Self> {
+        let result: SignedResult = parse_payload(certificate)?;
+
+        let mut items = Vec::new();
+        for (position, item) in result.items.iter().enumerate() {
+            let votes = item.options.iter().map(|option| option.votes.both);
+            let ballots = &item.turnout.both;
+            items.push(ItemFigures {
+                kind: item.kind,
+                totals: votes.chain([ballots.blank, ballots.invalid]).collect(),
+                elected: item.readings.by_rule.elected.iter().copied().collect(),
+                is_annulled: result.annulled.contains(&position),
+            });
+        }
+        Ok(Self(items))
+    }
+
+    fn election(&self) -> Option<&ItemFigures> {
+        self.0.iter().find(|item| item.kind == ItemKind::Committee)
+    }
+
+    fn winners(&self) -> Option<&BTreeSet<usize>> {
+        self.election().map(|item| &item.elected)
+    }
+
+    fn agrees_with(&self, other: &Self, part: ResultPart) -> bool {
+        match part {
+            ResultPart::Everything => self == other,
+            ResultPart::Election => self.election() == other.election(),
+            ResultPart::Winners => self.winners() == other.winners(),
+        }
+    }
+}
+
+/// A result that a correction has replaced.
+struct Superseded {
+    figures: Figures,
+    until: Position,
+    corrected_at: Millis,
+}
+
+/// The changes to a poll's result since its count.
+#[derive(Default)]
+pub struct Revisions {
+    /// Oldest first.
+    superseded: Vec<Superseded>,
+    current: Figures,
+    /// When a tie was broken by lot.
+    drawn: Option<Position>,
+    /// When each file or exchange with the office was last recorded, by its id.
+    recorded: HashMap<String, Position>,
+}
+
+impl Revisions {
+    pub fn load(ctx: &mut Context<'_>, poll: &Poll) -> Result<Self> {
+        let id = &poll.row.id;
+        let corrections = counting::list_corrections(ctx, id)?;
+        if corrections.is_empty() && tie_lot::find(ctx.conn, id)?.is_none() {
+            return Ok(Self::default());
+        }
+
+        let mut recorded = HashMap::new();
+        for action in [Action::DocumentAdded, Action::DealingRecorded] {
+            for (position, details) in list_entries(ctx, poll, action)? {
+                recorded.extend(details.file.or(details.memo).map(|subject| (subject, position)));
+            }
+        }
+
+        Ok(Self {
+            superseded: list_superseded(ctx, poll, &corrections)?,
+            current: Figures::parse(&counting::certified_result(ctx, id)?.certificate)?,
+            drawn: find_last_entry(ctx, poll, Action::DrawSeeded)?,
+            recorded,
+        })
+    }
+
+    /// Whether this part of the result has changed since a file or an exchange was recorded.
+    fn has_changed_since(&self, id: &str, part: ResultPart) -> bool {
+        let Some(&position) = self.recorded.get(id) else { return false };
+        if part == ResultPart::Election && self.drawn.is_some_and(|drawn| position < drawn) {
+            return true;
+        }
+
+        let result_then = self.superseded.iter().find(|result| position < result.until);
+        result_then.is_some_and(|result| !result.figures.agrees_with(&self.current, part))
+    }
+
+    pub fn is_file_outdated(&self, folder: &str, file: &File) -> bool {
+        ResultPart::stated_in(folder).is_some_and(|part| self.has_changed_since(&file.id, part))
+    }
+
+    /// Whether the office received or accepted a result that has since been corrected.
+    pub fn is_exchange_outdated(&self, exchange: &Memo<OfficeExchange>) -> bool {
+        matches!(exchange.content.event, OfficeEvent::HandedIn | OfficeEvent::Accepted)
+            && self.has_changed_since(&exchange.id, ResultPart::Everything)
+    }
+
+    /// Returns when a recount changed who is elected, if one did.
+    pub(crate) fn find_change_of_winners(&self) -> Option<Millis> {
+        self.superseded
+            .iter()
+            .rfind(|result| !result.figures.agrees_with(&self.current, ResultPart::Winners))
+            .map(|result| result.corrected_at)
+    }
+
+    /// Whether the current winners have signed a member list. It shows that they have met, even if
+    /// its figures are outdated.
+    pub(crate) fn has_list_by_winners(&self, ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+        let lists = documents::list_all(ctx, poll, MEMBERS_FOLDER)?;
+        Ok(lists.iter().any(|file| !self.has_changed_since(&file.id, ResultPart::Winners)))
+    }
+}
+
+fn list_superseded(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    corrections: &[Correction],
+) -> Result<Vec<Superseded>> {
+    let rulings = rulings::list_public(ctx, poll)?;
+    let confirmations = list_entries(ctx, poll, Action::RulingConfirmed)?;
+    let find_confirmation = |index: usize| {
+        let ruling = rulings.iter().find(|ruling| ruling.correction == Some(index))?;
+        let (position, _) =
+            confirmations.iter().find(|(_, details)| details.number == Some(ruling.number))?;
+        Some(*position)
+    };
+
+    let mut superseded = Vec::new();
+    for (index, correction) in corrections.iter().enumerate() {
+        // A recount takes effect when its sheet is sealed, and a poll has only one recount.
+        let until = if matches!(correction.remedy, Remedy::Recount { .. }) {
+            find_last_entry(ctx, poll, Action::PaperSheetSealed)?
+        } else {
+            find_confirmation(index)
+        };
+
+        superseded.push(Superseded {
+            figures: Figures::parse(&correction.superseded)?,
+            until: until.unwrap_or_default(),
+            corrected_at: Millis::try_from(correction.time)?,
+        });
+    }
+    Ok(superseded)
+}
+
+fn find_last_entry(ctx: &mut Context<'_>, poll: &Poll, action: Action) -> Result<Option<Position>> {
+    Ok(list_entries(ctx, poll, action)?.pop().map(|(position, _)| position))
+}
+
+/// Lists the poll's audit entries for one action, oldest first.
+fn list_entries(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    action: Action,
+) -> Result<Vec<(Position, Details)>> {
+    let community = &poll.row.community_id;
+    let mut rows = audit_rows::list_actions_on(ctx.conn, community, action.as_str(), &poll.row.id)?;
+    rows.sort_by_key(|row| row.seq);
+
+    rows.iter()
+        .map(|row| Ok((row.seq, column::from_json("audit_entries.details", &row.details)?)))
+        .collect()
+}

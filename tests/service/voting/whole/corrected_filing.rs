@@ -1,0 +1,113 @@
+//! Tests that the filing and the first meeting follow a corrected result.
+
+use serde_json::json;
+
+use super::rulings::{SWAPPED, elect_after_recount};
+use super::timeline::NOMINEES;
+use crate::stories;
+use crate::support::pictures::PAPER;
+use crate::support::server::Server;
+use crate::voting::casting::world::Open;
+use crate::voting::disclosure::verify_record;
+use crate::voting::filing::bundle::unzip;
+use crate::voting::rulings::{order, revoke};
+
+const FOLDERS: [&str; 5] = ["minutes", "summary", "covenant", "members", "pledges"];
+
+fn build_scan(folder: &str, edition: &str) -> Vec<u8> {
+    PAPER.replace("trailer", &format!("% {folder} {edition}\ntrailer")).into_bytes()
+}
+
+pub(super) fn upload_documents(open: &Open<'_>, edition: &str) {
+    for folder in FOLDERS {
+        let path = format!("{}/documents/{folder}", open.poll.path);
+        let request = open.poll.chair.request("POST", &path);
+        request.raw("application/pdf", &build_scan(folder, edition)).send().ok(201);
+    }
+}
+
+/// Lists the folders that have only outdated files, and checks that the checklist agrees.
+pub(super) fn list_outdated(open: &Open<'_>) -> Vec<&'static str> {
+    let read = |rest: &str| open.poll.chair.get(&format!("{}/{rest}", open.poll.path)).ok(200);
+    let filing = read("filing");
+    let checklist = filing["checklist"].as_array().unwrap();
+
+    let mut outdated = Vec::new();
+    for folder in FOLDERS {
+        let listed = read(&format!("documents/{folder}"));
+        let files = listed["documents"].as_array().unwrap();
+        assert!(!files.is_empty(), "outdated files are kept");
+
+        let is_outdated = files.iter().all(|file| file["outdated"] == true);
+        let line = checklist.iter().find(|line| line["key"] == folder).unwrap();
+        assert_eq!(line["missing"], is_outdated, "{line}");
+        outdated.extend(is_outdated.then_some(folder));
+    }
+    outdated
+}
+
+fn hand_in(open: &Open<'_>) {
+    let at = open.server.now() - jiff::SignedDuration::from_mins(1);
+    let body = json!({ "event": "handed_in", "at": at.to_string(), "office": "街道", "text": "" });
+    open.poll.chair.post(&format!("{}/filing/dealings", open.poll.path), &body).ok(204);
+}
+
+fn meet_and_file(open: &Open<'_>) {
+    let poll = &open.poll;
+    let tick =
+        format!("/api/v1/communities/{}/duties/first_meeting/{}/tick", poll.community, poll.poll);
+    poll.chair.request("PUT", &tick).send().ok(204);
+
+    upload_documents(open, "first");
+    hand_in(open);
+}
+
+fn a_recount_that_changes_a_seat_outdates_the_filing_and_the_meeting(server: &Server) {
+    let (open, _) = elect_after_recount(server, SWAPPED, meet_and_file);
+    let chair = &open.poll.chair;
+    assert_eq!(list_outdated(&open), ["minutes", "summary", "members", "pledges"]);
+    assert!(open.has_own_task(chair, "first_meeting"));
+    assert!(open.has_own_task(chair, "correct_filing"));
+
+    // Only the pledges can be used again.
+    upload_documents(&open, "first");
+    assert_eq!(list_outdated(&open), ["minutes", "summary", "members"]);
+
+    open.try_finalize().ok(200);
+    assert!(open.has_own_task(chair, "first_meeting"));
+
+    upload_documents(&open, "second");
+    hand_in(&open);
+    assert!(list_outdated(&open).is_empty());
+    assert!(open.has_own_task(chair, "enter_offices"));
+    assert!(!open.has_own_task(chair, "correct_filing"));
+
+    let bundle = unzip(chair.get(&format!("{}/filing/bundle", open.poll.path)).bytes);
+    let has_list = |edition| bundle.values().any(|file| *file == build_scan("members", edition));
+    assert_eq!(["first", "second"].map(has_list), [false, true]);
+    verify_record(&open);
+}
+
+fn documents_are_outdated_only_while_what_they_state_is_wrong(server: &Server) {
+    let (open, [member, _]) = elect_after_recount(server, &NOMINEES[..5], meet_and_file);
+    assert!(list_outdated(&open).is_empty(), "the recount confirmed the figures");
+    assert!(!open.has_own_task(&open.poll.chair, "first_meeting"));
+    assert!(!open.has_own_task(&open.poll.chair, "correct_filing"));
+
+    open.try_finalize().ok(200);
+    let panel = [&member, &open.sign_in_operator()];
+    let on_proposal = open.rule(panel, &order(1));
+    assert_eq!(list_outdated(&open), ["minutes", "summary"]);
+    let on_election = open.rule(panel, &order(0));
+    assert_eq!(list_outdated(&open), ["minutes", "summary", "members"]);
+
+    open.rule(panel, &revoke(on_proposal));
+    open.rule(panel, &revoke(on_election));
+    assert!(list_outdated(&open).is_empty());
+    verify_record(&open);
+}
+
+stories!(
+    a_recount_that_changes_a_seat_outdates_the_filing_and_the_meeting,
+    documents_are_outdated_only_while_what_they_state_is_wrong,
+);

@@ -1,0 +1,304 @@
+//! Tests that the committee's seats and roles follow ties, by-elections and court orders.
+
+use serde_json::{Value, json};
+
+use super::again::announce_revote;
+use super::community::{Community, LANDLORD, OWNERS};
+use super::papers::Desk;
+use super::timeline::{NOMINEES, announce_draft, announce_election};
+use super::votes::{Choice, Voting};
+use super::{BACKERS_OF_TIED, DAY, OTHERS_CHOICE, TIED, choice, owner, voter_of, weight};
+use crate::governance::terms::{current, day, names, step};
+use crate::stories;
+use crate::support::server::{PASSWORD, Person, Server, secret};
+use crate::upkeep::tasks::{find_task, read_list};
+use crate::voting::casting::world::Open;
+use crate::voting::disclosure::verify_record;
+use crate::voting::opening::Announced;
+use crate::voting::rulings::{order, recount, revoke};
+
+/// Keeps the periods of a re-vote clear of weekends and the May holidays.
+const PAUSE_BEFORE_REVOTE: u32 = 23 * DAY;
+
+/// An announced election, and its candidates in ballot order.
+type Election<'s> = (Announced<'s>, Vec<String>);
+
+fn publish(mut open: Open<'_>) -> Open<'_> {
+    open.ends(None);
+    open.opens();
+    open.step("publish-result").ok(200);
+    open
+}
+
+/// Has the owners vote for `winners`, and publishes the result.
+fn elect<'s>(server: &'s Server, (poll, candidates): Election<'s>, winners: &[&str]) -> Open<'s> {
+    let voting = Voting::new(Open::with_plan(server, poll, &json!({})), candidates);
+    let teller = voting.open.poll.appoints("teller");
+    for voter in OWNERS.iter().filter(|owner| owner.name != "陈九").chain([&LANDLORD]) {
+        let token = voting.token_by_witness(&teller, voter);
+        voting.cast_and_verify(server, &token, voter, Choice { elects: winners, favours: true });
+    }
+    publish(voting.open)
+}
+
+/// Returns a final election with a tie for the fifth seat, and the version of its roll.
+fn elect_four(server: &Server) -> (Open<'_>, Value) {
+    let community = Community::new(server);
+    let version = json!(community.version);
+    let (poll, candidates) = announce_election(server, community, &[]);
+    let voting = Voting::new(Open::with_plan(server, poll, &json!({})), candidates);
+    let teller = voting.open.poll.appoints("teller");
+
+    let backers = BACKERS_OF_TIED.map(|(name, _)| (voter_of(name), choice(name)));
+    let others = ["欧阳春", "赵六", "孙七", "钱八"].map(|name| (*owner(name), OTHERS_CHOICE));
+    for (voter, marks) in backers.iter().chain(&others) {
+        voting.cast_and_verify(server, &voting.token_by_witness(&teller, voter), voter, *marks);
+    }
+
+    let mut open = publish(voting.open);
+    open.try_finalize().ok(200);
+    open.poll.wait(server, PAUSE_BEFORE_REVOTE);
+    (open, version)
+}
+
+fn read_public_term(open: &Open<'_>) -> Value {
+    let path = format!("/api/v1/public/communities/{}/terms/current", open.poll.community);
+    open.server.get(&path).ok(200)["term"].take()
+}
+
+fn count_seats_and_members(open: &Open<'_>) -> (u64, usize) {
+    let term = read_public_term(open);
+    (term["seats"].as_u64().unwrap(), term["members"].as_array().unwrap().len())
+}
+
+fn an_order_suspends_the_roles_of_the_committee_until_it_is_revoked(server: &Server) {
+    let community = Community::new(server);
+    let operator = server.sign_in("person-0", PASSWORD);
+    let supervisor = operator.add_staff(&community.id, "supervisor");
+    let roll = json!({ "roll_version": community.version });
+    let open = elect(server, announce_election(server, community, &[]), &NOMINEES[..5]);
+    open.try_finalize().ok(200);
+    open.step("file").ok(200);
+
+    let Announced { chair, community, .. } = &open.poll;
+    let term = current(chair, community);
+    let community_path = format!("/api/v1/communities/{community}");
+    let term_path = format!("{community_path}/terms/{}", term["id"].as_str().unwrap());
+    let invite = |inviter: &Person<'_>, member: &Value| {
+        let answer =
+            inviter.post(&format!("{term_path}/invitations"), &json!({ "member": member }));
+        secret(answer.ok(201)["link"].as_str().unwrap())
+    };
+
+    let offices = json!({
+        "starts_on": term["starts_on"],
+        "ends_on": term["ends_on"],
+        "director": term["members"][0]["id"]
+    });
+    chair.put(&term_path, &format!("\"{}\"", term["version"]), &offices).ok(200);
+    let director = server.accept_invitation(&invite(chair, &offices["director"]));
+    director.request("POST", &format!("{term_path}/hand-over")).send().ok(204);
+
+    let clerk = director.add_staff(community, "member");
+    let links =
+        [invite(&director, &term["members"][1]["id"]), director.invite(community, "member")];
+    let read_roll =
+        |person: &Person<'_>| person.get(&format!("{community_path}/roll/units")).status;
+
+    let supervisor = server.sign_in(&supervisor.login, PASSWORD);
+    let operator = open.sign_in_operator();
+    let number = open.rule([&operator, &supervisor], &order(0));
+    assert_eq!([&director, &clerk].map(read_roll), [404, 404]);
+    assert_eq!(read_public_term(&open)["annulled"], true);
+    for link in links {
+        let invitation = server.post("/api/v1/invitations/look", &json!({ "secret": link }));
+        assert_eq!(invitation.ok(200)["state"], "withdrawn");
+    }
+
+    let tasks = read_list(&supervisor, community);
+    assert!(find_task(&tasks, "term_ended").to_string().contains("选举已被撤销"));
+    assert!(!tasks.to_string().contains("任期已满"), "{tasks}");
+    assert!(open.has_own_task(&operator, "chair_missing"));
+
+    open.rule([&operator, &supervisor], &revoke(number));
+    assert_eq!([&director, &clerk].map(read_roll), [200, 200]);
+    director.invite(community, "member");
+
+    open.rule([&operator, &supervisor], &order(0));
+    assert_eq!([&director, &clerk].map(read_roll), [404, 404]);
+
+    // Either the supervisor or the operator can appoint somebody to run the repeat.
+    let caretaker = server.accept_invitation(&invite(&supervisor, &Value::Null));
+    for chair in [caretaker, operator.add_staff(community, "chair")] {
+        assert_eq!(find_task(&read_list(&chair, community), "elect_again")["poll"], open.poll.poll);
+
+        let repeat =
+            chair.request("POST", &format!("{}/begin-again", open.poll.path)).send().ok(201);
+        let path = format!("{community_path}/polls/{}", repeat["id"].as_str().unwrap());
+        step(&chair, &path, "publish-roll", &roll).ok(200);
+        assert!(!open.has_own_task(&chair, "elect_again"));
+        step(&chair, &path, "cancel", &json!({ "reason": "另行安排" })).ok(200);
+    }
+    verify_record(&open);
+}
+
+fn revoking_an_order_from_the_objection_period_starts_the_term(server: &Server) {
+    let open =
+        elect(server, announce_election(server, Community::new(server), &[]), &NOMINEES[..5]);
+    let panel = [&open.poll.chair, &open.sign_in_operator()];
+    let number = open.rule(panel, &order(0));
+    open.try_finalize().ok(200);
+    assert!(read_public_term(&open).is_null());
+
+    open.rule(panel, &revoke(number));
+    assert_eq!(count_seats_and_members(&open), (5, 5));
+    verify_record(&open);
+}
+
+fn a_by_election_enlarges_the_committee_within_the_legal_range(server: &Server) {
+    let community = Community::new(server);
+    let path = format!("/api/v1/communities/{}", community.id);
+    let members: Value = NOMINEES[..5].iter().map(|name| json!({ "name": name })).collect();
+    let term = json!({
+        "starts_on": day(server, -400),
+        "ends_on": day(server, 900),
+        "seats": 5,
+        "members": members
+    });
+    community.chair.post(&format!("{path}/terms"), &term).ok(201);
+
+    let draft = |seats: u16| {
+        let item = json!({
+            "type": "committee",
+            "title": "增补委员",
+            "scope": "vacancies",
+            "seats": seats,
+            "alternates": 0
+        });
+        let body = json!({ "title": format!("增补 {seats} 人"), "items": [item] });
+        let poll = community.chair.post(&format!("{path}/polls"), &body).ok(201);
+        poll["id"].as_str().unwrap().to_owned()
+    };
+    let warned = [1, 2, 6, 8].map(|seats| {
+        let road = community.chair.get(&format!("{path}/polls/{}/road", draft(seats)));
+        road.text.contains("committee_size")
+    });
+
+    let winners = ["钱八", "冯十"];
+    let open = elect(server, announce_draft(server, &community, draft(2), &winners, 0), &winners);
+    open.try_finalize().ok(200);
+    assert_eq!(count_seats_and_members(&open), (7, 7));
+    assert_eq!(warned, [true, false, false, true]);
+
+    let panel = [&open.poll.chair, &open.sign_in_operator()];
+    let number = open.rule(panel, &order(0));
+    assert_eq!(count_seats_and_members(&open), (5, 5));
+    open.rule(panel, &revoke(number));
+    assert_eq!(count_seats_and_members(&open), (7, 7));
+    verify_record(&open);
+}
+
+fn a_committee_of_four_has_too_few_members_before_and_after_a_failed_revote(server: &Server) {
+    let (tied, version) = elect_four(server);
+    assert_eq!(read_public_term(&tied)["has_too_few"], true);
+    assert!(tied.has_own_task(&tied.poll.chair, "settle_tie"));
+    assert!(!tied.has_own_task(&tied.poll.chair, "elect_anew"));
+
+    let (poll, _) = announce_revote(server, &tied.poll, &version);
+    let revote = publish(Open::with_plan(server, poll, &json!({})));
+    revote.try_finalize().ok(200);
+
+    let term = current(&revote.poll.chair, &revote.poll.community);
+    assert_eq!(names(&term, "sitting").len(), 4);
+    assert_eq!(term["outlook"]["has_too_few"], true);
+    assert!(revote.has_own_task(&revote.poll.chair, "fill_seat"));
+    verify_record(&revote);
+}
+
+fn a_revote_that_became_final_during_an_annulment_counts_after_its_revocation(server: &Server) {
+    let (tied, version) = elect_four(server);
+    let revote = elect(server, announce_revote(server, &tied.poll, &version), &["钱八"]);
+    let chair = server.sign_in(&tied.poll.chair.login, PASSWORD);
+    let panel = [&chair, &tied.sign_in_operator()];
+
+    let number = tied.rule(panel, &order(0));
+    revote.try_finalize().ok(200);
+    tied.rule(panel, &revoke(number));
+    assert_eq!(count_seats_and_members(&tied), (5, 5));
+
+    // Once the committee has been complete, a resignation is an ordinary vacancy.
+    let community = &tied.poll.community;
+    let term = current(&chair, community);
+    let path = format!("/api/v1/communities/{community}/terms/{}", term["id"].as_str().unwrap());
+    let resignation = json!({ "kind": "resigned", "member": term["members"][0]["id"] });
+    chair.post(&format!("{path}/events"), &resignation).ok(201);
+    assert_eq!(read_public_term(&tied)["has_too_few"], false);
+
+    revote.rule(panel, &order(0));
+    assert_eq!(read_public_term(&tied)["has_too_few"], true);
+    verify_record(&revote);
+}
+
+/// Builds a tally of twelve paper ballots in which two candidates tie for the last seat.
+fn tally_tie(candidates: &[String], tied: [&str; 2]) -> Value {
+    let weigh = |people: usize| {
+        let voters: Vec<_> = OWNERS.iter().chain([&LANDLORD]).rev().take(people).collect();
+        weight(&voters)
+    };
+    let question = |votes: Vec<usize>| {
+        let options: Vec<Value> = votes.into_iter().map(weigh).collect();
+        json!({ "options": options, "valid": weigh(12), "blank": weigh(0), "invalid": weigh(0) })
+    };
+
+    let votes = candidates.iter().map(|name| if tied.contains(&name.as_str()) { 7 } else { 10 });
+    json!({
+        "pile": { "unused": 0, "valid": 12, "void": 0, "duplicate": 0 },
+        "questions": [question(votes.collect()), question(vec![12, 0, 0])]
+    })
+}
+
+fn a_revote_seats_nobody_if_a_recount_changes_who_is_tied(server: &Server) {
+    let community = Community::new(server);
+    let version = json!(community.version);
+    let logins = community.members.each_ref().map(|member| member.login.clone());
+    let (poll, candidates) = announce_election(server, community, &[]);
+    let mut voting = Voting::new(Open::of(server, poll), candidates);
+    let mut desk = Desk::new(&voting, 12);
+    for voter in OWNERS.iter().chain([&LANDLORD]) {
+        desk.vote_on_paper(&voting, voter);
+    }
+
+    voting.open.poll.wait(server, 10 * DAY);
+    voting.open.poll.comes_to("closed");
+    desk.sign_in_again(&voting);
+    let mut open = voting.open;
+    open.count_papers(desk.tellers.each_ref(), &tally_tie(&voting.candidates, TIED));
+    open.count_comes_to("signing");
+    open.opens();
+    open.step("publish-result").ok(200);
+    open.answer_with(open.raise_objection("result"), &json!({ "miscount": true })).ok(200);
+
+    open.poll.wait(server, PAUSE_BEFORE_REVOTE);
+    let revote = elect(server, announce_revote(server, &open.poll, &version), &["丁一"]);
+    revote.try_finalize().ok(200);
+
+    let members = logins.map(|login| server.sign_in(&login, PASSWORD));
+    open.poll.chair = server.sign_in(&open.poll.chair.login, PASSWORD);
+    open.rule(members.each_ref(), &recount());
+    open.count_papers(members.each_ref(), &tally_tie(&voting.candidates, ["丁一", "张三"]));
+    open.try_finalize().ok(200);
+
+    assert_eq!(count_seats_and_members(&open), (5, 4));
+    assert!(open.has_own_task(&open.poll.chair, "settle_tie"));
+    open.poll.chair.request("POST", &format!("{}/revote", open.poll.path)).send().ok(201);
+    verify_record(&open);
+}
+
+stories!(
+    a_revote_seats_nobody_if_a_recount_changes_who_is_tied,
+    an_order_suspends_the_roles_of_the_committee_until_it_is_revoked,
+    revoking_an_order_from_the_objection_period_starts_the_term,
+    a_by_election_enlarges_the_committee_within_the_legal_range,
+    a_committee_of_four_has_too_few_members_before_and_after_a_failed_revote,
+    a_revote_that_became_final_during_an_annulment_counts_after_its_revocation,
+);
