@@ -16,15 +16,15 @@ use super::stored::{Stored, unpacked};
 use super::verifier::assert_released_verifier_accepts;
 use super::{DAY, opened_with};
 
-const LIKE_A_LAPTOP: &[&str] = &["--test-without", "sms,public-url"];
+pub(crate) const LIKE_A_LAPTOP: &[&str] = &["--test-without", "sms,public-url"];
 const TURNOUT: u64 = 18;
 /// The area of every flat, in hundredths of a square metre.
-const FLAT_AREA: u64 = 7050;
-const IN_FAVOUR: usize = 0;
-const AGAINST: usize = 1;
+pub(crate) const FLAT_AREA: u64 = 7050;
+pub(crate) const IN_FAVOUR: usize = 0;
+pub(crate) const AGAINST: usize = 1;
 
 /// Submits totals in which every ballot has this answer.
-fn enter_totals(poll: &Poll<'_>, counter: &Person<'_>, answer: usize) {
+pub(crate) fn enter_totals(poll: &Poll<'_>, counter: &Person<'_>, answer: usize) {
     let all = json!({ "people": TURNOUT, "area": TURNOUT * FLAT_AREA });
     let none = json!({ "people": 0, "area": 0 });
     let mut options = [&none; 3];
@@ -38,7 +38,7 @@ fn enter_totals(poll: &Poll<'_>, counter: &Person<'_>, answer: usize) {
 }
 
 #[track_caller]
-fn assert_verdict(poll: &Poll<'_>, verdict: &str) {
+pub(crate) fn assert_verdict(poll: &Poll<'_>, verdict: &str) {
     let item = &poll.json("result")["certified"]["items"][0];
     assert_eq!(item["readings"]["by_rule"]["verdict"], verdict, "{item}");
     poll.verify_record();

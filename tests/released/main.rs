@@ -24,7 +24,9 @@ mod counts;
 mod envelopes;
 mod erasure;
 mod exports;
+mod failed_jobs;
 mod interface;
+mod misdated;
 mod old_client;
 mod output;
 #[path = "../vectors/pack.rs"]
@@ -44,6 +46,7 @@ mod team;
 #[path = "../service/support/totp.rs"]
 mod totp;
 mod verifier;
+mod wrong_clocks;
 
 use std::io::{Cursor, Read as _};
 
@@ -57,11 +60,17 @@ use counts::{
     a_running_recount_keeps_the_first_counters_totals,
 };
 use exports::spreadsheets_keep_their_headings;
+use misdated::{
+    a_final_result_with_a_misdated_recount_stays_final, a_misdated_recount_gets_a_valid_record,
+    a_stuck_count_finishes_and_can_be_recounted, a_stuck_log_only_grows,
+    misdated_totals_can_be_sealed, trustees_can_decrypt_a_stuck_count,
+};
 use output::vote_json_output_matches_the_release;
 use paper_only::a_running_paper_only_poll_can_be_completed;
 use poll::{Poll, Trustee};
 use releases::{
-    B8D6329, C2E1700F8, C77508635, C77508635_STAGES, CA8683CD, D4BFE4E6, E0D8F23, RELEASES,
+    B8D6329, C2E1700F8, C77508635, C77508635_STAGES, CA8683CD, D4BFE4E6, D4BFE4E6_MISDATED, E0D8F23,
+    RELEASES,
 };
 use restore::a_backup_of_an_open_poll_is_restored_with_every_row;
 use service::{Service, program, yepiao};
@@ -365,6 +374,16 @@ stories! {
     a_running_recount_keeps_the_first_counters_totals: "recounting",
     a_corrected_result_keeps_its_record_and_becomes_final: "recounted",
     an_authenticator_app_still_guards_its_account: "authenticator",
+}
+
+stories! {
+    d4bfe4e6_misdated, D4BFE4E6_MISDATED:
+    trustees_can_decrypt_a_stuck_count: "misdated_ahead",
+    a_stuck_log_only_grows: "misdated_behind",
+    a_stuck_count_finishes_and_can_be_recounted: "misdated_sealed",
+    misdated_totals_can_be_sealed: "misdated_unsealed",
+    a_misdated_recount_gets_a_valid_record: "misdated_recount",
+    a_final_result_with_a_misdated_recount_stays_final: "misdated_final",
 }
 
 stories! { d4bfe4e6_draft, D4BFE4E6: the_poll_elects_its_committee: "draft", }

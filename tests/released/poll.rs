@@ -13,7 +13,7 @@ use super::service::{Person, Service, program, waits, yepiao};
 use super::verifier::assert_released_verifier_accepts;
 
 /// Used as the photo of both the notice board and the signed tally sheet.
-const PHOTO: &[u8] = include_bytes!("../../src/cli/demo/board.png");
+pub(crate) const PHOTO: &[u8] = include_bytes!("../../src/cli/demo/board.png");
 const PASSPHRASE: &str = "a passphrase for this test";
 
 /// The public half of the credential in a slip's link, as hexadecimal digits.
@@ -338,6 +338,11 @@ impl<'s> Poll<'s> {
 
     /// Like [`Self::opens_sums`], for trustees who already have the secrets of their links.
     pub(crate) fn decrypt(&self, trustees: &[Trustee], links: &[String]) {
+        self.submit_decryptions(trustees, links);
+        self.comes_to("counted");
+    }
+
+    pub(crate) fn submit_decryptions(&self, trustees: &[Trustee], links: &[String]) {
         self.count_comes_to("signing");
         for (command, more, out, sent) in [
             ("sign", Some("--not-compared"), "signature", "signature"),
@@ -370,7 +375,6 @@ impl<'s> Poll<'s> {
                 self.count_comes_to("decrypting");
             }
         }
-        self.comes_to("counted");
     }
 }
 

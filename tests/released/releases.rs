@@ -146,6 +146,23 @@ pub(crate) static D4BFE4E6: Release = Release {
     has_evidence: true,
 };
 
+/// The paper counts of 0.6.0, continued with a wrong clock.
+pub(crate) static D4BFE4E6_MISDATED: Release = Release {
+    commit: "d4bfe4e6",
+    version: (0, 6),
+    files: LazyLock::new(|| {
+        let mut files = BTreeMap::clone(&D4BFE4E6.files);
+        files.extend(pack::files(include_bytes!("d4bfe4e6/misdated.tar.zst")));
+        files
+    }),
+    times: &[],
+    voters: 24,
+    early_turnout: 3,
+    turnout: 18,
+    absent: [22, 23],
+    has_evidence: true,
+};
+
 pub(crate) static RELEASES: [&Release; 6] =
     [&E0D8F23, &B8D6329, &C2E1700F8, &C77508635, &CA8683CD, &D4BFE4E6];
 

@@ -10,6 +10,7 @@ use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 
+use super::counts::LIKE_A_LAPTOP;
 use super::stored::{ORIGIN, Stored};
 
 /// The password of every stored account.
@@ -68,10 +69,39 @@ pub(crate) struct Service {
 impl Service {
     /// Starts the service with the release's flags and resumes the clock at the snapshot's time.
     pub(crate) fn start(stored: &Stored, flags: &[&str]) -> Self {
+        Self::serve(stored, &[&["--test-clock", "--test-clock-from", stored.time], flags].concat())
+    }
+
+    /// Starts a laptop's service with a clock that stands at `now` and is watched like a real one.
+    /// Its background jobs run only on request.
+    pub(crate) fn start_at(stored: &Stored, now: jiff::Timestamp) -> Self {
+        fs::write(stored.folder().join("clock"), now.as_millisecond().to_string()).unwrap();
+
+        Self::serve(stored, &[&["--test-simulation", "clock"], LIKE_A_LAPTOP].concat())
+    }
+
+    /// Like [`Self::start_at`], with the snapshot's time.
+    pub(crate) fn start_paused(stored: &Stored) -> Self {
+        Self::start_at(stored, stored.time.parse().unwrap())
+    }
+
+    /// Lets time pass on a standing clock, runs the jobs that are due and returns their failures.
+    pub(crate) fn try_jobs_after(&self, seconds: i64) -> Value {
+        let now = self.now() + jiff::SignedDuration::from_secs(seconds);
+        let body = json!({ "now": now.to_string(), "elapsed": true });
+
+        self.post("/api/test-simulation", &body)["failures"].take()
+    }
+
+    #[track_caller]
+    pub(crate) fn run_jobs_after(&self, seconds: i64) {
+        assert_eq!(self.try_jobs_after(seconds), json!([]));
+    }
+
+    fn serve(stored: &Stored, flags: &[&str]) -> Self {
         let mut command =
             program(stored.folder(), &["serve", "--listen", "127.0.0.1:0", "--public-url", ORIGIN]);
         command.args(["--database", stored.database(), "--secrets-file", "secrets.toml"]);
-        command.args(["--test-clock", "--test-clock-from", stored.time]);
         command.args(flags);
         for rate in ["--rate-address", "--rate-attempts", "--rate-account"] {
             command.args([rate, "1000000"]);

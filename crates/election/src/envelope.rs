@@ -6,8 +6,12 @@
 //! the log cover it. The notes themselves are in the record's `envelopes.jsonl` (protocol.md Part
 //! I, 19).
 
+use std::ops::Range;
+
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::hash::Digest;
+
+use crate::channels::line::{is_plain_name, minute};
 
 /// Describes how one paper ballot was submitted.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -51,11 +55,69 @@ pub struct Note {
 }
 
 impl Note {
+    /// Returns the first fault in the note. `logged_at` is the time of its `paper` entry, and
+    /// `items` is the number of agenda items.
+    pub fn find_fault(
+        &self,
+        logged_at: u64,
+        items: usize,
+        voting: Range<u64>,
+    ) -> Option<&'static str> {
+        let methods = [self.proxy.is_some(), self.guardian.is_some(), self.help.is_some()]
+            .into_iter()
+            .filter(|is| *is)
+            .count();
+        let is_authorised = |agent: &Representation| {
+            !agent.scans.is_empty()
+                && agent.items.is_sorted_by(|one, next| one < next)
+                && agent.items.last().is_some_and(|last| *last < items)
+        };
+        // A box may be sealed exactly at the deadline, since its contents arrived earlier.
+        let voting =
+            minute(voting.start)..voting.end.saturating_add(self.ballot_box.is_some().into());
+
+        if methods > 1 || methods == 0 && self.afterwards.is_none() {
+            Some("expected exactly one return method")
+        } else if !self.proxy.iter().chain(&self.guardian).all(is_authorised) {
+            Some("a vote through an agent needs a scan and agenda items from this poll")
+        } else if self
+            .help
+            .as_ref()
+            .is_some_and(|help| help.scans.is_empty() || !are_two_distinct_names(&help.witnesses))
+        {
+            Some("an assisted vote needs a scan and two witnesses")
+        } else if self
+            .ballot_box
+            .as_ref()
+            .is_some_and(|name| !is_plain_name(name) || self.afterwards.is_none())
+        {
+            Some("a ballot box needs a name and a sealing record")
+        } else if self
+            .afterwards
+            .as_ref()
+            .is_some_and(|entry| !are_two_distinct_names(&entry.tellers))
+        {
+            Some("not entered by two tellers")
+        } else if self
+            .afterwards
+            .as_ref()
+            .is_some_and(|entry| !voting.contains(&entry.received) || entry.received > logged_at)
+        {
+            Some("must be received during voting and before it is logged")
+        } else {
+            None
+        }
+    }
+
     /// Converts the note to the type used in reports.
     pub(crate) fn without_box(self) -> EnvelopeNote {
         let Self { index, proxy, guardian, help, afterwards, .. } = self;
         EnvelopeNote { index, proxy, guardian, help, afterwards }
     }
+}
+
+fn are_two_distinct_names(names: &[String]) -> bool {
+    matches!(names, [one, other] if one != other) && names.iter().all(|name| is_plain_name(name))
 }
 
 /// Details of a vote cast on the voter's behalf.

@@ -7,10 +7,11 @@ import { expect, it } from 'vitest';
 import { sourceOf } from '../src/audit/input.ts';
 import { recordObject } from '../src/audit/machine.ts';
 import { auditRecord } from '../src/audit/record/audit.ts';
-import { findReservation } from '../src/audit/record/report.ts';
+import { findReservation, isRecordValid } from '../src/audit/record/report.ts';
 import { detailsOf, keyFactsOf, notesOf, warningsOf } from '../src/audit/record/warnings.ts';
 import { Remembering } from './archives.ts';
 import { vectorPath } from './support.ts';
+import { unpack } from './unpack.ts';
 
 async function audit(name: string) {
   const bytes = new Uint8Array(readFileSync(vectorPath(`${name}.zip`)));
@@ -48,4 +49,17 @@ it.each([
   const theirs = plain(readFileSync(vectorPath(`${name}.json`), 'utf8'));
   expect(ours).toEqual(theirs);
   expect(JSON.stringify(ours['items'])).toContain(sentence);
+});
+
+it.each([
+  ['count.zip', true],
+  ['recount.zip', true],
+  ['undeclared.zip', false],
+])('accepts the misdated tally sheet in %s only with a note', async (name, isDeclared) => {
+  const bytes = unpack('misdated.tar.zst').get(name) ?? new Uint8Array();
+  const report = await auditRecord(sourceOf(bytes), new Remembering());
+  if (typeof report === 'string') throw new Error(report);
+
+  expect(isRecordValid(report)).toBe(isDeclared);
+  expect(notesOf(report).some(({ en }) => en.includes('dated before voting closed'))).toBe(isDeclared);
 });

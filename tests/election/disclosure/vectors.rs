@@ -167,6 +167,10 @@ fn list_addendum_cases() -> Vec<Value> {
         Addendum::NoticeUnproven { reason: "忘了拍照".into() },
         Addendum::EntriesLost { count: 1 },
         Addendum::Unknown,
+        Addendum::OwnersOmitted { omitted: weight(1), upheld: weight(0) },
+        Addendum::OwnersOmitted { omitted: weight(1), upheld: weight(1) },
+        Addendum::OwnersOmitted { omitted: weight(7), upheld: weight(1) },
+        Addendum::SheetMisdated { sheet: yepiao::crypto::hash::Digest::of(b"sheet") },
     ];
 
     let mut cases = Vec::new();

@@ -1,5 +1,7 @@
 //! A community's combined task list.
 
+use std::sync::Arc;
+
 use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
@@ -209,6 +211,8 @@ pub(crate) fn routes(router: &mut Router) {
 ///
 /// Each task appears once, has at most one deadline, and can be done now. Chairs, members and
 /// supervisors also get each other's tasks. Other roles and operators get only their own.
+///
+/// A `job_failed` task reports an automatic step that has failed, until a retry succeeds.
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/tasks",
@@ -217,8 +221,10 @@ pub(crate) fn routes(router: &mut Router) {
     responses((status = 200, description = "The tasks, and what is under way", body = CommunityTasks))
 )]
 fn list_tasks(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
+    let failed_jobs = Arc::clone(call.service().failed_jobs());
+
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Permission::See)?;
-        reply::json(200, &CommunityTasks::from(tasks::load(ctx, &access)?))
+        reply::json(200, &CommunityTasks::from(tasks::load(ctx, &access, &failed_jobs)?))
     })
 }

@@ -1,6 +1,6 @@
 //! Runs the background jobs of a simulation, whose timers are off.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
 
 use yepiao_flows::base::clock;
@@ -49,12 +49,12 @@ pub fn pass_time(service: &Service, until: Millis) -> Result<(), Error> {
 pub fn run_due_jobs(service: &Service) -> BTreeSet<String> {
     let Some(jobs) = service.on_demand_jobs() else { return BTreeSet::new() };
     let mut backlog = jobs.backlog.lock().unwrap_or_else(PoisonError::into_inner);
-    let mut failed_counts = HashMap::new();
+    let mut counts = counting::Backlog::default();
 
     let has_settled = (0..MAX_ROUNDS).any(|round| {
         let progress = [
             schedule::run_round(service, round == 0, &mut backlog),
-            counting::run_due_steps(service, &mut failed_counts),
+            counting::run_due_steps(service, &mut counts),
             time_stamps::fetch_one(service),
         ];
         !progress.contains(&true)

@@ -287,6 +287,13 @@ impl Course {
         }
     }
 
+    /// Returns `now`, or the time of the last step if that is later.
+    #[cfg(feature = "service")]
+    #[doc(hidden)]
+    pub fn clamp_time(&self, now: i64) -> i64 {
+        now.max(self.last)
+    }
+
     /// Replaces the certificate after a ruling. If owners can still object to the result, their
     /// period starts again at `at`.
     #[cfg(feature = "service")]

@@ -3,6 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+use yepiao_crypto::hash::Digest;
 
 use super::sentences::{append_reason, format_count, format_weight, join_names};
 use crate::jcs::from_jcs;
@@ -54,12 +55,38 @@ pub enum Addendum {
     NoticeUnproven { reason: String },
     /// Restores from a backup lost this many log entries, each of which may have been a vote.
     EntriesLost { count: u32 },
+    /// The newest roll has flats that the frozen one lacks, so their owners had no vote. `upheld` is
+    /// the part that upheld objections account for.
+    OwnersOmitted { omitted: Weight, upheld: Weight },
+    /// A wrong clock dated the tally sheet with this digest before the log's `close` entry. Only
+    /// releases up to 0.6.0 could seal such a sheet.
+    SheetMisdated { sheet: Digest },
     /// A kind that a later version added.
     #[serde(other)]
     Unknown,
 }
 
+/// The owners who were missing from the roll.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct Omitted {
+    pub all: Weight,
+    /// The part that can hold up a result.
+    pub upheld: Weight,
+}
+
 impl Addendum {
+    /// A verifier can have an earlier and a later statement about the same owners, so this takes
+    /// the largest instead of the sum.
+    pub fn weigh_omitted(addenda: &[Self]) -> Omitted {
+        let mut largest = Omitted::default();
+        for addendum in addenda {
+            let Self::OwnersOmitted { omitted, upheld } = *addendum else { continue };
+            largest.all = largest.all.at_least(omitted).at_least(upheld);
+            largest.upheld = largest.upheld.at_least(upheld);
+        }
+        largest
+    }
+
     /// Returns `None` if nothing was lost.
     pub fn from_losses(losses: &[Loss]) -> Option<Self> {
         let sizes = losses.iter().map(|loss| loss.size.saturating_sub(loss.kept));
@@ -98,6 +125,10 @@ impl Addendum {
                 Self::ObjectionsUpheld { count, weight },
                 Self::ObjectionsUpheld { count: other, weight: earlier },
             ) => count >= other && earlier.within(*weight),
+            (
+                Self::OwnersOmitted { omitted, upheld },
+                Self::OwnersOmitted { omitted: earlier, upheld: was_upheld },
+            ) => earlier.within(*omitted) && was_upheld.within(*upheld),
             _ => self == other,
         }
     }
@@ -173,14 +204,25 @@ impl Addendum {
             ],
             Self::NoticeUnproven { reason } => {
                 let summary = [
-                    "会议公告的张贴照片不全，无法确认贴了多久，公告期从网上发布算起。",
-                    "Photos of the meeting notice are missing, so its time on the notice boards is unknown. The notice period is counted from online publication.",
+                    "投票开始时，会议公告的张贴照片不全，无法确认贴了多久，公告期从网上发布算起。",
+                    "Photos of the meeting notice were missing when voting began, so its time on the notice boards is unknown. The notice period is counted from online publication.",
                 ];
                 append_reason(summary.map(str::to_owned), reason)
             }
             Self::EntriesLost { count } => [
                 format!("系统从备份恢复过，丢了 {count} 条记录，其中的选票可能没有重投。"),
                 format!("Log entries lost in a restore, which may include votes that were not cast again: {count}."),
+            ],
+            Self::OwnersOmitted { omitted, .. } => {
+                let [weight_zh, weight_en] = format_weight(*omitted);
+                [
+                    format!("有房屋在最新的名册上，却不在本次表决的名册上，最多涉及 {weight_zh}。这些房屋没有选票，也没有算进总数。"),
+                    format!("Some flats on the newest roll are missing from this poll’s roll, so they had no ballot and are not in the totals. This concerns at most {weight_en}."),
+                ]
+            }
+            Self::SheetMisdated { .. } => [
+                "计票前后电脑的时间不对，所以计票单上的录入时间早于截止记录。这不影响票数。".to_owned(),
+                "The clock was wrong, so the tally sheet is dated before voting closed. The totals are not affected.".to_owned(),
             ],
             Self::Unknown => [
                 "档案里有这个版本读不懂的说明，请用新版程序再核对一次。".to_owned(),

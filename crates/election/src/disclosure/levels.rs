@@ -111,6 +111,7 @@ impl Remark<'_> {
                 | Addendum::ReplacementCounted { .. }
                 | Addendum::OriginalCounted { .. }
                 | Addendum::EntriesLost { .. }
+                | Addendum::OwnersOmitted { .. }
                 | Addendum::ObjectionsUpheld { weight: Weight { people: 1.., .. }, .. },
             ) => Rule::Weighed,
 
@@ -122,6 +123,7 @@ impl Remark<'_> {
             | Self::Addendum(
                 Addendum::LinkedAccounts { count: 0, .. }
                 | Addendum::BoxAccepted { .. }
+                | Addendum::SheetMisdated { .. }
                 | Addendum::ObjectionsUpheld { .. },
             ) => Rule::Note,
 

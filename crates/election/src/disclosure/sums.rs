@@ -58,6 +58,8 @@ impl Sums {
                 | Addendum::RejectedAlone { .. }
                 | Addendum::BoxesUnsafe { .. }
                 | Addendum::NoticeUnproven { .. }
+                | Addendum::OwnersOmitted { .. }
+                | Addendum::SheetMisdated { .. }
                 | Addendum::Unknown => {}
             }
         }

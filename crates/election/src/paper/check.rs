@@ -112,15 +112,17 @@ pub fn faults(
         Some(_) => {}
     }
 
-    faults.extend(content_faults(sheet, election, history, areas));
+    faults.extend(content_faults(sheet, election, history.closed, areas));
     faults
 }
 
 /// Like [`faults`], but does not expect the sheet in the log, which ends before any recount.
-pub(crate) fn content_faults(
+/// `closed` is the time of the log's `close` entry.
+#[doc(hidden)]
+pub fn content_faults(
     sheet: &Sheet,
     election: &Election,
-    history: &History,
+    closed: Option<u64>,
     areas: &[u64],
 ) -> Vec<PaperFault> {
     let mut faults = Vec::new();
@@ -129,7 +131,7 @@ pub(crate) fn content_faults(
     }
 
     faults.extend(serials(&sheet.serials, areas.len()));
-    faults.extend(counting(sheet, history.closed));
+    faults.extend(counting(sheet, closed));
     faults.extend(counted(&sheet.questions, &election.parameters().questions, areas));
     faults
 }

@@ -4,6 +4,7 @@ pub mod alerts;
 pub mod audit_list;
 pub mod clock_check;
 pub mod demo;
+pub mod failed_jobs;
 pub mod home;
 pub mod keys;
 pub mod moving;

@@ -221,7 +221,7 @@ fn build_chair_step(ctx: &Context<'_>, poll: &Poll, action: Action) -> UpcomingS
 }
 
 fn build_step(actor: Actor, ctx: &Context<'_>, poll: &Poll, action: Action) -> UpcomingStep {
-    build_step_at(actor, ctx.now, poll, action)
+    build_step_at(actor, poll.course.clamp_time(ctx.now), poll, action)
 }
 
 fn build_step_at(actor: Actor, at: Millis, poll: &Poll, action: Action) -> UpcomingStep {

@@ -81,8 +81,17 @@ pub struct Outcome {
     pub revised_readme: bool,
     /// The text of `rulings.jsonl`, if the result was corrected.
     pub corrections: Option<String>,
-    /// SHA-256 of the record with all corrections, once it has been written.
+    /// SHA-256 of the record with all corrections and its supplement, once it has been written.
     pub corrected_record: Option<String>,
+    /// Number of log entries that the record's supplement covers, if it has one.
+    pub supplement_size: Option<i64>,
+}
+
+impl Outcome {
+    /// Whether the current record differs from the original.
+    pub const fn is_revised(&self) -> bool {
+        self.corrections.is_some() || self.supplement_size.is_some()
+    }
 }
 
 /// A poll whose count can advance without anyone's input.
@@ -109,7 +118,8 @@ const DUE_COUNTS_SQL: &str = "
             OR (SELECT 1 FROM papers WHERE papers.poll_id = polls.id AND papers.returned_at IS NOT NULL LIMIT 1) IS NULL
     END
     UNION ALL
-    SELECT poll_id, TRUE, TRUE, TRUE FROM results WHERE corrections IS NOT NULL AND corrected_record IS NULL
+    SELECT poll_id, TRUE, TRUE, TRUE FROM results
+    WHERE (corrections IS NOT NULL OR supplement_size IS NOT NULL) AND corrected_record IS NULL
     ORDER BY 1";
 
 /// Lists the closed polls that are not waiting for trustees or a tally sheet. If the log is still
@@ -117,6 +127,24 @@ const DUE_COUNTS_SQL: &str = "
 /// Also lists the polls whose corrected record has not been written.
 pub fn list_due(conn: &mut Connection, ended_by: Millis) -> Result<Vec<DueCount>> {
     Ok(diesel::sql_query(DUE_COUNTS_SQL).bind::<BigInt, _>(ended_by).load(conn)?)
+}
+
+#[derive(QueryableByName)]
+struct MisdatedPoll {
+    #[diesel(sql_type = Text)]
+    poll_id: PollId,
+}
+
+const MISDATED_POLLS_SQL: &str = "
+    SELECT DISTINCT logs.poll_id FROM paper_tallies JOIN logs ON logs.poll_id = paper_tallies.poll_id
+    WHERE paper_tallies.entered_at < logs.closed_at AND logs.state <> 'cancelled'
+        AND EXISTS (SELECT 1 FROM papers WHERE papers.poll_id = logs.poll_id)";
+
+/// Lists the polls with totals that are dated before the log's `close` entry, except cancelled and
+/// erased ones.
+pub fn list_misdated(conn: &mut Connection) -> Result<Vec<PollId>> {
+    let rows: Vec<MisdatedPoll> = diesel::sql_query(MISDATED_POLLS_SQL).load(conn)?;
+    Ok(rows.into_iter().map(|row| row.poll_id).collect())
 }
 
 /// Starts a count. Returns `StoreError::Duplicate` if the poll already has one.
@@ -179,6 +207,13 @@ pub fn supersede(
         results::corrections.eq(corrections),
         results::corrected_record.eq(None::<String>),
     );
+    diesel::update(results::table.find(poll)).set(change).execute(conn)?;
+    Ok(())
+}
+
+/// Extends the supplement to `size` log entries, and marks the record as outdated.
+pub fn extend_supplement(conn: &mut Connection, poll: &PollId, size: i64) -> Result<()> {
+    let change = (results::supplement_size.eq(size), results::corrected_record.eq(None::<String>));
     diesel::update(results::table.find(poll)).set(change).execute(conn)?;
     Ok(())
 }

@@ -158,8 +158,9 @@ async fn serve_file(call: Call, poll: PollId, kind: FileKind, edition: Edition) 
 
     let service = call.shared_service();
     let result = web::block(move || get_or_build_record(&service, &poll, edition)).await;
-    let files =
-        result.unwrap_or(Err(Code::Busy.into())).map_err(|failure| call.problem(failure))?;
+    let files = result
+        .map_err(|_| call.problem(Code::Busy.into()))?
+        .map_err(|error| call.problem(error.into()))?;
 
     // A ruling can still change the record of a counted poll, but not its archives.
     let is_fixed = match files.stage {

@@ -7,5 +7,5 @@ mod records;
 mod watch;
 
 pub use body::FileBody;
-pub use records::{CachedFile, FileKind, get_or_build_record};
-pub(crate) use watch::{run_due_steps, watch};
+pub use records::{CachedFile, FileKind, get_or_build_record, rewrite_record};
+pub(crate) use watch::{Backlog, run_due_steps, watch};

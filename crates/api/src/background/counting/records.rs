@@ -8,11 +8,10 @@ use std::sync::Arc;
 use yepiao_crypto::hash::{Digest, Hasher};
 use yepiao_flows::base::cache::Cached;
 use yepiao_flows::voting::counting::{self, Edition, OutputFiles, RecordStage};
-use yepiao_flows::{Error, write_error};
+use yepiao_flows::{Error, Result, write_error};
 use yepiao_platform::files::read_at;
 use yepiao_store::ids::PollId;
 
-use crate::Result;
 use crate::state::service::Service;
 use crate::state::transaction;
 
@@ -148,7 +147,20 @@ pub fn get_or_build_record(
     }
 
     cache.discard(&key, &files);
-    Ok(cache.get_or_load(&key, || build_record(service, poll, edition))?)
+    cache.get_or_load(&key, || build_record(service, poll, edition))
+}
+
+/// Writes an outdated record again and stores its digest. Returns whether it did.
+pub fn rewrite_record(service: &Service, poll: &PollId) -> Result<bool> {
+    if transaction::read(service, |ctx| counting::find_outdated_record_size(ctx, poll))?.is_none() {
+        return Ok(false);
+    }
+
+    let files = get_or_build_record(service, poll, Edition::Current)?;
+    let digest = files.file(FileKind::Record).digest;
+    transaction::write(service, |ctx| {
+        counting::save_corrected_record(ctx, poll, files.stage, digest)
+    })
 }
 
 fn build_record(service: &Service, poll: &PollId, edition: Edition) -> Result<RecordFiles, Error> {

@@ -4,14 +4,13 @@ use std::collections::HashMap;
 use std::time::{Duration, Instant};
 
 use actix_web::web;
-use yepiao_flows::voting::counting::{self, DueStep, Edition, RecordStage, Step};
-use yepiao_flows::{Error, InternalError, write_error};
+use yepiao_flows::base::clock;
+use yepiao_flows::upkeep::failed_jobs::Job;
+use yepiao_flows::voting::counting::{self, DueStep, RecordStage, Step};
+use yepiao_flows::{Context, Error, InternalError, Refusal, Result, write_error};
 use yepiao_store::ids::PollId;
 
-use crate::Result;
-use crate::background::counting::records::{
-    FileKind, RecordFiles, create_temp_files, get_or_build_record,
-};
+use crate::background::counting::records::{RecordFiles, create_temp_files, rewrite_record};
 use crate::background::failures::{self, Subject};
 use crate::state::service::Service;
 use crate::state::transaction;
@@ -21,70 +20,87 @@ const CHECK_INTERVAL: Duration = Duration::from_secs(1);
 /// Delay before a failed step is retried. It is long because each attempt can take minutes.
 const RETRY_DELAY: Duration = Duration::from_secs(60);
 
+/// State carried over from one round to the next.
+#[derive(Debug, Default)]
+pub(crate) struct Backlog {
+    /// The time of the next attempt for each failed poll.
+    retry_at: HashMap<PollId, Instant>,
+    /// Whether every tally sheet that an earlier release misdated has been declared.
+    are_sheets_declared: bool,
+}
+
 /// Runs the counting steps that are due, until the service stops.
 pub(crate) async fn watch(service: web::Data<Service>) {
-    let mut retry_at = HashMap::new();
+    let mut backlog = Backlog::default();
     loop {
         actix_web::rt::time::sleep(service.polling_interval(CHECK_INTERVAL)).await;
         let service_clone = service.clone();
         let run_round = move || {
-            run_due_steps(&service_clone, &mut retry_at);
-            retry_at
+            run_due_steps(&service_clone, &mut backlog);
+            backlog
         };
-        match web::block(run_round).await {
-            Ok(remaining) => retry_at = remaining,
-            Err(_) => return,
-        }
+        let Ok(next_backlog) = web::block(run_round).await else { return };
+        backlog = next_backlog;
     }
 }
 
-/// Runs the steps that are due, and returns whether any was taken. `retry_at` holds the time of the
-/// next attempt for each failed poll.
-pub(crate) fn run_due_steps(service: &Service, retry_at: &mut HashMap<PollId, Instant>) -> bool {
-    retry_at.retain(|_, at| *at > Instant::now());
-    let due_steps = match transaction::read(service, counting::list_due_steps) {
+/// Runs the steps that are due, and returns whether any was taken.
+pub(crate) fn run_due_steps(service: &Service, backlog: &mut Backlog) -> bool {
+    let mut due_steps = match transaction::read(service, |ctx| list_due(ctx, backlog)) {
         Ok(due) => due,
-        Err(failure) => {
-            failures::report(
-                service,
-                Subject::Service,
-                "what is to be counted cannot be read",
-                &failure,
-            );
+        Err(Error::Refused(Refusal::ClockDoubted)) => return false,
+        Err(error) => {
+            let message = "what is to be counted cannot be read";
+            failures::report(service, Subject::Service, message, &error);
             return false;
         }
     };
+    backlog.are_sheets_declared = due_steps.iter().all(|due| due.step != Step::Declare);
+
+    let is_due = |poll: &PollId| due_steps.iter().any(|due| due.poll == *poll);
+    service.failed_jobs().forget(|job| matches!(job, Job::Count(poll) if !is_due(poll)));
+
+    backlog.retry_at.retain(|_, at| *at > Instant::now());
+    due_steps.retain(|due| !backlog.retry_at.contains_key(&due.poll));
 
     let mut has_progressed = false;
-    for due in
-        due_steps.into_iter().filter(|due| !retry_at.contains_key(&due.poll)).collect::<Vec<_>>()
-    {
+    for due in due_steps {
         let poll = &due.poll;
         let step = due.step;
-        match run_step(service, &due) {
+        match service.failed_jobs().track(Job::Count(poll.clone()), run_step(service, &due)) {
             Ok(true) => {
                 tracing::info!(%poll, ?step, "counting went on");
                 has_progressed = true;
             }
             Ok(false) => {}
-            Err(failure) => {
+            Err(error) => {
                 let step = format!("{step:?}");
-                let cause = format!("{failure:?}");
-                failures::report(
-                    service,
-                    Subject::Poll(poll, &step),
-                    "counting did not go on",
-                    &cause,
-                );
+                let subject = Subject::Poll(poll, &step);
+                failures::report(service, subject, "counting did not go on", &error);
 
-                retry_at
-                    .extend(Instant::now().checked_add(RETRY_DELAY).map(|at| (poll.clone(), at)));
+                let retry_at = Instant::now().checked_add(RETRY_DELAY);
+                backlog.retry_at.extend(retry_at.map(|at| (poll.clone(), at)));
             }
         }
     }
 
     service.metrics().record_counting_round();
     has_progressed
+}
+
+/// Lists at most one step for each poll. They all wait while the clock is in doubt.
+fn list_due(ctx: &mut Context<'_>, backlog: &Backlog) -> Result<Vec<DueStep>> {
+    let mut steps = counting::list_due_steps(ctx)?;
+    if !backlog.are_sheets_declared {
+        let repairs = counting::list_misdated(ctx)?;
+        steps.retain(|step| repairs.iter().all(|repair| repair.poll != step.poll));
+        steps.extend(repairs);
+    }
+
+    if !steps.is_empty() {
+        clock::check(ctx)?;
+    }
+    Ok(steps)
 }
 
 /// Runs one step. Returns `false` if there was nothing to do, or another instance ran it first.
@@ -119,13 +135,11 @@ fn run_step(service: &Service, due: &DueStep) -> Result<bool> {
             }
             Ok(is_saved)
         }
-        Step::Rewrite => {
-            let files = get_or_build_record(service, poll, Edition::Current)?;
-            let digest = files.file(FileKind::Record).digest;
-            Ok(transaction::write(service, |ctx| {
-                counting::save_corrected_record(ctx, poll, files.stage, digest)
-            })?)
+        Step::Declare => {
+            transaction::write(service, |ctx| counting::declare_misdated(ctx, poll))?;
+            Ok(true)
         }
+        Step::Rewrite => rewrite_record(service, poll),
     }
 }
 
@@ -133,7 +147,7 @@ fn run_step(service: &Service, due: &DueStep) -> Result<bool> {
 fn ignore_duplicate_step(result: Result<bool, Error>) -> Result<bool> {
     match result {
         Err(error) if is_duplicate_error(&error) => Ok(false),
-        result => Ok(result?),
+        result => result,
     }
 }
 

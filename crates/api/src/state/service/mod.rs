@@ -18,6 +18,7 @@ use yepiao_flows::Context;
 use yepiao_flows::accounts::password::HashCost;
 use yepiao_flows::base::budgets;
 use yepiao_flows::base::vault::Vault;
+use yepiao_flows::upkeep::failed_jobs::FailedJobs;
 use yepiao_flows::voting::log::continuity::{Replication, WrittenHeads};
 use yepiao_store::{Connection, Pool, StoreError};
 use zeroize::Zeroizing;
@@ -58,6 +59,7 @@ pub struct Service {
     clock: Clock,
     seeded_rngs: Option<SeededRngs>,
     on_demand_jobs: Option<OnDemandJobs>,
+    failed_jobs: Arc<FailedJobs>,
     vault: Vault,
     holidays: Option<HolidayTable>,
     caches: Caches,
@@ -241,6 +243,7 @@ impl Service {
             budgets: self.budget_limits,
             checked_permissions: Vec::new(),
             api_token: None,
+            touched: yepiao_flows::base::touched::Touched::default(),
         }
     }
 
@@ -294,6 +297,11 @@ impl Service {
     /// `None` unless the clock stands still.
     pub(crate) const fn on_demand_jobs(&self) -> Option<&OnDemandJobs> {
         self.on_demand_jobs.as_ref()
+    }
+
+    /// The background jobs whose last attempt on this instance failed.
+    pub const fn failed_jobs(&self) -> &Arc<FailedJobs> {
+        &self.failed_jobs
     }
 
     /// The URL of the database. It can contain a password.

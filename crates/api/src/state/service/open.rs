@@ -208,8 +208,15 @@ impl Service {
             return self.run_flow(flows::base::clock::disable);
         }
 
-        let check = if is_starting { clock_check::start } else { clock_check::resume };
-        if let Some(jump) = self.run_flow(check)? {
+        let simulates_laptop = self.clock.standing().is_some() && !self.has_public_address;
+        let is_laptop = self.is_desktop || simulates_laptop;
+        let jump = if is_starting {
+            self.run_flow(|ctx| clock_check::start(ctx, is_laptop))?
+        } else {
+            self.run_flow(clock_check::resume)?
+        };
+
+        if let Some(jump) = jump {
             schedule::log_clock_jump(jump);
         }
         Ok(())

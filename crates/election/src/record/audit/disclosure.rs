@@ -3,12 +3,17 @@
 use std::collections::BTreeMap;
 use std::io::{Read, Seek};
 
-use super::{AuditedRecord, Work};
+use yepiao_crypto::hash::Digest;
+
+use super::{AuditedRecord, Setup, Work};
+use crate::certificate::CertificateFault;
 use crate::disclosure::{Addendum, Disclosure, Doubt, Facts, Subject};
 use crate::json::JsonFault;
 use crate::log::leaf::Leaf;
+use crate::paper::check::PaperFault;
 use crate::record::check::RecordCheck;
-use crate::record::files::LOG;
+use crate::record::files::{CERTIFICATE, LOG, README_EN};
+use crate::record::supplement::Supplement;
 
 impl<R: Read + Seek + Send> Work<'_, R> {
     /// Remembers the facts that a leaf states, if any.
@@ -25,6 +30,28 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             let fault = JsonFault::Shape { path, reason: fault.to_string() };
             self.fail(RecordCheck::Log, LOG, fault);
         }
+    }
+
+    /// Whether this fault is an early time on a sheet that the record declares to be misdated.
+    pub(super) fn is_declared(&self, fault: &PaperFault, sheet: &[u8]) -> bool {
+        let supplement = self.supplement.as_ref().map(|supplement| &supplement.facts);
+        let Some(facts) = supplement.or(self.logged_facts.as_ref()) else { return false };
+
+        matches!(fault, PaperFault::Early { .. })
+            && facts.addenda.contains(&Addendum::SheetMisdated { sheet: Digest::of(sheet) })
+    }
+
+    pub(super) fn check_supplement(&mut self, setup: &Setup) -> Option<Supplement> {
+        let certificate = *self.digests.get(CERTIFICATE)?;
+        let key = &setup.opening.as_ref()?.keys.certificate;
+        let mut supplement = self.parse(RecordCheck::Certificate, README_EN, |readme| {
+            Supplement::read(readme, certificate, key).map_err(CertificateFault::Jws)
+        })??;
+
+        if let Some(at_count) = &self.logged_facts {
+            supplement.facts.include(&at_count.to_lasting());
+        }
+        Some(supplement)
     }
 }
 
@@ -45,11 +72,15 @@ impl AuditedRecord {
         proven.add(Doubt::Lost, self.lost_votes.map(|lost| lost.uncounted).unwrap_or_default());
         // A period that was shortened stays shortened, whatever the service states afterwards.
         proven.periods.extend(self.logged_facts.iter().flat_map(|facts| facts.periods.clone()));
+
+        let supplement = self.supplement.as_ref().map(|supplement| &supplement.facts);
         // Rulings cannot carry addenda, so those in the log still apply after one.
-        proven.addenda.extend(self.logged_facts.iter().flat_map(|facts| facts.addenda.clone()));
+        let logged = supplement.or(self.logged_facts.as_ref());
+        proven.addenda.extend(logged.iter().flat_map(|facts| facts.addenda.clone()));
         proven.addenda.extend(Addendum::from_losses(&self.losses));
 
-        let signed = self.rulings.last().map(|ruling| &ruling.facts).or(self.logged_facts.as_ref());
+        let ruled = self.rulings.last().map(|ruling| &ruling.facts);
+        let signed = supplement.or(ruled).or(logged);
         let mut stated = self.find_later_facts(later).or_else(|| signed.cloned());
         // Later entries carry no signature of their own, so they can add doubts but not clear any.
         if let (Some(stated), Some(signed)) = (&mut stated, signed) {
@@ -59,12 +90,13 @@ impl AuditedRecord {
         Some(Disclosure::weigh(&subject, stated, &proven))
     }
 
-    /// Finds the latest facts that are newer than both the record's log and its rulings.
+    /// Finds the latest facts that are newer than the record's log, rulings and supplement.
     fn find_later_facts(&self, later: &[String]) -> Option<Facts> {
+        let covered = self.supplement.as_ref().map_or(0, |supplement| supplement.size);
         let entries: BTreeMap<_, _> = later
             .iter()
             .filter_map(|entry| Leaf::parse(entry.as_bytes()).ok())
-            .filter(|leaf| leaf.index >= self.report.log.leaves)
+            .filter(|leaf| leaf.index >= self.report.log.leaves.max(covered))
             .map(|leaf| (leaf.index, leaf.entry))
             .collect();
 

@@ -7,8 +7,7 @@ use std::io::{Read, Seek};
 use yepiao_crypto::hash::Digest;
 
 use super::{Setup, Work};
-use crate::channels::line::{is_plain_name, minute};
-use crate::envelope::{Note, Representation};
+use crate::envelope::Note;
 use crate::jcs::{from_jcs, parse_lines};
 use crate::json::JsonFault;
 use crate::log::replay::History;
@@ -65,10 +64,6 @@ impl<R: Read + Seek + Send> Work<'_, R> {
     }
 }
 
-fn are_two_distinct_names(names: &[String]) -> bool {
-    matches!(names, [one, other] if one != other) && names.iter().all(|name| is_plain_name(name))
-}
-
 /// Returns the first fault in a single note. `items` is the number of agenda items, and `end` is
 /// when voting ended.
 fn find_fault(note: &Note, history: &History, items: usize, end: u64) -> Option<&'static str> {
@@ -77,45 +72,5 @@ fn find_fault(note: &Note, history: &History, items: usize, end: u64) -> Option<
         return Some("the log has no paper ballot at this index");
     };
 
-    let methods = [note.proxy.is_some(), note.guardian.is_some(), note.help.is_some()]
-        .into_iter()
-        .filter(|is| *is)
-        .count();
-    let is_authorised = |agent: &Representation| {
-        !agent.scans.is_empty()
-            && agent.items.is_sorted_by(|one, next| one < next)
-            && agent.items.last().is_some_and(|last| *last < items)
-    };
-    // A box may be sealed exactly at the deadline, since its contents arrived earlier.
-    let voting = minute(history.opened.unwrap_or_default())
-        ..end.saturating_add(note.ballot_box.is_some().into());
-
-    if methods > 1 || methods == 0 && note.afterwards.is_none() {
-        Some("expected exactly one return method")
-    } else if !note.proxy.iter().chain(&note.guardian).all(is_authorised) {
-        Some("a vote through an agent needs a scan and agenda items from this poll")
-    } else if note
-        .help
-        .as_ref()
-        .is_some_and(|help| help.scans.is_empty() || !are_two_distinct_names(&help.witnesses))
-    {
-        Some("an assisted vote needs a scan and two witnesses")
-    } else if note
-        .ballot_box
-        .as_ref()
-        .is_some_and(|name| !is_plain_name(name) || note.afterwards.is_none())
-    {
-        Some("a ballot box needs a name and a sealing record")
-    } else if note.afterwards.as_ref().is_some_and(|entry| !are_two_distinct_names(&entry.tellers))
-    {
-        Some("not entered by two tellers")
-    } else if note
-        .afterwards
-        .as_ref()
-        .is_some_and(|entry| !voting.contains(&entry.received) || entry.received > paper.time)
-    {
-        Some("must be received during voting and before it is logged")
-    } else {
-        None
-    }
+    note.find_fault(paper.time, items, history.opened.unwrap_or_default()..end)
 }

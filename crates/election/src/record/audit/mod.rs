@@ -32,6 +32,7 @@ use super::manifest::{Manifest, ManifestFault};
 use super::reader::Record;
 use super::remarks::{RecordFacts, Remarks};
 use super::report::{LogCounts, RecordFindings, RecordReport, RecordStage};
+use super::supplement::Supplement;
 use crate::audit::{AuditedArchive, Progress, Stage, audit_pair};
 use crate::certificate::{CountedItem, Decision};
 use crate::disclosure::Facts;
@@ -87,6 +88,7 @@ pub struct AuditedRecord {
     pub rulings: Vec<Ruling>,
     /// The last facts that the log states.
     logged_facts: Option<Facts>,
+    supplement: Option<Supplement>,
     /// The facts that follow from the log's `void` entries.
     void_facts: Facts,
     ranking: Option<Ranking>,
@@ -164,6 +166,7 @@ pub fn audit<R: Read + Seek + Send>(
         losses: Vec::new(),
         notices: Notices::default(),
         logged_facts: None,
+        supplement: None,
         rulings: Vec::new(),
     };
 
@@ -235,6 +238,7 @@ struct Work<'r, R> {
     losses: Vec<Loss>,
     /// The last facts that the log states.
     logged_facts: Option<Facts>,
+    supplement: Option<Supplement>,
     rulings: Vec<Ruling>,
 }
 
@@ -407,6 +411,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             self.fail(RecordCheck::Log, files::LOG, RecordFault::Cancelled(index));
         }
 
+        self.supplement = self.check_supplement(&setup);
         let paper = self.check_paper(&setup, history.as_ref(), &sides);
         let (lines, participation) = self.check_channels(&setup, history.as_ref(), &sides);
         let statement = statement(history.as_ref(), &sides);
@@ -521,6 +526,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             envelopes: envelopes.into_iter().map(Note::without_box).collect(),
             rulings: self.rulings,
             logged_facts: self.logged_facts,
+            supplement: self.supplement,
             void_facts,
             ranking: setup.rules.map(|rules| rules.rules().ranking.value),
         }

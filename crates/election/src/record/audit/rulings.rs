@@ -72,8 +72,11 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 }
             };
 
-            if matches!(ruling.remedy, Remedy::Recount { .. }) {
-                for fault in content_faults(&correction.sheet, basis.election, history, &areas) {
+            if let Remedy::Recount { sheet } = &ruling.remedy {
+                let mut faults =
+                    content_faults(&correction.sheet, basis.election, history.closed, &areas);
+                faults.retain(|fault| !self.is_declared(fault, sheet.as_bytes()));
+                for fault in faults {
                     self.findings.fail(RecordCheck::Paper, RULINGS, fault);
                 }
             }

@@ -208,6 +208,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         let mut faults: Vec<RecordFault> =
             paper::check::faults(&sheet, bytes, election, history, &areas)
                 .into_iter()
+                .filter(|fault| !self.is_declared(fault, bytes))
                 .map(Into::into)
                 .collect();
         self.findings.examine(RecordCheck::Paper, areas.len());

@@ -165,6 +165,7 @@ pub fn load(
         list_tasks.extend(lists.iter().filter_map(|list| lists::find_reminder(list, today)));
         tasks.extend(list_tasks.into_iter().map(|task| task.offer_to(access.roles())));
         tasks.extend(cancellations::list_notice_tasks(ctx, access, &cancelled)?);
+        tasks.extend(polls::list_late_corrections(ctx, access, &backlogs.polls)?);
     }
 
     let duty_facts = DutyFacts {

@@ -23,6 +23,8 @@ pub enum Step {
     Decrypt,
     /// Writes the record of a corrected result: [`super::save_corrected_record`].
     Rewrite,
+    /// Declares that an earlier release misdated a tally sheet: [`super::declare_misdated`].
+    Declare,
 }
 
 /// A step that can be done now.

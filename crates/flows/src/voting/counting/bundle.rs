@@ -12,6 +12,7 @@ use yepiao_election::channels::turnout::Participation;
 use yepiao_election::count::Count as Number;
 use yepiao_election::jcs::to_jcs;
 use yepiao_election::json::to_canonical;
+use yepiao_election::language::Text;
 use yepiao_election::log::checkpoint::Checkpoint;
 use yepiao_election::log::loss::Loss;
 use yepiao_election::log::replay::LoggedBallot;
@@ -20,7 +21,7 @@ use yepiao_election::package::Agenda;
 use yepiao_election::paper::Sheet;
 use yepiao_election::participants::custody::Contribution;
 use yepiao_election::record::{
-    README_EN, README_ZH, RecordWriter, VERSION_2_NOTES, files, revised_readmes,
+    README_EN, README_ZH, RecordWriter, Supplement, VERSION_2_NOTES, files, revised_readmes,
 };
 use yepiao_election::strike::{self, Strike};
 use yepiao_election::tally::ElectionResult;
@@ -30,7 +31,10 @@ use yepiao_store::voting::{envelope, log as rows, opening};
 
 use crate::base::column;
 use crate::voting::counting::corrections::{Edition, read_original_certificate};
+use crate::voting::counting::misdated::{find_declaration, is_undeclared};
+use crate::voting::counting::self_check::audit_record_file;
 use crate::voting::counting::source::RecordSource;
+use crate::voting::counting::supplement::load_supplement;
 use crate::voting::counting::tally::{internal_error, sum_ballots};
 use crate::voting::counting::{
     Context, InternalError, Refusal, assemble_closing, parse_statement, write_error,
@@ -60,10 +64,17 @@ pub enum RecordStage {
     Signed(usize),
     /// The record includes the result.
     Counted,
-    /// Rulings have corrected the result. The value is the digest of the current certificate.
-    Corrected(Digest),
+    /// Rulings have corrected the result, or more has been disclosed about it.
+    Corrected(Revision),
     /// The poll was cancelled; the record has no result.
     Cancelled,
+}
+
+/// Tells apart the versions of a record that follow the original.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Revision {
+    certificate: Digest,
+    supplement_size: Option<i64>,
 }
 
 /// Returns the record's current stage. Fails with [`Refusal::RecordNotReady`] until the encrypted
@@ -86,9 +97,17 @@ pub fn current_record_stage(
     let row = count::find(ctx.conn, id)?
         .filter(|row| row.statement.is_some())
         .ok_or(Refusal::RecordNotReady)?;
+    // Such a record would be invalid, and would stay in the cache after the declaration.
+    if poll.phase() == Phase::Closed && is_undeclared(ctx, id)? {
+        return Err(Refusal::RecordNotReady.into());
+    }
+
     Ok(match count::outcome(ctx.conn, id)? {
-        Some(outcome) if outcome.corrections.is_some() && edition == Edition::Current => {
-            RecordStage::Corrected(Digest::of(outcome.certificate.as_bytes()))
+        Some(outcome) if outcome.is_revised() && edition == Edition::Current => {
+            RecordStage::Corrected(Revision {
+                certificate: Digest::of(outcome.certificate.as_bytes()),
+                supplement_size: outcome.supplement_size,
+            })
         }
         Some(_) => RecordStage::Counted,
         None if row.signed_at.is_some() => {
@@ -115,12 +134,13 @@ pub(super) struct RecordInputs {
 
 /// The files in which a corrected record differs from the original.
 pub(super) struct CorrectedFiles {
-    rulings: String,
+    rulings: Option<String>,
+    supplement: Option<Supplement>,
     certificate: String,
 }
 
 /// Writes a poll's record at its current stage. It does not change the database.
-pub fn write_record<F: Read + Write + Seek>(
+pub fn write_record<F: Read + Write + Seek + Send>(
     ctx: &mut Context<'_>,
     id: &PollId,
     edition: Edition,
@@ -135,8 +155,10 @@ pub fn write_record<F: Read + Write + Seek>(
 
     let row = count::find(ctx.conn, id)?.ok_or(Refusal::RecordNotReady)?;
     let sheet_index = rows::by_poll(ctx.conn, id)?.and_then(|log| log.sheet_at);
+    // Trustees can verify a misdated sheet only together with its declaration.
+    let last_index = find_declaration(ctx, id)?.or(sheet_index);
     let size =
-        sheet_index.ok_or(InternalError::Impossible("sums without a sheet"))?.saturating_add(1);
+        last_index.ok_or(InternalError::Impossible("sums without a sheet"))?.saturating_add(1);
     let outcome = count::outcome(ctx.conn, id)?
         .filter(|_| matches!(stage, RecordStage::Counted | RecordStage::Corrected(_)));
     let source =
@@ -146,13 +168,14 @@ pub fn write_record<F: Read + Write + Seek>(
         Some(outcome) => Some((parse_results(outcome)?, load_shares(ctx, id)?)),
         None => None,
     };
-    let corrected =
-        outcome.as_ref().filter(|_| stage != RecordStage::Counted).and_then(|outcome| {
-            Some(CorrectedFiles {
-                rulings: outcome.corrections.clone()?,
-                certificate: outcome.certificate.clone(),
-            })
-        });
+    let corrected = match outcome.as_ref().filter(|_| stage != RecordStage::Counted) {
+        Some(outcome) => Some(CorrectedFiles {
+            rulings: outcome.corrections.clone(),
+            supplement: load_supplement(ctx, outcome)?,
+            certificate: outcome.certificate.clone(),
+        }),
+        None => None,
+    };
 
     let (files, certificate) = {
         let sheet = Some(row.sheet.clone());
@@ -177,6 +200,13 @@ pub fn write_record<F: Read + Write + Seek>(
             "another certificate follows than the one that was signed",
         )
         .into());
+    }
+
+    // A corrected record's digest is stored once the record has passed its audit.
+    let is_new = outcome.is_some_and(|outcome| outcome.corrected_record.is_none());
+    if is_new && matches!(stage, RecordStage::Corrected(_)) {
+        let (record, _) = audit_record_file(files.record)?;
+        return Ok(OutputFiles { record, ..files });
     }
     Ok(files)
 }
@@ -245,21 +275,11 @@ pub(super) fn write<F: Read + Write + Seek>(
     let opened = &inputs.source.parsed_opening;
     let mut writer = RecordWriter::new(BufWriter::new(record));
 
-    // Older results keep the old README, because a record must not change after its digest is
-    // published.
-    let uses_revised_readme =
-        count::outcome(ctx.conn, source.id())?.is_none_or(|outcome| outcome.revised_readme);
-    let [zh, en] = if uses_revised_readme {
-        revised_readmes()
-    } else {
-        [README_ZH, README_EN].map(str::to_owned)
-    };
     let package = opening::package(ctx.conn, source.id())?
         .ok_or(InternalError::Impossible("an open poll without a package"))?;
-    let is_version_2 = Agenda::parse(package.as_bytes()).is_ok_and(|agenda| agenda.version == 2);
-    let [zh_note, en_note] = if is_version_2 { VERSION_2_NOTES } else { [""; 2] };
-    writer.file(files::README_ZH, [zh_note, &zh].concat().as_bytes())?;
-    writer.file(files::README_EN, [en_note, &en].concat().as_bytes())?;
+    let [zh, en] = build_readmes(ctx, inputs, &package)?;
+    writer.file(files::README_ZH, zh.as_bytes())?;
+    writer.file(files::README_EN, en.as_bytes())?;
 
     writer.file(files::OPENING, opened.row.opening.as_bytes())?;
     writer.file(files::RULES, source.poll.row.rules.as_bytes())?;
@@ -356,8 +376,8 @@ pub(super) fn write<F: Read + Write + Seek>(
             &package,
             &strikes,
         )?;
-        if let Some(corrected) = &inputs.corrected {
-            writer.file(files::RULINGS, corrected.rulings.as_bytes())?;
+        if let Some(CorrectedFiles { rulings: Some(rulings), .. }) = &inputs.corrected {
+            writer.file(files::RULINGS, rulings.as_bytes())?;
         }
         let current = inputs.corrected.as_ref().map_or(&text, |corrected| &corrected.certificate);
         writer.file(files::CERTIFICATE, current.as_bytes())?;
@@ -366,6 +386,31 @@ pub(super) fn write<F: Read + Write + Seek>(
 
     let record = writer.finish()?.into_inner().map_err(|error| write_error(error.into_error()))?;
     Ok((OutputFiles { people, area, record }, certificate))
+}
+
+fn build_readmes(
+    ctx: &mut Context<'_>,
+    inputs: &RecordInputs,
+    package: &str,
+) -> Result<Text<String>> {
+    let id = inputs.source.id();
+    // Older results keep the old README, because a record must not change after its digest is
+    // published.
+    let is_revised = count::outcome(ctx.conn, id)?.is_none_or(|outcome| outcome.revised_readme);
+    let [zh, en] =
+        if is_revised { revised_readmes() } else { [README_ZH, README_EN].map(str::to_owned) };
+
+    let is_version_2 = Agenda::parse(package.as_bytes()).is_ok_and(|agenda| agenda.version == 2);
+    let [zh_note, en_note] = if is_version_2 { VERSION_2_NOTES } else { [""; 2] };
+    let readmes = [format!("{zh_note}{zh}"), format!("{en_note}{en}")];
+
+    let Some(CorrectedFiles { supplement: Some(supplement), certificate, .. }) = &inputs.corrected
+    else {
+        return Ok(readmes);
+    };
+    let key = log::signing_key(ctx, id, log::Purpose::Certificate)?;
+    let certificate = Digest::of(certificate.as_bytes());
+    Ok(supplement.attach(readmes, certificate, &key).or_corrupt("log_leaves.leaf")?)
 }
 
 fn sign_certificate(

@@ -17,7 +17,8 @@ use crate::{Context, InternalError, Refusal, Result, ResultExt as _};
 
 const CORRECTIONS_COLUMN: &str = "results.corrections";
 
-/// Which version of a result or record to return. They differ only after a correction.
+/// Which version of a result or record to return. They differ after a correction, and the records
+/// also after any new disclosure.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Edition {
     Current,

@@ -19,10 +19,13 @@
 mod begin;
 mod bundle;
 mod corrections;
+mod misdated;
 mod open;
 mod progress;
+mod self_check;
 mod service_trustee;
 mod source;
+mod supplement;
 mod tally;
 mod trustees;
 
@@ -31,10 +34,15 @@ pub(crate) use bundle::parse_results;
 pub use bundle::{OutputFiles, RecordStage, current_record_stage, write_record};
 pub use corrections::{Edition, save_corrected_record};
 pub(crate) use corrections::{add_correction, list_corrections, list_effective_strikes};
+pub(crate) use misdated::find_misdated_sheet;
+pub use misdated::{declare_misdated, list_misdated};
 pub use open::{decrypt_result, save_result};
 pub use progress::{
     CertifiedResult, Progress, TrusteeProgress, certified_result, load_result, progress,
 };
+pub use supplement::find_outdated_record_size;
+pub(crate) use supplement::{read_facts, update_supplement};
+pub(crate) use self_check::{check_envelope_note, sign_sheet};
 pub use tally::{save_tally, tally};
 pub use trustees::{TrusteeCountView, find_by_secret, submit_shares, submit_signature};
 use yepiao_election::log::closing::{Closing, Statement};

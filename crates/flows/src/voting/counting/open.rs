@@ -1,13 +1,12 @@
 //! Decrypts both sums, computes the result, and audits the record before it is published.
 
 use std::collections::BTreeMap;
-use std::io::{self, Read, Seek, Write};
+use std::io::{Read, Seek, Write};
 
 use yepiao_assembly::course;
-use yepiao_crypto::hash::{Digest, Hasher};
+use yepiao_crypto::hash::Digest;
 use yepiao_election::json::to_canonical;
 use yepiao_election::participants::custody::Contribution;
-use yepiao_election::record::{Record, audit as audit_record};
 use yepiao_election::tally::{ElectionResult, Shares, check_share, combine, solve};
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::count::{self, Count, Outcome};
@@ -18,9 +17,11 @@ use crate::voting::counting::begin::load_closed_poll;
 use crate::voting::counting::bundle::{
     OutputFiles, RecordInputs, build_closing, load_shares, write,
 };
+use crate::voting::counting::self_check::audit_record_file;
 use crate::voting::counting::source::RecordSource;
+use crate::voting::counting::supplement::update_supplement;
 use crate::voting::counting::trustees::{load_decrypt_input, parse_tallies};
-use crate::voting::counting::{Context, InternalError, write_error};
+use crate::voting::counting::{Context, InternalError};
 use crate::voting::polls;
 use crate::voting::time_stamps::{self, Subject};
 use crate::{Result, ResultExt as _};
@@ -89,6 +90,7 @@ where
         revised_readme: true,
         corrections: None,
         corrected_record: None,
+        supplement_size: None,
     };
     Ok(Some(DecryptedResult { outcome, files: OutputFiles { record, ..files } }))
 }
@@ -135,38 +137,6 @@ fn decrypt_sums(
     Ok([people, area])
 }
 
-/// Audits the record just as a third party would. A failed audit is an internal error, and nothing
-/// is published.
-fn audit_record_file<F: Read + Seek + Send>(mut file: F) -> Result<(F, Digest)> {
-    file.rewind().map_err(write_error)?;
-    let mut hasher = HashWriter(Hasher::default());
-    io::copy(&mut file, &mut hasher).map_err(write_error)?;
-    file.rewind().map_err(write_error)?;
-
-    let record = Record::open(file).map_err(write_error)?;
-    let audit_result = audit_record(&record, &mut |_| {});
-    if !audit_result.report.is_valid() {
-        let first = audit_result.report.checks.iter().flat_map(|check| &check.findings).next();
-        let message = first
-            .map_or_else(String::new, |finding| format!("{}: {}", finding.file, finding.fault));
-        return Err(write_error(format!("the audit of the own record failed: {message}")));
-    }
-    Ok((record.into_inner(), hasher.0.finish()))
-}
-
-struct HashWriter(Hasher);
-
-impl Write for HashWriter {
-    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        self.0.update(bytes);
-        Ok(bytes.len())
-    }
-
-    fn flush(&mut self) -> io::Result<()> {
-        Ok(())
-    }
-}
-
 /// Stores the result and marks the poll as counted, unless that was done already. Returns whether
 /// this call did it.
 pub fn save_result<F>(
@@ -177,8 +147,10 @@ pub fn save_result<F>(
     polls::lock_as_system(ctx, id)?;
     let Some(mut poll) = load_closed_poll(ctx, id)? else { return Ok(false) };
 
-    let outcome = Outcome { counted_at: ctx.now, ..result.outcome.clone() };
+    let outcome = Outcome { counted_at: polls::take_time(ctx, &poll)?, ..result.outcome.clone() };
     count::save_outcome(ctx.conn, &outcome)?;
+    // An objection may have been upheld while the record was being written.
+    update_supplement(ctx, id)?;
     time_stamps::request(
         ctx,
         &poll.row.community_id,

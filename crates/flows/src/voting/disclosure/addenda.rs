@@ -5,11 +5,12 @@ use std::collections::HashSet;
 use yepiao_election::disclosure::{Addendum, Facts};
 use yepiao_election::weight::Weight;
 use yepiao_store::voting::log as logs;
+use yepiao_store::voting::objection::ObjectionTopic;
 
-use crate::voting::disclosure::{Scales, short_periods};
+use crate::voting::disclosure::{Scales, omissions, short_periods};
 use crate::voting::polls::Poll;
 use crate::voting::rulings::oversight;
-use crate::voting::{findings, log, paper};
+use crate::voting::{counting, findings, log, paper};
 use crate::{Context, InternalError, Result};
 
 type Source = fn(&mut Context<'_>, &Poll, &mut Scales) -> Result<Vec<Addendum>>;
@@ -22,34 +23,42 @@ const FIXED_SOURCES: &[Source] = &[
     crate::voting::team::namesakes::list_addenda,
 ];
 
-/// Lists a poll's addenda. `logged` is `None` until the tally sheet is logged.
-pub(super) fn list(
+/// Lists the addenda that no longer change once the tally sheet is logged.
+pub(super) fn list_fixed(
     ctx: &mut Context<'_>,
     poll: &Poll,
     facts: &Facts,
     scales: &mut Scales,
-    logged: Option<&Facts>,
 ) -> Result<Vec<Addendum>> {
     let mut addenda = Vec::new();
-    if let Some(logged) = logged {
-        addenda.clone_from(&logged.addenda);
-    } else {
-        for source in FIXED_SOURCES {
-            addenda.extend(source(ctx, poll, scales)?);
-        }
-
-        let unreturned = scales.weigh_unreturned();
-        if unreturned != Weight::ZERO
-            && (facts.are_boxes_unsafe() || paper::linked::has_linked_box(ctx, poll)?)
-        {
-            addenda.push(Addendum::BoxesUnsafe { unreturned });
-        }
+    for source in FIXED_SOURCES {
+        addenda.extend(source(ctx, poll, scales)?);
     }
+
+    let unreturned = scales.weigh_unreturned();
+    if unreturned != Weight::ZERO
+        && (facts.are_boxes_unsafe() || paper::linked::has_linked_box(ctx, poll)?)
+    {
+        addenda.push(Addendum::BoxesUnsafe { unreturned });
+    }
+    Ok(addenda)
+}
+
+/// Updates the addenda that can change after the count, and that depend on erasable data.
+pub(super) fn update(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    addenda: &mut Vec<Addendum>,
+) -> Result<()> {
+    // A declaration outlasts a recount, because the first sheet stays in the record.
+    let is_misdated = |one: &mut Addendum| matches!(one, Addendum::SheetMisdated { .. });
+    let declared = addenda.extract_if(.., is_misdated).last();
+    addenda.extend(declared.or(counting::find_misdated_sheet(ctx, &poll.row.id)?));
 
     addenda.retain(|one| !matches!(one, Addendum::RejectedAlone { .. }));
     let count = u32::try_from(oversight::list_rejected_alone(ctx, poll)?.len())?;
     addenda.extend((count > 0).then_some(Addendum::RejectedAlone { count }));
-    Ok(addenda)
+    Ok(())
 }
 
 /// Updates the addenda that are cheap enough to find on every request. Polls that 0.6.0 counted
@@ -59,7 +68,11 @@ pub(super) fn refresh(
     poll: &Poll,
     addenda: &mut Vec<Addendum>,
 ) -> Result<()> {
-    // A photo that is uploaded after the count cannot prove that the notice was posted in time.
+    let is_omission = |one: &mut Addendum| matches!(one, Addendum::OwnersOmitted { .. });
+    let logged_omission = addenda.extract_if(.., is_omission).last();
+    addenda.extend(omissions::find(ctx, poll, logged_omission)?);
+
+    // This must outlast the postings, which are erased.
     let is_unproven = |one: &mut Addendum| matches!(one, Addendum::NoticeUnproven { .. });
     let logged_notice = addenda.extract_if(.., is_unproven).last();
     let notice = match logged_notice {
@@ -72,7 +85,8 @@ pub(super) fn refresh(
     });
     addenda.extend(notice);
     addenda.extend(find_lost_entries(ctx, poll)?);
-    addenda.extend(find_other_objections(ctx, poll)?);
+    let omitted = Addendum::weigh_omitted(addenda).upheld;
+    addenda.extend(find_other_objections(ctx, poll, omitted)?);
     Ok(())
 }
 
@@ -87,9 +101,21 @@ fn find_lost_entries(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Addend
     Ok(Addendum::from_losses(&losses))
 }
 
-fn find_other_objections(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Addendum>> {
+fn find_other_objections(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    omitted: Weight,
+) -> Result<Option<Addendum>> {
     let mut others = findings::list_upheld(ctx, poll)?;
     others.retain(|one| one.voters.is_empty() && !one.miscount);
+
+    // The objections of omitted owners are weighed with their flats.
+    let is_one_owner = |one: &mut findings::Upheld| {
+        one.about == ObjectionTopic::Roll
+            && one.disputed.people <= 1
+            && one.disputed.within(omitted)
+    };
+    others.extract_if(.., is_one_owner).take(usize::try_from(omitted.people)?).for_each(drop);
 
     let count = u32::try_from(others.len())?;
 

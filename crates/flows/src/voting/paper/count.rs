@@ -18,7 +18,7 @@ use crate::base::{column, fields};
 use crate::voting::paper::counters::Counters;
 use crate::voting::paper::state::{PaperProgress, count_papers_by_state, state};
 use crate::voting::paper::{offline, recount};
-use crate::voting::polls::Poll;
+use crate::voting::polls::{self, Poll};
 use crate::voting::{mandates, opening, secrecy};
 use crate::{CommunityAccess, Context, Error, InvalidField, Refusal, Result};
 
@@ -91,7 +91,7 @@ pub fn restart_count(
 
     let mut history = parse_restarts(&count)?;
     history.push(CountRestart {
-        at: ctx.now,
+        at: polls::take_time(ctx, poll)?,
         by: caller.name().to_owned(),
         reason,
         was_before_agreement: !count.agreed,
@@ -158,7 +158,7 @@ pub fn submit_tally(
         round: count.round,
         account_id: caller.account().to_owned(),
         name: caller.name().to_owned(),
-        entered_at: ctx.now,
+        entered_at: polls::take_time(ctx, poll)?,
         content: column::to_json("paper_tallies.content", &tally.questions)?,
     };
     let mut details = vec![("round", count.round.into())];

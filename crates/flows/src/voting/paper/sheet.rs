@@ -8,6 +8,7 @@ use yepiao_election::paper::{Counting, QuestionTotals, Serials, Sheet, Teller};
 use yepiao_election::parameters::Question;
 use yepiao_store::base::file::{File, StoredMediaType};
 use yepiao_store::ids::PollId;
+use yepiao_store::voting::log as logs;
 use yepiao_store::voting::paper::{self, Count};
 use zeroize::Zeroizing;
 
@@ -17,8 +18,8 @@ use crate::base::files::{self, Kind, Owner, SanitisedFile};
 use crate::voting::paper::count::parse_totals;
 use crate::voting::paper::state::{count_papers_by_state, to_teller};
 use crate::voting::paper::{drafts, recount, wrong_phase_error};
-use crate::voting::polls::Poll;
-use crate::voting::{disclosure, log, opening, rulings};
+use crate::voting::polls::{self, Poll};
+use crate::voting::{counting, disclosure, log, opening, rulings};
 use crate::{CommunityAccess, Context, Error, InternalError, Refusal, Result, ResultExt as _};
 
 /// The count on which both tellers agree, and their entries.
@@ -177,14 +178,18 @@ fn seal_reviewed_sheet(
         return Err(InternalError::Impossible("not two tallies").into());
     };
 
+    // Releases up to 0.6.0 could date totals before the log's `close` entry.
+    let closed_at = logs::by_poll(ctx.conn, &poll.row.id)?.and_then(|log| log.closed_at);
+    let mut tellers = [to_teller(first)?, to_teller(second)?];
+    for teller in &mut tellers {
+        teller.entered = teller.entered.max(closed_at.unwrap_or(0).unsigned_abs());
+    }
+
     let opened = opening::load_active_opening(ctx, poll)?;
     let sheet = Sheet {
         phi: opened.election.phi().to_owned(),
         serials: count_papers_by_state(ctx, &poll.row.id)?,
-        counting: Some(Counting {
-            tellers: [to_teller(first)?, to_teller(second)?],
-            scan: scan.parse().or_internal("invalid digest")?,
-        }),
+        counting: Some(Counting { tellers, scan: scan.parse().or_internal("invalid digest")? }),
         questions: parse_totals(&first.content)?,
     };
     let digest = if poll.phase() == Phase::Closed {
@@ -227,12 +232,10 @@ fn store_sheet(
     sheet: &Sheet,
 ) -> Result<String> {
     let id = &poll.row.id;
-    let key = log::signing_key(ctx, id, log::Purpose::Paper)?;
-    let bytes = sheet.sign(&key).or_corrupt("paper_counts.sheet")?;
-    let text = String::from_utf8(bytes).or_corrupt("paper_counts.sheet")?;
+    let text = counting::sign_sheet(ctx, poll, sheet)?;
 
     count.sheet = Some(text.clone());
-    count.sealed_at = Some(ctx.now);
+    count.sealed_at = Some(polls::take_time(ctx, poll)?);
     let exists = paper::find_count(ctx.conn, id)?.is_some();
     paper::save_count(ctx.conn, count, exists)?;
     drafts::delete_keys(ctx, poll)?;

@@ -80,8 +80,8 @@ pub(crate) fn waive_notice_period(
     let posted_since = notice_posted_since(poll);
     let chair_reason = reasons.by_period.get(&LegalPeriod::Notice).or(reasons.general.as_ref());
     let reason = chair_reason.map_or("?", String::as_str);
-    let next =
-        poll.course.excuse_notice((access.actor(), ctx.now), posted_since, reason, &poll.rules);
+    let now = super::take_time(ctx, poll)?;
+    let next = poll.course.excuse_notice((access.actor(), now), posted_since, reason, &poll.rules);
     let next = next.map_err(|refusal| explained_error(poll, refusal))?;
     if chair_reason.is_none() {
         return Err(Error::InvalidFields(

@@ -66,7 +66,8 @@ pub(crate) fn supersede_result(
     poll: &mut Poll,
     certificate: Digest,
 ) -> Result<()> {
-    poll.course.supersede_result(certificate, ctx.now);
+    let now = super::take_time(ctx, poll)?;
+    poll.course.supersede_result(certificate, now);
     poll.row.course = serialize_course(&poll.course)?;
     save(ctx, poll)?;
     reasons::reload_notice(ctx, poll)?;
@@ -83,7 +84,7 @@ pub(crate) fn supersede_result(
 fn schedule_finalization(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     let act = Act {
         by: Actor::Schedule,
-        at: ctx.now,
+        at: poll.course.clamp_time(ctx.now),
         action: finalize_action(Objections::default()),
         override_reason: None,
     };

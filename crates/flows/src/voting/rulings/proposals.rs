@@ -1,7 +1,8 @@
 //! Proposing, confirming and withdrawing rulings. The caller must have locked the poll.
 //!
 //! Each person can have one open proposal. Nobody has to reject it before proposing something else,
-//! so no single colleague can block the others.
+//! so no single colleague can block the others. Orders come from outside, so no other proposal
+//! replaces them.
 
 use yepiao_crypto::hash::Digest;
 use yepiao_store::base::file::StoredMediaType;
@@ -13,9 +14,9 @@ use crate::accounts::audit::{self, Action};
 use crate::accounts::two_people::TwoPeople;
 use crate::base::fields;
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
-use crate::voting::polls::Poll;
+use crate::voting::polls::{self, Poll};
 use crate::voting::rulings::doubts::Dispute;
-use crate::voting::rulings::options::list_options;
+use crate::voting::rulings::options::{is_open, list_options};
 use crate::voting::rulings::panel::{Panel, Requirement};
 use crate::voting::rulings::{
     Confirmation, Order, Proposal, Ruling, RulingKind, RulingState, effects, find, list,
@@ -26,8 +27,10 @@ const MAX_REASON_LEN: usize = 400;
 /// The record format's limit for an order's issuer and number, in characters.
 const MAX_ORDER_FIELD_LEN: usize = 100;
 const MAX_WITNESSES: usize = 5;
+/// How many unconfirmed orders one person can put on the public result.
+const MAX_PENDING_ORDERS: usize = 5;
 
-/// Proposes a ruling, replacing the caller's earlier proposal.
+/// Proposes a ruling, replacing the caller's earlier proposal unless that is an order.
 pub fn propose(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -42,15 +45,27 @@ pub fn propose(
     let requirement = Requirement::of(proposal.kind, proposal.revokes, &dispute.rulings);
     let proposed_by = Panel::load(ctx, poll)?.admit(caller, requirement)?.clone();
 
-    drop_proposals(ctx, poll, |earlier| earlier.proposed_by.account() == caller)?;
+    let is_order = proposal.order.is_some();
+    let is_own = |earlier: &Ruling| earlier.proposed_by.account() == caller;
+    let own_orders = dispute.rulings.iter().filter(|one| is_own(one) && one.is_pending_order());
+    if is_order && own_orders.count() >= MAX_PENDING_ORDERS {
+        return Err(Refusal::RulingNotPossible.into());
+    }
+
+    drop_proposals(ctx, poll, |earlier| {
+        let is_replaced =
+            if is_order { earlier.needs_scan() } else { earlier.proposal.order.is_none() };
+        is_own(earlier) && is_replaced
+    })?;
     let ruling = Ruling {
         number: rows::count(ctx.conn, &poll.row.id)?.saturating_add(1),
         state: RulingState::Proposed,
         proposal,
         proposed_by,
-        proposed_at: ctx.now,
+        proposed_at: polls::take_time(ctx, poll)?,
         confirmation: None,
         scan: None,
+        omitted: dispute.facts.weigh_omitted().upheld,
         doubts: dispute.facts.doubts,
         objections: objection::list_miscount_flags(ctx.conn, &poll.row.id)?,
         correction: None,
@@ -128,24 +143,24 @@ pub fn confirm(
 ) -> Result<()> {
     let mut ruling = find_proposal(ctx, poll, number)?;
     let dispute = Dispute::load(ctx, poll)?;
-    check_possible(ctx, poll, &dispute, &ruling.proposal)?;
-    if dispute.has_outgrown(&ruling) {
+    let panel = Panel::load(ctx, poll)?;
+    if !is_open(&ruling, &dispute, &list_options(ctx, poll, &dispute)?, &panel) {
         return Err(Refusal::RulingNotPossible.into());
     }
 
-    let panel = Panel::load(ctx, poll)?;
     let requirement = panel.requirement_at(&ruling, &dispute.rulings, ctx.now);
     let people = check_confirmer(&panel, &ruling, &access.caller().account, requirement)?;
 
     ruling.state = RulingState::Confirmed;
-    ruling.confirmation = Some(Confirmation {
-        by: people.second().clone(),
-        at: ctx.now,
-        was_result_final: poll.has_ended(),
-    });
+    let at = polls::take_time(ctx, poll)?;
+    ruling.confirmation = Some(Confirmation { by: people.second().clone(), at });
     ruling.save(ctx, poll)?;
     record(ctx, access, poll, Action::RulingConfirmed, &ruling)?;
 
+    drop_proposals(ctx, poll, |other| {
+        let mut items = other.proposal.items.iter();
+        other.duplicates(&ruling) && items.all(|item| ruling.proposal.items.contains(item))
+    })?;
     effects::carry_out(ctx, poll, ruling, &people)?;
     drop_outdated_proposals(ctx, poll)
 }
@@ -174,12 +189,9 @@ pub fn withdraw(
 }
 
 /// Drops the open proposals after a ruling or after the result became final. An order does not
-/// depend on what the team decides, so it stays as long as its items are in force.
+/// depend on what the team decides, so it stays.
 pub(crate) fn drop_outdated_proposals(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
-    drop_proposals(ctx, poll, |Ruling { proposal, .. }| {
-        proposal.kind != RulingKind::Order
-            || proposal.items.iter().any(|item| poll.is_annulled(*item))
-    })
+    drop_proposals(ctx, poll, |ruling| ruling.proposal.kind != RulingKind::Order)
 }
 
 fn drop_proposals(
@@ -211,7 +223,7 @@ fn scan_folder(poll: &Poll, number: i64) -> String {
 }
 
 /// Attaches the scan to the caller's proposed order. It cannot be replaced, because the second
-/// person may already have read it.
+/// person may already have read it. Recording the same order again replaces the whole entry.
 pub fn save_scan(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -231,6 +243,9 @@ pub fn save_scan(
     files::save(ctx, access.community(), Owner(Kind::Document, &folder), scan, None)?;
     ruling.scan = Some(Digest::of(scan.content()));
     ruling.save(ctx, poll)?;
+    drop_proposals(ctx, poll, |earlier| {
+        earlier.duplicates(&ruling) && earlier.proposed_by.account() == ruling.proposed_by.account()
+    })?;
     record(ctx, access, poll, Action::OrderScanned, &ruling)
 }
 

@@ -5,8 +5,8 @@ import type { Addendum } from './addendum.ts';
 import { appendReason, formatCount, joinNames, toOneLine } from './phrases.ts';
 
 const NOTICE_UNPROVEN = bilingual(
-  '会议公告的张贴照片不全，无法确认贴了多久，公告期从网上发布算起。',
-  'Photos of the meeting notice are missing, so its time on the notice boards is unknown. The notice period is counted from online publication.',
+  '投票开始时，会议公告的张贴照片不全，无法确认贴了多久，公告期从网上发布算起。',
+  'Photos of the meeting notice were missing when voting began, so its time on the notice boards is unknown. The notice period is counted from online publication.',
 );
 
 function summarize(addendum: Addendum): Bilingual {
@@ -84,6 +84,18 @@ function summarize(addendum: Addendum): Bilingual {
       return bilingual(
         `系统从备份恢复过，丢了 ${count} 条记录，其中的选票可能没有重投。`,
         `Log entries lost in a restore, which may include votes that were not cast again: ${count}.`,
+      );
+    case 'owners_omitted': {
+      const { zh, en } = figures(addendum.omitted);
+      return bilingual(
+        `有房屋在最新的名册上，却不在本次表决的名册上，最多涉及 ${zh}。这些房屋没有选票，也没有算进总数。`,
+        `Some flats on the newest roll are missing from this poll’s roll, so they had no ballot and are not in the totals. This concerns at most ${en}.`,
+      );
+    }
+    case 'sheet_misdated':
+      return bilingual(
+        '计票前后电脑的时间不对，所以计票单上的录入时间早于截止记录。这不影响票数。',
+        'The clock was wrong, so the tally sheet is dated before voting closed. The totals are not affected.',
       );
     case 'unknown':
       return bilingual(

@@ -1,6 +1,6 @@
 /** Facts that `yepiao/disclosure/v1` cannot express. They keep the field names that they have in the log. */
 import type { Reader } from '../../crypto/json.ts';
-import { wholeNumber } from '../json.ts';
+import { digestText, wholeNumber, type DigestText } from '../json.ts';
 import { equals, lessOf, readWeight, writeWeight, ZERO, type Weight } from '../outcome/weight.ts';
 import type { Loss } from '../record/losses.ts';
 import { MAX_COUNT } from './incident.ts';
@@ -14,6 +14,8 @@ export type Addendum = Readonly<
   | { kind: 'staff_namesake'; name: string; item: number; candidate: number }
   | { kind: 'rejected_alone' | 'entries_lost'; count: number }
   | { kind: 'notice_unproven'; reason: string }
+  | { kind: 'owners_omitted'; omitted: Weight; upheld: Weight }
+  | { kind: 'sheet_misdated'; sheet: DigestText }
   | { kind: 'unknown' }
 >;
 
@@ -60,6 +62,12 @@ export function readAddendum(reader: Reader): Addendum {
       return { kind, count: readCount(reader.fields(['count', 'kind']).count) };
     case 'notice_unproven':
       return { kind, reason: reader.fields(['kind', 'reason']).reason.text() };
+    case 'owners_omitted': {
+      const { omitted, upheld } = reader.fields(['kind', 'omitted', 'upheld']);
+      return { kind, omitted: readWeight(omitted), upheld: readWeight(upheld) };
+    }
+    case 'sheet_misdated':
+      return { kind, sheet: digestText(reader.fields(['kind', 'sheet']).sheet) };
     default:
       return { kind: 'unknown' };
   }
@@ -68,6 +76,9 @@ export function readAddendum(reader: Reader): Addendum {
 export function writeAddendum(addendum: Addendum): object {
   if ('weight' in addendum) return { ...addendum, weight: writeWeight(addendum.weight) };
   if (addendum.kind === 'boxes_unsafe') return { ...addendum, unreturned: writeWeight(addendum.unreturned) };
+  if (addendum.kind === 'owners_omitted') {
+    return { ...addendum, omitted: writeWeight(addendum.omitted), upheld: writeWeight(addendum.upheld) };
+  }
   if (addendum.kind !== 'boxes_excluded') return addendum;
   return { ...addendum, uncounted: writeWeight(addendum.uncounted), counted: writeWeight(addendum.counted) };
 }
@@ -79,6 +90,9 @@ export function covers(one: Addendum, other: Addendum): boolean {
   }
   if ((one.kind === 'rejected_alone' || one.kind === 'entries_lost') && other.kind === one.kind) {
     return one.count >= other.count;
+  }
+  if (one.kind === 'owners_omitted' && other.kind === 'owners_omitted') {
+    return equals(lessOf(other.omitted, one.omitted), ZERO) && equals(lessOf(other.upheld, one.upheld), ZERO);
   }
   return JSON.stringify(writeAddendum(one)) === JSON.stringify(writeAddendum(other));
 }

@@ -39,6 +39,7 @@ export const RULES = {
   replacement_counted: 'weighed',
   original_counted: 'weighed',
   entries_lost: 'weighed',
+  owners_omitted: 'weighed',
   box_retimed: 'weighed',
   objections_upheld: 'weighed',
 
@@ -46,6 +47,7 @@ export const RULES = {
   boxes_delayed: 'note',
   rejection_reversed: 'note',
   box_accepted: 'note',
+  sheet_misdated: 'note',
   upheld_without_ballots: 'note',
   linked_without_ballots: 'note',
   long_voting_period: 'note',

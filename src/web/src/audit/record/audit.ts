@@ -43,6 +43,7 @@ import { readRulings, type Ruling } from './rulings.ts';
 import { checkOpening, readSetup } from './setup.ts';
 import { checkEnvelopes } from './envelopes.ts';
 import { checkStrikes } from './strikes.ts';
+import { checkSupplement } from './supplement.ts';
 import { checkAnnex, checkCheckpoint, checkListed, checkPair, checkPaper, readLog } from './votes.ts';
 
 /** Audits a record, or says why the file is none. `progress` is told how many bytes were read, of about `recordSize`. */
@@ -234,14 +235,17 @@ function close(work: Work, setup: Setup, history: History | undefined, sides: Si
   checkFiles(work, stage, isCounted);
   checkManifest(work);
   checkCancelled(work, history, sides);
-  const sheet = checkPaper(work, setup, history, sides);
+  const supplement = checkSupplement(work, setup, history?.facts);
+  // The latest facts decide whether a tally sheet is declared to be misdated.
+  const declared = history && { ...history, facts: supplement?.facts ?? history.facts };
+  const sheet = checkPaper(work, setup, declared, sides);
   const { lines, participation } = checkAnnex(work, setup, history, sides);
   const statement = expectedStatement(history, sides);
   const signed = checkClosing(work, statement, sides);
   checkStrong(work, sides);
   const strikes = checkStrikes(work, setup, history);
   const envelopes = checkEnvelopes(work, setup, history);
-  const count = checkOutcome(work, setup, history, sides, sheet, participation, strikes);
+  const count = checkOutcome(work, setup, declared, sides, sheet, participation, strikes);
   const items = count?.items;
   const cosigned = checkCheckpoint(work, setup, history);
   const { opening, rules, roll } = setup;
@@ -273,7 +277,8 @@ function close(work: Work, setup: Setup, history: History | undefined, sides: Si
     items,
     ranking: rules?.ranking,
     rulings: work.rulings,
-    statedFacts: work.rulings[work.rulings.length - 1]?.facts ?? history?.facts,
+    ...(supplement && { supplement }),
+    statedFacts: supplement?.facts ?? work.rulings[work.rulings.length - 1]?.facts ?? history?.facts,
     provenFacts: history ? findProvenFacts(history, sides, lostVotes?.uncounted) : NO_FACTS,
     disclosure: undefined,
     remarks,

@@ -2,10 +2,12 @@
  * Applies the rulings to the original result. Each ruling contains the certificate that it supersedes, and the next
  * certificate contains the ruling's digest, so the current certificate signs all of them.
  */
-import { utf8 } from '../../crypto/bytes.ts';
+import { hex, utf8 } from '../../crypto/bytes.ts';
+import { digestOfText } from '../../crypto/hash.ts';
 import type { Json } from '../../crypto/json.ts';
 import type { Bilingual } from '../../i18n/text.ts';
 import { attempt } from '../faults.ts';
+import type { DigestText } from '../json.ts';
 import { at, nth } from '../said.ts';
 import type { Work } from './audit.ts';
 import { certificateFaults } from './certificate.ts';
@@ -27,7 +29,7 @@ export interface Basis {
   readonly keys: Opening['keys'];
   /** Adds a sheet to the decrypted totals. Throws a `DecideFault`. */
   decideWith(sheet: Sheet): readonly ItemResult[];
-  listSheetFaults(sheet: Sheet): readonly Bilingual[];
+  listSheetFaults(sheet: Sheet, sheetDigest: DigestText): readonly Bilingual[];
   /** Builds the payload of an ordinary certificate for these items. */
   buildCertificate(items: readonly ItemResult[]): Readonly<Record<string, Json>>;
 }
@@ -73,7 +75,8 @@ export function checkRulings(work: Work, original: Count, basis: Basis): Count {
     current = applied;
 
     if (ruling.remedy.type === 'recount') {
-      for (const fault of basis.listSheetFaults(current.sheet)) work.fail('paper', RULINGS, fault);
+      const sheetDigest = hex(digestOfText(ruling.remedy.sheet));
+      for (const fault of basis.listSheetFaults(current.sheet, sheetDigest)) work.fail('paper', RULINGS, fault);
     }
 
     const expected = {

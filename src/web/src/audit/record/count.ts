@@ -139,7 +139,7 @@ export function checkOutcome(
   return checkRulings(work, { items, sheet }, {
     keys: opening.keys,
     decideWith: (recount) => decide(announced, { ...totals, paper: recount.questions }, rules, strikes),
-    listSheetFaults: (recount) => contentFaults(recount, election.parameters, election.phi, history, areas),
+    listSheetFaults: (recount, own) => contentFaults(recount, own, election.parameters, election.phi, history, areas),
     buildCertificate: certificateOf,
   });
 }

@@ -114,14 +114,24 @@ export function paperFaults(
   else if (history.sheet.sha256 !== own) {
     faults.push(said('不是公开记录里登记的那份计票单', 'the tally sheet does not match the digest in the log'));
   }
-  return [...faults, ...contentFaults(sheet, election, phi, history, areas)];
+  return [...faults, ...contentFaults(sheet, own, election, phi, history, areas)];
 }
 
 /** Like {@link paperFaults}, but does not expect the sheet in the log, which ends before any recount. */
-export function contentFaults(sheet: Sheet, election: Parameters, phi: string, history: History, areas: readonly bigint[]): Said[] {
+export function contentFaults(
+  sheet: Sheet,
+  own: DigestText | undefined,
+  election: Parameters,
+  phi: string,
+  history: History,
+  areas: readonly bigint[],
+): Said[] {
+  const isMisdated = history.facts?.addenda.some((one) => one.kind === 'sheet_misdated' && one.sheet === own) ?? false;
+  const earliest = isMisdated ? undefined : history.closed;
+
   const faults: Said[] = [];
   if (sheet.phi !== phi) faults.push(said('是另一次表决的计票单', 'phi: belongs to another election'));
-  faults.push(...serialFaults(sheet.serials, areas.length), ...tellerFaults(sheet, history.closed));
+  faults.push(...serialFaults(sheet.serials, areas.length), ...tellerFaults(sheet, earliest));
   const { questions } = election;
   const shape =
     sheet.questions.length === questions.length &&

@@ -166,8 +166,11 @@ const saveRecord = (): Promise<void> =>
             <AppIcon :icon="RefreshCw" />{{ t(DESK_TEXTS.refresh) }}
           </button>
         </PageActions>
-        <h2>{{ t(TEXTS.trustees) }}</h2>
-        <CountTrustees :community="community" :count="count" @changed="refresh" />
+        <p v-if="count.stage === 'adding' || count.stage === 'opening'">{{ t(TEXTS.computing) }}</p>
+        <template v-else>
+          <h2>{{ t(TEXTS.trustees) }}</h2>
+          <CountTrustees :community="community" :count="count" @changed="refresh" />
+        </template>
       </section>
       <p v-else class="empty">{{ t(TEXTS.when) }}</p>
     </AskedPart>

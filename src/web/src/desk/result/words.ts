@@ -10,6 +10,10 @@ export const TEXTS = {
   papers: bilingual('纸质选票还没有计完、封存。', 'The paper ballots have not been counted and sealed yet.'),
   toCount: bilingual('看计票进展', 'Follow the count'),
   trustees: bilingual('等保管人签名、开票', 'The trustees sign and decrypt the totals'),
+  computing: bilingual(
+    '系统正在算结果，请稍后点“刷新”。出了故障的话，“今天”里会写明怎么办。',
+    'Yepiao is computing the result. Refresh in a moment. If anything fails, Today tells you what to do.',
+  ),
   poster: bilingual('结果海报', 'result poster'),
   sheet: bilingual('汇总表', 'summary'),
   record: bilingual('下载选举档案', 'Download the record'),

@@ -1,0 +1,92 @@
+//! Runs the verifier's checks on what the service is about to seal or publish.
+//!
+//! A full audit is too slow for a request, and too late for anything that is already in the log. So
+//! each part is checked before it is stored, and the whole record before it is published. The log's
+//! writer and [`yepiao_election::ruling::certify`] do the same for entries and rulings.
+
+use std::io::{self, Read, Seek, Write};
+
+use yepiao_crypto::hash::{Digest, Hasher};
+use yepiao_election::envelope::Note;
+use yepiao_election::log::leaf::Leaf;
+use yepiao_election::paper::Sheet;
+use yepiao_election::paper::check::content_faults;
+use yepiao_election::record::{Record, audit};
+use yepiao_store::voting::log as logs;
+
+use crate::base::fields;
+use crate::voting::polls::Poll;
+use crate::voting::{log, opening, secrecy};
+use crate::{Context, Faults, InternalError, Result, ResultExt as _, write_error};
+
+/// Checks a note about the envelope that was just logged as `paper`.
+pub(crate) fn check_envelope_note(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    note: &Note,
+    paper: &Leaf,
+) -> Result<()> {
+    let opened_at = log::leaf(ctx, &poll.row.id, 0)?.time;
+    let ends_at = poll.course.ends().ok_or(InternalError::Impossible("a vote without an end"))?;
+    let voting = opened_at..u64::try_from(ends_at)?;
+
+    match note.find_fault(paper.time, poll.items.len(), voting) {
+        Some(fault) => Err(write_error(format!("invalid envelope note: {fault}"))),
+        None => Ok(()),
+    }
+}
+
+/// Checks a tally sheet and returns its signed text. Nothing else signs a sheet.
+pub(crate) fn sign_sheet(ctx: &mut Context<'_>, poll: &Poll, sheet: &Sheet) -> Result<String> {
+    let id = &poll.row.id;
+    let election = opening::load_active_opening(ctx, poll)?.election;
+    let closed_at = logs::by_poll(ctx.conn, id)?.and_then(|log| log.closed_at);
+    let areas = secrecy::read_areas(ctx, id)?.paper;
+
+    let faults = content_faults(sheet, &election, closed_at.map(i64::unsigned_abs), &areas);
+    if !faults.is_empty() {
+        tracing::error!(poll = %id, faults = %Faults(faults), "a tally sheet would fail verification");
+        let messages = [
+            "计票单和系统的记录对不上，没有封存。请点“换人计票”，再交一次票数；还是这两个人也可以",
+            "The tally sheet does not match the poll's records, so it was not sealed. Discard the \
+             submitted totals and submit them again",
+        ];
+        return Err(fields::invalid_field("scan", "impossible", messages));
+    }
+
+    let key = log::signing_key(ctx, id, log::Purpose::Paper)?;
+    let bytes = sheet.sign(&key).or_corrupt("paper_counts.sheet")?;
+    Ok(String::from_utf8(bytes).or_corrupt("paper_counts.sheet")?)
+}
+
+/// Audits the record just as a third party would. A failed audit is an internal error, and nothing
+/// is published.
+pub(super) fn audit_record_file<F: Read + Seek + Send>(mut file: F) -> Result<(F, Digest)> {
+    file.rewind().map_err(write_error)?;
+    let mut hasher = HashWriter(Hasher::default());
+    io::copy(&mut file, &mut hasher).map_err(write_error)?;
+    file.rewind().map_err(write_error)?;
+
+    let record = Record::open(file).map_err(write_error)?;
+    let audit_result = audit(&record, &mut |_| {});
+    if !audit_result.report.is_valid() {
+        let first = audit_result.report.checks.iter().flat_map(|check| &check.findings).next();
+        let message = first
+            .map_or_else(String::new, |finding| format!("{}: {}", finding.file, finding.fault));
+        return Err(write_error(format!("the audit of the own record failed: {message}")));
+    }
+    Ok((record.into_inner(), hasher.0.finish()))
+}
+
+struct HashWriter(Hasher);
+
+impl Write for HashWriter {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        self.0.update(bytes);
+        Ok(bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
+}
