@@ -277,7 +277,7 @@ def main() -> None:
     with tempfile.TemporaryDirectory() as folder:
         report = hold_election(arguments.invitation, Path(folder), arguments.seconds)
 
-    names = [member["name"] for member in report["items"][0]["elected"]]
+    names = [member["name"] for member in report["items"][0]["winners"]]
     print(f"The record is {report['verdict']}. Elected: {', '.join(names)}")
 
 

@@ -257,7 +257,7 @@ def verify(anybody, poll, voters):
     [election] = report["items"]
     votes = [candidate["both"]["people"] for candidate in election["options"]]
     expect(votes == [voters] * SEATS + [0], "the votes that were cast", votes)
-    elected = [election["options"][position]["name"] for position in election["readings"]["by_rule"]["elected"]]
+    elected = [winner["name"] for winner in election["winners"]]
     expect(len(elected) == SEATS, f"{SEATS} elected members", elected)
     print("\n" + yepiao(*command))
     print(f"Verified: {voters} of {len(OWNERS)} owners voted, and they elected {', '.join(elected)}.")

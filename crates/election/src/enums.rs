@@ -3,7 +3,7 @@
 
 use yepiao_enums::{impl_text_enum, inline_schemas, text_column};
 
-use crate::{channels, evidence, log, outcome, package, roll, rules};
+use crate::{certificate, channels, evidence, log, outcome, package, roll, rules};
 
 impl_text_enum!(channels::line::Channel {
     Electronic = "electronic",
@@ -61,6 +61,7 @@ text_column!(
 );
 
 inline_schemas!(
+    certificate::ItemStatus,
     evidence::count::Status,
     evidence::count::Way,
     evidence::marks::LineMark,

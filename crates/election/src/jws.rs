@@ -64,6 +64,20 @@ impl Purpose {
     }
 }
 
+/// The `typ` and size limit of a document. [`Purpose`] is part of the stable API, so newer documents
+/// have only this.
+#[derive(Clone, Copy)]
+pub(crate) struct Format {
+    pub(crate) typ: &'static str,
+    pub(crate) max_bytes: usize,
+}
+
+impl From<Purpose> for Format {
+    fn from(purpose: Purpose) -> Self {
+        Self { typ: purpose.typ(), max_bytes: purpose.max_bytes() }
+    }
+}
+
 /// Why a signed document was rejected.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum JwsFault {
@@ -103,8 +117,8 @@ struct Header {
 }
 
 impl Header {
-    fn new(purpose: Purpose, key: &VerifyingKey) -> Self {
-        Self { alg: "EdDSA".into(), kid: key_id(key), typ: purpose.typ().into() }
+    fn new(format: Format, key: &VerifyingKey) -> Self {
+        Self { alg: "EdDSA".into(), kid: key_id(key), typ: format.typ.into() }
     }
 
     /// Encodes the header as base64url.
@@ -140,7 +154,15 @@ pub fn sign<T: Serialize>(
     key: &SigningKey,
     payload: &T,
 ) -> Result<String, JsonFault> {
-    let header = Header::new(purpose, &key.verifying_key()).text()?;
+    sign_as(purpose.into(), key, payload)
+}
+
+pub(crate) fn sign_as<T: Serialize>(
+    format: Format,
+    key: &SigningKey,
+    payload: &T,
+) -> Result<String, JsonFault> {
+    let header = Header::new(format, &key.verifying_key()).text()?;
     let mut text = format!("{header}.{}", URL_SAFE_NO_PAD.encode(to_jcs(payload)?));
     let signature = URL_SAFE_NO_PAD.encode(key.sign(text.as_bytes()));
     text.push('.');
@@ -159,12 +181,13 @@ pub fn open<T: Serialize + DeserializeOwned>(
 
 /// Verifies a document's purpose and signature, and returns its raw payload.
 pub(super) fn payload(
-    purpose: Purpose,
+    format: impl Into<Format>,
     key: &VerifyingKey,
     bytes: &[u8],
 ) -> Result<Vec<u8>, JwsFault> {
-    if bytes.len() > purpose.max_bytes() {
-        return Err(JwsFault::TooLong(purpose.max_bytes()));
+    let format = format.into();
+    if bytes.len() > format.max_bytes {
+        return Err(JwsFault::TooLong(format.max_bytes));
     }
 
     let text = std::str::from_utf8(bytes).map_err(|_| JwsFault::Parts)?;
@@ -176,7 +199,7 @@ pub(super) fn payload(
     let decode =
         |part, text: &str| URL_SAFE_NO_PAD.decode(text).map_err(|_| JwsFault::Base64 { part });
 
-    let expected = Header::new(purpose, key);
+    let expected = Header::new(format, key);
     if header != expected.text()? {
         return Err(JwsFault::Header {
             member: expected.first_mismatch(&decode("header", header)?),
@@ -364,7 +387,7 @@ mod tests {
 
     #[test]
     fn rejects_non_canonical_payloads() {
-        let header = Header::new(PURPOSE, &key().verifying_key()).text().unwrap();
+        let header = Header::new(PURPOSE.into(), &key().verifying_key()).text().unwrap();
         for payload in [
             r#"{"b":1,"a":2}"#,
             r#"{"a":1,"a":2}"#,

@@ -7,7 +7,7 @@ import { auditRecord } from '../src/audit/record/audit.ts';
 import { compare } from '../src/audit/record/compare.ts';
 import { discloseRecord } from '../src/audit/record/disclosure.ts';
 import { holdExtract } from '../src/audit/record/extract.ts';
-import { CERTIFICATE, limitOf, MANIFEST, RULINGS } from '../src/audit/record/files.ts';
+import { CERTIFICATE, limitOf, MANIFEST, README_EN, RULINGS } from '../src/audit/record/files.ts';
 import { isRecordValid, type RecordReport } from '../src/audit/record/report.ts';
 import { Container } from '../src/audit/zip/container.ts';
 import { base64url, concat, hex, utf8 } from '../src/crypto/bytes.ts';
@@ -34,11 +34,12 @@ const certificates = [...rulings.map(({ superseded }) => superseded), fileText(r
 const checker = new Remembering();
 
 /** Replaces the record's rulings and certificate, and repairs its manifest. */
-function repack(newLines: readonly string[], certificate = fileText(record, CERTIFICATE)): Source {
+function repack(newLines: readonly string[], certificate = fileText(record, CERTIFICATE), readme?: string): Source {
   const container = Container.open(sourceOf(record), limitOf);
   const names = container.names.filter((name) => name !== MANIFEST && name !== RULINGS);
   const files = new Map(names.map((name) => [name, container.stream(name)?.takeAll() ?? new Uint8Array()]));
   files.set(CERTIFICATE, utf8(certificate));
+  if (readme !== undefined) files.set(README_EN, utf8(readme));
   if (newLines.length > 0) files.set(RULINGS, utf8(`${newLines.join('\n')}\n`));
 
   const digests = Object.fromEntries([...files].map(([name, bytes]) => [name, hex(digest(bytes))]));
@@ -157,6 +158,35 @@ it('later log entries can add doubts, but cannot clear any', async () => {
   expect(concludeAfter(original, { corrections: 1 })).toContain('out of date');
   expect(concludeAfter(original, { miscount: 'yes' })).toBeUndefined();
   expect(concludeAfter({ ...original, statedFacts: { ...NO_FACTS, miscount: true } }, {})).toContain('in doubt');
+});
+
+/** Audits the original record with a supplement that admits a miscount and lets the result stand. */
+function auditSupplement(key: number, changes: Fields = {}): Promise<RecordReport> {
+  const [certificate = ''] = certificates;
+  const stands = { by: ['周五', '吴六'], reason: '只差一票' };
+  const facts = writeSorted({ corrections: 0, doubts: {}, miscount: true, periods: [], stands });
+  const reasons = [`yepiao/disclosure/v1 ${facts}`];
+  const payload = writeSorted({ certificate: hex(digestOfText(certificate)), reasons, size: 999, ...changes });
+
+  const header = Buffer.from(certificate.split('.')[0] ?? '', 'base64url').toString();
+  const signed = jws(key, base64url(utf8(header.replace('certificate', 'supplement'))), base64url(utf8(payload)));
+  return audit(repack([], certificate, `Read me.\nyepiao/supplement/v1 ${signed}\n`));
+}
+
+it('a supplement discloses what happened after the count', async () => {
+  const report = await auditSupplement(CERTIFICATE_KEY);
+  expect(report.disclosure?.facts).toMatchObject({ miscount: true, stands: { reason: '只差一票' } });
+  // The shortened period stays, and an entry that is older than the supplement changes nothing.
+  expect(report.disclosure?.facts.periods).toHaveLength(1);
+  expect(concludeAfter(report, { corrections: 1 })).not.toContain('out of date');
+});
+
+it.each<[number, Fields]>([
+  [PAPER_KEY, {}],
+  [CERTIFICATE_KEY, { certificate: '0'.repeat(64) }],
+  [CERTIFICATE_KEY, { reasons: [] }],
+])('rejects a supplement with key %i and %o', async (key, changes) => {
+  expect(isRecordValid(await auditSupplement(key, changes))).toBe(false);
 });
 
 it('a miscount that was admitted before the recount no longer applies', async () => {

@@ -81,7 +81,7 @@ def service_options(program: Program) -> list[str]:
 def check_report(report: dict) -> None:
     assert report["verdict"] == "valid", report
     assert report["participation"]["paper"]["people"] == len(trial.OWNERS), report
-    assert len(report["items"][0]["elected"]) == SEATS, report
+    assert len(report["items"][0]["winners"]) == SEATS, report
 
 
 def check_paper_election(program: Program, auditor: Program) -> None:

@@ -16,6 +16,7 @@ mod decision;
 mod first_words;
 mod items;
 mod second_tally;
+mod standing;
 #[cfg(test)]
 mod tests;
 
@@ -38,6 +39,8 @@ pub use second_tally::{SecondTallyItem as Followed, second_tally as followed};
 pub use second_tally::{SecondTallyItem, second_tally, second_tally_without};
 use serde::Serialize;
 use serde_json::Value;
+#[doc(hidden)]
+pub use standing::{ItemStanding, ItemStatus};
 use yepiao_crypto::ed25519::{SigningKey, VerifyingKey};
 use yepiao_crypto::hash::Digest;
 

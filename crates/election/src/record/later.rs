@@ -3,7 +3,7 @@
 //! These entries cannot be part of the record, because the certificate includes the digest of
 //! `log.jsonl`, and the count, publication and objections are logged afterwards. If the record grew
 //! with the log, its digest could not be printed and the copy filed with the subdistrict office
-//! would go out of date.
+//! would go out of date. Only what they disclose is added, as a [supplement](super::supplement).
 //!
 //! To check a later checkpoint, a verifier appends the entries that the service has published
 //! since. Unlike a consistency proof, the entries show what happened, such as a later cancellation.

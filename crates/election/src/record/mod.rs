@@ -51,6 +51,7 @@ mod readme;
 mod remarks;
 mod report;
 mod room;
+mod supplement;
 mod writer;
 
 pub use audit::{AuditedRecord, ToDecrypt, audit};
@@ -72,6 +73,8 @@ pub use remarks::{
 };
 pub use report::{LogCounts, RecordCheckResult, RecordFinding, RecordReport, RecordStage};
 pub use room::{MAX_VOTERS, NoRoom, has_room};
+#[doc(hidden)]
+pub use supplement::Supplement;
 pub use writer::{RecordError, RecordWriter};
 // These aliases keep the previously released names working.
 #[doc(hidden)]

@@ -5,6 +5,7 @@ use yepiao_election::disclosure::{Addendum, Disclosure, IncidentKind, Level};
 use yepiao_election::language::Text;
 
 use crate::accounts::communities;
+use crate::voting::basis;
 use crate::voting::polls::Poll;
 use crate::voting::rulings::{self, Awaited, RulingKind, RulingState};
 use crate::{Context, Result};
@@ -15,8 +16,11 @@ const ALL_ANNULLED: Text = ["表决已撤销", "The result has been annulled"];
 const PARTLY_ANNULLED: Text = ["部分事项已撤销", "Partly annulled"];
 const RECOUNTED: Text = ["已重新计票", "Recounted"];
 const ORDER_PENDING: Text = ["撤销文书待核实", "Annulment order not yet confirmed"];
+const BASIS_LOST: Text = ["前一次表决结果已变", "An earlier result was overturned"];
 const MISCOUNT: Text = ["计票有误", "Miscount admitted"];
 const COULD_CHANGE: Text = ["存疑选票可能影响结果", "Doubtful ballots could change the outcome"];
+const OWNERS_OMITTED: Text =
+    ["名册有遗漏，结果存疑", "Roll incomplete and outcome in doubt"];
 const SHORT_PERIOD: Text = ["法定期限不足", "Legal period shortened"];
 const NOTICE_UNPROVEN: Text = ["公告期无法核实", "Notice period unproven"];
 const REJECTED_ALONE: Text = ["异议由一人驳回", "Objection rejected by one person"];
@@ -54,6 +58,7 @@ pub fn describe_warning(
     let recount = has_ruling(RulingKind::Recount, RulingState::Confirmed).then_some(RECOUNTED);
     let causes = [
         has_ruling(RulingKind::Order, RulingState::Proposed).then_some(ORDER_PENDING),
+        basis::find_lost(ctx, poll)?.map(|_| BASIS_LOST),
         name_irregularity(disclosure),
         place.map(|_| UNSUPPORTED_PLACE),
         disclosure.facts.stands.as_ref().map(|_| STANDS),
@@ -74,10 +79,13 @@ fn name_irregularity(disclosure: &Disclosure) -> Option<Text> {
     }
 
     let has_addendum = |is_kind: fn(&Addendum) -> bool| facts.addenda.iter().any(is_kind);
+    let could_change = items.iter().any(|item| item.could_change);
+    let has_omission = has_addendum(|one| matches!(one, Addendum::OwnersOmitted { .. }));
     let causes = [
         (items.iter().any(|item| item.annulled), PARTLY_ANNULLED),
         (facts.miscount, MISCOUNT),
-        (items.iter().any(|item| item.could_change), COULD_CHANGE),
+        (could_change && has_omission, OWNERS_OMITTED),
+        (could_change, COULD_CHANGE),
         (!facts.periods.is_empty(), SHORT_PERIOD),
         (has_addendum(|one| matches!(one, Addendum::NoticeUnproven { .. })), NOTICE_UNPROVEN),
         (has_addendum(|one| matches!(one, Addendum::RejectedAlone { .. })), REJECTED_ALONE),

@@ -30,7 +30,7 @@ use crate::owners::raisers;
 use crate::voting::casting::cast_details::{self, VoterCasts};
 use crate::voting::polls::{self, Poll};
 use crate::voting::rulings::oversight;
-use crate::voting::{disclosure, findings};
+use crate::voting::findings;
 use crate::{
     CommunityAccess, Context, Error, FieldError, InternalError, Refusal, Result, StorageLocation,
 };
@@ -273,7 +273,6 @@ pub fn answer(
     check_answer_is_anonymous(ctx, &row, answer)?;
 
     oversight::review_rejections(ctx, poll, &access.caller().account, &[number])?;
-    disclosure::log_if_changed(ctx, poll)?;
     Ok(row)
 }
 
@@ -383,7 +382,6 @@ pub fn answer_many(
     }
 
     oversight::review_rejections(ctx, poll, &access.caller().account, &answered)?;
-    disclosure::log_if_changed(ctx, poll)?;
     Ok(answered)
 }
 

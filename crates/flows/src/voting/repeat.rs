@@ -1,18 +1,22 @@
 //! Puts a poll's undecided items to a new vote (重新表决). The new poll goes through all the usual
 //! steps and legal periods.
+//!
+//! A repeat that begins here is linked to its original. Staff can also create one by hand, and
+//! releases up to 0.6.0 stored no link, so an unlinked poll is recognised by its question and date.
 
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::meaning::PollMeaning;
-use yepiao_election::package::{AgendaItem, CommitteeItem};
+use yepiao_election::outcome::Subject;
+use yepiao_election::package::{AgendaItem, CommitteeItem, Scope};
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::ids::PollId;
 use yepiao_store::upkeep::erasure;
-use yepiao_store::voting::poll;
+use yepiao_store::voting::{poll, poll_origin};
 
 use crate::base::column;
 use crate::voting::polls::{self, NewItem, Poll, PollContent};
-use crate::voting::{next_vote, nominations, team, ties};
-use crate::{CommunityAccess, Context, Result};
+use crate::voting::{next_vote, nominations, rulings, team, ties};
+use crate::{CommunityAccess, Context, Error, Result};
 
 /// Whether a poll's undecided items can be put to a new vote.
 #[derive(Debug, PartialEq, Eq)]
@@ -23,10 +27,18 @@ pub enum Repeat {
     Begun(PollId),
 }
 
-/// Lists the items that a published result left undecided. Items that go to a second round, or have
-/// already been through one, are excluded unless they were annulled.
-fn list_open_items<'p>(ctx: &mut Context<'_>, poll: &'p Poll) -> Result<Vec<&'p AgendaItem>> {
-    let is_second_round = poll.revote_of.is_some() || poll.follows.is_some();
+/// What has become of an undecided item.
+#[derive(PartialEq, Eq)]
+enum Sequel {
+    Open,
+    Repeated(PollId),
+    /// Owners had already been asked again when the item was annulled, for example at a renewal.
+    Overtaken,
+}
+
+/// Lists the positions of the items that a published result left undecided. Items that go to a
+/// second round, or have already been through one, are excluded unless they were annulled.
+fn list_open_items(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<usize>> {
     let items: Vec<_> = poll.list_undecided().collect();
     if items.is_empty()
         || poll.phase() < Phase::Published
@@ -38,15 +50,23 @@ fn list_open_items<'p>(ctx: &mut Context<'_>, poll: &'p Poll) -> Result<Vec<&'p 
     let has_run_off = poll.run_off.is_some() || ties::awaits_run_off(ctx, poll)?;
     let is_open = |(position, item): &(usize, &AgendaItem)| {
         let has_second_round =
-            is_second_round || (has_run_off && matches!(item, AgendaItem::Choice(_)));
+            is_second_round(poll) || (has_run_off && matches!(item, AgendaItem::Choice(_)));
         poll.is_annulled(*position) || (items.contains(item) && !has_second_round)
     };
-    Ok(poll.items.iter().enumerate().filter(is_open).map(|(_, item)| item).collect())
+    Ok(poll.items.iter().enumerate().filter(is_open).map(|(position, _)| position).collect())
 }
 
-fn is_same_question(one: &AgendaItem, other: &AgendaItem) -> bool {
-    match (one, other) {
-        (AgendaItem::Committee(_), AgendaItem::Committee(_)) => true,
+const fn is_second_round(poll: &Poll) -> bool {
+    poll.revote_of.is_some() || poll.follows.is_some()
+}
+
+/// Whether a vote on `later` would settle the question that `earlier` asked.
+fn settles(later: &AgendaItem, earlier: &AgendaItem) -> bool {
+    match (later, earlier) {
+        // Filling a few seats does not replace the election of a whole committee.
+        (AgendaItem::Committee(later), AgendaItem::Committee(earlier)) => {
+            later.scope == Scope::Whole || earlier.scope == Scope::Vacancies
+        }
         (AgendaItem::Matter(one), AgendaItem::Matter(other)) => one.title == other.title,
         (AgendaItem::Choice(one), AgendaItem::Choice(other)) => one.title == other.title,
         _ => false,
@@ -54,53 +74,105 @@ fn is_same_question(one: &AgendaItem, other: &AgendaItem) -> bool {
 }
 
 pub fn find_repeat(ctx: &mut Context<'_>, poll: &Poll) -> Result<Repeat> {
-    let open_items = list_open_items(ctx, poll)?;
-    find_repeat_of_items(ctx, poll, &open_items)
+    let (repeatable, begun) = survey(ctx, poll)?;
+    if repeatable.is_empty() {
+        return Ok(begun.map_or(Repeat::Impossible, Repeat::Begun));
+    }
+    Ok(Repeat::Possible)
+}
+
+/// Returns the positions of the items that can be repeated now, and any repeat that has begun.
+fn survey(ctx: &mut Context<'_>, poll: &Poll) -> Result<(Vec<usize>, Option<PollId>)> {
+    let mut repeatable = Vec::new();
+    let mut begun = None;
+    for position in list_open_items(ctx, poll)? {
+        match find_sequel(ctx, poll, position)? {
+            Sequel::Open => repeatable.push(position),
+            Sequel::Repeated(id) => begun = begun.or(Some(id)),
+            Sequel::Overtaken => {}
+        }
+    }
+
+    // Staff may drop items from a repeat. An annulment, however, can come after the repeat began.
+    if begun.is_some() {
+        repeatable.retain(|position| poll.is_annulled(*position));
+    }
+    Ok((repeatable, begun))
 }
 
 /// Whether a new vote on any of the items at these positions has been announced.
 pub(crate) fn is_repeated(ctx: &mut Context<'_>, poll: &Poll, positions: &[usize]) -> Result<bool> {
-    let items: Vec<_> = positions.iter().filter_map(|position| poll.items.get(*position)).collect();
-    let Repeat::Begun(id) = find_repeat_of_items(ctx, poll, &items)? else { return Ok(false) };
-    Ok(poll::by_id(ctx.conn, &id)?.is_some_and(|row| row.state >= Phase::Announced))
+    for &position in positions {
+        if let Some(id) = find_repeat_of_item(ctx, poll, position)?
+            && poll::by_id(ctx.conn, &id)?.is_some_and(|row| row.state >= Phase::Announced)
+        {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
-/// Returns the id of the later poll that puts this item to a new vote.
+/// Returns the id of the later poll that puts the item at this position to a new vote.
 pub(crate) fn find_repeat_of_item(
     ctx: &mut Context<'_>,
     poll: &Poll,
-    item: &AgendaItem,
+    position: usize,
 ) -> Result<Option<PollId>> {
-    let Repeat::Begun(id) = find_repeat_of_items(ctx, poll, &[item])? else { return Ok(None) };
+    let Sequel::Repeated(id) = find_sequel(ctx, poll, position)? else { return Ok(None) };
     Ok(Some(id))
 }
 
-fn find_repeat_of_items(
-    ctx: &mut Context<'_>,
-    poll: &Poll,
-    open_items: &[&AgendaItem],
-) -> Result<Repeat> {
-    if open_items.is_empty() {
-        return Ok(Repeat::Impossible);
-    }
+fn find_sequel(ctx: &mut Context<'_>, poll: &Poll, position: usize) -> Result<Sequel> {
+    let item = poll.items.get(position).ok_or(Error::NotFound)?;
+    let annulled_at = rulings::find_annulment_time(ctx, poll, position)?;
+    let after = TimeCursor { at: poll.row.created_at, id: &poll.row.id };
 
-    let later_rows = poll::page(
-        ctx.conn,
-        &poll.row.community_id,
-        false,
-        TimeCursor { at: poll.row.created_at, id: &poll.row.id },
-        i64::MAX,
-    )?;
-    for row in later_rows.into_iter().filter(|row| row.state != Phase::Cancelled) {
+    let mut sequel = Sequel::Open;
+    for row in poll::page(ctx.conn, &poll.row.community_id, false, after, i64::MAX)? {
         let items: Vec<AgendaItem> = column::from_json("polls.items", &row.items)?;
-        if items
-            .iter()
-            .any(|item| open_items.iter().any(|open_item| is_same_question(item, open_item)))
-        {
-            return Ok(Repeat::Begun(row.id));
+        let is_related = |own: &AgendaItem| own.subject() == item.subject() || settles(own, item);
+        if row.state == Phase::Cancelled || !items.iter().any(is_related) {
+            continue;
+        }
+
+        let later = Poll::read(ctx, row)?;
+        if repeats_by_link(&later, poll, item) {
+            return Ok(Sequel::Repeated(later.row.id));
+        }
+        if sequel != Sequel::Open || is_second_round(&later) {
+            continue;
+        }
+
+        let Some(question) = items.iter().find(|own| settles(own, item)) else { continue };
+        if annulled_at.is_none_or(|at| at <= later.meeting().notice_at) {
+            sequel = Sequel::Repeated(later.row.id);
+        } else if !is_by_election(question) && later.list_undecided().all(|own| own != question) {
+            sequel = Sequel::Overtaken;
         }
     }
-    Ok(Repeat::Possible)
+    Ok(sequel)
+}
+
+pub(super) fn is_by_election(item: &AgendaItem) -> bool {
+    matches!(item, AgendaItem::Committee(election) if election.scope == Scope::Vacancies)
+}
+
+/// Whether `later` is linked to `original` and has this item of it, perhaps in other words.
+pub(super) fn repeats_by_link(later: &Poll, original: &Poll, item: &AgendaItem) -> bool {
+    let is_reworded = |own: &AgendaItem| {
+        // Recalls and elections share a subject, but each concerns different people.
+        own.subject() != Subject::Committee
+            && own.subject() == item.subject()
+            && !original.items.iter().any(|other| settles(own, other))
+    };
+    later.origin.repeat_of.as_ref() == Some(&original.row.id)
+        && later.items.iter().any(|own| settles(own, item) || is_reworded(own))
+}
+
+/// Records that a poll repeats items of `original`. The caller must have locked or just created it.
+pub(super) fn link(ctx: &mut Context<'_>, repeat: &mut Poll, original: &PollId) -> Result<()> {
+    repeat.origin.repeat_of = Some(original.clone());
+    Ok(poll_origin::set(ctx.conn, &repeat.row.id, &repeat.origin)?)
 }
 
 /// Returns the 1-based numbers of the items in `poll` that `last` left undecided.
@@ -109,18 +181,17 @@ pub(crate) fn list_repeated_numbers(
     last: &Poll,
     poll: &Poll,
 ) -> Result<Vec<usize>> {
-    let open_items = list_open_items(ctx, last)?;
-    if find_repeat_of_items(ctx, last, &open_items)? != Repeat::Begun(poll.row.id.clone()) {
-        return Ok(Vec::new());
+    let mut originals = Vec::new();
+    for position in list_open_items(ctx, last)? {
+        if find_repeat_of_item(ctx, last, position)?.as_ref() == Some(&poll.row.id) {
+            originals.extend(last.items.get(position));
+        }
     }
 
-    // Any later election supersedes a failed one, but a full renewal (换届) is not a repeat of a
-    // by-election.
-    let is_same_scope =
-        poll.election().map(|item| item.scope) == last.election().map(|item| item.scope);
+    // A full renewal (换届) supersedes a failed by-election, but its notice must not call it a
+    // repeat.
     let is_repeated = |item: &AgendaItem| {
-        (is_same_scope || !matches!(item, AgendaItem::Committee(_)))
-            && open_items.iter().any(|open_item| is_same_question(item, open_item))
+        originals.iter().any(|original| settles(item, original) && settles(original, item))
     };
     Ok((1..)
         .zip(&poll.items)
@@ -131,7 +202,7 @@ pub(crate) fn list_repeated_numbers(
 
 /// Returns the id of the repeat poll, if it is public.
 pub fn find_public_repeat(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<PollId>> {
-    let Repeat::Begun(id) = find_repeat(ctx, poll)? else { return Ok(None) };
+    let (_, Some(id)) = survey(ctx, poll)? else { return Ok(None) };
     Ok(poll::by_id(ctx.conn, &id)?.and_then(|row| row.public_since).map(|_| id))
 }
 
@@ -152,8 +223,8 @@ pub(super) fn begin(
     access: &CommunityAccess,
     last: &Poll,
 ) -> Result<Option<Poll>> {
-    let open_items = list_open_items(ctx, last)?;
-    if find_repeat_of_items(ctx, last, &open_items)? != Repeat::Possible {
+    let (repeatable, _) = survey(ctx, last)?;
+    if repeatable.is_empty() {
         return Ok(None);
     }
 
@@ -161,7 +232,7 @@ pub(super) fn begin(
         .items
         .iter()
         .enumerate()
-        .filter(|(_, item)| open_items.contains(item))
+        .filter(|(position, _)| repeatable.contains(position))
         .map(|(position, item)| (to_new_item(item), last.meaning.of_item(position).clone()))
         .unzip();
 
@@ -183,8 +254,9 @@ pub(super) fn begin(
         annexes: last.annexes.clone(),
         petition: None,
     };
-    let poll = next_vote::begin(ctx, access, last, content)?;
-    if last.has_elected_nobody() {
+    let mut poll = next_vote::begin(ctx, access, last, content)?;
+    link(ctx, &mut poll, &last.row.id)?;
+    if poll.election().is_some() {
         nominations::copy_active_nominations(ctx, last, &poll)?;
     }
     team::copy(ctx, access, last, &poll)?;

@@ -52,6 +52,9 @@ pub fn restart(
     polls::copy_contact(ctx, &last.row.id, &row.id)?;
     let mut poll = Poll::read(ctx, row)?;
     polls::link_petition(ctx, &mut poll, last.origin.petition_id.clone())?;
+    if let Some(original) = &last.origin.repeat_of {
+        repeat::link(ctx, &mut poll, original)?;
+    }
     let copied_count = nominations::copy_active_nominations(ctx, last, &poll)?;
     team::copy(ctx, access, last, &poll)?;
 

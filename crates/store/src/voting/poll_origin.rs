@@ -18,6 +18,8 @@ pub struct Origin {
     pub relayed_by: Option<Enterer>,
     /// The petition that the poll answers.
     pub petition_id: Option<NamedListId>,
+    /// The poll whose undecided items this one puts to a new vote.
+    pub repeat_of: Option<PollId>,
 }
 
 /// The origin of a poll. A poll without a row has the default.
@@ -39,6 +41,7 @@ pub fn set(conn: &mut Connection, poll: &PollId, origin: &Origin) -> Result<()> 
         poll_origins::previous_poll_id.eq(&origin.previous_poll_id),
         poll_origins::relayed_by.eq(origin.relayed_by),
         poll_origins::petition_id.eq(&origin.petition_id),
+        poll_origins::repeat_of.eq(&origin.repeat_of),
     );
     diesel::insert_into(poll_origins::table).values(row).execute(conn)?;
     Ok(())

@@ -7,7 +7,7 @@ use serde::Serialize;
 use serde_json::Value;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::audit::{Report, Status};
-use yepiao_election::certificate::{DecisionItem, Sentence};
+use yepiao_election::certificate::{DecisionItem, ItemStanding, Sentence};
 use yepiao_election::disclosure::{Disclosure, Level};
 use yepiao_election::envelope::EnvelopeCounts;
 use yepiao_election::language::Language;
@@ -45,6 +45,9 @@ pub(in crate::cli::verify) const DESCRIPTION: &str = r#"JSON (--json) for a reco
                 totals by channel, readings, elected, sentences {zh, en}.
                 Do not rely on these unless the verdict is "valid".
                 They follow any recount. An annulled item keeps its figures
+                and elected, so read status ("annulled" or the verdict) and
+                winners: [{position, name}], which is empty if the item was
+                annulled or no committee was formed
   annulled      only if there are any: the annulled items, counted from 0
   rulings       only if there are any: [{remedy: {type: "recount" | "annul" |
                 "order" | "revoke", ...}, by, reason, time, supersedes}]
@@ -100,7 +103,7 @@ struct Object<'r> {
     election: Option<Election<'r>>,
     log: Log<'r>,
     participation: Option<Value>,
-    items: Option<&'r [DecisionItem]>,
+    items: Option<Vec<ItemObject<'r>>>,
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     annulled: BTreeSet<usize>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -125,6 +128,14 @@ struct Object<'r> {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     extracts: Vec<Value>,
     not_proven: Vec<NotProven>,
+}
+
+#[derive(Serialize)]
+struct ItemObject<'r> {
+    #[serde(flatten)]
+    signed: &'r DecisionItem,
+    #[serde(flatten)]
+    standing: ItemStanding<'r>,
 }
 
 #[derive(Serialize)]
@@ -274,7 +285,7 @@ pub(super) fn object(given: &Given<'_>, checked: &Checked) -> String {
             .participation
             .as_ref()
             .and_then(|participation| serde_json::to_value(participation).ok()),
-        items: checked.record.decision.as_ref().map(|outcome| outcome.items.as_slice()),
+        items: list_items(checked),
         annulled: checked.record.annulled(),
         rulings: checked.record.rulings.iter().map(ruling_object).collect(),
         disclosure: checked.disclosure.as_ref(),
@@ -320,6 +331,15 @@ pub(super) fn object(given: &Given<'_>, checked: &Checked) -> String {
             })
             .collect(),
     })
+}
+
+fn list_items(checked: &Checked) -> Option<Vec<ItemObject<'_>>> {
+    let annulled = checked.record.annulled();
+    let to_object = |(position, signed)| ItemObject {
+        signed,
+        standing: ItemStanding::of(signed, annulled.contains(&position)),
+    };
+    Some(checked.record.decision.as_ref()?.items.iter().enumerate().map(to_object).collect())
 }
 
 fn ruling_object(ruling: &Ruling) -> RulingObject<'_> {

@@ -6,9 +6,11 @@ import type { ArchiveReport } from './archive/report.ts';
 import { isValid } from './archive/report.ts';
 import { ciphertextsOf } from '../crypto/election.ts';
 import { writeDisclosure } from './disclosure/json.ts';
+import { standingOf } from './outcome/standing.ts';
 import { writeWeight } from './outcome/weight.ts';
 import { writeParticipation } from './record/annex.ts';
 import { itemJson } from './record/certificate.ts';
+import type { ItemResult } from './record/decide.ts';
 import { writeRollTotals } from './record/roll.ts';
 import { isRecordValid, type RecordReport } from './record/report.ts';
 import { listAnnulled } from './record/rulings.ts';
@@ -101,7 +103,7 @@ export function recordObject(file: string, report: RecordReport): object {
       ...(report.envelopes && { envelopes: { ...report.envelopes, box: undefined } }),
     },
     participation: report.participation ? writeParticipation(report.participation) : null,
-    items: report.items ? report.items.map(itemJson) : null,
+    items: report.items ? report.items.map(writeItem) : null,
     ...(annulled.length > 0 && { annulled }),
     ...(rulings.length > 0 && { rulings }),
     disclosure: report.disclosure ? writeDisclosure(report.disclosure) : null,
@@ -148,4 +150,16 @@ function remarksObject({ remarks, opening, exposedVoters }: RecordReport): objec
     exposed_voters: { electronic: exposedVoters.electronic ?? null, paper: exposedVoters.paper ?? null },
     second: second ? { silent: writeWeight(second.silent), items: second.items } : null,
   };
+}
+
+function listLeaders(item: ItemResult): readonly number[] {
+  if (item.type === 'committee') return item.readings.byRule.elected;
+
+  const winner = item.type === 'choice' ? item.readings.byRule.winner : undefined;
+  return winner === undefined ? [] : [winner];
+}
+
+function writeItem(item: ItemResult): ReturnType<typeof itemJson> {
+  const leaders = listLeaders(item).map((position) => ({ position, name: item.options[position]?.name ?? '' }));
+  return { ...itemJson(item), ...standingOf(item.readings.byRule.verdict, leaders, item.isAnnulled === true) };
 }

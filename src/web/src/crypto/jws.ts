@@ -13,11 +13,11 @@ import { Fault } from './fault.ts';
 import { digestOfText } from './hash.ts';
 import { readSorted, writeSorted, type Json } from './json.ts';
 
-/** What a document is; each has a key of its own in the opening. */
-export type Purpose = 'certificate' | 'paper';
+/** What a document is; the supplement shares the certificate’s key. */
+export type Purpose = 'certificate' | 'paper' | 'supplement';
 
 /** The longest document that is read, in bytes (protocol.md Part I section 13). */
-const MAX_BYTES = { certificate: 64 * 2 ** 20, paper: 2 * 2 ** 20 } as const;
+const MAX_BYTES = { certificate: 64 * 2 ** 20, paper: 2 * 2 ** 20, supplement: 256 * 2 ** 10 } as const;
 
 /** A key's name, `kid`: the thumbprint of RFC 7638 of its JWK. */
 export const keyId = (key: VerifyingKey): string =>

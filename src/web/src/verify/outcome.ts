@@ -1,4 +1,5 @@
 /** Short summaries of the recomputed result for the poll, each agenda item and each candidate. */
+import { standingOf } from '../audit/outcome/standing.ts';
 import { STAGE_WORDS } from '../audit/archive/report.ts';
 import { compare } from '../audit/outcome/committee.ts';
 import type { Weight } from '../audit/outcome/weight.ts';
@@ -11,7 +12,7 @@ import type { Audited } from './work/messages.ts';
 
 /** Returns the candidates who won seats, or none if the item was annulled or no committee was formed. */
 const seated = ({ isAnnulled, readings: { byRule } }: CommitteeResult): readonly number[] =>
-  isAnnulled || byRule.verdict === 'too_few_elected' ? [] : byRule.elected;
+  standingOf(byRule.verdict, byRule.elected, isAnnulled === true).winners;
 
 export function outcomeOf(item: ItemResult): Outcome {
   const verdict = item.isAnnulled ? 'annulled' : item.readings.byRule.verdict;

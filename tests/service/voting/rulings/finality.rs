@@ -38,7 +38,8 @@ fn a_result_that_voided_ballots_decided_waits_until_two_people_let_it_stand(serv
     open.poll.comes_to("final");
     let after = open.result();
     assert_eq!(after["rulings"][0]["confirmed_by"], "高志强");
-    assert_eq!(after["record_digest"], before["record_digest"]);
+    assert_eq!(after["certificate_digest"], before["certificate_digest"]);
+    assert_eq!(verify_record(open)["facts"]["stands"]["reason"], "已经当面核实");
     open.try_propose(first, &revoke(number)).problem(409, "ruling_not_possible");
     open.try_propose(first, &annul(0)).problem(409, "ruling_not_possible");
 }

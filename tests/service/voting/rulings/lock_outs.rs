@@ -10,7 +10,12 @@ use crate::voting::casting::world::Open;
 use crate::voting::disclosure::verify_record;
 use crate::voting::opening::DAY;
 
-fn remove(open: &Open<'_>, chair: &Person<'_>, colleague: &Person<'_>, role: &str) -> Answer {
+pub(super) fn remove(
+    open: &Open<'_>,
+    chair: &Person<'_>,
+    colleague: &Person<'_>,
+    role: &str,
+) -> Answer {
     let staff = format!("/api/v1/communities/{}/staff", open.poll.community);
     let path = format!("{staff}/{}/roles/{role}", colleague.id);
     chair.request("DELETE", &path).header("If-Match", "\"1\"").send()

@@ -29,12 +29,26 @@ fn elect<'s>(
         term["id"].as_str().unwrap()
     );
     let draft = chair.post(&path, &json!({ "purpose": purpose })).ok(201);
+    let open = hold_election(server, community, &draft, nominees, winners, *waited);
+    *waited = open.poll.waited;
+    current(&open.poll.chair, &community.id)
+}
+
+/// Takes a draft to its final result. Everyone votes for `winners`.
+pub(super) fn hold_election<'s>(
+    server: &'s Server,
+    community: &Community<'s>,
+    draft: &Value,
+    nominees: &[&str],
+    winners: &[&str],
+    waited: u32,
+) -> Open<'s> {
     let (poll, candidates) = announce_draft(
         server,
         community,
         draft["id"].as_str().unwrap().to_owned(),
         nominees,
-        *waited,
+        waited,
     );
 
     let mut voting = Voting::new(Open::with_plan(server, poll, &json!({})), candidates);
@@ -53,8 +67,7 @@ fn elect<'s>(
     voting.open.opens();
     voting.open.step("publish-result").ok(200);
     voting.open.poll.step("make-final", &json!({ "override_reason": "全体业主都已确认结果" }));
-    *waited = voting.open.poll.waited;
-    current(&voting.open.poll.chair, &community.id)
+    voting.open
 }
 
 fn a_by_election_fills_the_seat_and_a_full_election_begins_the_next_term(server: &Server) {

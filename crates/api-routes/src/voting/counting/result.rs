@@ -6,25 +6,31 @@ use std::collections::BTreeMap;
 use actix_web::HttpResponse;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_api::background::counting::rewrite_record;
+use yepiao_api::http::problem::Problem;
 use yepiao_api::http::reply;
 use yepiao_api::views::agenda::ScopePart;
 use yepiao_api::views::disclosure::ResultDisclosure;
 use yepiao_api::views::polls::BilingualText;
 use yepiao_api::views::rulings::ResultRuling;
 use yepiao_api::{
-    Answer, Call, PathParams, PendingAnswer, PublicPollPath, QueryParams, Result, Router,
-    add_routes, to_rfc3339,
+    Answer, Call, PathParams, PublicPollPath, QueryParams, Result, Router, add_routes, to_rfc3339,
 };
 use yepiao_assembly::course::Phase;
+use yepiao_election::certificate::{Candidate, Decision, ItemStanding, ItemStatus};
 use yepiao_election::outcome::{CommitteeVerdict, Majority, MatterVerdict, Subject};
 use yepiao_flows::Context;
 use yepiao_flows::accounts::communities;
 use yepiao_flows::voting::counting::{self, CertifiedResult};
 use yepiao_flows::voting::polls::signed_result::parse_payload;
 use yepiao_flows::voting::rulings::{self, Awaited};
-use yepiao_flows::voting::{disclosure, headline};
+use yepiao_flows::voting::{basis, disclosure, headline};
+use yepiao_store::ids::PollId;
 
 use crate::voting::counting::EditionQuery;
+
+/// The number of log entries up to which a record is written quickly enough to wait for it.
+const SMALL_RECORD_SIZE: i64 = 1_000;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, show_result, download_certificate);
@@ -61,7 +67,8 @@ struct PollResult {
     objections_unanswered: u32,
     /// SHA-256 of `certificate.jws`, as on the notice of the result.
     certificate_digest: String,
-    /// SHA-256 of the record. After a correction, it changes once the new record has been written.
+    /// SHA-256 of the record. It changes after a correction or a new disclosure. In a large poll,
+    /// that happens only once the new record has been written.
     record_digest: String,
     /// What must happen before the result can become final.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -80,6 +87,13 @@ struct PollResult {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     superseded_by: Option<String>,
+    /// The id of an earlier poll on which this one was based, if its result has since been
+    /// annulled or corrected. The disclosure then has a warning.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    undermined_by: Option<String>,
+    /// What each item has decided, in ballot order. Use this to name the winners.
+    items: Vec<ResultItem>,
     certified: Certificate,
     disclosure: ResultDisclosure,
     /// The reason for a warning in a few words, such as "Recounted". Show it instead of calling the
@@ -91,6 +105,27 @@ struct PollResult {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     place_warning: Option<BilingualText>,
+}
+
+/// What an item has decided. Its figures are at the same position in `certified.items`.
+#[derive(Serialize, ToSchema)]
+struct ResultItem {
+    /// `annulled`, or else the item's verdict. If it is `tied`, the poll's `tie-lot` or a re-vote
+    /// names the remaining winners.
+    status: ItemStatus,
+    /// The candidates who take a seat, by rank, or the chosen option. Empty for a proposal, and if
+    /// the item was annulled or no committee was formed.
+    winners: Vec<RankedCandidate>,
+}
+
+impl From<ItemStanding<'_>> for ResultItem {
+    fn from(ItemStanding { status, winners }: ItemStanding<'_>) -> Self {
+        let to_view = |winner: &Candidate| RankedCandidate {
+            position: u64::try_from(winner.position).unwrap_or(u64::MAX),
+            name: winner.name.clone(),
+        };
+        Self { status, winners: winners.iter().map(to_view).collect() }
+    }
 }
 
 /// The content of the signed certificate.
@@ -331,7 +366,8 @@ struct CommitteeResult {
     /// Votes in favour of each candidate, in the published order.
     options: Vec<OptionVotes>,
     readings: CommitteeOutcomes,
-    /// Candidates who are elected no matter how ties are resolved, ordered by rank.
+    /// Candidates with enough votes no matter how ties are resolved, ordered by rank. They are
+    /// listed even if nobody takes a seat, so read `winners` in the result's `items` instead.
     elected: Vec<RankedCandidate>,
     /// Candidates who become alternates no matter how ties are resolved, ordered by rank.
     alternates: Vec<RankedCandidate>,
@@ -398,6 +434,11 @@ impl PollResult {
         let place = communities::find_unsupported_place(ctx, &poll.row.community_id)?;
         let disclosure = disclosure::load(ctx, &poll)?;
 
+        let decision: Decision = parse_payload(&certificate)?;
+        let to_item =
+            |(position, item)| ItemStanding::of(item, result.annulled.contains(&position)).into();
+        let items = decision.items.iter().enumerate().map(to_item).collect();
+
         Ok(Self {
             state: poll.phase(),
             published_at: poll.course.result().map(|result| to_rfc3339(result.at)),
@@ -411,6 +452,8 @@ impl PollResult {
             rulings: rulings::list_public(ctx, &poll)?.into_iter().map(Into::into).collect(),
             supersedes: result.supersedes.map(|digest| digest.to_string()),
             superseded_by: superseded_by.map(|digest| digest.to_string()),
+            undermined_by: basis::find_lost(ctx, &poll)?.map(|lost| lost.poll.into()),
+            items,
             certified: parse_payload(&certificate)?,
             headline_warning: headline::describe_warning(ctx, &poll, &disclosure)?.map(Into::into),
             disclosure: disclosure.into(),
@@ -436,16 +479,35 @@ impl PollResult {
         headers(("ETag" = String))
     ))
 )]
-fn show_result(
+async fn show_result(
     call: Call,
     path: PathParams<PublicPollPath>,
     query: QueryParams<EditionQuery>,
-) -> PendingAnswer {
+) -> Answer {
+    refresh_small_record(&call, path.poll.clone()).await?;
+
     call.query_anonymous(move |ctx| {
         let certified = counting::load_result(ctx, &path.poll, query.edition())?;
         let result = PollResult::new(ctx, certified)?;
         Ok(reply::with_one_minute_cache(reply::json(200, &result)?))
     })
+    .await
+}
+
+/// Makes `record_digest` match the download at once, because clients compare the two right after
+/// they have made a result final.
+async fn refresh_small_record(call: &Call, poll: PollId) -> Result<(), Problem> {
+    let id = poll.clone();
+    let size = call
+        .query_anonymous_value(move |ctx| Ok(counting::find_outdated_record_size(ctx, &id)?))
+        .await?;
+    if size.is_none_or(|size| size > SMALL_RECORD_SIZE) {
+        return Ok(());
+    }
+
+    // The result must stay readable if this fails. The background job reports the failure.
+    let service = call.shared_service();
+    call.wait_for(move || rewrite_record(&service, &poll)).await.map(drop)
 }
 
 /// Download the signed certificate of the result.

@@ -6,7 +6,9 @@ use std::io::Write as _;
 use std::sync::Arc;
 
 use maud::Markup;
-use yepiao_api::background::counting::{CachedFile, FileBody, FileKind, get_or_build_record};
+use yepiao_api::background::counting::{
+    CachedFile, FileBody, FileKind, get_or_build_record, rewrite_record,
+};
 use yepiao_api::http::reply;
 use yepiao_api::render::print::frame::Frame;
 use yepiao_api::render::print::notice_data::{render_notice, render_share_sheet};
@@ -74,6 +76,8 @@ async fn download_bundle(call: Call, path: PathParams<PollPath>) -> Answer {
 
     let service = call.shared_service();
     let bundle_file = call.run_computation(move || -> Result<CachedFile> {
+        // The cover sheet prints the stored digest, which must match the enclosed record.
+        rewrite_record(&service, &poll.row.id)?;
         let record = get_or_build_record(&service, &poll.row.id, counting::Edition::Current)?;
         let mut bundle = transaction::read(&service, |ctx| {
             let source = SheetContext::new(ctx, &service, &access, &poll)?;

@@ -74,6 +74,7 @@ fn show_rulings(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 /// Propose a ruling.
 ///
 /// The proposal replaces your earlier one, and has no effect until somebody else confirms it.
+/// An order with a scan stays until it is confirmed or withdrawn, and you can have five of them.
 /// Candidates cannot rule. Whoever voided a ballot or upheld the objection cannot annul, and the
 /// operator takes part only in orders.
 #[utoipa::path(
@@ -100,6 +101,8 @@ fn propose_ruling(call: Call, path: PathParams<PollPath>, body: Body<NewRuling>)
 /// The ruling takes effect at once and is published with both names. If the community has a
 /// supervisor, one of the two people must be a supervisor. Otherwise, an order needs the operator.
 /// A recount needs no supervisor once it has waited seven days without one proposing something else.
+///
+/// Both people must qualify at the time of confirmation.
 ///
 /// An account counts as the same person as whoever last reset its password, or invited it after the
 /// meeting was announced.

@@ -26,6 +26,10 @@ const SUPERVISOR_AWAY: Text = [
     "要由监督人确认。监督人来不了，可以另请一位：",
     "A supervisor must confirm this. If they are away, you can bring in another.",
 ];
+const RECORD_AGAIN: Text = [
+    "登记这份文书的人已经不能参加处理。请另一位点“提出别的处理决定”，照原样再登记一次。",
+    "Whoever recorded this order can no longer rule. Somebody else must record it again with the same issuer and number.",
+];
 const PERIOD_RUNS_ON: Text = [
     "只是提出重新计票，结果到期仍会生效。确实数错了，请先到“异议”录入，并答复“纸质选票数错了”。",
     "A proposed recount does not stop the result from becoming final. If the count is wrong, first enter an objection and admit the miscount.",
@@ -58,7 +62,9 @@ pub(super) fn advise_on_proposal(
     let proposer = &ruling.proposed_by;
 
     let mut advice = Vec::new();
-    if panel.list_confirmers(proposer, requirement).is_empty() {
+    if !panel.qualifies(proposer, requirement) {
+        advice.push(RECORD_AGAIN.map(str::to_owned));
+    } else if panel.list_confirmers(proposer, requirement).is_empty() {
         advice.push(suggest_invitation(NO_PAIR));
     } else if panel.needs_overseer(proposer, requirement)
         && !panel.list_overseers(Requirement::Staff).is_empty()

@@ -30,7 +30,7 @@ pub(super) struct Dispute {
     pub(super) facts: Facts,
     upheld: Vec<Upheld>,
     pub(super) has_miscount: bool,
-    /// The items that voided or disputed ballots, or an excluded box, could change.
+    /// The items that voided or disputed ballots, an excluded box or omitted owners could change.
     pub(super) doubtful_items: Vec<usize>,
     /// If a miscount is admitted, the items that could change if no paper ballot can be trusted.
     pub(super) miscounted_items: Vec<usize>,
@@ -124,7 +124,9 @@ pub(crate) fn add_to_facts(ctx: &mut Context<'_>, poll: &Poll, facts: &mut Facts
 }
 
 fn covers_doubts(ruling: &Ruling, facts: &Facts, upheld: &[Upheld]) -> bool {
-    ruling.doubts == facts.doubts && covers_miscounts(ruling, upheld)
+    ruling.doubts == facts.doubts
+        && facts.weigh_omitted().upheld.within(ruling.omitted)
+        && covers_miscounts(ruling, upheld)
 }
 
 fn covers_miscounts(ruling: &Ruling, upheld: &[Upheld]) -> bool {

@@ -8,6 +8,7 @@ use crate::voting::paper;
 use crate::voting::polls::{self, Poll};
 use crate::voting::repeat;
 use crate::voting::rulings::doubts::Dispute;
+use crate::voting::rulings::panel::{Panel, Requirement};
 use crate::voting::rulings::{Awaited, Proposal, Ruling, RulingKind, RulingState};
 use crate::{Context, Result};
 
@@ -69,7 +70,11 @@ pub(super) fn list_options(
             RulingKind::Finalize => awaited.is_none() && polls::is_finality_overdue(ctx, poll)?,
             RulingKind::Cancel => polls::needs_ruling_to_cancel(poll),
             RulingKind::Order => {
-                option.items = poll.list_items_in_force();
+                // An order can also confirm what the team annulled, which the team then cannot undo.
+                option.items = poll.list_counted_items().collect();
+                for order in dispute.rulings.iter().filter(|ruling| ruling.is_confirmed(kind)) {
+                    option.items.retain(|item| !order.proposal.items.contains(item));
+                }
                 !option.items.is_empty()
             }
             RulingKind::Revoke => {
@@ -86,20 +91,36 @@ pub(super) fn list_options(
     Ok(options)
 }
 
+/// Whether a proposal still awaits an answer. A recorded order always does, because it exists
+/// whatever the team decides and whoever recorded it.
+pub(super) fn is_open(
+    ruling: &Ruling,
+    dispute: &Dispute,
+    options: &[RulingOption],
+    panel: &Panel,
+) -> bool {
+    let Proposal { kind, revokes, .. } = ruling.proposal;
+    let requirement = Requirement::of(kind, revokes, &dispute.rulings);
+
+    let is_possible = ruling.state == RulingState::Proposed
+        && !dispute.has_outgrown(ruling)
+        && options.iter().any(|option| option.allows(&ruling.proposal))
+        && panel.qualifies(&ruling.proposed_by, requirement);
+    is_possible || ruling.is_pending_order()
+}
+
 fn is_revocable(ctx: &mut Context<'_>, poll: &Poll, ruling: &Ruling) -> Result<bool> {
-    // The rulings that led to a final result are final with it.
-    let was_result_final = ruling.confirmation.as_ref().is_some_and(|made| made.was_result_final);
-    if ruling.state != RulingState::Confirmed || (poll.has_ended() && !was_result_final) {
+    // The team's rulings are final with the result, but an order can be overturned at any time.
+    let is_final = poll.has_ended() && ruling.proposal.kind != RulingKind::Order;
+    if ruling.state != RulingState::Confirmed || is_final {
         return Ok(false);
     }
 
     Ok(match ruling.proposal.kind {
-        RulingKind::Stands => true,
+        RulingKind::Stands | RulingKind::Order => true,
         RulingKind::Recount => ruling.is_running_recount(),
         // Otherwise two polls could decide the same question.
-        RulingKind::Annul | RulingKind::Order => {
-            !repeat::is_repeated(ctx, poll, &ruling.proposal.items)?
-        }
+        RulingKind::Annul => !repeat::is_repeated(ctx, poll, &ruling.proposal.items)?,
         RulingKind::Publish | RulingKind::Finalize | RulingKind::Cancel | RulingKind::Revoke => {
             false
         }

@@ -95,14 +95,14 @@ pub(crate) fn record_lock_out(
 }
 
 /// Updates the unreviewed rejections after a lock-out, or after these objections were `answered`.
-/// Returns whether they have changed. The poll must be locked.
+/// The poll must be locked.
 pub(crate) fn review_rejections(
     ctx: &mut Context<'_>,
     poll: &Poll,
     actor: &AccountId,
     answered: &[i64],
-) -> Result<bool> {
-    let Some(earlier) = LockOuts::find_current(ctx, poll)? else { return Ok(false) };
+) -> Result<()> {
+    let Some(earlier) = LockOuts::find_current(ctx, poll)? else { return Ok(()) };
 
     let mut lock_outs = earlier.clone();
     lock_outs.rejected_alone.retain(|number| !answered.contains(number));
@@ -111,10 +111,9 @@ pub(crate) fn review_rejections(
     }
 
     if lock_outs == earlier {
-        return Ok(false);
+        return Ok(());
     }
-    memos::replace(ctx, actor, poll, &lock_outs)?;
-    Ok(true)
+    memos::replace(ctx, actor, poll, &lock_outs)
 }
 
 /// Whether rejecting an objection now would put a warning on the result.

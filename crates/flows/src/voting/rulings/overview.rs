@@ -7,10 +7,12 @@ use crate::voting::paper::counters::Counters;
 use crate::voting::polls::{self, Poll};
 use crate::voting::rulings::advice::{advise_on_doubt, advise_on_proposal};
 use crate::voting::rulings::doubts::Dispute;
-use crate::voting::rulings::options::list_options;
+use crate::voting::rulings::options::{is_open, list_options};
 use crate::voting::rulings::panel::{Panel, Requirement};
 use crate::voting::rulings::proposals::{check_confirmer, may_withdraw};
-use crate::voting::rulings::{Awaited, Ruling, RulingKind, RulingOption, RulingState, oversight};
+use crate::voting::rulings::{
+    Awaited, Ruling, RulingKind, RulingOption, RulingState, list, oversight,
+};
 use crate::{CommunityAccess, Context, Permission, Refusal, Result};
 
 pub struct Overview {
@@ -62,6 +64,18 @@ pub(crate) fn is_disputed(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
     Ok(list_options(ctx, poll, &dispute)?.iter().any(|option| option.kind == RulingKind::Revoke))
 }
 
+pub(crate) fn is_recount_proposed(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    for ruling in list(ctx, poll)? {
+        if ruling.state == RulingState::Proposed
+            && ruling.proposal.kind == RulingKind::Recount
+            && Panel::load(ctx, poll)?.qualifies(&ruling.proposed_by, Requirement::Staff)
+        {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
 pub fn load_overview(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -72,13 +86,10 @@ pub fn load_overview(
     let panel = Panel::load(ctx, poll)?;
     let mut options = list_options(ctx, poll, &dispute)?;
 
-    let is_open = |ruling: &&Ruling| {
-        ruling.state == RulingState::Proposed
-            && !dispute.has_outgrown(ruling)
-            && options.iter().any(|option| option.allows(&ruling.proposal))
-    };
     let mut proposals = Vec::new();
-    for ruling in dispute.rulings.iter().filter(is_open) {
+    for ruling in
+        dispute.rulings.iter().filter(|ruling| is_open(ruling, &dispute, &options, &panel))
+    {
         let requirement = panel.requirement_at(ruling, &dispute.rulings, ctx.now);
         let obstacle = check_confirmer(&panel, ruling, caller, requirement).err();
         let advice = if obstacle.is_none() || ruling.needs_scan() {

@@ -147,13 +147,22 @@ impl Panel {
         Ok(&member.person)
     }
 
-    /// Checks that `account` may confirm what `proposer` proposed.
+    /// Whether somebody who acted earlier could still take part in such a ruling.
+    pub(super) fn qualifies(&self, person: &Person, requirement: Requirement) -> bool {
+        self.admit(person.account(), requirement).is_ok()
+    }
+
+    /// Checks that `account` may confirm what `proposer` proposed. Both must qualify now.
     pub(super) fn pair(
         &self,
         proposer: &Person,
         account: &AccountId,
         requirement: Requirement,
     ) -> Result<TwoPeople, Refusal> {
+        if !self.qualifies(proposer, requirement) {
+            return Err(Refusal::RulingNotPossible);
+        }
+
         let people =
             TwoPeople::for_ruling(proposer.clone(), self.admit(account, requirement)?.clone())?;
 

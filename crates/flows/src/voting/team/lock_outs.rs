@@ -13,7 +13,7 @@ use crate::accounts::staff::LockOut;
 use crate::accounts::two_people::{Person, TwoPeople};
 use crate::voting::polls::{self, Poll};
 use crate::voting::rulings::{self, oversight};
-use crate::voting::{disclosure, paper};
+use crate::voting::paper;
 use crate::{Context, Refusal, Result};
 
 /// How long a colleague's consent lasts, in milliseconds.
@@ -50,9 +50,7 @@ pub(crate) fn check_may_lock_out(
 /// Adds a warning to the results in which `actor` has just left nobody to review her rejections.
 pub(crate) fn disclose_lock_out(ctx: &mut Context<'_>, actor: &AccountId) -> Result<()> {
     for poll in load_chaired_polls(ctx, actor)? {
-        if oversight::review_rejections(ctx, &poll, actor, &[])? {
-            disclosure::log_if_changed(ctx, &poll)?;
-        }
+        oversight::review_rejections(ctx, &poll, actor, &[])?;
     }
     Ok(())
 }

@@ -57,7 +57,7 @@ const committeeReading = (reading: CommitteeReading): Json => ({
 });
 
 /** An item decided, as the certificate has it. Positions count from 0. */
-export function itemJson(item: ItemResult): Json {
+export function itemJson(item: ItemResult): Readonly<Record<string, Json>> {
   const common = {
     type: item.type,
     title: item.title,

@@ -35,7 +35,8 @@ export function discloseRecord(report: RecordReport, later?: Facts): Disclosure 
   const isNewer = later !== undefined && later.corrections >= rulings.length;
   const stated = isNewer ? includeFacts(later, statedFacts ?? NO_FACTS) : statedFacts;
 
-  const addenda = [...provenFacts.addenda, ...summarizeLosses(report.losses)];
+  // Rulings cannot carry addenda, so only a supplement replaces those in the log.
+  const addenda = [...(report.supplement?.facts ?? provenFacts).addenda, ...summarizeLosses(report.losses)];
   const facts = includeFacts(stated ?? NO_FACTS, { ...provenFacts, addenda });
   return weighFacts({ items, participation, ranking, rulings }, facts, stated !== undefined);
 }

@@ -30,7 +30,7 @@ export const laterPath = (origin: string, from: number): string =>
   `/api/v1/public/polls/${origin.slice(origin.indexOf('/') + 1)}/log/entries?limit=200&cursor=${base64url(utf8(`["${from}"]`))}`;
 
 /** The log with the entries that came later; those that the record has itself may stand among them, if they are the same. */
-export function grown({ leafHashes, end }: RecordReport, entries: readonly Uint8Array[]): Grown | Said {
+export function grown({ leafHashes, end, supplement }: RecordReport, entries: readonly Uint8Array[]): Grown | Said {
   if (!end || (!end.isClosed && end.state !== 'cancelled')) {
     return said(
       '档案里的公开记录还没有结束，无从接着核对',
@@ -56,7 +56,7 @@ export function grown({ leafHashes, end }: RecordReport, entries: readonly Uint8
     if ('zh' in next) return said(`第 ${index} 条：${next.zh}`, `entry ${index}: ${next.en}`);
     const stated = attempt(() => updateFacts(facts, leaf));
     if (stated.fault) return stated.fault;
-    facts = stated.value;
+    if (index >= (supplement?.size ?? 0)) facts = stated.value;
     hashes.push(leafHash(entry));
     now = next;
   }

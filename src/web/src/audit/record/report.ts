@@ -20,6 +20,7 @@ import type { Opening } from './opening.ts';
 import type { ExposedVoters } from './exposure.ts';
 import type { Remarks } from './remarks.ts';
 import type { Ruling } from './rulings.ts';
+import type { Supplement } from './supplement.ts';
 
 /** How far a poll had come when the record was made, in this order. */
 export const RECORD_STAGES = ['closed', 'cancelled', 'signed', 'decrypting', 'counted'] as const;
@@ -69,7 +70,8 @@ export interface RecordReport {
   readonly ranking: Ranking | undefined;
   /** The rulings that corrected the result. `items` is the result after them. */
   readonly rulings: readonly Ruling[];
-  /** The last facts that the log or a ruling states. Older records state none. */
+  readonly supplement?: Supplement;
+  /** The last facts that the log, a ruling or the supplement states. Older records state none. */
   readonly statedFacts: Facts | undefined;
   /** The facts that hold whatever the service states. */
   readonly provenFacts: Facts;

@@ -7,9 +7,9 @@ import FoldPart from '../../base/parts/FoldPart.vue';
 import { useQuery } from '../../base/query.ts';
 import type { Struck } from '../../base/struck.ts';
 import { t } from '../../i18n/index.ts';
+import { listCurrentItems } from './current.ts';
 import FiguresTable from './FiguresTable.vue';
 import { TEXTS } from './ruling-words.ts';
-import { electedOf } from './verdict.ts';
 
 const { poll } = defineProps<{ poll: string; struck: readonly Struck[] }>();
 const original = useQuery(() => fetchJson(`polls/${poll}/result?original=true`));
@@ -18,10 +18,10 @@ const original = useQuery(() => fetchJson(`polls/${poll}/result?original=true`))
 <template>
   <FoldPart :icon="History" :title="t(TEXTS.original)">
     <AskedPart v-slot="{ value }" :asked="original">
-      <template v-for="(item, index) in value.certified.items" :key="index">
+      <template v-for="({ item, elected }, index) in listCurrentItems(value, null)" :key="index">
         <h3>{{ index + 1 }}. <span lang="zh-CN">{{ item.title }}</span></h3>
-        <p v-if="item.type === 'committee' && electedOf(item).length > 0">
-          {{ t(TEXTS.originalWinners) }}<span lang="zh-CN">{{ electedOf(item).join('、') }}</span>
+        <p v-if="elected.length > 0">
+          {{ t(TEXTS.originalWinners) }}<span lang="zh-CN">{{ elected.join('、') }}</span>
         </p>
         <FiguresTable :item="item" :struck="struck" />
       </template>

@@ -3,6 +3,7 @@ import { bytes } from '../../base/api.ts';
 import { hex, textOf } from '../../crypto/bytes.ts';
 import { digest } from '../../crypto/hash.ts';
 import { jwsPayload } from '../../crypto/jws.ts';
+import { standingOf } from '../../audit/outcome/standing.ts';
 import { readOpening } from '../../audit/record/opening.ts';
 import type { Result } from './shape.ts';
 
@@ -15,11 +16,22 @@ function standsIn(shown: unknown, signed: unknown): boolean {
   return Object.entries(shown).every(([name, value]) => Object.prototype.hasOwnProperty.call(own, name) && standsIn(value, own[name]));
 }
 
+/** The winners are not signed, so they must follow from what is. */
+function hasCertifiedWinners({ items, certified, annulled }: Result): boolean {
+  const expected = certified.items.map((item, index) => {
+    const chosen = item.type === 'choice' && item.winner ? [item.winner] : [];
+    const leaders = item.type === 'committee' ? item.elected : chosen;
+    return standingOf(item.readings.by_rule.verdict, leaders, annulled.includes(index));
+  });
+  return standsIn(expected, items);
+}
+
 /** Throws where the certificate is not signed with the key of the opening. */
 export async function certificateSays(poll: string, result: Result): Promise<boolean> {
   const path = (rest: string): string => `polls/${encodeURIComponent(poll)}/${rest}`;
   const [opening, certificate] = await Promise.all([bytes(path('opening/opening.json')), bytes(path('certificate.jws'), { fresh: true })]);
   const payload = textOf(jwsPayload('certificate', readOpening(opening).keys.certificate, certificate)) ?? '';
   const signed = JSON.parse(payload) as { annulled?: number[] };
+  if (!hasCertifiedWinners(result)) return false;
   return hex(digest(certificate)) === result.certificate_digest && standsIn(result.certified, signed) && standsIn(result.annulled, signed.annulled ?? []);
 }

@@ -2,7 +2,7 @@
 import type { Schema } from '../../base/query.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import type { Decided, Result } from './shape.ts';
-import { electedOf, outcomeOf, verdictOf, type Outcome, type Verdict } from './verdict.ts';
+import { listDrawn, outcomeOf, verdictOf, type Outcome, type Verdict } from './verdict.ts';
 
 type Lot = Pick<Schema<'TieLot'>, 'settled'> | null;
 
@@ -21,12 +21,15 @@ const AWAITING: Readonly<Record<NonNullable<Result['awaiting']>, Bilingual>> = {
   recount: bilingual('这是原来的结果，重新计票以后可能会变。', 'This result is from the first count and may change.'),
 };
 
-export function listCurrentItems({ certified, annulled }: Result, lot: Lot): CurrentItem[] {
+export function listCurrentItems({ certified, items }: Result, lot: Lot): CurrentItem[] {
   return certified.items.map((item, index) => {
     const outcome = outcomeOf(item, lot);
-    if (annulled.includes(index)) return { item, outcome: { ...outcome, verdict: 'annulled' }, elected: [] };
+    const { status, winners = [] } = items[index] ?? {};
+    if (status === 'annulled') return { item, outcome: { ...outcome, verdict: status }, elected: [] };
+    if (item.type !== 'committee') return { item, outcome, elected: [] };
 
-    return { item, outcome, elected: item.type === 'committee' ? electedOf(item, lot) : [] };
+    const drawn = status === 'tied' ? listDrawn(lot) : [];
+    return { item, outcome, elected: [...winners.map(({ name }) => name), ...drawn] };
   });
 }
 

@@ -1,7 +1,8 @@
 /** Summarises a result in one sentence, and each item in a short label. The legal wording stays in the certificate. */
+import { standingOf } from '../../audit/outcome/standing.ts';
 import type { Schema } from '../../base/query.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
-import type { Committee, Decided } from './shape.ts';
+import type { Decided } from './shape.ts';
 
 /** The class of a tag or panel. */
 export type Tone = 'good' | 'warn';
@@ -69,11 +70,8 @@ const CHOICE_MEANINGS: Readonly<Record<string, Bilingual>> = {
 export const meaningOf = ({ type, verdict }: Outcome): Bilingual | undefined =>
   (type === 'choice' ? CHOICE_MEANINGS[verdict] : undefined) ?? MEANINGS[verdict];
 
-/** Lists the winners by rank, followed by those drawn by lot. Empty if too few were elected to form a committee. */
-export function electedOf(item: Committee, lot?: Lot): string[] {
-  if (item.readings.by_rule.verdict === 'too_few_elected') return [];
-  return [...item.elected.map(({ name }) => name), ...(lot?.settled ?? []).flatMap(({ seats }) => seats)];
-}
+/** Lists the candidates who won a seat by lot. */
+export const listDrawn = (lot: Lot): string[] => (lot?.settled ?? []).flatMap(({ seats }) => seats);
 
 /** Returns a certified item's outcome, taking any tie-breaking draw into account. */
 export function outcomeOf(item: Decided, lot?: Lot): Outcome {
@@ -81,7 +79,7 @@ export function outcomeOf(item: Decided, lot?: Lot): Outcome {
   if (item.type === 'matter') return { type: 'matter', verdict };
   if (item.type === 'choice') return { type: 'choice', verdict, chosen: item.winner?.name };
 
-  const elected = electedOf(item, lot).length;
+  const elected = standingOf(verdict, [...item.elected, ...listDrawn(lot)], false).winners.length;
   return {
     type: 'committee',
     verdict: verdict === 'tied' && elected === item.seats ? 'complete' : verdict,

@@ -1,0 +1,74 @@
+//! Says what an item's signed result amounts to. The certificate's `elected` lists everybody who had
+//! enough votes, even if the item was annulled or no committee was formed.
+
+use serde::{Deserialize, Serialize};
+
+use super::{Candidate, DecisionItem};
+use crate::outcome::{CommitteeVerdict, MatterVerdict};
+
+/// An item's verdict, unless the item was annulled.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ItemStatus {
+    Annulled,
+    TooFewTookPart,
+    Carried,
+    Rejected,
+    NoDecision,
+    TooFewElected,
+    Tied,
+    SeatsEmpty,
+    Complete,
+}
+
+impl From<MatterVerdict> for ItemStatus {
+    fn from(verdict: MatterVerdict) -> Self {
+        match verdict {
+            MatterVerdict::TooFewTookPart => Self::TooFewTookPart,
+            MatterVerdict::Carried => Self::Carried,
+            MatterVerdict::Rejected => Self::Rejected,
+            MatterVerdict::NoDecision => Self::NoDecision,
+        }
+    }
+}
+
+impl From<CommitteeVerdict> for ItemStatus {
+    fn from(verdict: CommitteeVerdict) -> Self {
+        match verdict {
+            CommitteeVerdict::TooFewTookPart => Self::TooFewTookPart,
+            CommitteeVerdict::TooFewElected => Self::TooFewElected,
+            CommitteeVerdict::Tied => Self::Tied,
+            CommitteeVerdict::SeatsEmpty => Self::SeatsEmpty,
+            CommitteeVerdict::Complete => Self::Complete,
+        }
+    }
+}
+
+/// What an item has decided.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+pub struct ItemStanding<'a> {
+    /// The verdict or annulment.
+    pub status: ItemStatus,
+    /// The candidates who take a seat, by rank, or the chosen option.
+    pub winners: &'a [Candidate],
+}
+
+impl<'a> ItemStanding<'a> {
+    /// Applies any annulment to a signed item.
+    pub fn of(item: &'a DecisionItem, is_annulled: bool) -> Self {
+        let (status, leaders): (ItemStatus, &[Candidate]) = match item {
+            _ if is_annulled => (ItemStatus::Annulled, &[]),
+            DecisionItem::Committee(result) => {
+                (result.readings.by_rule.verdict.into(), &result.elected)
+            }
+            DecisionItem::Choice(result) => {
+                (result.readings.by_rule.verdict.into(), result.winner.as_slice())
+            }
+            DecisionItem::Matter(result) => (result.readings.by_rule.verdict.into(), &[]),
+        };
+
+        let winners = if status == ItemStatus::TooFewElected { &[] } else { leaders };
+        Self { status, winners }
+    }
+}

@@ -1,0 +1,112 @@
+//! A record carries what the log has disclosed since the count.
+
+use std::io::Cursor;
+
+use diesel::connection::SimpleConnection as _;
+use serde_json::json;
+use yepiao::election::record::{Record, RecordWriter, audit, files};
+
+use super::{count_phone_votes, order, publish_miscount, ruling};
+use crate::stories;
+use crate::support::server::Server;
+use crate::support::sqlite::connect_sqlite;
+use crate::voting::casting::world::Open;
+use crate::voting::disclosure::verify_record;
+
+type Download = Record<Cursor<Vec<u8>>>;
+
+#[track_caller]
+fn assert_record_agrees(open: &Open<'_>) {
+    let verified = verify_record(open);
+    let shown = &open.result()["disclosure"];
+    assert_eq!(verified["level"], shown["level"]);
+}
+
+fn download(open: &Open<'_>) -> Download {
+    Record::open(Cursor::new(open.server.get(&open.path("record")).bytes)).unwrap()
+}
+
+fn read_readme(record: &Download) -> String {
+    String::from_utf8(record.file(files::README_EN).unwrap().unwrap().bytes).unwrap()
+}
+
+fn is_valid_with_readme(record: &Download, readme: &str) -> bool {
+    let mut writer = RecordWriter::new(Cursor::new(Vec::new()));
+    writer.file(files::README_EN, readme.as_bytes()).unwrap();
+    for name in record.container().names() {
+        if ![files::README_EN, files::MANIFEST].contains(&name) {
+            let mut bytes = Vec::new();
+            std::io::copy(&mut record.stream(name).unwrap(), &mut bytes).unwrap();
+            writer.file(name, &bytes).unwrap();
+        }
+    }
+
+    let altered = Record::open(writer.finish().unwrap()).unwrap();
+    audit(&altered, &mut |_| {}).report.is_valid()
+}
+
+fn the_record_carries_a_miscount_the_ruling_on_it_and_a_shortened_period(server: &Server) {
+    let (desk, _) = publish_miscount(server);
+    let open = &desk.open;
+    let original = server.get(&open.path("record")).bytes;
+    let certificate = open.public_result()["certificate_digest"].take();
+
+    open.answer_with(open.raise_objection("result"), &json!({ "miscount": true })).ok(200);
+    assert_record_agrees(open);
+    open.rule(desk.tellers.each_ref(), &ruling("stands"));
+    open.try_finalize().ok(200);
+
+    assert_eq!(open.result()["certificate_digest"], certificate);
+    assert!(server.get(&open.path("record?original=true")).bytes == original);
+    let facts = &verify_record(open)["facts"];
+    assert_eq!(facts["miscount"], true);
+    assert_eq!(facts["stands"]["reason"], "已经当面核实");
+    assert_eq!(facts["periods"][0]["period"], "result_comment");
+}
+
+fn a_supplement_cannot_be_altered_or_moved_to_a_later_result(server: &Server) {
+    let desk = count_phone_votes(server, &[0; 6], 0);
+    let open = &desk.open;
+    open.step("publish-result").ok(200);
+    open.answer_with(open.raise_objection("result"), &json!({ "voters": [1] })).ok(200);
+    assert_record_agrees(open);
+
+    let record = download(open);
+    let readme = read_readme(&record);
+    assert!(is_valid_with_readme(&record, &readme));
+
+    open.answer_with(open.raise_objection("result"), &json!({ "voters": [2] })).ok(200);
+    let newer = read_readme(&download(open));
+    let (content, _) = readme.rsplit_once('.').unwrap();
+    let (_, other_signature) = newer.rsplit_once('.').unwrap();
+    assert!(!is_valid_with_readme(&record, &format!("{content}.{other_signature}")));
+
+    open.rule([&desk.tellers[0], &open.sign_in_operator()], &order(0));
+    assert!(!is_valid_with_readme(&download(open), &readme));
+    assert_record_agrees(open);
+}
+
+#[test]
+fn the_upgrade_adds_a_supplement_to_a_record_that_hid_a_dispute() {
+    let server = Server::on_sqlite();
+    let (desk, _) = publish_miscount(&server);
+    let open = &desk.open;
+    open.answer_with(open.raise_objection("result"), &json!({ "miscount": true })).ok(200);
+    open.corrected_result();
+
+    let mut database = connect_sqlite(server.database().strip_prefix("sqlite:").unwrap());
+    database
+        .batch_execute("UPDATE results SET supplement_size = NULL, corrected_record = NULL")
+        .unwrap();
+    assert_eq!(verify_record(open)["facts"]["miscount"], false);
+
+    let migration = include_str!("../../../../migrations/0101-supplements-and-repeats.sql");
+    let update = migration.split(';').find(|statement| statement.contains("UPDATE results"));
+    database.batch_execute(update.unwrap()).unwrap();
+    assert_eq!(verify_record(open)["facts"]["miscount"], true);
+}
+
+stories!(
+    the_record_carries_a_miscount_the_ruling_on_it_and_a_shortened_period,
+    a_supplement_cannot_be_altered_or_moved_to_a_later_result,
+);

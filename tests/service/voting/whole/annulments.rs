@@ -1,0 +1,106 @@
+//! Tests what an annulment means for an election's winners and for the polls that followed it.
+
+use serde_json::{Value, json};
+
+use super::DAY;
+use super::committee::hold_election;
+use super::community::Community;
+use super::timeline::NOMINEES;
+use crate::governance::terms::current;
+use crate::stories;
+use crate::support::server::{PASSWORD, Person, Server, program};
+use crate::voting::casting::world::Open;
+use crate::voting::disclosure::verify_record;
+use crate::voting::rulings::{order, revoke};
+
+/// Creates a draft without saying which poll it follows.
+fn draft(chair: &Person<'_>, community: &str, scope: &str, seats: u16) -> Value {
+    let item = json!({ "type": "committee", "title": "选举委员", "scope": scope, "seats": seats, "alternates": 0 });
+    let body = json!({ "title": "业主大会", "items": [item] });
+    chair.post(&format!("/api/v1/communities/{community}/polls"), &body).ok(201)
+}
+
+/// Asserts that the API and the verifier give this status and number of winners.
+#[track_caller]
+fn assert_standing(open: &Open<'_>, status: &str, winners: usize) {
+    verify_record(open);
+    let file = open.server.folder().join("record.zip");
+    let report = program(&["verify", "--json", file.to_str().unwrap()]).ok();
+    let report: Value = serde_json::from_str(&report).unwrap();
+    let elected = report["items"][0]["elected"].as_array().unwrap();
+    assert!(!elected.is_empty());
+
+    for view in [&report, &open.public_result()] {
+        assert_eq!(view["items"][0]["status"], status);
+        assert_eq!(view["items"][0]["winners"], json!(elected[..winners]));
+    }
+}
+
+/// Annuls an election that `later` completed, checks both polls, and revokes the order.
+pub(super) fn annul_and_reinstate(first: &Open<'_>, later: &Open<'_>) {
+    let chair = &later.poll.chair;
+    let people = [chair, &first.sign_in_operator()];
+    let number = first.rule(people, &order(0));
+
+    let timeline = chair.get(&format!("{}/road", first.poll.path)).ok(200);
+    assert_eq!((&timeline["can_repeat"], &timeline["repeated_by"]), (&json!(true), &Value::Null));
+    let result = later.public_result();
+    assert_eq!(result["undermined_by"], first.poll.poll);
+    assert_eq!(result["headline_warning"]["zh"], "前一次表决结果已变");
+    assert!(result["disclosure"].to_string().contains("请向街道核实"));
+    chair.request("POST", &format!("{}/begin-again", first.poll.path)).send().ok(201);
+
+    first.rule(people, &revoke(number));
+    assert!(later.public_result()["undermined_by"].is_null());
+    verify_record(later);
+}
+
+fn an_election_that_forms_no_committee_has_no_winners(server: &Server) {
+    let community = Community::new(server);
+    let poll = draft(&community.chair, &community.id, "whole", 5);
+    let open = hold_election(server, &community, &poll, &NOMINEES, &NOMINEES[..2], 0);
+    assert_standing(&open, "too_few_elected", 0);
+}
+
+fn a_by_election_depends_on_the_annulled_election_and_does_not_repeat_it(server: &Server) {
+    let community = Community::new(server);
+    let poll = draft(&community.chair, &community.id, "whole", 5);
+    let first = hold_election(server, &community, &poll, &NOMINEES, &NOMINEES[..5], 0);
+
+    let poll = draft(&first.poll.chair, &community.id, "vacancies", 2);
+    server.wait(3 * DAY);
+    let waited = first.poll.waited + 3 * DAY;
+    let nominees = ["钱八", "冯十", "褚林"];
+    let later = hold_election(server, &community, &poll, &nominees, &nominees[..2], waited);
+    annul_and_reinstate(&first, &later);
+}
+
+fn an_order_can_be_revoked_after_a_handmade_repeat_is_final(server: &Server) {
+    let community = Community::new(server);
+    let poll = draft(&community.chair, &community.id, "whole", 5);
+    let first = hold_election(server, &community, &poll, &NOMINEES, &NOMINEES[..5], 0);
+    assert_standing(&first, "complete", 5);
+
+    let chair = &first.poll.chair;
+    let number = first.rule([chair, &first.sign_in_operator()], &order(0));
+    assert_standing(&first, "annulled", 0);
+
+    let poll = draft(chair, &community.id, "whole", 5);
+    assert_eq!(chair.get(&format!("{}/road", first.poll.path)).ok(200)["repeated_by"], poll["id"]);
+    server.wait(3 * DAY);
+    let waited = first.poll.waited + 3 * DAY;
+    let repeat = hold_election(server, &community, &poll, &NOMINEES, &NOMINEES[1..], waited);
+    assert!(repeat.public_result()["undermined_by"].is_null());
+
+    let chair = server.sign_in(&chair.login, PASSWORD);
+    first.rule([&chair, &first.sign_in_operator()], &revoke(number));
+    assert_eq!(repeat.public_result()["undermined_by"], first.poll.poll);
+    assert_eq!(current(&chair, &community.id)["poll"], poll["id"]);
+    verify_record(&repeat);
+}
+
+stories!(
+    an_election_that_forms_no_committee_has_no_winners,
+    a_by_election_depends_on_the_annulled_election_and_does_not_repeat_it,
+    an_order_can_be_revoked_after_a_handmade_repeat_is_final,
+);
