@@ -12384,6 +12384,9 @@ paths:
         with `…/papers/return`. Until then, entering different details replaces the earlier ones. To
         correct a confirmed box, two people send the same new details with the same `reason`.
 
+        If a correction admits a late box, its scanned envelopes are judged again. If it excludes a box,
+        the envelopes that are already logged stay in the count, and need a ruling if they are decisive.
+
         **Roles:** `chair`, `teller`.
 
         **Read-only tokens:** not accepted.
@@ -14877,6 +14880,7 @@ paths:
       summary: Propose a ruling.
       description: |-
         The proposal replaces your earlier one, and has no effect until somebody else confirms it.
+        An order with a scan stays until it is confirmed or withdrawn, and you can have five of them.
         Candidates cannot rule. Whoever voided a ballot or upheld the objection cannot annul, and the
         operator takes part only in orders.
 
@@ -14946,6 +14950,8 @@ paths:
         The ruling takes effect at once and is published with both names. If the community has a
         supervisor, one of the two people must be a supervisor. Otherwise, an order needs the operator.
         A recount needs no supervisor once it has waited seven days without one proposing something else.
+
+        Both people must qualify at the time of confirmation.
 
         An account counts as the same person as whoever last reset its password, or invited it after the
         meeting was announced.
@@ -20346,6 +20352,9 @@ paths:
         the upload, unless `over` is the id of the newest version. On success, the uploaded file is
         deleted. Only the chair and members may do this.
 
+        A confirmed claim survives if the file repeats the unit's former owners or omits a unit that the
+        claim added. The response's `warnings` list these units. Any other owner in the file applies.
+
         If you get `rows_wait`, list the problems with `GET …/imports/{import}/causes`, and resolve each
         with `POST …/causes/decisions`. Then try again with the `ETag` of the last decision.
 
@@ -20439,7 +20448,7 @@ paths:
             - [`rows_wait`](/problems/rows_wait): Some rows still need review. Resolve them first. List the problems with `GET …/imports/{import}/causes`, and resolve each with `POST …/imports/{import}/causes/decisions`.
             - [`import_ended`](/problems/import_ended): This import has already been completed or discarded. Upload the file again
             - [`roll_empty`](/problems/roll_empty): None of the rows can be imported. Fix the problems shown, then upload the file again
-            - [`roll_moved`](/problems/roll_moved): The roll has changed since this file was uploaded, perhaps through an owner registration. Importing the file would undo those changes, so check the latest version first. To overwrite those changes, set `over` to the newest ID in `GET …/roll/versions`.
+            - [`roll_moved`](/problems/roll_moved): The roll has changed since this file was uploaded, perhaps through a correction. Importing the file could undo those changes, so check the latest version first. To overwrite those changes, set `over` to the newest ID in `GET …/roll/versions`.
             - [`roll_contradicts`](/problems/roll_contradicts): This change would give one ID number two names, or give one unit two areas or uses
             - [`units_vanish`](/problems/units_vanish): Some units on the roll are missing from this file and would be removed. Review them first. See `GET …/imports/{import}/changes`. Set `keep_others` to keep these units, or `most_removed` to remove them.
           headers:
@@ -22543,6 +22552,8 @@ paths:
         Each task appears once, has at most one deadline, and can be done now. Chairs, members and
         supervisors also get each other's tasks. Other roles and operators get only their own.
 
+        A `job_failed` task reports an automatic step that has failed, until a retry succeeds.
+
         **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
 
         **Read-only tokens:** accepted.
@@ -22768,6 +22779,9 @@ paths:
                       - members
                       - events
                       properties:
+                        annulled:
+                          type: boolean
+                          description: Present and true if the term has ended because its election was annulled.
                         ends_on:
                           type: string
                           format: date
@@ -34209,6 +34223,9 @@ paths:
       - system
       summary: Check whether the time needs to be confirmed.
       description: |-
+        The service asks after its clock has jumped in either direction. `yepiao desktop`
+        also asks if a deadline passed while it was stopped. Restarting does not end the doubt.
+
         **Roles:** any staff account.
 
         **Read-only tokens:** accepted.
@@ -34236,6 +34253,8 @@ paths:
       description: |-
         Polls whose end has passed then close, which cannot be undone. Operators may do this. On a
         service without a public address, other staff may confirm a gap of up to eight days.
+
+        Confirming a time before the end of a poll that has already closed adds a warning to its result.
 
         **Roles:** `operator`.
 
@@ -35665,6 +35684,9 @@ components:
       properties:
         box:
           type: string
+        piles:
+          $ref: "#/components/schemas/BoxPiles"
+          description: Present if a correction has admitted or excluded the box.
         proposal:
           $ref: "#/components/schemas/BoxStatement"
         scanned:
@@ -36138,6 +36160,22 @@ components:
           maxItems: 20
           minItems: 2
       additionalProperties: false
+    BoxPiles:
+      type: object
+      description: How to sort a box's scanned envelopes after a correction.
+      required:
+      - counted
+      - uncounted
+      properties:
+        counted:
+          type: integer
+          description: The number of envelopes that count.
+          minimum: 0
+        uncounted:
+          type: array
+          items:
+            type: string
+          description: The serials of the others, which must stay sealed.
     BoxSeal:
       type: object
       description: A sealed box.
@@ -37259,19 +37297,31 @@ components:
       required:
       - now
       - doubted
+      - passes_deadline
       - may_confirm
       properties:
         doubted:
           type: boolean
           description: |-
-            Whether the clock has jumped. Until it is corrected or confirmed, polls neither open nor
-            close, and ballots fail with `clock_doubted`.
+            Whether the time must be corrected or confirmed. Until then, polls neither open nor close,
+            and ballots and other steps fail with `clock_doubted`.
+        last_seen_at:
+          type:
+          - string
+          - "null"
+          format: date-time
+          description: |-
+            The last time that the service trusted. It is later than `now` if the clock has gone back,
+            and null unless the clock is doubted.
         may_confirm:
           type: boolean
           description: Whether you may confirm the time.
         now:
           type: string
           format: date-time
+        passes_deadline:
+          type: boolean
+          description: Whether confirming the time would end a vote, an objection period or a consultation.
     CodeSent:
       type: object
       description: |-
@@ -37357,7 +37407,9 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/CandidateRanked"
-          description: Candidates who are elected no matter how ties are resolved, ordered by rank.
+          description: |-
+            Candidates with enough votes no matter how ties are resolved, ordered by rank. They are
+            listed even if nobody takes a seat, so read `winners` in the result's `items` instead.
         least:
           type: integer
           format: int64
@@ -38026,6 +38078,11 @@ components:
           type: string
         office:
           type: string
+        outdated:
+          type: boolean
+          description: |-
+            Present and true if the result was corrected after this submission or acceptance, so that
+            the filing has to be submitted again.
         recorded_by:
           type: string
           description: The name of the person who recorded the contact.
@@ -39179,7 +39236,7 @@ components:
           type: string
         files:
           type: integer
-          description: The number of uploaded files. Always 0 outside the checklist.
+          description: The number of uploaded files that are not outdated. Always 0 outside the checklist.
           minimum: 0
         key:
           type: string
@@ -39915,6 +39972,11 @@ components:
             type: integer
             description: The number of units in the `base` version.
             minimum: 0
+          warnings:
+            type: array
+            items:
+              $ref: "#/components/schemas/ImportWarning"
+            description: The units that keep their registered owners despite the file. Missing if there are none.
       description: What an import would change, compared with the newest version of the roll.
     ImportColumns:
       type: object
@@ -40112,6 +40174,29 @@ components:
               description: The unit's address, if it is known.
             - type: "null"
       description: A row with its problems.
+    ImportWarning:
+      type: object
+      description: |-
+        A unit for which the file is ignored, because it predates a confirmed claim. If the claim was
+        wrong, reject it with `undo`.
+      required:
+      - code
+      - claim_number
+      - zh
+      - en
+      properties:
+        claim_number:
+          type: string
+          description: The claim's reference number.
+        code:
+          type: string
+          example: registration_kept
+        en:
+          type: string
+          description: The warning in English.
+        zh:
+          type: string
+          description: The warning in Chinese.
     InitiatorPhone:
       type: object
       description: The phone number that was used to open a petition.
@@ -41608,6 +41693,9 @@ components:
           description: |-
             The newest version of the roll; missing if there is none. Send it as `base` when confirming
             the claim.
+        can_undo:
+          type: boolean
+          description: Whether the claim is confirmed, and rejecting it with `undo` would revert its change.
         claim:
           $ref: "#/components/schemas/Claim"
         claimant:
@@ -43123,6 +43211,8 @@ components:
         office:
           type: string
           maxLength: 100
+        outdated:
+          $ref: "#/components/schemas/IgnoredField"
         text:
           type: string
           description: |-
@@ -44778,6 +44868,8 @@ components:
             $ref: "#/components/schemas/NewTermMember"
           description: The alternate members, in the order in which they fill vacancies.
           maxItems: 25
+        annulled:
+          $ref: "#/components/schemas/IgnoredField"
         ends_on:
           type: string
           format: date
@@ -48666,6 +48758,11 @@ components:
           enum:
           - image/jpeg
           - application/pdf
+        outdated:
+          type: boolean
+          description: |-
+            Present and true if a recount, an annulment or a draw has since changed what the document
+            states. The checklist and the filing bundle leave it out.
     PollFolder:
       type: object
       description: A folder, and what the caller may do in it now.
@@ -48860,6 +48957,7 @@ components:
       - record_digest
       - annulled
       - rulings
+      - items
       - certified
       - disclosure
       properties:
@@ -48898,6 +48996,11 @@ components:
           description: |-
             The reason for a warning in a few words, such as "Recounted". Show it instead of calling the
             poll valid. Present exactly if the disclosure's `level` is `warning`.
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/ResultItem"
+          description: What each item has decided, in ballot order. Use this to name the winners.
         objections_unanswered:
           type: integer
           format: int32
@@ -48917,7 +49020,9 @@ components:
           description: When the result was published (公示).
         record_digest:
           type: string
-          description: SHA-256 of the record. After a correction, it changes once the new record has been written.
+          description: |-
+            SHA-256 of the record. It changes after a correction or a new disclosure. In a large poll,
+            that happens only once the new record has been written.
         rulings:
           type: array
           items:
@@ -48947,6 +49052,11 @@ components:
           description: SHA-256 of the certificate that this one replaces.
         title:
           type: string
+        undermined_by:
+          type: string
+          description: |-
+            The id of an earlier poll on which this one was based, if its result has since been
+            annulled or corrected. The disclosure then has a warning.
     PollRoad:
       type: object
       description: The timeline of a poll.
@@ -50009,6 +50119,14 @@ components:
           items:
             $ref: "#/components/schemas/PublicMember"
           description: The alternate members, in the order in which they fill vacancies.
+        annulled:
+          type: boolean
+          description: Present and true if the term has ended because its election was annulled.
+        below_minimum:
+          type: boolean
+          description: |-
+            Present and true if a tie has so far kept the committee from reaching its legal minimum
+            size. A re-vote, a draw or a by-election can complete it.
         changes:
           type: array
           items:
@@ -50022,7 +50140,9 @@ components:
           type: boolean
         has_too_few:
           type: boolean
-          description: Whether so few members remain that a new committee must be elected.
+          description: |-
+            Whether the committee has too few members. Unless it is merely `below_minimum`, a whole new
+            committee has to be elected.
         members:
           type: array
           items:
@@ -50330,6 +50450,13 @@ components:
             `nothing_to_change`. The last one reveals that the claimant is on the roll, so use it only
             for claimants who proved their identity.
           example: not_proven
+        undo:
+          type:
+          - boolean
+          - "null"
+          description: |-
+            Set this to reject a claim that was confirmed by mistake. The claimant is removed from the
+            roll and any replaced owners return. A unit that the claim added is removed.
       additionalProperties: false
     RelayedSigner:
       type: object
@@ -50593,6 +50720,35 @@ components:
           description: |-
             The sentences to show, each with its `level`. They leave out the rulings and the warning about an
             unsupported place, which have their own fields.
+    ResultItem:
+      type: object
+      description: What an item has decided. Its figures are at the same position in `certified.items`.
+      required:
+      - status
+      - winners
+      properties:
+        status:
+          type: string
+          description: |-
+            `annulled`, or else the item's verdict. If it is `tied`, the poll's `tie-lot` or a re-vote
+            names the remaining winners.
+          enum:
+          - annulled
+          - too_few_took_part
+          - carried
+          - rejected
+          - no_decision
+          - too_few_elected
+          - tied
+          - seats_empty
+          - complete
+        winners:
+          type: array
+          items:
+            $ref: "#/components/schemas/CandidateRanked"
+          description: |-
+            The candidates who take a seat, by rank, or the chosen option. Empty for a proposal, and if
+            the item was annulled or no committee was formed.
     ResultRuling:
       type: object
       description: A ruling on a poll's result.
@@ -50802,6 +50958,12 @@ components:
           description: |-
             The number of responses in open surveys and recorded votes that would stop counting, because
             the signer would no longer own the flat.
+          minimum: 0
+        lost_registrations:
+          type: integer
+          description: |-
+            The number of owners with a confirmed claim who would no longer be listed for their unit.
+            Missing if there are none.
           minimum: 0
     RollHanging:
       type: object
@@ -52835,7 +52997,7 @@ components:
             `text_missing`, `text_unadapted`, `notice_unwritten`, `notice_unposted`, `periods_overlap`,
             `nomination_runs`, `namesakes`, `unreachable`, `seats_changed`, `petition_limit`,
             `namesakes_unanswered`, `few_voters`, `long_holiday`, `holidays_missing`,
-            `unsupported_place`,
+            `unsupported_place`, `committee_size`,
             `candidate_trustee`, `fewer_than_seats`, `no_choice`, `posting_tight`, `voting_short`,
             `group_limit`, `no_https`, `single_trustee`, `no_spare_trustee`, `undelivered`, `unreached`,
             `officers_missing`, `official_platform`, `named_votes` or `sms_signature`. More may be
@@ -53205,6 +53367,11 @@ components:
           description: Whether the roll changed. If not, `version` is the existing newest version.
         version:
           $ref: "#/components/schemas/RollVersion"
+        warnings:
+          type: array
+          items:
+            $ref: "#/components/schemas/ImportWarning"
+          description: The units that keep their registered owners despite the file. Missing if there are none.
     Taking:
       type: object
       description: Options for saving an import as a new version of the roll.
@@ -53393,6 +53560,9 @@ components:
       - members
       - events
       properties:
+        annulled:
+          type: boolean
+          description: Present and true if the term has ended because its election was annulled.
         ends_on:
           type: string
           format: date
@@ -53637,6 +53807,11 @@ components:
         after_term:
           $ref: "#/components/schemas/Citation"
           description: The legal source for the rule that a committee cannot decide anything after its term.
+        below_minimum:
+          type: boolean
+          description: |-
+            Present and true if a tie has so far kept the committee from reaching its legal minimum
+            size. A re-vote, a draw or a by-election can complete it.
         caller_leaves:
           type: boolean
           description: Whether the caller would lose their role in a hand-over.
@@ -53646,7 +53821,9 @@ components:
             $ref: "#/components/schemas/TermDuty"
         has_too_few:
           type: boolean
-          description: Whether so few members are left that a whole committee has to be elected.
+          description: |-
+            Whether the committee has too few members. Unless it is merely `below_minimum`, a whole new
+            committee has to be elected.
         leaving:
           type: array
           items:
@@ -53798,6 +53975,8 @@ components:
       - starts_on
       - ends_on
       properties:
+        annulled:
+          $ref: "#/components/schemas/IgnoredField"
         deputies:
           type: array
           items:

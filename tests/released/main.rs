@@ -69,8 +69,8 @@ use output::vote_json_output_matches_the_release;
 use paper_only::a_running_paper_only_poll_can_be_completed;
 use poll::{Poll, Trustee};
 use releases::{
-    B8D6329, C2E1700F8, C77508635, C77508635_STAGES, CA8683CD, D4BFE4E6, D4BFE4E6_MISDATED, E0D8F23,
-    RELEASES,
+    B8D6329, C2E1700F8, C77508635, C77508635_STAGES, CA8683CD, D4BFE4E6, D4BFE4E6_MISDATED,
+    E0D8F23, RELEASES,
 };
 use restore::a_backup_of_an_open_poll_is_restored_with_every_row;
 use service::{Service, program, yepiao};

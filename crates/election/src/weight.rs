@@ -22,6 +22,13 @@ pub struct Weight {
 }
 
 impl Weight {
+    /// Raises the people and the area separately to those of `limit`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn at_least(self, limit: Self) -> Self {
+        Self { people: self.people.max(limit.people), area: self.area.max(limit.area) }
+    }
+
     /// No people and no area.
     pub const ZERO: Self = Self { people: 0, area: 0 };
 

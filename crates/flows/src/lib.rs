@@ -145,6 +145,7 @@ pub struct Context<'w> {
     pub checked_permissions: Vec<accounts::access::CheckedPermission>,
     /// The id of the API token that the caller sent or signed in with, for the audit log.
     pub api_token: Option<ProgramTokenId>,
+    pub touched: base::touched::Touched,
 }
 
 impl Context<'_> {
@@ -184,6 +185,7 @@ impl<'w> Context<'w> {
             budgets: base::budgets::Limits::DEFAULT,
             checked_permissions: Vec::new(),
             api_token: None,
+            touched: base::touched::Touched::default(),
         }
     }
 }

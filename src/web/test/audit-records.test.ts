@@ -36,6 +36,7 @@ it.each([
   ['record-struck', '本人已退出，不能当选'],
   ['record-choice', '可以就“平改坡”、“光伏屋面”再次表决'],
   ['record-disclosed', '"verdict":"carried"'],
+  ['record-supplemented', '"verdict":'],
   ['record-corrected', '未形成有效决定'],
   ['record-annulled', '未形成有效决定'],
 ])('%s gets the same report from both verifiers', async (name, sentence) => {

@@ -1,7 +1,9 @@
 //! Records whose log states the facts of a disclosure.
 
 use serde_json::{Value, json};
+use yepiao::crypto::hash::Digest;
 use yepiao::election::log::leaf::{Entry, State};
+use yepiao::election::record::{Supplement, files};
 use yepiao::election::weight::Weight;
 use yepiao_election::disclosure::{Addendum, Doubt, Facts, Level};
 
@@ -9,7 +11,7 @@ use crate::bundles::cli::{Workspace, strip_whitespace};
 use crate::bundles::later::{page, state};
 use crate::bundles::scenario::{Scenario, checkpoint};
 use crate::bundles::struck::compare_with_vector;
-use crate::bundles::world::{AREAS, END, Setup, World};
+use crate::bundles::world::{AREAS, END, Setup, World, key};
 use crate::disclosure::short_notice;
 
 fn insert(scenario: &mut Scenario<'_>, time: u64, entry: Entry) {
@@ -161,4 +163,24 @@ fn later_entries_can_add_doubts_or_supersede_a_record_but_clear_nothing() {
     let (code, report) = verify(Facts { corrections: 1, ..Facts::default() });
     assert_eq!(code, Some(1));
     assert_eq!(report["warnings"][0]["zh"], "这个结果后来被更正或撤销过，请重新下载选举档案。");
+}
+
+#[test]
+fn a_supplement_clears_only_what_can_change_after_the_count() {
+    let world = World::new();
+    let weight = Weight { people: 1, area: AREAS[0] };
+    let mut lasting = Facts::default();
+    lasting.add(Doubt::Challenged, weight);
+    lasting.addenda.push(Addendum::ReplacementCounted { count: 1, weight });
+    let mut at_count = lasting.clone();
+    at_count.addenda.push(Addendum::OwnersOmitted { omitted: weight, upheld: Weight::ZERO });
+
+    let mut bundle = with_facts(&world, &at_count).build();
+    let certificate = Digest::of(&bundle.files[files::CERTIFICATE]);
+    let supplement = Supplement { facts: Facts::default(), size: 100 };
+    let [_, readme] = supplement.attach(Default::default(), certificate, &key(3)).unwrap();
+    bundle.files.insert(files::README_EN.into(), readme.into_bytes());
+
+    assert_eq!(bundle.audit().disclosure(&[]).unwrap().facts, lasting);
+    compare_with_vector("record-supplemented", &bundle.zip());
 }

@@ -18,7 +18,6 @@ const SERVER: &[&str] = &[];
 const OPERATOR: &str = "person-0";
 const CHAIR: &str = "person-1";
 const TELLER: &str = "person-2";
-const CANVASSER: &str = "person-3";
 const EARLY_END: &str = "投票可能提前截止了";
 
 const fn minutes(count: i64) -> SignedDuration {
@@ -65,8 +64,8 @@ impl Vote {
     fn open(machine: &[&str]) -> (Server, Self) {
         let server = Server::spawn(None);
         let open = Open::new(&server, 3);
-        let [teller, canvasser] = ["teller", "canvasser"].map(|role| open.poll.appoints(role));
-        assert_eq!([&teller.login, &canvasser.login], [TELLER, CANVASSER]);
+        let teller = open.poll.appoints("teller");
+        assert_eq!(teller.login, TELLER);
         for voter in 0..3 {
             open.votes(&teller, voter, 0, 1);
         }
@@ -109,7 +108,6 @@ fn a_laptop_asks_for_the_time_before_its_start_ends_a_vote() {
 
     // Even a short break can cross the end.
     let server = server.restarted_at(vote.ends - minutes(20)).restarted_at(vote.ends + minutes(20));
-    confirm(&server, CANVASSER).problem(403, "forbidden");
     assert_eq!(read_state(&server, &vote.path), "open");
 
     confirm(&server, TELLER).ok(204);

@@ -218,8 +218,12 @@ impl<'s> Announced<'s> {
     /// Posts the meeting notice on every board, with photos.
     fn post_meeting_notice(&self) {
         let (notice, _) = self.notice();
+        self.post_on_boards(&notice);
+    }
+
+    pub(crate) fn post_on_boards(&self, notice: &str) {
         for place in BOARDS {
-            seen(&self.chair, &notice, &format!("place={}&seen=hangs", encoded(place))).ok(201);
+            seen(&self.chair, notice, &format!("place={}&seen=hangs", encoded(place))).ok(201);
         }
     }
 }

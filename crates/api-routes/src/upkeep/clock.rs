@@ -7,7 +7,7 @@ use yepiao_api::state::clock::parse_time_field;
 use yepiao_api::{Body, Call, PendingAnswer, Router, add_routes, to_rfc3339};
 use yepiao_flows::Refusal;
 use yepiao_flows::base::clock;
-use yepiao_flows::upkeep::clock_check::{self, Stakes};
+use yepiao_flows::upkeep::clock_check;
 
 /// The service's clock.
 #[derive(Serialize, ToSchema)]
@@ -42,8 +42,8 @@ pub(crate) fn routes(router: &mut Router) {
 
 /// Check whether the time needs to be confirmed.
 ///
-/// The service asks after its clock has jumped in either direction. A service without a public
-/// address also asks if a deadline passed while it was stopped. Restarting does not end the doubt.
+/// The service asks after its clock has jumped in either direction. `yepiao desktop`
+/// also asks if a deadline passed while it was stopped. Restarting does not end the doubt.
 #[utoipa::path(
     get,
     path = "/api/v1/system/clock",
@@ -53,13 +53,13 @@ pub(crate) fn routes(router: &mut Router) {
 fn show_clock(call: Call) -> PendingAnswer {
     call.query_signed_in(|ctx, caller| {
         let jump = clock::find_jump(ctx)?;
-        let stakes = jump.map(|jump| clock_check::find_stakes(ctx, jump)).transpose()?;
+        let is_ahead = jump.is_some_and(|jump| !jump.is_backward());
 
         let state = ClockState {
             now: to_rfc3339(ctx.now),
             doubted: jump.is_some(),
             last_seen_at: jump.map(|jump| to_rfc3339(jump.last_seen_at)),
-            passes_deadline: stakes == Some(Stakes::Deadline),
+            passes_deadline: is_ahead && clock_check::passes_deadline(ctx)?,
             may_confirm: clock_check::may_confirm(ctx, caller)?,
         };
         reply::json(200, &state)
@@ -69,8 +69,7 @@ fn show_clock(call: Call) -> PendingAnswer {
 /// Confirm that the service's clock is right.
 ///
 /// Polls whose end has passed then close, which cannot be undone. Operators may do this. On a
-/// service without a public address, other staff may confirm a gap of up to eight days. If the gap
-/// passes a deadline or goes backwards, they must be a chair, member, supervisor or teller.
+/// service without a public address, other staff may confirm a gap of up to eight days.
 ///
 /// Confirming a time before the end of a poll that has already closed adds a warning to its result.
 #[utoipa::path(

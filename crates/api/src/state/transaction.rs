@@ -7,6 +7,7 @@ use std::convert::Infallible;
 
 use chacha20::ChaCha20Rng;
 use rand_core::SeedableRng as _;
+use yepiao_flows::voting::disclosure;
 use yepiao_flows::voting::log::continuity;
 use yepiao_flows::{Context, Error, InternalError, ResultExt as _};
 use yepiao_store::base::identity::Identity;
@@ -123,7 +124,9 @@ where
             |connection: &mut Connection| pause_logs_if_stale(service, connection).map_err(E::from);
         let result = service.pool().with_checked_connection(is_write, check, |connection| {
             let run_job = |connection: &mut Connection| {
-                job(&mut service.context(connection, service.now(), &mut rng))
+                let ctx = &mut service.context(connection, service.now(), &mut rng);
+                job(ctx)?;
+                disclosure::follow_changes(ctx).map_err(E::from)
             };
             if is_write {
                 store::write(connection, run_job)

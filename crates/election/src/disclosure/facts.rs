@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, HashMap};
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::group::Encoding;
 
-use super::{Addendum, Incident, IncidentKind};
+use super::{Addendum, Incident, IncidentKind, Omitted};
 use crate::credential::CredentialList;
 use crate::jcs::{from_jcs, to_jcs};
 use crate::json::JsonFault;
@@ -19,7 +19,7 @@ const TAG: &str = "yepiao/disclosure/v1 ";
 const ADDENDA_TAG: &str = "yepiao/addenda/v1 ";
 /// The size limit for the facts' JSON. Even if escaping doubles it, the leaf stays below 64 KiB.
 const MAX_BYTES: usize = 30 << 10;
-/// The addenda's share of that limit. The rest is for those that are updated on every request.
+/// The addenda's share of that limit. The rest is for those that can change after the count.
 const MAX_ADDENDA_BYTES: usize = 24 << 10;
 
 /// Everything that casts doubt on a result at one moment. It holds only sums, so its size does not
@@ -172,8 +172,28 @@ impl Facts {
         }
     }
 
+    /// Returns the facts that no later event can change. A supplement has only the service's
+    /// signature, so it must not be able to remove them.
+    pub(crate) fn to_lasting(&self) -> Self {
+        let Self { mut doubts, incidents, mut addenda, .. } = self.clone();
+        doubts.retain(|doubt, _| *doubt == Doubt::Challenged);
+        addenda.retain(|addendum| {
+            !matches!(
+                addendum,
+                Addendum::OwnersOmitted { .. }
+                    | Addendum::ObjectionsUpheld { .. }
+                    | Addendum::RejectedAlone { .. }
+            )
+        });
+        Self { doubts, incidents, addenda, ..Self::default() }
+    }
+
     pub(super) fn weight_of(&self, doubt: Doubt) -> Weight {
         self.doubts.get(&doubt).copied().unwrap_or_default()
+    }
+
+    pub fn weigh_omitted(&self) -> Omitted {
+        Addendum::weigh_omitted(&self.addenda)
     }
 
     /// Whether envelopes could have vanished from a box.

@@ -5,7 +5,7 @@ use serde::Serialize;
 use super::Subject;
 use crate::certificate::DecisionItem;
 use crate::outcome::{
-    Disputed, Majority, Readings, Uncertainty, compare_ranks, least_participation,
+    Disputed, Majority, Readings, Uncertainty, compare_ranks, least_participation, participates,
 };
 use crate::rules::Ranking;
 use crate::weight::Weight;
@@ -64,9 +64,16 @@ impl<'a> Item<'a> {
         self.result.options().get(option).map(|option| option.both).unwrap_or_default()
     }
 
-    pub(super) fn could_change(&self, disputed: Disputed) -> bool {
-        let total = self.result.turnout().both.total;
-        let uncertainty = Uncertainty::new(self.took_part, total, disputed);
+    /// `omitted` owners raise the quorum whether or not they would have voted.
+    pub(super) fn could_change(&self, disputed: Disputed, omitted: Weight) -> bool {
+        let listed = self.result.turnout().both.total;
+        let total = listed.saturating_plus(omitted);
+        if participates(self.took_part, listed) && !participates(self.took_part, total) {
+            return true;
+        }
+
+        let added = disputed.added.saturating_plus(omitted);
+        let uncertainty = Uncertainty::new(self.took_part, total, Disputed { added, ..disputed });
 
         match self.result {
             DecisionItem::Matter(matter) => {

@@ -11,7 +11,7 @@ mod levels;
 mod sentences;
 mod sums;
 
-pub use addendum::Addendum;
+pub use addendum::{Addendum, Omitted};
 pub use facts::{Doubt, Facts, Period, ShortPeriod, Stands};
 pub use incident::{Incident, IncidentKind};
 pub use item::Margin;
@@ -44,7 +44,8 @@ pub struct Disclosure {
 pub struct ItemDisclosure {
     /// Whether all doubts together could change the outcome.
     pub could_change: bool,
-    /// Whether the [blocking doubts](Doubt::is_blocking) and excluded boxes alone could change it.
+    /// Whether the [blocking doubts](Doubt::is_blocking), excluded boxes and upheld omissions
+    /// alone could change it.
     pub contested: bool,
     /// Whether a shortened period may have kept enough owners from voting to change it.
     pub non_voters_could_change: bool,
@@ -136,16 +137,17 @@ fn weigh_items(subject: &Subject<'_>, facts: &Facts) -> Vec<ItemDisclosure> {
     let all = Sums::all(facts, participation.entitled);
     let blocking = Sums::blocking(facts);
     let with_non_voters = Sums { uncounted: non_voters, ..all };
+    let omitted = facts.weigh_omitted();
     let annulled = annulled_items(subject.rulings);
 
     let weigh_item = |(position, result)| {
         let item = Item::new(subject, position, result);
         ItemDisclosure {
-            could_change: item.could_change(all.to_disputed(non_voters)),
-            contested: item.could_change(blocking.to_disputed(non_voters)),
+            could_change: item.could_change(all.to_disputed(non_voters), omitted.all),
+            contested: item.could_change(blocking.to_disputed(non_voters), omitted.upheld),
             non_voters_could_change: may_have_lowered_turnout(facts)
                 && non_voters != Weight::ZERO
-                && item.could_change(with_non_voters.to_disputed(non_voters)),
+                && item.could_change(with_non_voters.to_disputed(non_voters), omitted.all),
             depends_on_invalid: item.depends_on_invalid(),
             annulled: annulled.contains(&position),
             margin: item.margin(),

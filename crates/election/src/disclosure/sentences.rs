@@ -158,7 +158,14 @@ fn describe_item(
     }
 
     let entitled = decision.participation.entitled;
-    let [ballots_zh, ballots_en] = name_doubtful_ballots(facts);
+    let has_doubts = Sums::all(facts, entitled) != Sums::default();
+    let has_omission = facts.weigh_omitted().all != Weight::ZERO;
+    let [ballots_zh, ballots_en] = match (has_omission, has_doubts) {
+        (true, true) => ["名册的遗漏和存疑的选票", "the omitted owners and the doubtful ballots"],
+        (true, false) => ["名册的遗漏", "the omitted owners"],
+        (false, _) => name_doubtful_ballots(facts),
+    };
+
     let mut lines = Vec::new();
     // Totals that may be miscounted cannot show that an outcome is safe.
     if item.could_change {
@@ -167,7 +174,7 @@ fn describe_item(
             format!("{ballots_en} could change the outcome."),
         ];
         lines.push(Line::new(Remark::CouldChange, text));
-    } else if !facts.miscount && Sums::all(facts, entitled) != Sums::default() {
+    } else if !facts.miscount && (has_doubts || has_omission) {
         let text = [
             format!("{ballots_zh}不会改变结果。"),
             format!("{ballots_en} could not change the outcome."),

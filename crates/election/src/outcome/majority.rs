@@ -139,7 +139,7 @@ pub(super) fn participation(took_part: Weight, total: Weight) -> Both<Standing> 
 }
 
 /// Whether participation is nonzero and at least two thirds, both by people and by area.
-pub(super) fn participates(took_part: Weight, total: Weight) -> bool {
+pub(crate) fn participates(took_part: Weight, total: Weight) -> bool {
     participation(took_part, total).reached() && took_part.people > 0 && took_part.area > 0
 }
 

@@ -31,6 +31,7 @@ pub use committee::{
 pub use following::{
     followed_choice, followed_committee, followed_committee_without, followed_matter,
 };
+pub(crate) use majority::participates;
 pub use majority::{Approval, Both, Majority, Standing, Subject, least_participation};
 pub use material::{Disputed, material_to_candidate, material_to_choice, material_to_matter};
 pub use matter::{Matter, MatterReading, MatterVerdict, MatterVotes};

@@ -15,4 +15,5 @@ pub mod secrets;
 pub mod statement;
 pub mod submission_limits;
 pub(super) mod token;
+pub mod touched;
 pub mod vault;

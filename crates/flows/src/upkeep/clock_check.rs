@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use yepiao_election::time::MINUTE_MS;
 use yepiao_store::Millis;
-use yepiao_store::accounts::membership::{self, Role};
 use yepiao_store::base::clock::{last_seen, set_last_seen};
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::named_list;
@@ -20,31 +19,18 @@ use crate::{Context, Error, Result};
 
 /// How far the clock may have moved since the person read it.
 const MAX_READING_AGE_MS: Millis = 10 * MINUTE_MS;
-/// The staff who may confirm more than a routine pause. Tellers may be alone at the count.
-const RESPONSIBLE_ROLES: [Role; 4] = [Role::Chair, Role::Member, Role::Supervisor, Role::Teller];
-
-/// What is at stake when somebody confirms the time.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Stakes {
-    /// Time has passed, but no deadline has.
-    Pause,
-    /// Voting, an objection period or a consultation would end.
-    Deadline,
-    /// The clock is behind a time that was trusted.
-    Setback,
-}
 
 /// Starts watching the clock. Returns the jump if somebody has to confirm the time first.
 ///
 /// A server must close its polls unattended. A laptop's clock is less reliable, and whoever started
 /// it is there to be asked.
-pub fn start(ctx: &mut Context<'_>) -> Result<Option<ClockJump>> {
+pub fn start(ctx: &mut Context<'_>, is_laptop: bool) -> Result<Option<ClockJump>> {
     let jump = find_jump_after_downtime(ctx)?;
     if jump.is_some() {
         return Ok(jump);
     }
 
-    if !ctx.has_public_address && passes_deadline(ctx)? {
+    if is_laptop && passes_deadline(ctx)? {
         clock::question(ctx)?;
     } else {
         clock::trust(ctx)?;
@@ -68,7 +54,8 @@ fn find_jump_after_downtime(ctx: &mut Context<'_>) -> Result<Option<ClockJump>> 
     Ok(Tolerance::after_downtime(ctx.has_public_address).find_jump(ctx.conn, ctx.now)?)
 }
 
-fn passes_deadline(ctx: &mut Context<'_>) -> Result<bool> {
+/// Whether trusting the clock would end a vote, an objection period or a consultation.
+pub fn passes_deadline(ctx: &mut Context<'_>) -> Result<bool> {
     Ok(!list_communities_past_deadline(ctx)?.is_empty())
 }
 
@@ -100,14 +87,6 @@ fn list_communities_past_deadline(ctx: &mut Context<'_>) -> Result<BTreeSet<Comm
     Ok(communities)
 }
 
-pub fn find_stakes(ctx: &mut Context<'_>, jump: ClockJump) -> Result<Stakes> {
-    if jump.is_backward() {
-        return Ok(Stakes::Setback);
-    }
-
-    Ok(if passes_deadline(ctx)? { Stakes::Deadline } else { Stakes::Pause })
-}
-
 /// A wrong clock could close every community's polls, so normally only the operator may confirm the
 /// time.
 ///
@@ -119,13 +98,7 @@ pub fn may_confirm(ctx: &mut Context<'_>, caller: &Caller) -> Result<bool> {
     }
 
     let Some(jump) = clock::find_jump(ctx)? else { return Ok(true) };
-    if jump.now.saturating_sub(jump.last_seen_at).saturating_abs() > MAX_DOWNTIME_MS {
-        return Ok(false);
-    }
-
-    let memberships = membership::list_by_account(ctx.conn, &caller.account)?;
-    let is_responsible = memberships.iter().any(|held| RESPONSIBLE_ROLES.contains(&held.role));
-    Ok(is_responsible || find_stakes(ctx, jump)? == Stakes::Pause)
+    Ok(jump.now.saturating_sub(jump.last_seen_at).saturating_abs() <= MAX_DOWNTIME_MS)
 }
 
 /// Accepts the machine's time, provided that it is still the time that the caller has read.

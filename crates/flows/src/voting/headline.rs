@@ -19,8 +19,7 @@ const ORDER_PENDING: Text = ["撤销文书待核实", "Annulment order not yet c
 const BASIS_LOST: Text = ["前一次表决结果已变", "An earlier result was overturned"];
 const MISCOUNT: Text = ["计票有误", "Miscount admitted"];
 const COULD_CHANGE: Text = ["存疑选票可能影响结果", "Doubtful ballots could change the outcome"];
-const OWNERS_OMITTED: Text =
-    ["名册有遗漏，结果存疑", "Roll incomplete and outcome in doubt"];
+const OWNERS_OMITTED: Text = ["名册有遗漏，结果存疑", "Roll incomplete and outcome in doubt"];
 const SHORT_PERIOD: Text = ["法定期限不足", "Legal period shortened"];
 const NOTICE_UNPROVEN: Text = ["公告期无法核实", "Notice period unproven"];
 const REJECTED_ALONE: Text = ["异议由一人驳回", "Objection rejected by one person"];

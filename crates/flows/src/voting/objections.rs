@@ -28,9 +28,9 @@ use crate::base::statement::{
 use crate::base::submission_limits::Submitter;
 use crate::owners::raisers;
 use crate::voting::casting::cast_details::{self, VoterCasts};
+use crate::voting::findings;
 use crate::voting::polls::{self, Poll};
 use crate::voting::rulings::oversight;
-use crate::voting::findings;
 use crate::{
     CommunityAccess, Context, Error, FieldError, InternalError, Refusal, Result, StorageLocation,
 };

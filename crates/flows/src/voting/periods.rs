@@ -2,7 +2,7 @@
 //! should end, and a step's time only says when somebody pressed a button.
 
 use yepiao_assembly::course::{LegalPeriod, Phase};
-use yepiao_assembly::notice::{Kind, Window};
+use yepiao_assembly::notice::Window;
 use yepiao_store::Millis;
 
 use crate::voting::notices;
@@ -41,7 +41,7 @@ pub fn list(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<ActualPeriod>> {
             LegalPeriod::Candidates => (dates.began, find_end(Phase::CandidatesPublished)),
             LegalPeriod::Notice => {
                 // The timetable ignores a late posting if the chair waived the period.
-                let posted = notices::find_first_posting(ctx, poll, Kind::Meeting)?;
+                let posted = notices::find_meeting_posting(ctx, poll)?;
                 (dates.began.max(posted.unwrap_or(dates.began)), poll.course.begins())
             }
             LegalPeriod::VoteWindow => (dates.began, poll.course.ends()),

@@ -265,6 +265,18 @@ pub fn list_changed(
     Ok(rows.select(UnitRow::as_select()).load(conn)?)
 }
 
+/// The rows of version `number` that are not also rows of version `other`.
+pub fn list_except(
+    conn: &mut Connection,
+    community: &CommunityId,
+    number: i64,
+    other: i64,
+) -> Result<Vec<UnitRow>> {
+    let rows = units!(community, number)
+        .filter(roll_units::since.gt(other).or(roll_units::until.le(other)));
+    Ok(rows.select(UnitRow::as_select()).load(conn)?)
+}
+
 /// The rows of any version with these sort keys.
 pub fn list_by_places(
     conn: &mut Connection,

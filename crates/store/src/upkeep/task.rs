@@ -121,6 +121,20 @@ pub fn active_poll_ids(
     Ok(rows.order((polls::created_at, polls::id)).limit(limit).select(polls::id).load(conn)?)
 }
 
+/// The filed polls that have had a ruling, except erased ones.
+pub fn filed_poll_ids_with_rulings(
+    conn: &mut Connection,
+    community: &CommunityId,
+) -> Result<Vec<PollId>> {
+    let erased = erasures::table.filter(erasures::done_at.is_not_null()).select(erasures::subject);
+    let rows = polls::table
+        .filter(polls::community_id.eq(community))
+        .filter(polls::state.eq(Phase::Filed))
+        .filter(polls::id.eq_any(rulings::table.select(rulings::poll_id)))
+        .filter(polls::id.ne_all(erased));
+    Ok(rows.order((polls::created_at, polls::id)).select(polls::id).load(conn)?)
+}
+
 /// A poll that was cancelled.
 pub struct Cancellation {
     pub poll: PollId,

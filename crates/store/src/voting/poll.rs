@@ -76,6 +76,15 @@ pub fn ids_by_state(conn: &mut Connection, state: Phase) -> Result<Vec<PollId>> 
     Ok(polls::table.filter(polls::state.eq(state)).order(polls::id).select(polls::id).load(conn)?)
 }
 
+pub fn ids_in_phases(
+    conn: &mut Connection,
+    community: &CommunityId,
+    phases: &[Phase],
+) -> Result<Vec<PollId>> {
+    let rows = polls::table.filter(polls::community_id.eq(community));
+    Ok(rows.filter(polls::state.eq_any(phases.to_vec())).select(polls::id).load(conn)?)
+}
+
 /// Whether another poll of the community has the same title, and is public and not yet final or
 /// cancelled.
 pub fn has_active_poll_with_same_title(conn: &mut Connection, poll: &Poll) -> Result<bool> {

@@ -3659,6 +3659,9 @@ export interface paths {
          *     with `…/papers/return`. Until then, entering different details replaces the earlier ones. To
          *     correct a confirmed box, two people send the same new details with the same `reason`.
          *
+         *     If a correction admits a late box, its scanned envelopes are judged again. If it excludes a box,
+         *     the envelopes that are already logged stay in the count, and need a ruling if they are decisive.
+         *
          *     **Roles:** `chair`, `teller`.
          *
          *     **Read-only tokens:** not accepted.
@@ -4413,6 +4416,7 @@ export interface paths {
         /**
          * Propose a ruling.
          * @description The proposal replaces your earlier one, and has no effect until somebody else confirms it.
+         *     An order with a scan stays until it is confirmed or withdrawn, and you can have five of them.
          *     Candidates cannot rule. Whoever voided a ballot or upheld the objection cannot annul, and the
          *     operator takes part only in orders.
          *
@@ -4441,6 +4445,8 @@ export interface paths {
          * @description The ruling takes effect at once and is published with both names. If the community has a
          *     supervisor, one of the two people must be a supervisor. Otherwise, an order needs the operator.
          *     A recount needs no supervisor once it has waited seven days without one proposing something else.
+         *
+         *     Both people must qualify at the time of confirmation.
          *
          *     An account counts as the same person as whoever last reset its password, or invited it after the
          *     meeting was announced.
@@ -6103,6 +6109,9 @@ export interface paths {
          *     the upload, unless `over` is the id of the newest version. On success, the uploaded file is
          *     deleted. Only the chair and members may do this.
          *
+         *     A confirmed claim survives if the file repeats the unit's former owners or omits a unit that the
+         *     claim added. The response's `warnings` list these units. Any other owner in the file applies.
+         *
          *     If you get `rows_wait`, list the problems with `GET …/imports/{import}/causes`, and resolve each
          *     with `POST …/causes/decisions`. Then try again with the `ETag` of the last decision.
          *
@@ -6829,6 +6838,8 @@ export interface paths {
          * List a community's tasks, most urgent first.
          * @description Each task appears once, has at most one deadline, and can be done now. Chairs, members and
          *     supervisors also get each other's tasks. Other roles and operators get only their own.
+         *
+         *     A `job_failed` task reports an automatic step that has failed, until a retry succeeds.
          *
          *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
          *
@@ -10795,7 +10806,10 @@ export interface paths {
         };
         /**
          * Check whether the time needs to be confirmed.
-         * @description **Roles:** any staff account.
+         * @description The service asks after its clock has jumped in either direction. `yepiao desktop`
+         *     also asks if a deadline passed while it was stopped. Restarting does not end the doubt.
+         *
+         *     **Roles:** any staff account.
          *
          *     **Read-only tokens:** accepted.
          */
@@ -10821,6 +10835,8 @@ export interface paths {
          * Confirm that the service's clock is right.
          * @description Polls whose end has passed then close, which cannot be undone. Operators may do this. On a
          *     service without a public address, other staff may confirm a gap of up to eight days.
+         *
+         *     Confirming a time before the end of a poll that has already closed adds a warning to its result.
          *
          *     **Roles:** `operator`.
          *
@@ -11479,6 +11495,8 @@ export interface components {
         /** @description A ballot box. Its `seal` is confirmed by two people, and a `proposal` is waiting for the second. */
         BallotBox: {
             box: string;
+            /** @description Present if a correction has admitted or excluded the box. */
+            piles?: components["schemas"]["BoxPiles"];
             proposal?: components["schemas"]["BoxStatement"];
             /**
              * Format: int32
@@ -11736,6 +11754,13 @@ export interface components {
             remark: string;
             seals_intact: boolean;
             witnesses: string[];
+        };
+        /** @description How to sort a box's scanned envelopes after a correction. */
+        BoxPiles: {
+            /** @description The number of envelopes that count. */
+            counted: number;
+            /** @description The serials of the others, which must stay sealed. */
+            uncounted: string[];
         };
         /** @description A sealed box. */
         BoxSeal: {
@@ -12371,14 +12396,22 @@ export interface components {
         /** @description The service's clock. */
         ClockState: {
             /**
-             * @description Whether the clock has jumped. Until it is corrected or confirmed, polls neither open nor
-             *     close, and ballots fail with `clock_doubted`.
+             * @description Whether the time must be corrected or confirmed. Until then, polls neither open nor close,
+             *     and ballots and other steps fail with `clock_doubted`.
              */
             doubted: boolean;
+            /**
+             * Format: date-time
+             * @description The last time that the service trusted. It is later than `now` if the clock has gone back,
+             *     and null unless the clock is doubted.
+             */
+            last_seen_at?: string | null;
             /** @description Whether you may confirm the time. */
             may_confirm: boolean;
             /** Format: date-time */
             now: string;
+            /** @description Whether confirming the time would end a vote, an objection period or a consultation. */
+            passes_deadline: boolean;
         };
         /**
          * @description The response to a request for a code. It does not reveal whether the roll has a phone number for
@@ -12426,7 +12459,10 @@ export interface components {
             alternates: components["schemas"]["CandidateRanked"][];
             /** @description Whether each candidate was voted on separately (for, against or abstain). */
             each: boolean;
-            /** @description Candidates who are elected no matter how ties are resolved, ordered by rank. */
+            /**
+             * @description Candidates with enough votes no matter how ties are resolved, ordered by rank. They are
+             *     listed even if nobody takes a seat, so read `winners` in the result's `items` instead.
+             */
             elected: components["schemas"]["CandidateRanked"][];
             /**
              * Format: int64
@@ -12796,6 +12832,11 @@ export interface components {
             event: "asked" | "handed_in" | "returned" | "accepted" | "refused";
             id: string;
             office: string;
+            /**
+             * @description Present and true if the result was corrected after this submission or acceptance, so that
+             *     the filing has to be submitted again.
+             */
+            outdated?: boolean;
             /** @description The name of the person who recorded the contact. */
             recorded_by: string;
             text: string;
@@ -13393,7 +13434,7 @@ export interface components {
         /** @description A document or requirement of the filing office, in Chinese and English. */
         FilingLine: {
             en: string;
-            /** @description The number of uploaded files. Always 0 outside the checklist. */
+            /** @description The number of uploaded files that are not outdated. Always 0 outside the checklist. */
             files: number;
             key: string;
             missing: boolean;
@@ -13760,6 +13801,8 @@ export interface components {
             removed: number;
             /** @description The number of units in the `base` version. */
             units_before: number;
+            /** @description The units that keep their registered owners despite the file. Missing if there are none. */
+            warnings?: components["schemas"]["ImportWarning"][];
         };
         /** @description The columns of an imported file. */
         ImportColumns: {
@@ -13856,6 +13899,20 @@ export interface components {
             /** @description Why the row needs a decision. */
             reasons: components["schemas"]["Reason"][];
             unit?: components["schemas"]["Address"] | null;
+        };
+        /**
+         * @description A unit for which the file is ignored, because it predates a confirmed claim. If the claim was
+         *     wrong, reject it with `undo`.
+         */
+        ImportWarning: {
+            /** @description The claim's reference number. */
+            claim_number: string;
+            /** @example registration_kept */
+            code: string;
+            /** @description The warning in English. */
+            en: string;
+            /** @description The warning in Chinese. */
+            zh: string;
         };
         /** @description The phone number that was used to open a petition. */
         InitiatorPhone: {
@@ -14707,6 +14764,8 @@ export interface components {
              *     the claim.
              */
             base?: string;
+            /** @description Whether the claim is confirmed, and rejecting it with `undo` would revert its change. */
+            can_undo?: boolean;
             claim: components["schemas"]["Claim"];
             /** @description The claimant's personal data. Missing after the data has been erased. */
             claimant?: components["schemas"]["Claimant"];
@@ -15517,6 +15576,7 @@ export interface components {
              */
             event: string;
             office: string;
+            outdated?: components["schemas"]["IgnoredField"];
             /**
              * @description The name of the requested document (up to 60 characters) for `asked`, or the reason for
              *     `returned` and `refused`. For other events, this is an optional receipt number.
@@ -16372,6 +16432,7 @@ export interface components {
         NewTerm: {
             /** @description The alternate members, in the order in which they fill vacancies. */
             alternates?: components["schemas"]["NewTermMember"][];
+            annulled?: components["schemas"]["IgnoredField"];
             /**
              * Format: date
              * @description The last day of the term.
@@ -18465,6 +18526,11 @@ export interface components {
              * @enum {string}
              */
             media: "image/jpeg" | "application/pdf";
+            /**
+             * @description Present and true if a recount, an annulment or a draw has since changed what the document
+             *     states. The checklist and the filing bundle leave it out.
+             */
+            outdated?: boolean;
         };
         /** @description A folder, and what the caller may do in it now. */
         PollFolder: {
@@ -18581,6 +18647,8 @@ export interface components {
              *     poll valid. Present exactly if the disclosure's `level` is `warning`.
              */
             headline_warning?: components["schemas"]["Words"];
+            /** @description What each item has decided, in ballot order. Use this to name the winners. */
+            items: components["schemas"]["ResultItem"][];
             /**
              * Format: int32
              * @description Number of objections to this poll, on any topic, that the preparatory group has not answered
@@ -18596,7 +18664,10 @@ export interface components {
              * @description When the result was published (公示).
              */
             published_at?: string;
-            /** @description SHA-256 of the record. After a correction, it changes once the new record has been written. */
+            /**
+             * @description SHA-256 of the record. It changes after a correction or a new disclosure. In a large poll,
+             *     that happens only once the new record has been written.
+             */
             record_digest: string;
             /** @description The rulings on this result, oldest first. An order that is still `proposed` has no effect. */
             rulings: components["schemas"]["ResultRuling"][];
@@ -18610,6 +18681,11 @@ export interface components {
             /** @description SHA-256 of the certificate that this one replaces. */
             supersedes?: string;
             title: string;
+            /**
+             * @description The id of an earlier poll on which this one was based, if its result has since been
+             *     annulled or corrected. The disclosure then has a warning.
+             */
+            undermined_by?: string;
         };
         /** @description The timeline of a poll. */
         PollRoad: {
@@ -19220,6 +19296,13 @@ export interface components {
         PublicTerm: {
             /** @description The alternate members, in the order in which they fill vacancies. */
             alternates: components["schemas"]["PublicMember"][];
+            /** @description Present and true if the term has ended because its election was annulled. */
+            annulled?: boolean;
+            /**
+             * @description Present and true if a tie has so far kept the committee from reaching its legal minimum
+             *     size. A re-vote, a draw or a by-election can complete it.
+             */
+            below_minimum?: boolean;
             /** @description The membership changes that were posted on the community's board, newest first. */
             changes: components["schemas"]["PublicChange"][];
             /**
@@ -19228,7 +19311,10 @@ export interface components {
              */
             ends_on: string;
             has_ended: boolean;
-            /** @description Whether so few members remain that a new committee must be elected. */
+            /**
+             * @description Whether the committee has too few members. Unless it is merely `below_minimum`, a whole new
+             *     committee has to be elected.
+             */
             has_too_few: boolean;
             /** @description The current members. The committee director comes first, then the deputy directors. */
             members: components["schemas"]["PublicMember"][];
@@ -19399,6 +19485,11 @@ export interface components {
              * @example not_proven
              */
             reason: string;
+            /**
+             * @description Set this to reject a claim that was confirmed by mistake. The claimant is removed from the
+             *     roll and any replaced owners return. A unit that the claim added is removed.
+             */
+            undo?: boolean | null;
         };
         /**
          * @description A signer on whose behalf the caller would post (代录), and the caller's role as shown on the
@@ -19529,6 +19620,20 @@ export interface components {
              */
             lines: components["schemas"]["Words"][];
         };
+        /** @description What an item has decided. Its figures are at the same position in `certified.items`. */
+        ResultItem: {
+            /**
+             * @description `annulled`, or else the item's verdict. If it is `tied`, the poll's `tie-lot` or a re-vote
+             *     names the remaining winners.
+             * @enum {string}
+             */
+            status: "annulled" | "too_few_took_part" | "carried" | "rejected" | "no_decision" | "too_few_elected" | "tied" | "seats_empty" | "complete";
+            /**
+             * @description The candidates who take a seat, by rank, or the chosen option. Empty for a proposal, and if
+             *     the item was annulled or no committee was formed.
+             */
+            winners: components["schemas"]["CandidateRanked"][];
+        };
         /** @description A ruling on a poll's result. */
         ResultRuling: {
             /** Format: date-time */
@@ -19616,6 +19721,11 @@ export interface components {
              *     the signer would no longer own the flat.
              */
             lapsing_lines: number;
+            /**
+             * @description The number of owners with a confirmed claim who would no longer be listed for their unit.
+             *     Missing if there are none.
+             */
+            lost_registrations?: number;
         };
         /** @description The published roll (名册公示). */
         RollHanging: {
@@ -20736,7 +20846,7 @@ export interface components {
              * @description `text_missing`, `text_unadapted`, `notice_unwritten`, `notice_unposted`, `periods_overlap`,
              *     `nomination_runs`, `namesakes`, `unreachable`, `seats_changed`, `petition_limit`,
              *     `namesakes_unanswered`, `few_voters`, `long_holiday`, `holidays_missing`,
-             *     `unsupported_place`,
+             *     `unsupported_place`, `committee_size`,
              *     `candidate_trustee`, `fewer_than_seats`, `no_choice`, `posting_tight`, `voting_short`,
              *     `group_limit`, `no_https`, `single_trustee`, `no_spare_trustee`, `undelivered`, `unreached`,
              *     `officers_missing`, `official_platform`, `named_votes` or `sms_signature`. More may be
@@ -20930,6 +21040,8 @@ export interface components {
             /** @description Whether the roll changed. If not, `version` is the existing newest version. */
             changed: boolean;
             version: components["schemas"]["RollVersion"];
+            /** @description The units that keep their registered owners despite the file. Missing if there are none. */
+            warnings?: components["schemas"]["ImportWarning"][];
         };
         /** @description Options for saving an import as a new version of the roll. */
         Taking: {
@@ -21021,6 +21133,8 @@ export interface components {
         };
         /** @description The term of a committee (一届业主委员会). */
         Term: {
+            /** @description Present and true if the term has ended because its election was annulled. */
+            annulled?: boolean;
             /**
              * Format: date
              * @description The last day of the term.
@@ -21144,10 +21258,18 @@ export interface components {
         TermOutlook: {
             /** @description The legal source for the rule that a committee cannot decide anything after its term. */
             after_term: components["schemas"]["Citation"];
+            /**
+             * @description Present and true if a tie has so far kept the committee from reaching its legal minimum
+             *     size. A re-vote, a draw or a by-election can complete it.
+             */
+            below_minimum?: boolean;
             /** @description Whether the caller would lose their role in a hand-over. */
             caller_leaves?: boolean;
             duties: components["schemas"]["TermDuty"][];
-            /** @description Whether so few members are left that a whole committee has to be elected. */
+            /**
+             * @description Whether the committee has too few members. Unless it is merely `below_minimum`, a whole new
+             *     committee has to be elected.
+             */
             has_too_few: boolean;
             /**
              * @description The names of the people who would lose their roles in a hand-over. Missing until a successor
@@ -21234,6 +21356,7 @@ export interface components {
         };
         /** @description The dates and offices of a term. */
         TermUpdate: {
+            annulled?: components["schemas"]["IgnoredField"];
             /** @description The ids of the members who are deputy directors (副主任). */
             deputies?: string[];
             /** @description The id of the member who is the committee director (主任). */
@@ -35958,7 +36081,7 @@ export interface operations {
              * @description - [`rows_wait`](/problems/rows_wait): Some rows still need review. Resolve them first. List the problems with `GET …/imports/{import}/causes`, and resolve each with `POST …/imports/{import}/causes/decisions`.
              *     - [`import_ended`](/problems/import_ended): This import has already been completed or discarded. Upload the file again
              *     - [`roll_empty`](/problems/roll_empty): None of the rows can be imported. Fix the problems shown, then upload the file again
-             *     - [`roll_moved`](/problems/roll_moved): The roll has changed since this file was uploaded, perhaps through an owner registration. Importing the file would undo those changes, so check the latest version first. To overwrite those changes, set `over` to the newest ID in `GET …/roll/versions`.
+             *     - [`roll_moved`](/problems/roll_moved): The roll has changed since this file was uploaded, perhaps through a correction. Importing the file could undo those changes, so check the latest version first. To overwrite those changes, set `over` to the newest ID in `GET …/roll/versions`.
              *     - [`roll_contradicts`](/problems/roll_contradicts): This change would give one ID number two names, or give one unit two areas or uses
              *     - [`units_vanish`](/problems/units_vanish): Some units on the roll are missing from this file and would be removed. Review them first. See `GET …/imports/{import}/changes`. Set `keep_others` to keep these units, or `most_removed` to remove them.
              */
@@ -37385,6 +37508,8 @@ export interface operations {
                     "application/json": {
                         /** @description The items, in a fixed order. */
                         items: {
+                            /** @description Present and true if the term has ended because its election was annulled. */
+                            annulled?: boolean;
                             /**
                              * Format: date
                              * @description The last day of the term.

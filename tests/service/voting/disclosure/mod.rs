@@ -3,6 +3,7 @@
 mod committee;
 mod desk;
 mod honest;
+mod omissions;
 mod papers;
 mod periods;
 mod posted_rulings;

@@ -66,7 +66,8 @@ fn the_record_and_the_printouts_state_shortened_periods(server: &Server) {
     open.assert_latest_checkpoint_verifies("final");
 }
 
-fn a_notice_without_photos_is_counted_from_its_online_publication(server: &Server) {
+/// Returns an open poll in which everybody has voted, and the path of its meeting notice.
+fn vote_without_posting(server: &Server) -> (Open<'_>, String) {
     let item = json!({ "type": "matter", "subject": "property_company", "title": "续聘" });
     let mut poll = publish_roll(server, &write_roll(3), &item);
     poll.wait(server, 2 * DAY);
@@ -81,21 +82,43 @@ fn a_notice_without_photos_is_counted_from_its_online_publication(server: &Serve
     let credentials = json!({ "made_by": "service", "because": "业主同意由系统制作" });
     poll.chair.post(&format!("{}/voters", poll.path), &credentials).ok(201);
     let trustees = make_key(server, &poll);
-    poll.notice();
+    let (notice, _) = poll.notice();
     poll.chair.post(&format!("{}/opening", poll.path), &json!({})).ok(201);
 
     poll.wait(server, 4 * DAY + DAY / 2);
     poll.step("open", &json!({ "override_reasons": reasons }));
 
-    let mut open = Open::after(server, poll, trustees, 1);
+    let open = Open::after(server, poll, trustees, 1);
     cast_all(&open, &[0; 3]);
+    (open, notice)
+}
+
+const UNPROVEN: &[&str] = &["应满 15 天，实际历时 4 天", "无法确认贴了多久"];
+
+fn a_notice_without_photos_is_counted_from_its_online_publication(server: &Server) {
+    let (mut open, notice) = vote_without_posting(server);
+    open.ends(None);
+    open.opens();
+    assert_disclosed(&open, UNPROVEN);
+
+    open.step("publish-result").ok(200);
+    let published = read_disclosure(&open);
+    open.poll.post_on_boards(&notice);
+    assert_eq!(read_disclosure(&open), published);
+}
+
+fn a_photo_from_after_the_start_of_voting_proves_no_notice_period(server: &Server) {
+    let (mut open, notice) = vote_without_posting(server);
+    open.poll.post_on_boards(&notice);
     open.ends(None);
     open.opens();
 
-    assert_disclosed(&open, &["应满 15 天，实际历时 4 天", "无法确认贴了多久"]);
+    assert_disclosed(&open, UNPROVEN);
+    assert_contains(&verify_record(&open).to_string(), UNPROVEN);
 }
 
 stories!(
+    a_photo_from_after_the_start_of_voting_proves_no_notice_period,
     the_record_and_the_printouts_state_shortened_periods,
     a_notice_without_photos_is_counted_from_its_online_publication,
 );

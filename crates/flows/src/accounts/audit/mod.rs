@@ -87,6 +87,8 @@ pub(super) fn append(
     object: &str,
     details: &[(&str, Value)],
 ) -> Result<()> {
+    ctx.touched.communities.extend(community.cloned());
+
     let chain = community.map_or(SERVICE_CHAIN, CommunityId::as_str);
     let (seq, previous) = audit::reserve_next_number(ctx.conn, chain)?
         .ok_or(InternalError::Impossible("a community without an audit chain"))?;

@@ -123,13 +123,16 @@ pub fn create_poll_draft(
     let year = polls::propose_voting_year(ctx, &community, !is_recall)?;
     let title = format!("{}{year}年{subject}", community.name);
     let (title, title_number) = polls::find_free_title(ctx, &community.id, &title, Some(1))?;
+    // Phones cannot reach a laptop, and the choice cannot be changed after the announcement.
+    let lacks_phones =
+        !ctx.has_public_address && last_poll.as_ref().is_none_or(Poll::is_paper_only);
     let content = PollContent {
         convener: Some(convener),
         title,
         meaning: PollMeaning {
             is_first_meeting: Some(false),
             title_number,
-            is_paper_only: None,
+            is_paper_only: lacks_phones.then_some(true),
             items: meanings,
         },
         text: String::new(),

@@ -67,6 +67,20 @@ pub(crate) fn list_renamed(
     Ok(renamed)
 }
 
+/// Loads the units of `version` that the `other` version lacks, or has with different content.
+pub(crate) fn load_differing(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    version: &RollId,
+    other: &RollId,
+) -> Result<Vec<Unit>> {
+    let number = load_number(ctx, community, version)?;
+    let other = load_number(ctx, community, other)?;
+
+    let rows = roll_unit::list_except(ctx.conn, community, number, other)?;
+    rows.iter().map(|row| Unit::open(ctx.vault, row)).collect()
+}
+
 fn load_number(ctx: &mut Context<'_>, community: &CommunityId, version: &RollId) -> Result<i64> {
     expiry::check_not_erased(ctx, version)?;
     Ok(roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?.number)

@@ -444,7 +444,9 @@ fn load_poll(
     if scope.covers(access, Permission::AnswerObjections) {
         tasks.add(BacklogKind::Objections, task::objection_backlog(ctx.conn, id)?);
     }
-    if scope.covers(access, Permission::ReviewNominations) && poll.phase() == Phase::Nominating {
+    // A review can be reopened after the list is published.
+    let takes_reviews = matches!(poll.phase(), Phase::Nominating | Phase::CandidatesPublished);
+    if scope.covers(access, Permission::ReviewNominations) && takes_reviews {
         tasks.add(BacklogKind::Nominations, task::nomination_backlog(ctx.conn, id)?);
     }
 

@@ -40,9 +40,9 @@ pub use open::{decrypt_result, save_result};
 pub use progress::{
     CertifiedResult, Progress, TrusteeProgress, certified_result, load_result, progress,
 };
+pub(crate) use self_check::{check_envelope_note, sign_sheet};
 pub use supplement::find_outdated_record_size;
 pub(crate) use supplement::{read_facts, update_supplement};
-pub(crate) use self_check::{check_envelope_note, sign_sheet};
 pub use tally::{save_tally, tally};
 pub use trustees::{TrusteeCountView, find_by_secret, submit_shares, submit_signature};
 use yepiao_election::log::closing::{Closing, Statement};

@@ -1,17 +1,19 @@
 //! Finds the voters whose vote is missing from the count or disputed. Each voter is counted once,
 //! under the most serious doubt that applies.
 
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap};
 
+use yepiao_crypto::hash::Digest;
 use yepiao_election::disclosure::{Doubt, Facts};
 use yepiao_election::weight::Weight;
 use yepiao_store::Millis;
 use yepiao_store::ids::PollId;
-use yepiao_store::voting::log::{self as logs, Participation};
+use yepiao_store::voting::log::{self as logs, Log, Participation};
 use yepiao_store::voting::objection::ObjectionTopic;
 use yepiao_store::voting::paper::{self, InvalidReason, Paper};
 use yepiao_store::voting::{ballot, voter};
 
+use crate::base::cache::Cached;
 use crate::voting::disclosure::Scales;
 use crate::voting::findings;
 use crate::voting::log::{self, lost_receipts};
@@ -34,6 +36,33 @@ struct VoterHistory {
     /// The same limit for a vote that replaced a voided one, which staff may allow before they
     /// answer the objection.
     recast_disputed_until: Option<Millis>,
+}
+
+struct Doubts(BTreeMap<Doubt, Weight>);
+
+impl Cached for Doubts {
+    fn size_in_bytes(&self) -> usize {
+        // The cache's key, which includes the hashes of the log's subtrees, outweighs the value.
+        2048
+    }
+}
+
+/// Returns the doubts of a poll whose tally sheet is logged. The sheet fixes the papers, so only a
+/// log entry or a finding makes it necessary to read every voter again.
+pub(super) fn load_after_sheet(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    log: &Log,
+) -> Result<BTreeMap<Doubt, Weight>> {
+    let upheld = format!("{:?}", findings::list_upheld(ctx, poll)?);
+    let key = format!("{} {} {}", log.poll_id, log.parts, Digest::of(upheld.as_bytes()));
+
+    let cache = ctx.cache;
+    let doubts = cache.get_or_load(&key, || {
+        let mut facts = Facts::default();
+        add_to_facts(ctx, poll, &mut facts).map(|_| Doubts(facts.doubts))
+    })?;
+    Ok(doubts.0.clone())
 }
 
 /// Adds the doubts to `facts`, and returns scales that know which voters they cover.

@@ -1,7 +1,6 @@
 //! Finds the legal periods that the chair shortened.
 
 use yepiao_assembly::course::{LegalPeriod, Override};
-use yepiao_assembly::notice::Kind;
 use yepiao_assembly::plan::Planner;
 use yepiao_election::disclosure::{Addendum, Period, ShortPeriod};
 use yepiao_election::rules::{self, DayUnit, Rules};
@@ -40,7 +39,7 @@ pub(super) fn find_unproven_notice(ctx: &mut Context<'_>, poll: &Poll) -> Result
 
     // Erasure deletes the postings, so their absence says nothing afterwards.
     if erasure::is_erased(ctx.conn, &poll.row.id)?
-        || notices::find_first_posting(ctx, poll, Kind::Meeting)?.is_some()
+        || notices::find_meeting_posting(ctx, poll)?.is_some()
     {
         return Ok(None);
     }

@@ -11,7 +11,7 @@ mod review;
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
-pub(crate) use proposals::{follow_roll, request_review};
+pub(crate) use proposals::{follow_roll, has_vote, request_review};
 pub use published::{Disclosure, list_disclosures};
 pub(crate) use published::{list_incidents, list_shown_names};
 pub use review::{Verdict, WaitingChange, list_reviews, list_waiting, review_change, review_claim};

@@ -126,13 +126,16 @@ pub(super) fn list_voting_units(
     addresses: &[UnitAddress],
 ) -> Result<Vec<Unit>> {
     let Some(version) = &poll.row.roll_version_id else { return Ok(Vec::new()) };
-    let counting = Counting { parking_as_area: poll.rules.rules().parking_as_area.value };
 
     let mut units = voting_names::load_units(ctx, &poll.row.community_id, version, addresses)?;
-    units.retain(|unit| {
-        extent_covers(&poll.scope, &unit.address) && counting.counts(unit.content.purpose)
-    });
+    units.retain(|unit| has_vote(poll, unit));
     Ok(units)
+}
+
+/// Whether a unit lies in a poll's scope and counts under its rules.
+pub(crate) fn has_vote(poll: &Poll, unit: &Unit) -> bool {
+    let counting = Counting { parking_as_area: poll.rules.rules().parking_as_area.value };
+    extent_covers(&poll.scope, &unit.address) && counting.counts(unit.content.purpose)
 }
 
 fn build_row(

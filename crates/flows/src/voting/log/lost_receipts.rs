@@ -13,7 +13,6 @@ use yepiao_election::log::receipt::Receipt;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::{log, lost_receipt, restoration};
 
-use crate::voting::disclosure;
 use crate::voting::log::{Purpose, append, note_signer, to_i64, to_u64};
 use crate::{Context, Error, InternalError, Refusal, Result, ResultExt as _};
 
@@ -85,9 +84,7 @@ impl SignedReceipt {
             return to_u64(index).map(Some);
         }
         if log_exists && !restoration::awaits_checkpoint(ctx.conn, poll)? {
-            let index = log_receipt(ctx, poll, &self.text)?;
-            disclosure::log_lost_ballots(ctx, poll)?;
-            return Ok(Some(index));
+            return log_receipt(ctx, poll, &self.text).map(Some);
         }
 
         lost_receipt::add_pending_receipt(ctx.conn, poll, &digest, &self.text)?;
@@ -128,15 +125,10 @@ fn log_receipt(ctx: &mut Context<'_>, poll: &PollId, text: &str) -> Result<u64> 
 }
 
 pub(super) fn log_pending_receipts(ctx: &mut Context<'_>, poll: &PollId) -> Result<()> {
-    let receipts = lost_receipt::take_pending_receipts(ctx.conn, poll)?;
-    if receipts.is_empty() {
-        return Ok(());
-    }
-
-    for text in receipts {
+    for text in lost_receipt::take_pending_receipts(ctx.conn, poll)? {
         log_receipt(ctx, poll, &text)?;
     }
-    disclosure::log_lost_ballots(ctx, poll)
+    Ok(())
 }
 
 /// Returns the public credential on each logged receipt.

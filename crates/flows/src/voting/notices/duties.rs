@@ -13,6 +13,7 @@ use yepiao_store::ids::NoticeId;
 use crate::Result;
 use crate::accounts::rehearsal;
 use crate::voting::notices::current::current_publication;
+use crate::voting::notices::posting::{load_postings, summarize_postings};
 use crate::voting::notices::{Context, Notice, Poll, page, posting_summary, rows};
 
 /// The status of a required notice.
@@ -207,15 +208,19 @@ pub(crate) fn find_nomination_dates(
     Ok(latest_call.and_then(|notice| notice.text.window).map(|window| (window.from, window.until)))
 }
 
-/// Returns when a notice of this kind was first on display in all of its places.
-pub(crate) fn find_first_posting(
-    ctx: &mut Context<'_>,
-    poll: &Poll,
-    kind: Kind,
-) -> Result<Option<Millis>> {
+/// Returns when the meeting notice was first on display in all of its places. Photos that were
+/// uploaded after voting began are ignored, because anybody can give them an earlier date.
+pub(crate) fn find_meeting_posting(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Millis>> {
+    let begins = poll.course.begins().unwrap_or(Millis::MAX);
+    let mut notices = page(ctx, poll, "", i64::MAX)?;
+    notices.retain(|notice| notice.text.kind == Kind::Meeting);
+
     let mut times = Vec::new();
-    for notice in page(ctx, poll, "", i64::MAX)?.iter().filter(|notice| notice.text.kind == kind) {
-        times.extend(posting_summary(ctx, notice, ctx.now)?.and_then(|summary| summary.since));
+    for notice in &notices {
+        let Some(digest) = notice.digest()? else { continue };
+        let mut postings = load_postings(ctx, notice)?;
+        postings.retain(|posting| posting.recorded_at <= begins && posting.at < begins);
+        times.extend(summarize_postings(postings, digest, &notice.places, ctx.now)?.since);
     }
     Ok(times.into_iter().min())
 }

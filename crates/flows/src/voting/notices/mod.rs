@@ -28,7 +28,7 @@ pub(crate) use disclosed::find_notice_without_ruling;
 pub use disclosed::is_superseded;
 pub use duties::PostingStatus;
 pub(crate) use duties::{
-    RequiredNotice, find_first_posting, find_nomination_dates, list_required_notices,
+    RequiredNotice, find_meeting_posting, find_nomination_dates, list_required_notices,
     list_unposted_corrections,
 };
 pub use posting::{PostingCheck, list_postings, open_photo, posting_summary, record_posting_check};

@@ -119,8 +119,8 @@ use crate::accounts::audit::{self, Action as Entry};
 use crate::accounts::two_people::TwoPeople;
 use crate::accounts::{community_rules, community_search, rehearsal};
 use crate::base::{column, expiry};
-use crate::voting::{disclosure, log};
 use crate::voting::notices::CurrentNotice;
+use crate::voting::{disclosure, log};
 use crate::{CommunityAccess, Context, Error, InternalError, Refusal, Result};
 
 /// A poll with its parsed columns. When polls are listed, the only related data loaded is the

@@ -11,9 +11,9 @@ use yepiao_store::upkeep::task;
 use crate::accounts::roles::Role;
 use crate::accounts::staff::LockOut;
 use crate::accounts::two_people::{Person, TwoPeople};
+use crate::voting::paper;
 use crate::voting::polls::{self, Poll};
 use crate::voting::rulings::{self, oversight};
-use crate::voting::paper;
 use crate::{Context, Refusal, Result};
 
 /// How long a colleague's consent lasts, in milliseconds.

@@ -1,6 +1,7 @@
 /** Measures how close the result of one agenda item is. */
 import { compare, type Ranking } from '../outcome/committee.ts';
-import { findMajority, findQuorum, Uncertainty, type Disputed } from '../outcome/uncertainty.ts';
+import { participation } from '../outcome/law.ts';
+import { add, findMajority, findQuorum, Uncertainty, type Disputed } from '../outcome/uncertainty.ts';
 import { ZERO, type Weight } from '../outcome/weight.ts';
 import type { ChoiceResult, CommitteeResult, ItemResult, MatterResult } from '../record/decide.ts';
 
@@ -72,8 +73,14 @@ function couldChangeCommittee(item: CommitteeResult, bounds: Uncertainty): boole
 }
 
 /** Whether the disputed ballots could change the verdict, winners, order of alternates, ties or run-off. */
-export function couldChange(item: ItemResult, disputed: Disputed): boolean {
-  const bounds = new Uncertainty(item.readings.byRule.tookPart, item.turnout.both.total, disputed);
+export function couldChange(item: ItemResult, { removed, added }: Disputed, omitted: Weight): boolean {
+  const { tookPart } = item.readings.byRule;
+  const listed = item.turnout.both.total;
+  // Omitted owners raise the quorum whether or not they would have voted.
+  const total = add(listed, omitted);
+  if (participation(tookPart, listed).reached && !participation(tookPart, total).reached) return true;
+
+  const bounds = new Uncertainty(tookPart, total, { removed, added: add(added, omitted) });
   const answer = bounds.answerFromQuorum();
   if (answer !== undefined) return answer;
 

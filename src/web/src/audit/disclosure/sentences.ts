@@ -21,7 +21,7 @@ import { isUncountedEnvelope, type Incident } from './incident.ts';
 import type { Margin } from './item.ts';
 import { findHighestLevel, toLine, type Line, type Remark } from './levels.ts';
 import { appendReason, formatCount, joinNames } from './phrases.ts';
-import { findExcludedBoxes, sumAll } from './sums.ts';
+import { findExcludedBoxes, sumAll, weighOmitted } from './sums.ts';
 import type { CurrentResult, Disclosure, ItemDisclosure } from './weigh.ts';
 
 const CLEAN = bilingual(
@@ -207,6 +207,11 @@ function nameDoubtfulBallots(doubts: readonly Doubt[]): Bilingual {
     : bilingual('未计入或漏登发放的选票', 'the ballots that are uncounted or lack a recorded hand-out');
 }
 
+const nameOmission = (hasDoubts: boolean): Bilingual =>
+  hasDoubts
+    ? bilingual('名册的遗漏和存疑的选票', 'the omitted owners and the doubtful ballots')
+    : bilingual('名册的遗漏', 'the omitted owners');
+
 function describeItem(
   item: ItemDisclosure,
   result: ItemResult,
@@ -215,14 +220,17 @@ function describeItem(
 ): Line[] {
   if (item.isAnnulled) return [toLine('annulled', ANSWERS.annulled)];
 
-  const { zh, en } = nameDoubtfulBallots(listDoubts(facts).map(({ doubt }) => doubt));
   const { counted, uncounted } = sumAll(facts, entitled);
   const hasDoubts = !equals(counted, ZERO) || !equals(uncounted, ZERO);
+  const hasOmission = !equals(weighOmitted(facts).all, ZERO);
+  const doubts = listDoubts(facts).map(({ doubt }) => doubt);
+  const { zh, en } = hasOmission ? nameOmission(hasDoubts) : nameDoubtfulBallots(doubts);
+
   const lines: Line[] = [];
   // Totals that may be miscounted cannot show that an outcome is safe.
   if (item.couldChange) {
     lines.push(toLine('could_change', bilingual(`${zh}可能改变结果。`, `${en} could change the outcome.`)));
-  } else if (!facts.miscount && hasDoubts) {
+  } else if (!facts.miscount && (hasDoubts || hasOmission)) {
     lines.push(toLine('explanation', bilingual(`${zh}不会改变结果。`, `${en} could not change the outcome.`)));
   }
 

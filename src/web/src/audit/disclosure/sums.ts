@@ -1,6 +1,6 @@
 /** Adds up the ballots that the facts put in doubt. */
 import { add, atMost, type Disputed } from '../outcome/uncertainty.ts';
-import { equals, ZERO, type Weight } from '../outcome/weight.ts';
+import { equals, lessOf, ZERO, type Weight } from '../outcome/weight.ts';
 import { countIncidents, isBlocking, listDoubts, type Doubt, type Facts } from './facts.ts';
 
 export interface Sums {
@@ -42,6 +42,18 @@ export function sumBlocking(facts: Facts): Sums {
   // An upheld objection moves a voter from `rejected` to a doubt that is already in the sum.
   const uncounted = atMost(boxes.uncounted, facts.doubts.rejected ?? ZERO);
   return { counted: add(sums.counted, boxes.counted), uncounted: add(sums.uncounted, uncounted) };
+}
+
+/** There can be an earlier and a later statement about the same owners, so this takes the largest instead of the sum. */
+export function weighOmitted({ addenda }: Facts): { all: Weight; upheld: Weight } {
+  let all = ZERO;
+  let upheld = ZERO;
+  for (const addendum of addenda) {
+    if (addendum.kind !== 'owners_omitted') continue;
+    all = add(all, lessOf(addendum.omitted, all));
+    upheld = add(upheld, lessOf(addendum.upheld, upheld));
+  }
+  return { all: add(all, lessOf(upheld, all)), upheld };
 }
 
 /** Not voting is no doubt, unless envelopes could have vanished from a box. */

@@ -9,7 +9,7 @@ import { mayHaveLoweredTurnout, type Facts } from './facts.ts';
 import { couldChange, dependsOnInvalid, measureMargin, type Margin } from './item.ts';
 import type { Line } from './levels.ts';
 import { describeDisclosure } from './sentences.ts';
-import { sumAll, sumBlocking, toDisputed } from './sums.ts';
+import { sumAll, sumBlocking, toDisputed, weighOmitted } from './sums.ts';
 
 /** The result after all of its rulings. */
 export interface CurrentResult {
@@ -45,13 +45,14 @@ export function weighFacts(result: CurrentResult, facts: Facts, isStated: boolea
   const blocking = toDisputed(sumBlocking(facts), nonVoters);
   const withNonVoters = { removed: all.removed, added: add(all.removed, nonVoters) };
   const doNonVotersMatter = mayHaveLoweredTurnout(facts) && !equals(nonVoters, ZERO);
+  const omitted = weighOmitted(facts);
   const annulled = listAnnulled(result.rulings);
 
   const items = result.items.map(
     (item, position): ItemDisclosure => ({
-      couldChange: couldChange(item, all),
-      isContested: couldChange(item, blocking),
-      nonVotersCouldChange: doNonVotersMatter && couldChange(item, withNonVoters),
+      couldChange: couldChange(item, all, omitted.all),
+      isContested: couldChange(item, blocking, omitted.upheld),
+      nonVotersCouldChange: doNonVotersMatter && couldChange(item, withNonVoters, omitted.all),
       dependsOnInvalid: dependsOnInvalid(item),
       isAnnulled: annulled.includes(position),
       margin: measureMargin(item, result.ranking),

@@ -27,8 +27,6 @@ const isBalanced = computed(
   () => overview.boxes.balanced && confirmedBoxes.value.length >= Math.max(1, overview.boxes.boxes?.length ?? 0),
 );
 const canScan = computed(() => (isEmptyingBoxes.value ? confirmedBoxes.value.length > 0 : isTeller));
-
-/** Recording the opening is the last chance for the envelopes that were scanned before their box was corrected. */
 </script>
 
 <template>

@@ -94,7 +94,9 @@ const confirmTime = (now: string): Promise<void> =>
     <p>
       {{ t(TEXTS.now) }}<strong>{{ t(moment(doubted.now)) }}</strong>
     </p>
-    <p v-if="doubted.last_seen_at">{{ t(TEXTS.lastUsed) }}{{ t(moment(doubted.last_seen_at)) }}</p>
+    <p v-if="doubted.last_seen_at">
+      {{ t(TEXTS.lastUsed) }}{{ t(moment(doubted.last_seen_at)) }}
+    </p>
     <p>{{ t(doubted.may_confirm ? TEXTS.compare : TEXTS.askOperator) }}</p>
     <FormProblem :problem="problem" />
     <button

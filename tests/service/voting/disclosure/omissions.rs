@@ -1,0 +1,121 @@
+//! Tests of flats that were missing from the frozen roll.
+
+use serde_json::json;
+
+use super::{
+    assert_contains, assert_disclosed, cast_before, read_disclosure, uphold, verify_record,
+};
+use crate::owners::claims;
+use crate::stories;
+use crate::support::server::Server;
+use crate::voting::casting::world::{Open, roll};
+use crate::voting::paper::Desk;
+use crate::voting::rulings::{open_with_team, ruling};
+
+/// Confirms the registration of an omitted flat, and upholds the objection that this raises.
+fn admit_omitted_flat(open: &Open<'_>, number: usize) {
+    let chair = &open.poll.chair;
+    let name = ["钱七", "孙八", "周九"][number - 1];
+    let claim = claims::of(&format!("1-1-90{number}"), name, &format!("1390000000{number}"));
+    claims::submit(open.server, &open.poll.community, &claim);
+
+    let path = format!("/api/v1/communities/{}/claims", open.poll.community);
+    let listed = chair.get(&path).ok(200);
+    let mut items = listed["items"].as_array().unwrap().iter();
+    let waiting = items.find(|item| item["state"] != "confirmed").unwrap();
+    let path = format!("{path}/{}", waiting["id"].as_str().unwrap());
+
+    let details = chair.request("POST", &format!("{path}/look")).send();
+    let body = json!({
+        "base": details.ok(200)["base"],
+        "becomes": "new_unit",
+        "answer": "已登记",
+        "unit": { "use": "residential", "area_centi_m2": 8000, "area_basis": "register" }
+    });
+    let confirmation = chair.request("POST", &format!("{path}/confirm"));
+    confirmation.header("If-Match", &details.etag()).json(&body).send().ok(200);
+
+    uphold(open, &json!(number));
+}
+
+/// Counts a poll in which nine of the twelve listed owners vote in favour.
+fn count_with_omissions(server: &Server, omitted: usize) -> Open<'_> {
+    let Desk { mut open, tellers, .. } = open_with_team(server, 12);
+    cast_before(&open, &tellers[0], &[0; 9]);
+    for number in 1..=omitted {
+        admit_omitted_flat(&open, number);
+    }
+
+    open.ends(None);
+    open.opens();
+    open
+}
+
+fn omitted_owners_who_could_cost_the_quorum_need_a_ruling(server: &Server) {
+    let open = count_with_omissions(server, 2);
+    let sentences = ["最多涉及 2 人", "名册的遗漏可能改变结果"];
+    assert_disclosed(&open, &sentences);
+    assert_contains(&verify_record(&open).to_string(), &sentences);
+
+    open.step("publish-result").ok(200);
+    open.try_finalize().problem(409, "ruling_needed");
+
+    // The chair cannot dismiss the doubt alone.
+    for decision in ["rejected", "upheld"] {
+        for number in [1, 2] {
+            open.answer_with(number, &json!({ "decision": decision })).ok(200);
+        }
+        open.try_finalize().problem(409, "ruling_needed");
+    }
+
+    // A ruling covers only the owners that it knew about.
+    let supervisor = open.add_supervisor();
+    open.rule([&open.poll.chair, &supervisor], &ruling("stands"));
+    admit_omitted_flat(&open, 3);
+    open.try_finalize().problem(409, "ruling_needed");
+
+    open.rule([&open.poll.chair, &supervisor], &ruling("stands"));
+    open.try_finalize().ok(200);
+}
+
+fn an_omitted_owner_who_cannot_matter_is_one_note(server: &Server) {
+    let open = count_with_omissions(server, 1);
+    let disclosure = read_disclosure(&open);
+    let lines = disclosure["lines"].as_array().unwrap();
+    assert_eq!(disclosure["level"], "note");
+    assert_eq!(lines.iter().filter(|line| line["level"] == "note").count(), 1);
+
+    // The upheld objection does not turn a mistaken import into a lasting doubt.
+    for flats in [20, 12] {
+        open.poll.chair.import_roll(&open.poll.community, roll(flats).as_bytes());
+    }
+    assert_eq!(read_disclosure(&open)["level"], "note");
+
+    open.step("publish-result").ok(200);
+    open.try_finalize().ok(200);
+}
+
+fn the_disclosure_follows_the_roll_until_the_result_is_final(server: &Server) {
+    let open = count_with_omissions(server, 0);
+    open.step("publish-result").ok(200);
+    let import = |file: String| {
+        open.poll.chair.import_roll(&open.poll.community, file.as_bytes());
+        read_disclosure(&open)
+    };
+
+    assert_eq!(import(roll(14))["level"], "warning");
+    assert_eq!(import(roll(12))["clean"], true);
+    assert_eq!(import(roll(12).replace("1,1,106", "1,1,206"))["clean"], true);
+
+    // Without an objection, nothing holds up the result.
+    import(roll(14));
+    open.try_finalize().ok(200);
+    let settled = read_disclosure(&open);
+    assert_eq!(import(roll(15)), settled);
+}
+
+stories!(
+    omitted_owners_who_could_cost_the_quorum_need_a_ruling,
+    an_omitted_owner_who_cannot_matter_is_one_note,
+    the_disclosure_follows_the_roll_until_the_result_is_final,
+);
