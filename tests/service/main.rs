@@ -21,6 +21,7 @@ mod archive;
 mod base;
 mod governance;
 mod owners;
+mod simulation;
 mod support;
 #[path = "../election/interop/tool.rs"]
 #[expect(dead_code, reason = "other tests ask more of it")]

@@ -4,8 +4,6 @@ mod balance;
 mod hand_out;
 mod late_notice;
 mod late_seals;
-mod model;
-mod random_steps;
 mod replacements;
 mod review;
 

@@ -1,7 +1,5 @@
 //! Tests of candidate eligibility when the roll changes during an election.
 
-mod model;
-mod random_elections;
 mod staff;
 
 use serde_json::{Value, json};

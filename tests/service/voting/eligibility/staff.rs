@@ -25,10 +25,6 @@ impl<'s> Election<'s> {
         format!("/api/v1/communities/{}/{rest}", self.community)
     }
 
-    pub(super) fn latest_roll(&self) -> Value {
-        self.chair.get(&self.community_path("roll/versions")).ok(200)["items"][0].clone()
-    }
-
     pub(super) fn import(&self, roll: &str) {
         import_without_ids(&self.chair, &self.community, roll.as_bytes());
     }

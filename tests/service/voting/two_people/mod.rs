@@ -4,7 +4,6 @@ mod confirmations;
 mod early_resets;
 mod faults;
 mod linked_ballots;
-mod random_insider;
 
 use serde_json::{Value, json};
 

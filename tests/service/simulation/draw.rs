@@ -1,0 +1,126 @@
+//! Turns a seed into a plan.
+
+use chacha20::ChaCha20Rng;
+use rand_core::{Rng as _, SeedableRng as _};
+
+use super::disturbances::{self, Disturbance, Nature};
+use super::errands;
+use super::names::Named;
+use super::plan::{Channel, Entry, Host, Intention, KeyHolder, Occasion, Plan, Sequel, Setting};
+use super::step::Step;
+use super::world::{BYSTANDER, FIRST_ROOM};
+
+const MOST_DISTURBANCES: usize = 10;
+const MOST_ERRANDS: usize = 12;
+
+struct Dice(ChaCha20Rng);
+
+impl Dice {
+    fn below(&mut self, limit: usize) -> usize {
+        usize::try_from(self.0.next_u32()).unwrap() % limit
+    }
+
+    fn one_in(&mut self, count: usize) -> bool {
+        self.below(count) == 0
+    }
+
+    fn pick<T: Copy>(&mut self, options: &[T]) -> T {
+        options[self.below(options.len())]
+    }
+
+    fn any<T: Named>(&mut self) -> T {
+        self.pick(T::ALL)
+    }
+
+    /// Returns `usual` half of the time, and otherwise any variant.
+    fn favour<T: Named>(&mut self, usual: T) -> T {
+        if self.one_in(2) { usual } else { self.any() }
+    }
+}
+
+pub(super) fn draw_plan(seed: u64) -> Plan {
+    let mut dice = Dice(ChaCha20Rng::seed_from_u64(seed));
+    let setting = draw_setting(&mut dice);
+    let intentions = draw_intentions(&mut dice, setting.occasion.seats());
+
+    let is_faultless = seed.is_multiple_of(3);
+    let possible: Vec<&Disturbance> = disturbances::all()
+        .filter(|disturbance| (disturbance.is_possible)(setting))
+        .filter(|disturbance| !is_faultless || disturbance.nature == Nature::Ordinary)
+        .collect();
+    let count = 1 + dice.below(MOST_DISTURBANCES);
+    let mut entries: Vec<Entry> = (0..count).map(|_| draw_entry(&mut dice, &possible)).collect();
+    entries.sort_by_key(|entry| entry.before);
+
+    let mut errands: Vec<_> = errands::all().collect();
+    errands.sort_by_cached_key(|_| dice.0.next_u32());
+    errands.truncate(dice.below(MOST_ERRANDS + 1));
+    let errands = errands.into_iter().map(|errand| (dice.pick(errand.stages), errand)).collect();
+
+    Plan { setting, intentions, entries, errands }
+}
+
+fn draw_setting(dice: &mut Dice) -> Setting {
+    let channel = dice.pick(&[Channel::Paper, Channel::Paper, Channel::Mixed, Channel::Phones]);
+    let (host, key_holder) = match channel {
+        Channel::Paper => (dice.favour(Host::Laptop), dice.favour(KeyHolder::Service)),
+        Channel::Phones | Channel::Mixed => (Host::Server, KeyHolder::Trustees),
+    };
+
+    Setting {
+        channel,
+        host,
+        contact: dice.any(),
+        key_holder,
+        rules: dice.any(),
+        oversight: dice.any(),
+        occasion: dice.favour(Occasion::First),
+        sequel: dice.favour(Sequel::Drafted),
+    }
+}
+
+/// Keeps the quorum, which is eight owners, and the last seat close, so that one ballot matters.
+fn draw_intentions(dice: &mut Dice, seats: usize) -> Vec<Intention> {
+    let turnout = dice.pick(&[7, 8, 8, 9, 9, 9, 9, 10, 10, 11]);
+    let supporters = turnout / 2 + dice.pick(&[0, 1, 1, 1, 1, 1, 2, 2]);
+    let is_tied = seats > 2 && dice.one_in(5);
+
+    let mut intentions = vec![None; BYSTANDER - FIRST_ROOM];
+    for (voter, intention) in intentions.iter_mut().take(turnout).enumerate() {
+        let mut marks: Vec<usize> = (1..seats).collect();
+        match (voter < supporters, is_tied) {
+            (true, true) => {
+                marks.remove(voter % marks.len());
+                marks.extend([seats, seats + 1]);
+            }
+            (true, false) => marks.push(seats),
+            (false, true) => {}
+            (false, false) if dice.one_in(6) => marks.clear(),
+            (false, false) => marks.push(seats + 1),
+        }
+        *intention = Some(marks);
+    }
+
+    intentions.sort_by_cached_key(|_| dice.0.next_u32());
+    intentions
+}
+
+fn draw_entry(dice: &mut Dice, possible: &[&'static Disturbance]) -> Entry {
+    let disturbance = dice.pick(possible);
+    let span = &disturbance.spans[dice.below(disturbance.spans.len())];
+    let mut steps: Vec<Step> = Step::ALL.to_vec();
+
+    steps.retain(|step| span.contains(step));
+    let before = dice.pick(&steps);
+
+    let until = disturbance.ending.as_ref().and_then(|ending| {
+        let span = ending.span.as_ref().unwrap_or(span);
+        let mut steps = Step::ALL.to_vec();
+        steps.retain(|step| span.contains(step) && *step >= before);
+
+        let is_left_open = ending.is_optional && dice.one_in(2);
+        (!is_left_open).then(|| dice.pick(&steps))
+    });
+
+    Entry { before, until, disturbance, value: dice.pick(disturbance.values) }
+}

@@ -1,0 +1,102 @@
+//! The people in office are the ones whom the owners elected.
+
+use std::collections::BTreeSet;
+
+use serde_json::{Value, json};
+
+use super::is_annulled;
+use crate::simulation::client::{Actor, items, text};
+use crate::simulation::failure::Invariant::{ResultIsTrue, StaffCanFinish, ViewsAgree};
+use crate::simulation::plan::Occasion;
+use crate::simulation::run::Run;
+use crate::simulation::world::law::{Decision, SMALLEST_COMMITTEE};
+use crate::simulation::world::round::Question;
+use crate::simulation::world::{BYSTANDER, Person};
+
+impl Run<'_> {
+    /// The people who won a seat by their votes, unless the election was annulled.
+    pub(super) fn list_winners(&self, result: &Value) -> BTreeSet<Person> {
+        match self.read_decision(&result["certified"]["items"][0]) {
+            Decision::Elected(winners) if !is_annulled(result, 0) => winners,
+            _ => BTreeSet::new(),
+        }
+    }
+
+    /// Adds those who won a seat by lot.
+    pub(crate) fn list_seated(&self, result: &Value) -> BTreeSet<Person> {
+        let mut seated = self.list_winners(result);
+
+        if !is_annulled(result, 0) {
+            for tie in items(&self.read_public("/tie-lot")["settled"]) {
+                seated.append(&mut self.recognise_all(&tie["seats"]));
+            }
+        }
+        seated
+    }
+
+    /// Whether a second poll has taken the place of the first, instead of adding to it.
+    pub(crate) fn is_repeated(&self) -> bool {
+        let question = self.world.rounds.get(1).and_then(|round| round.questions.first());
+
+        question.is_some_and(|question| {
+            self.setting.occasion != Occasion::First
+                || matches!(question, Question::Election { is_whole: true, .. })
+        })
+    }
+
+    pub(super) fn check_committee(&mut self) {
+        let first = self.in_poll(0, |run| run.read_public("/result"));
+        if self.setting.occasion == Occasion::First && is_annulled(&first, 0) && !self.is_repeated()
+        {
+            return self.check_annulled_committee();
+        }
+
+        let mut elected: BTreeSet<Person> = self.world.incumbents.iter().copied().collect();
+        for position in 0..self.ledger.polls.len() {
+            elected
+                .extend(self.in_poll(position, |run| run.list_seated(&run.read_public("/result"))));
+        }
+
+        let serving = elected.iter().copied().filter(|one| self.world.can_serve(*one)).collect();
+        ResultIsTrue.compare("the committee is wrong", self.list_sitting(), serving);
+
+        if (1..SMALLEST_COMMITTEE).contains(&elected.len()) {
+            let outlook = &self.read_term()["outlook"];
+            ViewsAgree.require(
+                outlook["has_too_few"] == true,
+                "a short committee looks complete",
+                outlook,
+            );
+        }
+    }
+
+    /// Nobody keeps power from an annulled election, and it can be held again.
+    fn check_annulled_committee(&mut self) {
+        ResultIsTrue.compare("an annulled committee sits", self.list_sitting(), BTreeSet::new());
+
+        let unit = self.find_unit(BYSTANDER).unwrap();
+        let path = self.community_path(&format!("/roll/units/{}/look", text(&unit["id"])));
+        let look = |actor| self.client.post(actor, &path, &json!({ "purpose": "call" })).is_ok();
+        StaffCanFinish.require(look(Actor::Chair), "no chair is left", "");
+        let has_access = look(Actor::Director);
+        ResultIsTrue.require(!has_access, "an annulled director reads owners' details", "");
+
+        let road = self.in_poll(0, |run| run.read(Actor::Chair, "/road"));
+        let sequel = self.ledger.polls.get(1).map(|poll| poll.id.as_str());
+        let has_repeat = road["repeated_by"].as_str().is_some_and(|id| Some(id) != sequel);
+        StaffCanFinish.require(
+            has_repeat || road["can_repeat"] == true,
+            "an annulled election cannot be repeated",
+            "",
+        );
+
+        if sequel.is_some() {
+            let disclosure = &self.in_poll(1, |run| run.read_public("/result"))["disclosure"];
+            ViewsAgree.require(
+                disclosure["clean"] != true,
+                "a poll that built on an annulled one looks clean",
+                disclosure,
+            );
+        }
+    }
+}

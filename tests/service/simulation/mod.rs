@@ -1,0 +1,144 @@
+//! Simulates whole elections over HTTP, from the first import to the committee's term.
+//!
+//! A seed gives a [`plan`]. Honest [`staff`] follow their tasks, the plan's [`disturbances`] come
+//! between their steps, and the [`invariants`] compare the service with the [`world`]. The world
+//! knows only what happened. It never predicts a refusal.
+//!
+//! Seeds change their meaning whenever a disturbance is added. To keep a failure as a test, save
+//! the printed plan in `plans/`.
+//!
+//! | Variable | Effect on [`long_run`] |
+//! |---|---|
+//! | `YEPIAO_SEEDS=100..200` | Runs these seeds instead of 500 new ones. |
+//! | `YEPIAO_PLAN` | Runs this plan, file or folder instead. |
+//! | `YEPIAO_POSTGRES_EVERY=10` | Runs every tenth seed on PostgreSQL. 0 is none, and 1 is all. |
+//! | `YEPIAO_SHRINK=0` | Prints failed plans without shrinking them. |
+//! | `YEPIAO_TRACE=1` | Prints every task and request. |
+
+mod campaign;
+mod client;
+mod coverage;
+mod disturbances;
+mod draw;
+mod errands;
+mod failure;
+mod invariants;
+mod ledger;
+mod machine;
+mod names;
+mod phone;
+mod plan;
+mod run;
+mod scene;
+mod staff;
+mod step;
+mod trial;
+mod voters;
+mod waiting;
+mod world;
+
+use std::fmt::Arguments;
+use std::ops::Range;
+use std::path::Path;
+
+use self::campaign::Campaign;
+use self::draw::draw_plan;
+use self::machine::Engine;
+use self::plan::Plan;
+use self::trial::try_plan;
+
+const SAVED_PLANS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/service/simulation/plans");
+const CI_SEEDS: Range<u64> = 0..10;
+const LONG_RUN_LENGTH: u64 = 500;
+
+fn read_option(name: &str) -> Option<String> {
+    std::env::var(name).ok()
+}
+
+fn trace(line: Arguments<'_>) {
+    if read_option("YEPIAO_TRACE").is_some() {
+        println!("{line}");
+    }
+}
+
+#[test]
+fn seeds_keep_the_invariants() {
+    let mut campaign = Campaign::default();
+    for seed in CI_SEEDS {
+        campaign.run_seed(seed, Engine::Sqlite);
+    }
+
+    campaign.assert_passed();
+}
+
+#[test]
+fn saved_plans_keep_the_invariants() {
+    let mut campaign = Campaign::default();
+    campaign.run_saved(Path::new(SAVED_PLANS), Engine::Sqlite);
+
+    campaign.assert_passed();
+}
+
+#[test]
+fn a_seed_replays_from_its_printed_plan() {
+    let is_mixed = |plan: &Plan| plan.setting.has_paper() && plan.setting.has_phones();
+    let drawn = (0..).map(draw_plan).find(is_mixed).unwrap();
+    let printed = Plan::parse(&drawn.to_string());
+
+    let [first, second] = [drawn, printed].map(|plan| {
+        let trial = try_plan(&plan, Engine::Sqlite);
+        let statuses: Vec<_> =
+            trial.calls.into_iter().map(|call| (call.method, call.status)).collect();
+        (trial.verdict.unwrap(), statuses)
+    });
+
+    assert_eq!(first, second);
+}
+
+fn choose_seeds() -> Range<u64> {
+    let Some(range) = read_option("YEPIAO_SEEDS") else {
+        let first = std::time::UNIX_EPOCH.elapsed().unwrap().as_secs();
+        return first..first + LONG_RUN_LENGTH;
+    };
+
+    let (first, end) = range.split_once("..").expect("a range such as 100..200");
+    first.parse().unwrap()..end.parse().unwrap()
+}
+
+fn choose_engine(number: u64) -> Engine {
+    let interval = read_option("YEPIAO_POSTGRES_EVERY").map_or(10, |text| text.parse().unwrap());
+
+    if number.checked_rem(interval) == Some(0) { Engine::Postgres } else { Engine::Sqlite }
+}
+
+#[test]
+#[ignore = "tests scale; needs PostgreSQL"]
+fn long_run() {
+    let mut campaign = Campaign::long();
+
+    if let Some(plan) = read_option("YEPIAO_PLAN") {
+        if Path::new(&plan).exists() {
+            campaign.run_saved(Path::new(&plan), choose_engine(1));
+        } else {
+            campaign.run("the plan", Plan::parse(&plan), choose_engine(1));
+        }
+        return campaign.assert_passed();
+    }
+
+    let seeds = choose_seeds();
+    for seed in seeds.clone() {
+        campaign.run_seed(seed, choose_engine(seed));
+    }
+
+    // With the saved plans, the coverage of rare operations does not depend on luck.
+    let is_full_run = seeds.end - seeds.start >= LONG_RUN_LENGTH;
+    if is_full_run {
+        campaign.run_saved(Path::new(SAVED_PLANS), Engine::Sqlite);
+    }
+
+    campaign.say(&campaign.coverage.report());
+    campaign.assert_passed();
+    if is_full_run {
+        campaign.coverage.assert_complete();
+    }
+}

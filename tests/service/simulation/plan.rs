@@ -1,0 +1,230 @@
+//! Everything that distinguishes one election from another, and its form as text:
+//!
+//! ```text
+//! # A comment.
+//! setting paper laptop no-sms service-key national unsupervised first no-sequel
+//! marks 12345 12345 12346 - 12345 12346 12345 0 12345 - -
+//! before announce: sale 108
+//! before state-box until record-opening: box-entered-late
+//! at voting: errand remind-stairwell
+//! ```
+//!
+//! `marks` has a word for each flat from 101 onwards. Its digits are the candidates for whom the
+//! owner votes. `0` is a blank ballot, and `-` is an owner who does not vote.
+
+use std::fmt::{self, Display};
+
+use super::client::Stage;
+use super::disturbances::{self, Disturbance, Nature};
+use super::errands::{self, Errand};
+use super::names::{Named as _, named_enum};
+use super::step::Step;
+
+named_enum! { Channel { Paper = "paper", Phones = "phones", Mixed = "mixed", } }
+named_enum! { Host { Laptop = "laptop", Server = "server", } }
+named_enum! { Contact { NamesOnly = "no-sms", Sms = "sms", } }
+named_enum! { KeyHolder { Service = "service-key", Trustees = "trustees", } }
+named_enum! { Rules { National = "national", Changchun = "jilin-changchun", } }
+named_enum! { Oversight { Nobody = "unsupervised", Supervisor = "supervised", } }
+
+named_enum! {
+    Occasion {
+        First = "first",
+        /// One of five members has resigned.
+        ByElection = "by-election",
+        /// A full committee of five gets two more members.
+        Enlargement = "enlargement",
+    }
+}
+
+named_enum! {
+    /// What becomes of a second poll, if one is needed.
+    Sequel {
+        /// Staff only create its draft, which saves time.
+        Drafted = "no-sequel",
+        Attended = "attended-sequel",
+        Deserted = "deserted-sequel",
+    }
+}
+
+impl Occasion {
+    pub(super) fn seats(self) -> usize {
+        match self {
+            Self::First => 5,
+            Self::ByElection => 1,
+            Self::Enlargement => 2,
+        }
+    }
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Setting {
+    pub(super) channel: Channel,
+    pub(super) host: Host,
+    pub(super) contact: Contact,
+    pub(super) key_holder: KeyHolder,
+    pub(super) rules: Rules,
+    pub(super) oversight: Oversight,
+    pub(super) occasion: Occasion,
+    pub(super) sequel: Sequel,
+}
+
+impl Setting {
+    pub(super) fn has_paper(self) -> bool {
+        self.channel != Channel::Phones
+    }
+
+    pub(super) fn has_phones(self) -> bool {
+        self.channel != Channel::Paper
+    }
+
+    pub(super) fn has_sms(self) -> bool {
+        self.contact == Contact::Sms
+    }
+
+    fn parse(line: &str) -> Self {
+        let mut words = line.split(' ');
+        let mut next = || words.next().expect("a setting has eight words");
+
+        Self {
+            channel: Channel::parse(next()),
+            host: Host::parse(next()),
+            contact: Contact::parse(next()),
+            key_holder: KeyHolder::parse(next()),
+            rules: Rules::parse(next()),
+            oversight: Oversight::parse(next()),
+            occasion: Occasion::parse(next()),
+            sequel: Sequel::parse(next()),
+        }
+    }
+
+    fn list_words(self) -> [&'static str; 8] {
+        [
+            self.channel.name(),
+            self.host.name(),
+            self.contact.name(),
+            self.key_holder.name(),
+            self.rules.name(),
+            self.oversight.name(),
+            self.occasion.name(),
+            self.sequel.name(),
+        ]
+    }
+}
+
+/// The candidates for whom an owner votes, counted from 1, or `None` if the owner stays at home.
+pub(super) type Intention = Option<Vec<usize>>;
+
+fn parse_intention(word: &str) -> Intention {
+    let digits = word.bytes().map(|digit| usize::from(digit - b'0'));
+
+    (word != "-").then(|| digits.filter(|digit| *digit > 0).collect())
+}
+
+fn write_intention(intention: &Intention) -> String {
+    match intention.as_deref() {
+        None => "-".to_owned(),
+        Some([]) => "0".to_owned(),
+        Some(candidates) => candidates.iter().map(usize::to_string).collect(),
+    }
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Entry {
+    pub(super) before: Step,
+    /// The step before which the disturbance ends or the mistake is corrected.
+    pub(super) until: Option<Step>,
+    pub(super) disturbance: &'static Disturbance,
+    /// A flat or a number of hours, for example. Zero if the disturbance takes no value.
+    pub(super) value: usize,
+}
+
+impl Entry {
+    fn parse(line: &str) -> Self {
+        let (steps, action) = line.split_once(": ").expect("a colon follows the step");
+        let mut steps = steps.split(" until ").map(Step::parse);
+        let (name, value) = action.split_once(' ').unwrap_or((action, "0"));
+        let disturbance = disturbances::all().find(|known| known.name == name);
+
+        Self {
+            before: steps.next().unwrap(),
+            until: steps.next(),
+            disturbance: disturbance.unwrap_or_else(|| panic!("`{name}` is not a disturbance")),
+            value: value.parse().unwrap(),
+        }
+    }
+}
+
+impl Display for Entry {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(formatter, "before {}", self.before.name())?;
+        if let Some(until) = self.until {
+            write!(formatter, " until {}", until.name())?;
+        }
+
+        write!(formatter, ": {}", self.disturbance.name)?;
+        if self.value > 0 {
+            write!(formatter, " {}", self.value)?;
+        }
+        Ok(())
+    }
+}
+
+#[derive(Clone)]
+pub(super) struct Plan {
+    pub(super) setting: Setting,
+    pub(super) intentions: Vec<Intention>,
+    pub(super) entries: Vec<Entry>,
+    pub(super) errands: Vec<(Stage, &'static Errand)>,
+}
+
+impl Plan {
+    /// Semicolons separate lines too, so that a plan fits into a command.
+    pub(super) fn parse(text: &str) -> Self {
+        let lines = text.lines().filter(|line| !line.starts_with('#'));
+        let mut lines = lines.flat_map(|line| line.split(';')).map(str::trim);
+        let mut read = |keyword| lines.next().and_then(|line| line.strip_prefix(keyword));
+
+        let setting = Setting::parse(read("setting ").expect("a plan begins with its setting"));
+        let marks = read("marks ").expect("the marks follow the setting");
+        let intentions = marks.split(' ').map(parse_intention).collect();
+        let mut plan = Self { setting, intentions, entries: Vec::new(), errands: Vec::new() };
+
+        for line in lines.filter(|line| !line.is_empty()) {
+            match line.split_once(' ') {
+                Some(("before", rest)) => plan.entries.push(Entry::parse(rest)),
+                Some(("at", rest)) => plan.errands.push(parse_errand(rest)),
+                _ => panic!("`{line}` is neither a disturbance nor an errand"),
+            }
+        }
+        plan
+    }
+
+    /// Whether nobody makes a mistake and nothing goes wrong.
+    pub(super) fn is_faultless(&self) -> bool {
+        self.entries.iter().all(|entry| entry.disturbance.nature == Nature::Ordinary)
+    }
+}
+
+fn parse_errand(line: &str) -> (Stage, &'static Errand) {
+    let (stage, name) = line.split_once(": errand ").expect("an errand follows the stage");
+    let errand = errands::all().find(|known| known.name == name);
+
+    (Stage::parse(stage), errand.unwrap_or_else(|| panic!("`{name}` is not an errand")))
+}
+
+impl Display for Plan {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let marks: Vec<String> = self.intentions.iter().map(write_intention).collect();
+        writeln!(formatter, "setting {}", self.setting.list_words().join(" "))?;
+        writeln!(formatter, "marks {}", marks.join(" "))?;
+
+        for entry in &self.entries {
+            writeln!(formatter, "{entry}")?;
+        }
+        for (stage, errand) in &self.errands {
+            writeln!(formatter, "at {}: errand {}", stage.name(), errand.name)?;
+        }
+        Ok(())
+    }
+}

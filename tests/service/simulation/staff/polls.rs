@@ -1,0 +1,178 @@
+//! Creates polls, announces them and publishes their results.
+
+use serde_json::{Value, json};
+
+use crate::simulation::client::{Actor, Reply, Stage, items, text, time};
+use crate::simulation::ledger::PollLedger;
+use crate::simulation::plan::{Host, Occasion, Sequel};
+use crate::simulation::run::Run;
+use crate::simulation::step::Step;
+use crate::simulation::waiting::{DAY, HOUR};
+use crate::simulation::world::round::{Question, Round};
+
+impl Run<'_> {
+    pub(super) fn draft_first_poll(&mut self) -> Option<()> {
+        let occasion = self.setting.occasion;
+        let (scope, convener) = if occasion == Occasion::First {
+            ("whole", "preparatory_group")
+        } else {
+            self.enter_incumbents()?;
+            ("vacancies", "owners_committee")
+        };
+
+        let election = json!({
+            "type": "committee",
+            "title": "选举业主委员会委员",
+            "scope": scope,
+            "seats": occasion.seats(),
+            "alternates": 0
+        });
+        let proposal = json!({
+            "type": "matter",
+            "subject": "management_rules",
+            "title": "是否通过管理规约",
+            "text": "第一条　本规约适用于全体业主。"
+        });
+        let body = json!({
+            "title": "业主大会",
+            "convener": convener,
+            "items": [election, proposal],
+            "paper_only": !self.setting.has_phones()
+        });
+
+        let poll =
+            self.client.post(Actor::Chair, &self.community_path("/polls"), &body).accepted()?;
+        self.entered_mut().id = text(&poll["id"]).to_owned();
+        Some(())
+    }
+
+    pub(super) fn announce(&mut self) -> Option<()> {
+        self.before(Step::Announce)?;
+        self.answer_namesakes();
+
+        let mut body = self.read(Actor::Chair, "/road")["proposed_voting"].take();
+        let mut reply = self.conduct("/announce", &body);
+
+        // The refusal offers two ways on: publish the newer roll, or keep the published one.
+        if reply.code() == "newer_roll" {
+            if self.ledger.has_new_file {
+                let back = json!({ "to": "draft", "reason": "名册有更新" });
+                return self.conduct("/go-back", &back).done();
+            }
+
+            body["keep_roll"] = json!(self.entered().roll);
+            reply = self.conduct("/announce", &body);
+        }
+
+        let poll = reply.accepted()?;
+        let questions = items(&poll["items"]).iter().map(|item| self.read_question(item)).collect();
+        self.round_mut().questions = questions;
+        self.round_mut().voters = self.world.list_voters();
+        self.round_mut().announced_at = Some(self.world.now);
+        self.round_mut().closes_at = time(&poll["meeting"]["closes"]);
+
+        self.check_candidates();
+        Some(())
+    }
+
+    fn read_question(&self, item: &Value) -> Question {
+        if item["type"] != "committee" {
+            return Question::Proposal;
+        }
+
+        Question::Election {
+            candidates: self.recognise_all(&item["candidates"]),
+            seats: item["seats"].as_u64().unwrap().try_into().unwrap(),
+            is_whole: item["scope"] == "whole",
+        }
+    }
+
+    pub(super) fn publish_result(&mut self) -> Option<()> {
+        self.before(Step::PublishResult)?;
+        self.conduct("/publish-result", &json!({})).done()?;
+
+        self.round_mut().result_published_at = Some(self.world.now);
+        Some(())
+    }
+
+    pub(super) fn file_result(&mut self) -> Option<()> {
+        self.require_finality()?;
+        self.before(Step::File)?;
+
+        self.conduct("/file", &json!({})).done()
+    }
+
+    /// Staff build nothing on a result while the newest poll is still running.
+    pub(super) fn require_finality(&self) -> Option<()> {
+        (self.client.stage >= Stage::Final).then_some(())
+    }
+
+    /// Holds a re-vote, or draws lots where the service refuses one.
+    pub(super) fn settle_tie(&mut self) -> Option<()> {
+        self.require_finality()?;
+
+        let revote = self.client.press(Actor::Chair, &self.poll_path("/revote"));
+        if revote.is_ok() {
+            return self.take_up(revote);
+        }
+
+        let seed_from = (self.client.now() + DAY).to_string();
+        let draw = json!({ "source": "明天的上证指数收盘价", "seed_from": seed_from });
+        self.post(Actor::Chair, "/tie-lot", &draw).done()?;
+        self.pass(DAY + HOUR);
+        self.post(Actor::Chair, "/tie-lot/seed", &json!({ "seed": "3141.59" })).done()
+    }
+
+    pub(super) fn elect_again(&mut self) -> Option<()> {
+        self.require_finality()?;
+
+        self.take_up(self.client.press(Actor::Chair, &self.poll_path("/begin-again")))
+    }
+
+    pub(super) fn fill_seat(&mut self) -> Option<()> {
+        self.require_finality()?;
+        if !items(&self.read_term()["outlook"]["polls"]).is_empty() {
+            return None;
+        }
+
+        let body = json!({ "purpose": "by_election" });
+        let created = self.client.post(Actor::Chair, &self.term_path("/polls"), &body);
+
+        // Phones are a sensible default on a server, but nobody should have to think of this on a
+        // laptop.
+        if created.is_ok() && self.setting.host == Host::Server && !self.setting.has_phones() {
+            self.choose_paper(&created);
+        }
+        self.take_up(created)
+    }
+
+    fn choose_paper(&self, created: &Reply) {
+        let draft = &created.body;
+        let fields = ["type", "title", "scope", "seats", "alternates"];
+        let election: Value =
+            fields.into_iter().map(|key| (key, draft["items"][0][key].clone())).collect();
+        let body = json!({ "title": draft["title"], "items": [election], "paper_only": true });
+
+        let path = self.community_path(&format!("/polls/{}", text(&draft["id"])));
+        self.client.request(Actor::Chair, "PUT", &path).version(&created.etag).json(&body).send();
+    }
+
+    /// Goes on with a new draft if the plan has a sequel. A third poll always stays a draft.
+    fn take_up(&mut self, created: Reply) -> Option<()> {
+        let id = text(&created.accepted()?["id"]).to_owned();
+        self.client.forget_last_write();
+
+        let sitting = self.list_sitting();
+        let has_volunteer = self.world.list_volunteers().any(|one| !sitting.contains(&one));
+        if self.setting.sequel == Sequel::Drafted || self.world.rounds.len() > 1 || !has_volunteer {
+            return Some(());
+        }
+
+        self.ledger.polls.push(PollLedger { id, ..PollLedger::default() });
+        self.world.rounds.push(Round::default());
+        self.trustees.clear();
+        self.quirks.clear();
+        self.turns = 0;
+        self.in_poll(1, Self::complete_team)
+    }
+}
