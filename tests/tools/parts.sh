@@ -115,7 +115,7 @@ run_part() {
       run_rust_tests sqlite
       step "examples in rustdoc, if there are any" plain cargo_test --doc
       ;;
-    postgres* | archives)
+    postgres* | simulation | archives)
       find_tools
       run_rust_tests "$1"
       ;;
