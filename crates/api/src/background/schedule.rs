@@ -256,7 +256,7 @@ fn continue_erasure(service: &Service, backlog: &mut Backlog) {
         match transaction::read(service, erasure::list_communities) {
             Ok(communities) => backlog.unchecked_communities = communities.into(),
             Err(error) => {
-                report(service, Subject::Service, "expired data cannot be erased", &error)
+                report(service, Subject::Service, "expired data cannot be erased", &error);
             }
         }
         batch_size = FIRST_ERASURE_BATCH;

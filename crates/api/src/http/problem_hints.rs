@@ -234,8 +234,8 @@ const HINTS: &[(&[&str], Text)] = &[
         "To review it again, call `POST …/nominations/{nomination}/reopen`.",
     ]),
     (&["nominee_in_doubt"], [
-        "查看 `GET …/nominations` 中的 `doubt`，再调用 `POST …/nominations/{nomination}/match` 或 `POST …/nominations/{nomination}/remove`。",
-        "Look for `doubt` in `GET …/nominations`, then call \
+        "查看 `POST …/nominations/{nomination}/look` 中的 `doubt`，再调用 `POST …/nominations/{nomination}/match` 或 `POST …/nominations/{nomination}/remove`。",
+        "Look for `doubt` in `POST …/nominations/{nomination}/look`, then call \
          `POST …/nominations/{nomination}/match` or `POST …/nominations/{nomination}/remove`.",
     ]),
     (&["order_in_doubt", "order_wrong"], [

@@ -49,8 +49,7 @@ pub enum IncidentKind {
     BoxRaised,
     /// A box's confirmed number of envelopes was lowered by this many.
     BoxLowered,
-    /// A box's sealing time or exclusion changed. If a new time admitted an excluded box, the
-    /// count is its number of envelopes.
+    /// A box's sealing time or exclusion changed.
     BoxRetimed,
     /// A seal was found broken when the boxes were opened.
     SealBroken,

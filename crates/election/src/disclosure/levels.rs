@@ -103,8 +103,7 @@ impl Remark<'_> {
                 | IncidentKind::SealBroken
                 | IncidentKind::BoxSealedLate
                 | IncidentKind::BoxRaised
-                | IncidentKind::BoxLowered
-                | IncidentKind::BoxRetimed,
+                | IncidentKind::BoxLowered,
             )
             | Self::Addendum(
                 Addendum::LinkedAccounts { count: 1.., .. }
@@ -119,7 +118,11 @@ impl Remark<'_> {
             | Self::LongVotingPeriod
             | Self::MissingCosigner
             | Self::Doubt(Doubt::Replaced)
-            | Self::Incident(IncidentKind::BoxesDelayed | IncidentKind::RejectionReversed)
+            | Self::Incident(
+                IncidentKind::BoxesDelayed
+                | IncidentKind::BoxRetimed
+                | IncidentKind::RejectionReversed,
+            )
             | Self::Addendum(
                 Addendum::LinkedAccounts { count: 0, .. }
                 | Addendum::BoxAccepted { .. }

@@ -44,8 +44,8 @@ pub struct Disclosure {
 pub struct ItemDisclosure {
     /// Whether all doubts together could change the outcome.
     pub could_change: bool,
-    /// Whether the [blocking doubts](Doubt::is_blocking), excluded boxes and upheld omissions
-    /// alone could change it.
+    /// Whether the [blocking doubts](Doubt::is_blocking), lost entries, excluded boxes and upheld
+    /// omissions alone could change it.
     pub contested: bool,
     /// Whether a shortened period may have kept enough owners from voting to change it.
     pub non_voters_could_change: bool,
@@ -135,7 +135,7 @@ fn weigh_items(subject: &Subject<'_>, facts: &Facts) -> Vec<ItemDisclosure> {
     let participation = subject.decision.participation;
     let non_voters = participation.entitled.less(participation.took_part);
     let all = Sums::all(facts, participation.entitled);
-    let blocking = Sums::blocking(facts);
+    let blocking = Sums::blocking(facts, participation.entitled);
     let with_non_voters = Sums { uncounted: non_voters, ..all };
     let omitted = facts.weigh_omitted();
     let annulled = annulled_items(subject.rulings);

@@ -17,8 +17,9 @@ pub(super) struct Sums {
 
 impl Sums {
     /// The ballots that can hold up a result.
-    pub(super) fn blocking(facts: &Facts) -> Self {
+    pub(super) fn blocking(facts: &Facts, entitled: Weight) -> Self {
         let mut sums = Self::of_doubts(facts, Doubt::is_blocking);
+        sums.add_uncounted(weigh_lost_entries(facts, entitled));
         if let Some(excluded) = Self::of_excluded_boxes(facts) {
             // An upheld objection moves a voter from `rejected` to a doubt that is added above.
             sums.add_uncounted(excluded.uncounted.at_most(facts.weight_of(Doubt::Rejected)));
@@ -30,6 +31,7 @@ impl Sums {
     pub(super) fn all(facts: &Facts, entitled: Weight) -> Self {
         let mut sums = Self::of_doubts(facts, |doubt| doubt != Doubt::Unreturned);
         sums.add_uncounted(weigh_missing_envelopes(facts));
+        sums.add_uncounted(weigh_lost_entries(facts, entitled));
 
         for difference in sum_box_corrections(facts) {
             let weight = estimate(difference.unsigned_abs(), entitled);
@@ -39,7 +41,6 @@ impl Sums {
                 sums.add_counted(weight);
             }
         }
-        sums.add_counted(estimate(facts.count(IncidentKind::BoxRetimed), entitled));
         sums.add_counted(weigh_counted_from_late_boxes(facts, entitled));
 
         for addendum in &facts.addenda {
@@ -48,11 +49,8 @@ impl Sums {
                 | Addendum::ReplacementCounted { weight, .. }
                 | Addendum::ObjectionsUpheld { weight, .. }
                 | Addendum::OriginalCounted { weight, .. } => sums.add_counted(*weight),
-                Addendum::EntriesLost { count } => {
-                    let known = facts.weight_of(Doubt::Lost).people;
-                    sums.add_uncounted(estimate(u64::from(*count).saturating_sub(known), entitled));
-                }
-                Addendum::BoxAccepted { .. }
+                Addendum::EntriesLost { .. }
+                | Addendum::BoxAccepted { .. }
                 | Addendum::BoxesExcluded { .. }
                 | Addendum::StaffNamesake { .. }
                 | Addendum::RejectedAlone { .. }
@@ -105,6 +103,16 @@ impl Sums {
             added: self.uncounted.at_most(non_voters).saturating_plus(self.counted),
         }
     }
+}
+
+/// Any lost entry may have been a vote. Those with a receipt are already weighed as `lost`.
+fn weigh_lost_entries(facts: &Facts, entitled: Weight) -> Weight {
+    let counts = facts.addenda.iter().filter_map(|addendum| match addendum {
+        Addendum::EntriesLost { count } => Some(u64::from(*count)),
+        _ => None,
+    });
+    let known = facts.weight_of(Doubt::Lost).people;
+    estimate(counts.max().unwrap_or(0).saturating_sub(known), entitled)
 }
 
 /// Not voting is no doubt, unless envelopes could have vanished from a box.

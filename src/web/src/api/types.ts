@@ -22006,7 +22006,7 @@ export interface components {
                  *           "pointer": "/name"
                  *         }
                  *       ],
-                 *       "instance": "urn:uuid:019f6870-8130-7055-b91f-d9d52b0c3a84",
+                 *       "instance": "urn:uuid:019f6871-1f92-75bd-a655-c35638bd6d0a",
                  *       "status": 400,
                  *       "title": "The request body is invalid. Correct the fields listed in “errors”, or reload if you are using the web app",
                  *       "type": "/problems/bad_body"
@@ -22026,7 +22026,7 @@ export interface components {
                 /**
                  * @example {
                  *       "code": "too_large",
-                 *       "instance": "urn:uuid:019f6870-817b-7d57-be6d-4c524d290b9d",
+                 *       "instance": "urn:uuid:019f6871-2042-7459-a836-972918a56de9",
                  *       "status": 413,
                  *       "title": "The upload is too large. Split it up, or choose a smaller file",
                  *       "type": "/problems/too_large"
@@ -22047,7 +22047,7 @@ export interface components {
                  * @example {
                  *       "code": "forbidden",
                  *       "hint": "This call needs one of these roles: `operator`. See its description for conditions and exceptions.",
-                 *       "instance": "urn:uuid:019f6870-816e-7480-b62c-96f8b477efcd",
+                 *       "instance": "urn:uuid:019f6871-2025-7287-bd94-595b3b578e28",
                  *       "status": 403,
                  *       "title": "You do not have permission to do this. Ask someone who does",
                  *       "type": "/problems/forbidden"
@@ -22067,7 +22067,7 @@ export interface components {
                 /**
                  * @example {
                  *       "code": "not_found",
-                 *       "instance": "urn:uuid:019f6870-8171-7a13-9efe-8378636cb808",
+                 *       "instance": "urn:uuid:019f6871-2029-74d2-8884-d39f4e39b055",
                  *       "status": 404,
                  *       "title": "This was not found, or you do not have access to it. Check the address, or sign in with another account",
                  *       "type": "/problems/not_found"
@@ -22098,7 +22098,7 @@ export interface components {
                 /**
                  * @example {
                  *       "code": "stale",
-                 *       "instance": "urn:uuid:019f6870-8174-74a2-9abd-1e9aeb2a6b2b",
+                 *       "instance": "urn:uuid:019f6871-2035-7eff-b35c-a2e9020e0c8f",
                  *       "status": 412,
                  *       "title": "Someone else has just changed this. Reload and try again",
                  *       "type": "/problems/stale"
@@ -22118,7 +22118,7 @@ export interface components {
                 /**
                  * @example {
                  *       "code": "version_required",
-                 *       "instance": "urn:uuid:019f6870-8183-7cfc-b086-13c5d39f73ad",
+                 *       "instance": "urn:uuid:019f6871-205e-7946-b14e-71bdae1762d7",
                  *       "status": 428,
                  *       "title": "Fetch the resource first, then send its ETag in If-Match",
                  *       "type": "/problems/version_required"
@@ -22149,7 +22149,7 @@ export interface components {
                 /**
                  * @example {
                  *       "code": "not_signed_in",
-                 *       "instance": "urn:uuid:019f6870-8136-7fa5-bdc0-f35e38fcac5f",
+                 *       "instance": "urn:uuid:019f6871-1f9d-7142-a735-178420bd354f",
                  *       "status": 401,
                  *       "title": "Sign in first",
                  *       "type": "/problems/not_signed_in"
@@ -22177,7 +22177,7 @@ export interface components {
                  *         }
                  *       ],
                  *       "hint": "The fields are described under `communities_found` in /api/docs.",
-                 *       "instance": "urn:uuid:019f6870-8180-7690-bdc7-4554d0ca25f2",
+                 *       "instance": "urn:uuid:019f6871-205a-7c1a-9a38-9b0987d1d8ed",
                  *       "status": 422,
                  *       "title": "Some fields need correcting",
                  *       "type": "/problems/field_invalid"
@@ -22197,7 +22197,7 @@ export interface components {
                 /**
                  * @example {
                  *       "code": "not_json",
-                 *       "instance": "urn:uuid:019f6870-817d-7d43-bed0-e2b7060c954f",
+                 *       "instance": "urn:uuid:019f6871-2051-7b99-a1ce-804e591d4f6b",
                  *       "status": 415,
                  *       "title": "The request body must be JSON (application/json)",
                  *       "type": "/problems/not_json"
@@ -22265,8 +22265,8 @@ export interface operations {
                      *       "items": [
                      *         {
                      *           "address": "青竹路1号",
-                     *           "created_at": "2026-06-01T01:00:17.435Z",
-                     *           "id": "019e80b2-1e9b-7364-829d-e274743490ab",
+                     *           "created_at": "2026-06-01T01:00:46.877Z",
+                     *           "id": "019e80b2-919d-7225-84ce-ce20259cc438",
                      *           "name": "青竹园小区",
                      *           "rules": "national",
                      *           "time_zone": "Asia/Shanghai"
@@ -22353,8 +22353,8 @@ export interface operations {
                     /**
                      * @example {
                      *       "address": "青竹路1号",
-                     *       "created_at": "2026-06-01T01:00:17.435Z",
-                     *       "id": "019e80b2-1e9b-7364-829d-e274743490ab",
+                     *       "created_at": "2026-06-01T01:00:46.877Z",
+                     *       "id": "019e80b2-919d-7225-84ce-ce20259cc438",
                      *       "name": "青竹园小区",
                      *       "rules": "national",
                      *       "time_zone": "Asia/Shanghai"
@@ -23109,10 +23109,10 @@ export interface operations {
                      *       "items": [
                      *         {
                      *           "basis": "certificate",
-                     *           "created_at": "2026-06-01T01:00:17.807Z",
-                     *           "id": "019e80b2-200f-7087-9bd2-015195bcafa0",
+                     *           "created_at": "2026-06-01T01:00:47.926Z",
+                     *           "id": "019e80b2-95b6-7ea3-9051-bbd4bebe4e32",
                      *           "is_phone_change": false,
-                     *           "number": "SWZRKNJ2",
+                     *           "number": "51KAJS0F",
                      *           "state": "open",
                      *           "unit": {
                      *             "building": "1",
@@ -23201,7 +23201,7 @@ export interface operations {
                 /**
                  * @example {
                  *       "answer": "已登记。",
-                 *       "base": "019e80b2-1ff9-7cd0-970e-35da6feb8d78",
+                 *       "base": "019e80b2-958b-7e9a-9244-81475ce57844",
                  *       "becomes": "replaces",
                  *       "id_number": "990104196009010262"
                  *     }
@@ -23220,12 +23220,12 @@ export interface operations {
                     /**
                      * @example {
                      *       "basis": "certificate",
-                     *       "created_at": "2026-06-01T01:00:17.807Z",
-                     *       "decided_at": "2026-06-01T01:00:17.853Z",
-                     *       "id": "019e80b2-200f-7087-9bd2-015195bcafa0",
+                     *       "created_at": "2026-06-01T01:00:47.926Z",
+                     *       "decided_at": "2026-06-01T01:00:48.021Z",
+                     *       "id": "019e80b2-95b6-7ea3-9051-bbd4bebe4e32",
                      *       "is_phone_change": false,
-                     *       "number": "SWZRKNJ2",
-                     *       "roll": "019e80b2-203d-7bd3-9fe0-e7e29ed92250",
+                     *       "number": "51KAJS0F",
+                     *       "roll": "019e80b2-9615-7a6e-a49b-58538519fc86",
                      *       "state": "confirmed",
                      *       "unit": {
                      *         "building": "1",
@@ -23326,13 +23326,14 @@ export interface operations {
                     /**
                      * @example {
                      *       "area_centi_m2": 8900,
-                     *       "base": "019e80b2-1ff9-7cd0-970e-35da6feb8d78",
+                     *       "base": "019e80b2-958b-7e9a-9244-81475ce57844",
+                     *       "can_undo": false,
                      *       "claim": {
                      *         "basis": "certificate",
-                     *         "created_at": "2026-06-01T01:00:17.807Z",
-                     *         "id": "019e80b2-200f-7087-9bd2-015195bcafa0",
+                     *         "created_at": "2026-06-01T01:00:47.926Z",
+                     *         "id": "019e80b2-95b6-7ea3-9051-bbd4bebe4e32",
                      *         "is_phone_change": false,
-                     *         "number": "SWZRKNJ2",
+                     *         "number": "51KAJS0F",
                      *         "state": "open",
                      *         "unit": {
                      *           "building": "1",
@@ -23348,9 +23349,9 @@ export interface operations {
                      *       "files": [
                      *         {
                      *           "bytes": 629,
-                     *           "created_at": "2026-06-01T01:00:17.822Z",
+                     *           "created_at": "2026-06-01T01:00:47.957Z",
                      *           "digest": "001100387a3dab57376a3b26393b8e3e7ffceef4f8e81e3285034499569603f7",
-                     *           "id": "019e80b2-201e-7df0-a5e3-c3566ef5e310",
+                     *           "id": "019e80b2-95d5-7153-b13e-2cabe0b65b72",
                      *           "media": "image/jpeg"
                      *         }
                      *       ],
@@ -23779,9 +23780,9 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "expires_at": "2026-06-08T01:00:17.454Z",
-                     *       "id": "019e80b2-1eae-7f22-9d45-56242d715ba9",
-                     *       "link": "http://127.0.0.1:38643/invite#lSoFDankzPZEFnwspXcH5IQK-rVsQIs_twuDeexfYBw"
+                     *       "expires_at": "2026-06-08T01:00:46.926Z",
+                     *       "id": "019e80b2-91ce-7768-b223-08ba40d8668c",
+                     *       "link": "http://127.0.0.1:38247/invite#n4Kmsp74zFvdsd1JcqkL825PBv_zErj6DYv8qWDUIyI"
                      *     }
                      */
                     "application/json": components["schemas"]["Link"];
@@ -25963,10 +25964,10 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "community": "019e80b2-1e9b-7364-829d-e274743490ab",
+                     *       "community": "019e80b2-919d-7225-84ce-ce20259cc438",
                      *       "convener": "preparatory_group",
-                     *       "created_at": "2026-06-01T01:00:17.875Z",
-                     *       "id": "fLyXnBT4uj9eL3FDUWFdan",
+                     *       "created_at": "2026-06-01T01:00:48.063Z",
+                     *       "id": "vAZRf7Q3o56kqdovh9b3WG",
                      *       "items": [
                      *         {
                      *           "alternates": 0,
@@ -26050,10 +26051,10 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "community": "019e80b2-1e9b-7364-829d-e274743490ab",
+                     *       "community": "019e80b2-919d-7225-84ce-ce20259cc438",
                      *       "convener": "preparatory_group",
-                     *       "created_at": "2026-06-01T01:00:17.875Z",
-                     *       "id": "fLyXnBT4uj9eL3FDUWFdan",
+                     *       "created_at": "2026-06-01T01:00:48.063Z",
+                     *       "id": "vAZRf7Q3o56kqdovh9b3WG",
                      *       "items": [
                      *         {
                      *           "alternates": 0,
@@ -26162,8 +26163,8 @@ export interface operations {
             content: {
                 /**
                  * @example {
-                 *       "closes": "2026-07-16T01:00:21Z",
-                 *       "opens": "2026-07-08T01:00:21Z"
+                 *       "closes": "2026-07-16T01:00:53Z",
+                 *       "opens": "2026-07-08T01:00:53Z"
                  *     }
                  */
                 "application/json": components["schemas"]["Announcement"];
@@ -26181,12 +26182,12 @@ export interface operations {
                      * @example {
                      *       "candidates": {
                      *         "digest": "337d670c99de3629a370d7087cbcf25d26971bf177cac9e0ba0bbbfaef70e4be",
-                     *         "published_at": "2026-06-11T01:00:21.501Z"
+                     *         "published_at": "2026-06-11T01:00:52.911Z"
                      *       },
-                     *       "community": "019e80b2-1e9b-7364-829d-e274743490ab",
+                     *       "community": "019e80b2-919d-7225-84ce-ce20259cc438",
                      *       "convener": "preparatory_group",
-                     *       "created_at": "2026-06-01T01:00:17.875Z",
-                     *       "id": "fLyXnBT4uj9eL3FDUWFdan",
+                     *       "created_at": "2026-06-01T01:00:48.063Z",
+                     *       "id": "vAZRf7Q3o56kqdovh9b3WG",
                      *       "items": [
                      *         {
                      *           "alternates": 0,
@@ -26256,15 +26257,15 @@ export interface operations {
                      *       ],
                      *       "late": [],
                      *       "meeting": {
-                     *         "announced_at": "2026-06-21T01:00:21.854Z",
-                     *         "closes": "2026-07-16T01:00:21Z",
-                     *         "opens": "2026-07-08T01:00:21Z",
-                     *         "package": "3e269f4722577bd95898b7439053709f28f0c93ef2c97f926038f5eff411145f"
+                     *         "announced_at": "2026-06-21T01:00:53.547Z",
+                     *         "closes": "2026-07-16T01:00:53Z",
+                     *         "opens": "2026-07-08T01:00:53Z",
+                     *         "package": "7dde0acfc9d48dbfd484227ac192c2350ee5821d5c78afa2d37aef219c4015c0"
                      *       },
                      *       "overrides": [],
                      *       "periods": [
                      *         {
-                     *           "began": "2026-06-01T01:00:17.958Z",
+                     *           "began": "2026-06-01T01:00:48.431Z",
                      *           "ends": "2026-06-08T16:00:00Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2026-06-08",
@@ -26276,7 +26277,7 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2026-06-11T01:00:21.729Z",
+                     *           "began": "2026-06-11T01:00:53.262Z",
                      *           "ends": "2026-06-18T16:00:00Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2026-06-18",
@@ -26288,7 +26289,7 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2026-06-21T01:00:21.854Z",
+                     *           "began": "2026-06-21T01:00:53.547Z",
                      *           "ends": "2026-07-06T16:00:00Z",
                      *           "lacks_photos": true,
                      *           "last_day": "2026-07-06",
@@ -26300,8 +26301,8 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2026-07-08T01:00:21Z",
-                     *           "ends": "2026-07-16T01:00:21Z",
+                     *           "began": "2026-07-08T01:00:53Z",
+                     *           "ends": "2026-07-16T01:00:53Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2026-07-16",
                      *           "name": {
@@ -26313,9 +26314,9 @@ export interface operations {
                      *         }
                      *       ],
                      *       "roll": {
-                     *         "digest": "b17905324cf420e511d3c87a4d35d3b8a13282fb46290d7b1e8ac99cabe634fd",
+                     *         "digest": "927db46354b6e6797035e6efef400a60bd26d6a7e8019ff3d305022099fb1ad0",
                      *         "masked_digest": "200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757",
-                     *         "published_at": "2026-06-01T01:00:17.894Z"
+                     *         "published_at": "2026-06-01T01:00:48.152Z"
                      *       },
                      *       "round": 1,
                      *       "rules": {
@@ -26366,7 +26367,7 @@ export interface operations {
              *     - [`not_small`](/problems/not_small): The rules require a larger committee for this many households. Add more seats. Change the `items` with `PUT …/polls/{poll}`.
              *     - [`too_few_offers`](/problems/too_few_offers): This question needs at least two options. Add another, or make it a yes-or-no question. Change the `items` with `PUT …/polls/{poll}`.
              *     - [`package_unsound`](/problems/package_unsound): Some text in the questions or candidate details cannot be printed on a ballot. Check it, then announce the meeting again
-             *     - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Nominations” first. Look for `doubt` in `GET …/nominations`, then call `POST …/nominations/{nomination}/match` or `POST …/nominations/{nomination}/remove`.
+             *     - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Nominations” first. Look for `doubt` in `POST …/nominations/{nomination}/look`, then call `POST …/nominations/{nomination}/match` or `POST …/nominations/{nomination}/remove`.
              *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
              *     - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
              *     - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted. Call `POST …/notices`, `POST …/notices/{notice}/freeze` and, for each place, `POST …/notices/{notice}/postings`. Alternatively, give a public reason in `override_reasons`.
@@ -26432,8 +26433,8 @@ export interface operations {
             content: {
                 /**
                  * @example {
-                 *       "pairing": "7212",
-                 *       "serial": "SPH1-9BFG"
+                 *       "pairing": "0826",
+                 *       "serial": "2APY-VVDE"
                  *     }
                  */
                 "application/json": components["schemas"]["Attestation"];
@@ -26541,8 +26542,8 @@ export interface operations {
             content: {
                 /**
                  * @example {
-                 *       "pairing": "7212",
-                 *       "serial": "SPH1-9BFG"
+                 *       "pairing": "0826",
+                 *       "serial": "2APY-VVDE"
                  *     }
                  */
                 "application/json": components["schemas"]["Attestation"];
@@ -28271,9 +28272,9 @@ export interface operations {
                     /**
                      * @example {
                      *       "nomination": {
-                     *         "created_at": "2026-06-11T01:00:18.479Z",
-                     *         "id": "019eb431-baaf-7c8f-9f92-56104ddd5910",
-                     *         "number": "BPRW662D",
+                     *         "created_at": "2026-06-11T01:00:49.195Z",
+                     *         "id": "019eb432-32ab-79f2-a1cf-3128b5731f74",
+                     *         "number": "WJV62AEZ",
                      *         "origin": "self_nominated",
                      *         "standing": "in_review",
                      *         "version": 1
@@ -28602,9 +28603,9 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "created_at": "2026-06-11T01:00:18.479Z",
-                     *       "id": "019eb431-baaf-7c8f-9f92-56104ddd5910",
-                     *       "number": "BPRW662D",
+                     *       "created_at": "2026-06-11T01:00:49.195Z",
+                     *       "id": "019eb432-32ab-79f2-a1cf-3128b5731f74",
+                     *       "number": "WJV62AEZ",
                      *       "origin": "self_nominated",
                      *       "standing": "in_review",
                      *       "version": 2
@@ -28633,7 +28634,7 @@ export interface operations {
              *     - [`reasons`](/problems/reasons): Give at least one reason for the rejection, with no duplicates
              *     - [`note`](/problems/note): Add a note explaining what you found
              *     - [`sitting_member`](/problems/sitting_member): A sitting member cannot stand in a by-election. Reject the nomination and give the reason. If this is a different person with the same name, first enter the sitting member's flat under “Committee”
-             *     - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Nominations” first. Look for `doubt` in `GET …/nominations`, then call `POST …/nominations/{nomination}/match` or `POST …/nominations/{nomination}/remove`.
+             *     - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Nominations” first. Look for `doubt` in `POST …/nominations/{nomination}/look`, then call `POST …/nominations/{nomination}/match` or `POST …/nominations/{nomination}/remove`.
              */
             409: {
                 headers: {
@@ -28802,8 +28803,8 @@ export interface operations {
                     /**
                      * @example {
                      *       "corrected_by": [],
-                     *       "created_at": "2026-06-01T01:00:17.911Z",
-                     *       "id": "019e80b2-2077-799c-9d76-e68933fa409c",
+                     *       "created_at": "2026-06-01T01:00:48.241Z",
+                     *       "id": "019e80b2-96f1-7cb5-ae87-231302a0727f",
                      *       "kind": "roll",
                      *       "missing": [
                      *         {
@@ -28839,7 +28840,7 @@ export interface operations {
                      *         },
                      *         {
                      *           "part": "place_and_way",
-                     *           "text": "附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:38643 。"
+                     *           "text": "附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:38247 。"
                      *         },
                      *         {
                      *           "part": "objections",
@@ -28861,7 +28862,7 @@ export interface operations {
                      *       "places": [
                      *         "1栋公告栏"
                      *       ],
-                     *       "poll": "fLyXnBT4uj9eL3FDUWFdan",
+                     *       "poll": "vAZRf7Q3o56kqdovh9b3WG",
                      *       "warnings": [],
                      *       "window": {
                      *         "from": "2026-06-01",
@@ -29000,7 +29001,7 @@ export interface operations {
                  *         },
                  *         {
                  *           "part": "place_and_way",
-                 *           "text": "附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:38643 。"
+                 *           "text": "附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:38247 。"
                  *         },
                  *         {
                  *           "part": "objections",
@@ -29042,8 +29043,8 @@ export interface operations {
                     /**
                      * @example {
                      *       "corrected_by": [],
-                     *       "created_at": "2026-06-01T01:00:17.911Z",
-                     *       "id": "019e80b2-2077-799c-9d76-e68933fa409c",
+                     *       "created_at": "2026-06-01T01:00:48.241Z",
+                     *       "id": "019e80b2-96f1-7cb5-ae87-231302a0727f",
                      *       "kind": "roll",
                      *       "missing": [],
                      *       "names": [
@@ -29072,7 +29073,7 @@ export interface operations {
                      *         },
                      *         {
                      *           "part": "place_and_way",
-                     *           "text": "附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:38643 。"
+                     *           "text": "附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:38247 。"
                      *         },
                      *         {
                      *           "part": "objections",
@@ -29094,7 +29095,7 @@ export interface operations {
                      *       "places": [
                      *         "1栋公告栏"
                      *       ],
-                     *       "poll": "fLyXnBT4uj9eL3FDUWFdan",
+                     *       "poll": "vAZRf7Q3o56kqdovh9b3WG",
                      *       "warnings": [],
                      *       "window": {
                      *         "from": "2026-06-01",
@@ -29195,16 +29196,16 @@ export interface operations {
                     /**
                      * @example {
                      *       "corrected_by": [],
-                     *       "created_at": "2026-06-01T01:00:17.911Z",
-                     *       "digest": "0ddd431a6eef1a3b01456711f27ec43dc3f35a840f33ebadd89fd5618aeef91a",
-                     *       "frozen_at": "2026-06-01T01:00:17.944Z",
+                     *       "created_at": "2026-06-01T01:00:48.241Z",
+                     *       "digest": "2c1b08f873aaed8704ef42361799e99bac16c59cadb7f2c87bdfdb2ab3a67507",
+                     *       "frozen_at": "2026-06-01T01:00:48.363Z",
                      *       "hung": {
                      *         "interrupted": [],
                      *         "missing": [
                      *           "1栋公告栏"
                      *         ]
                      *       },
-                     *       "id": "019e80b2-2077-799c-9d76-e68933fa409c",
+                     *       "id": "019e80b2-96f1-7cb5-ae87-231302a0727f",
                      *       "kind": "roll",
                      *       "missing": [],
                      *       "names": [
@@ -29233,7 +29234,7 @@ export interface operations {
                      *         },
                      *         {
                      *           "part": "place_and_way",
-                     *           "text": "附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:38643 。"
+                     *           "text": "附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:38247 。"
                      *         },
                      *         {
                      *           "part": "objections",
@@ -29255,7 +29256,7 @@ export interface operations {
                      *       "places": [
                      *         "1栋公告栏"
                      *       ],
-                     *       "poll": "fLyXnBT4uj9eL3FDUWFdan",
+                     *       "poll": "vAZRf7Q3o56kqdovh9b3WG",
                      *       "warnings": [],
                      *       "window": {
                      *         "from": "2026-06-01",
@@ -29392,12 +29393,12 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "at": "2026-06-01T01:00:17.958Z",
-                     *       "id": "019e80b2-20aa-798f-b851-596b8743bd65",
+                     *       "at": "2026-06-01T01:00:48.431Z",
+                     *       "id": "019e80b2-97c6-7a7b-b658-a1fe33fce409",
                      *       "photo": "001100387a3dab57376a3b26393b8e3e7ffceef4f8e81e3285034499569603f7",
                      *       "place": "1栋公告栏",
-                     *       "recorded_at": "2026-06-01T01:00:17.962Z",
-                     *       "recorded_by": "019e80b2-1ede-77b4-a1a3-c7602d4eff35",
+                     *       "recorded_at": "2026-06-01T01:00:48.454Z",
+                     *       "recorded_by": "019e80b2-9267-703f-881a-5f697a8477a6",
                      *       "seen": "hangs"
                      *     }
                      */
@@ -29841,12 +29842,12 @@ export interface operations {
                      * @example {
                      *       "candidates": {
                      *         "digest": "3d6d776945ec145e53c4ff13043fa24f376ce5a23530e98a1b4c5479420e8c0f",
-                     *         "published_at": "2027-01-03T02:29:06.969Z"
+                     *         "published_at": "2027-01-03T03:25:33.649Z"
                      *       },
-                     *       "community": "01a2d961-0dc2-77e6-9309-1d49549319ea",
+                     *       "community": "01a2d994-b07a-73c9-a87b-ec5bcd3d1560",
                      *       "convener": "preparatory_group",
-                     *       "created_at": "2027-01-03T02:29:06.214Z",
-                     *       "id": "3C65USY8CbGorC4gdCF5im",
+                     *       "created_at": "2027-01-03T03:25:30.541Z",
+                     *       "id": "pYnx83s8V6TyS3dYFuZnAV",
                      *       "items": [
                      *         {
                      *           "alternates": 0,
@@ -29904,45 +29905,45 @@ export interface operations {
                      *       ],
                      *       "late": [],
                      *       "meeting": {
-                     *         "announced_at": "2027-01-03T02:29:07.042Z",
-                     *         "closes": "2027-01-03T02:30:17.029Z",
-                     *         "opens": "2027-01-03T02:29:17.029Z",
-                     *         "package": "2f902d036a51f7bf63a28755fda8b9fc912af60665503f0a5ac3a89f2dd5ad34"
+                     *         "announced_at": "2027-01-03T03:25:33.916Z",
+                     *         "closes": "2027-01-03T03:26:43.882Z",
+                     *         "opens": "2027-01-03T03:25:43.882Z",
+                     *         "package": "06b4761e3444acfa8f77155af9b5d29c92ad5b66419065a30356f40768fc6d1c"
                      *       },
                      *       "overrides": [
                      *         {
-                     *           "at": "2027-01-03T02:29:06.496Z",
+                     *           "at": "2027-01-03T03:25:31.602Z",
                      *           "due": "2027-01-11T16:00:00Z",
                      *           "period": "roll",
                      *           "reason": "试用，结果不作数。"
                      *         },
                      *         {
-                     *           "at": "2027-01-03T02:29:07.042Z",
+                     *           "at": "2027-01-03T03:25:33.916Z",
                      *           "due": "2027-01-11T16:00:00Z",
                      *           "period": "candidates",
                      *           "reason": "试用，结果不作数。"
                      *         },
                      *         {
-                     *           "at": "2027-01-03T02:29:07.042Z",
+                     *           "at": "2027-01-03T03:25:33.916Z",
                      *           "due": "2027-01-18T16:00:00Z",
                      *           "period": "notice",
                      *           "reason": "试用，结果不作数。"
                      *         },
                      *         {
-                     *           "at": "2027-01-03T02:29:07.042Z",
-                     *           "due": "2027-01-08T02:29:17.029Z",
+                     *           "at": "2027-01-03T03:25:33.916Z",
+                     *           "due": "2027-01-08T03:25:43.882Z",
                      *           "period": "vote_window",
                      *           "reason": "试用，结果不作数。"
                      *         },
                      *         {
-                     *           "at": "2027-01-03T02:29:07.696Z",
+                     *           "at": "2027-01-03T03:25:36.253Z",
                      *           "period": "notice",
                      *           "reason": "试用，结果不作数。"
                      *         }
                      *       ],
                      *       "periods": [
                      *         {
-                     *           "began": "2027-01-03T02:29:06.47Z",
+                     *           "began": "2027-01-03T03:25:31.518Z",
                      *           "ends": "2027-01-11T16:00:00Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2027-01-11",
@@ -29954,7 +29955,7 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2027-01-03T02:29:06.969Z",
+                     *           "began": "2027-01-03T03:25:33.649Z",
                      *           "ends": "2027-01-11T16:00:00Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2027-01-11",
@@ -29966,7 +29967,7 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2027-01-03T02:29:07.042Z",
+                     *           "began": "2027-01-03T03:25:33.916Z",
                      *           "ends": "2027-01-18T16:00:00Z",
                      *           "lacks_photos": true,
                      *           "last_day": "2027-01-18",
@@ -29978,8 +29979,8 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2027-01-03T02:29:17.029Z",
-                     *           "ends": "2027-01-03T02:30:17.029Z",
+                     *           "began": "2027-01-03T03:25:43.882Z",
+                     *           "ends": "2027-01-03T03:26:43.882Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2027-01-03",
                      *           "name": {
@@ -29991,9 +29992,9 @@ export interface operations {
                      *         }
                      *       ],
                      *       "roll": {
-                     *         "digest": "2b5b5e019a57cfb09fabf7d22d4c0f2a9f33712cdde4d9147a380be5f9b3c8c6",
+                     *         "digest": "afc8042cf0196cc71066a9aada2e2bdcb2b12aac392cd6551a3edd6324573236",
                      *         "masked_digest": "b94976305744b677322148ccd6149a14933b26f2d6c5ef4eccd160e17e7b87d8",
-                     *         "published_at": "2027-01-03T02:29:06.47Z"
+                     *         "published_at": "2027-01-03T03:25:31.518Z"
                      *       },
                      *       "round": 1,
                      *       "rules": {
@@ -30096,10 +30097,10 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "community": "019e80b2-1e9b-7364-829d-e274743490ab",
+                     *       "community": "019e80b2-919d-7225-84ce-ce20259cc438",
                      *       "convener": "preparatory_group",
-                     *       "created_at": "2026-06-01T01:00:17.875Z",
-                     *       "id": "fLyXnBT4uj9eL3FDUWFdan",
+                     *       "created_at": "2026-06-01T01:00:48.063Z",
+                     *       "id": "vAZRf7Q3o56kqdovh9b3WG",
                      *       "items": [
                      *         {
                      *           "alternates": 0,
@@ -30116,7 +30117,7 @@ export interface operations {
                      *       "overrides": [],
                      *       "periods": [
                      *         {
-                     *           "began": "2026-06-01T01:00:17.958Z",
+                     *           "began": "2026-06-01T01:00:48.431Z",
                      *           "ends": "2026-06-08T16:00:00Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2026-06-08",
@@ -30129,9 +30130,9 @@ export interface operations {
                      *         }
                      *       ],
                      *       "roll": {
-                     *         "digest": "b17905324cf420e511d3c87a4d35d3b8a13282fb46290d7b1e8ac99cabe634fd",
+                     *         "digest": "927db46354b6e6797035e6efef400a60bd26d6a7e8019ff3d305022099fb1ad0",
                      *         "masked_digest": "200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757",
-                     *         "published_at": "2026-06-01T01:00:17.894Z"
+                     *         "published_at": "2026-06-01T01:00:48.152Z"
                      *       },
                      *       "round": 1,
                      *       "rules": {
@@ -30274,15 +30275,15 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "digest": "01623c4ab2eeb291eee887bb45dff6cd1d50339a941c127a7131d09c196f7834",
+                     *       "digest": "52a2089eef35d6db47ea0da0b7da67652b4c51f3c3b779a838957cf5673c7614",
                      *       "due": [
                      *         {
                      *           "action": "open",
-                     *           "at": "2026-07-08T01:00:21Z"
+                     *           "at": "2026-07-08T01:00:53Z"
                      *         }
                      *       ],
-                     *       "phi": "bZCKrVeL72VaD2grDXyxzjWH3oBlGBvee6RM17DYH+k",
-                     *       "prepared_at": "2026-06-21T01:00:22.618Z",
+                     *       "phi": "5WZy3vSfyt7fr1AeqkWcohYtJNpEYwFkdAeOiRgVqrU",
+                     *       "prepared_at": "2026-06-21T01:00:55.462Z",
                      *       "service_key": false
                      *     }
                      */
@@ -31551,12 +31552,12 @@ export interface operations {
                      * @example {
                      *       "candidates": {
                      *         "digest": "337d670c99de3629a370d7087cbcf25d26971bf177cac9e0ba0bbbfaef70e4be",
-                     *         "published_at": "2026-06-11T01:00:21.501Z"
+                     *         "published_at": "2026-06-11T01:00:52.911Z"
                      *       },
-                     *       "community": "019e80b2-1e9b-7364-829d-e274743490ab",
+                     *       "community": "019e80b2-919d-7225-84ce-ce20259cc438",
                      *       "convener": "preparatory_group",
-                     *       "created_at": "2026-06-01T01:00:17.875Z",
-                     *       "id": "fLyXnBT4uj9eL3FDUWFdan",
+                     *       "created_at": "2026-06-01T01:00:48.063Z",
+                     *       "id": "vAZRf7Q3o56kqdovh9b3WG",
                      *       "items": [
                      *         {
                      *           "alternates": 0,
@@ -31628,7 +31629,7 @@ export interface operations {
                      *       "overrides": [],
                      *       "periods": [
                      *         {
-                     *           "began": "2026-06-01T01:00:17.958Z",
+                     *           "began": "2026-06-01T01:00:48.431Z",
                      *           "ends": "2026-06-08T16:00:00Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2026-06-08",
@@ -31640,7 +31641,7 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2026-06-11T01:00:21.501Z",
+                     *           "began": "2026-06-11T01:00:52.911Z",
                      *           "ends": "2026-06-18T16:00:00Z",
                      *           "lacks_photos": true,
                      *           "last_day": "2026-06-18",
@@ -31653,9 +31654,9 @@ export interface operations {
                      *         }
                      *       ],
                      *       "roll": {
-                     *         "digest": "b17905324cf420e511d3c87a4d35d3b8a13282fb46290d7b1e8ac99cabe634fd",
+                     *         "digest": "927db46354b6e6797035e6efef400a60bd26d6a7e8019ff3d305022099fb1ad0",
                      *         "masked_digest": "200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757",
-                     *         "published_at": "2026-06-01T01:00:17.894Z"
+                     *         "published_at": "2026-06-01T01:00:48.152Z"
                      *       },
                      *       "round": 1,
                      *       "rules": {
@@ -31705,7 +31706,7 @@ export interface operations {
              *     - [`package_unsound`](/problems/package_unsound): Some text in the questions or candidate details cannot be printed on a ballot. Check it, then announce the meeting again
              *     - [`sitting_member`](/problems/sitting_member): A sitting member cannot stand in a by-election. Reject the nomination and give the reason. If this is a different person with the same name, first enter the sitting member's flat under “Committee”
              *     - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who wants to stand for election must give up that role first. Remove the role with `DELETE …/{community}/staff/{account}/roles/{role}`.
-             *     - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Nominations” first. Look for `doubt` in `GET …/nominations`, then call `POST …/nominations/{nomination}/match` or `POST …/nominations/{nomination}/remove`.
+             *     - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Nominations” first. Look for `doubt` in `POST …/nominations/{nomination}/look`, then call `POST …/nominations/{nomination}/match` or `POST …/nominations/{nomination}/remove`.
              *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
              *     - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
              */
@@ -31771,12 +31772,12 @@ export interface operations {
                      * @example {
                      *       "candidates": {
                      *         "digest": "337d670c99de3629a370d7087cbcf25d26971bf177cac9e0ba0bbbfaef70e4be",
-                     *         "published_at": "2026-06-11T01:00:21.501Z"
+                     *         "published_at": "2026-06-11T01:00:52.911Z"
                      *       },
-                     *       "community": "019e80b2-1e9b-7364-829d-e274743490ab",
+                     *       "community": "019e80b2-919d-7225-84ce-ce20259cc438",
                      *       "convener": "preparatory_group",
-                     *       "created_at": "2026-06-01T01:00:17.875Z",
-                     *       "id": "fLyXnBT4uj9eL3FDUWFdan",
+                     *       "created_at": "2026-06-01T01:00:48.063Z",
+                     *       "id": "vAZRf7Q3o56kqdovh9b3WG",
                      *       "items": [
                      *         {
                      *           "alternates": 0,
@@ -31846,15 +31847,15 @@ export interface operations {
                      *       ],
                      *       "late": [],
                      *       "meeting": {
-                     *         "announced_at": "2026-06-21T01:00:21.854Z",
-                     *         "closes": "2026-07-16T01:00:21Z",
-                     *         "opens": "2026-07-08T01:00:21Z",
-                     *         "package": "3e269f4722577bd95898b7439053709f28f0c93ef2c97f926038f5eff411145f"
+                     *         "announced_at": "2026-06-21T01:00:53.547Z",
+                     *         "closes": "2026-07-16T01:00:53Z",
+                     *         "opens": "2026-07-08T01:00:53Z",
+                     *         "package": "7dde0acfc9d48dbfd484227ac192c2350ee5821d5c78afa2d37aef219c4015c0"
                      *       },
                      *       "overrides": [],
                      *       "periods": [
                      *         {
-                     *           "began": "2026-06-01T01:00:17.958Z",
+                     *           "began": "2026-06-01T01:00:48.431Z",
                      *           "ends": "2026-06-08T16:00:00Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2026-06-08",
@@ -31866,7 +31867,7 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2026-06-11T01:00:21.729Z",
+                     *           "began": "2026-06-11T01:00:53.262Z",
                      *           "ends": "2026-06-18T16:00:00Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2026-06-18",
@@ -31878,7 +31879,7 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2026-06-21T01:00:22.021Z",
+                     *           "began": "2026-06-21T01:00:53.782Z",
                      *           "ends": "2026-07-06T16:00:00Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2026-07-06",
@@ -31890,8 +31891,8 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2026-07-08T01:00:21Z",
-                     *           "ends": "2026-07-16T01:00:21Z",
+                     *           "began": "2026-07-08T01:00:53Z",
+                     *           "ends": "2026-07-16T01:00:53Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2026-07-16",
                      *           "name": {
@@ -31902,7 +31903,7 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2026-07-16T01:00:30.58Z",
+                     *           "began": "2026-07-16T01:01:09.155Z",
                      *           "ends": "2026-07-20T16:00:00Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2026-07-20",
@@ -31914,7 +31915,7 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2026-07-16T01:00:30.833Z",
+                     *           "began": "2026-07-16T01:01:09.655Z",
                      *           "ends": "2026-07-23T16:00:00Z",
                      *           "lacks_photos": true,
                      *           "last_day": "2026-07-23",
@@ -31926,7 +31927,7 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2026-07-16T01:00:30.58Z",
+                     *           "began": "2026-07-16T01:01:09.155Z",
                      *           "ends": "2026-08-17T16:00:00Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2026-08-17",
@@ -31939,9 +31940,9 @@ export interface operations {
                      *         }
                      *       ],
                      *       "roll": {
-                     *         "digest": "b17905324cf420e511d3c87a4d35d3b8a13282fb46290d7b1e8ac99cabe634fd",
+                     *         "digest": "927db46354b6e6797035e6efef400a60bd26d6a7e8019ff3d305022099fb1ad0",
                      *         "masked_digest": "200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757",
-                     *         "published_at": "2026-06-01T01:00:17.894Z"
+                     *         "published_at": "2026-06-01T01:00:48.152Z"
                      *       },
                      *       "round": 1,
                      *       "rules": {
@@ -32056,7 +32057,7 @@ export interface operations {
             content: {
                 /**
                  * @example {
-                 *       "roll_version": "019e80b2-203d-7bd3-9fe0-e7e29ed92250"
+                 *       "roll_version": "019e80b2-9615-7a6e-a49b-58538519fc86"
                  *     }
                  */
                 "application/json": components["schemas"]["Publication"];
@@ -32072,10 +32073,10 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "community": "019e80b2-1e9b-7364-829d-e274743490ab",
+                     *       "community": "019e80b2-919d-7225-84ce-ce20259cc438",
                      *       "convener": "preparatory_group",
-                     *       "created_at": "2026-06-01T01:00:17.875Z",
-                     *       "id": "fLyXnBT4uj9eL3FDUWFdan",
+                     *       "created_at": "2026-06-01T01:00:48.063Z",
+                     *       "id": "vAZRf7Q3o56kqdovh9b3WG",
                      *       "items": [
                      *         {
                      *           "alternates": 0,
@@ -32092,7 +32093,7 @@ export interface operations {
                      *       "overrides": [],
                      *       "periods": [
                      *         {
-                     *           "began": "2026-06-01T01:00:17.894Z",
+                     *           "began": "2026-06-01T01:00:48.152Z",
                      *           "ends": "2026-06-08T16:00:00Z",
                      *           "lacks_photos": true,
                      *           "last_day": "2026-06-08",
@@ -32105,9 +32106,9 @@ export interface operations {
                      *         }
                      *       ],
                      *       "roll": {
-                     *         "digest": "b17905324cf420e511d3c87a4d35d3b8a13282fb46290d7b1e8ac99cabe634fd",
+                     *         "digest": "927db46354b6e6797035e6efef400a60bd26d6a7e8019ff3d305022099fb1ad0",
                      *         "masked_digest": "200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757",
-                     *         "published_at": "2026-06-01T01:00:17.894Z"
+                     *         "published_at": "2026-06-01T01:00:48.152Z"
                      *       },
                      *       "round": 1,
                      *       "rules": {
@@ -33051,81 +33052,81 @@ export interface operations {
                      *         {
                      *           "area": 7050,
                      *           "building": "1",
-                     *           "link": "http://127.0.0.1:38643/v/fLyXnBT4uj9eL3FDUWFdan#7VxGe-swUT58-tc4Aq-HQ5ovQ.C3AFX6HN",
+                     *           "link": "http://127.0.0.1:38247/v/vAZRf7Q3o56kqdovh9b3WG#t56os-6R74jv-XAB6F-Dd4VCy.M85B9NHC",
                      *           "name": "丁**",
                      *           "number": 1,
                      *           "room": "1-1-101",
-                     *           "serial": "C3AF-X6HN",
+                     *           "serial": "M85B-9NHC",
                      *           "stair": "1"
                      *         },
                      *         {
                      *           "area": 8900,
                      *           "building": "1",
-                     *           "link": "http://127.0.0.1:38643/v/fLyXnBT4uj9eL3FDUWFdan#nnfxD-nAis4E-4B2Bu-zpVbib.4E5157HE",
+                     *           "link": "http://127.0.0.1:38247/v/vAZRf7Q3o56kqdovh9b3WG#6PFL5-nzLmAA-RSYej-qsYyTi.HJRR98W2",
                      *           "name": "王**",
                      *           "number": 2,
                      *           "room": "1-1-102",
-                     *           "serial": "4E51-57HE",
+                     *           "serial": "HJRR-98W2",
                      *           "stair": "1"
                      *         },
                      *         {
                      *           "area": 7050,
                      *           "building": "1",
-                     *           "link": "http://127.0.0.1:38643/v/fLyXnBT4uj9eL3FDUWFdan#mPzdj-ZhhBVD-MrRSS-XyXNwN.5Q76ZZFP",
+                     *           "link": "http://127.0.0.1:38247/v/vAZRf7Q3o56kqdovh9b3WG#FLeBq-Qr6oPw-A9smg-3btAgG.DQ62K61G",
                      *           "name": "叶**",
                      *           "number": 3,
                      *           "room": "1-1-201",
-                     *           "serial": "5Q76-ZZFP",
+                     *           "serial": "DQ62-K61G",
                      *           "stair": "1"
                      *         },
                      *         {
                      *           "area": 8900,
                      *           "building": "1",
-                     *           "link": "http://127.0.0.1:38643/v/fLyXnBT4uj9eL3FDUWFdan#VP4kb-9W2iQA-MDdi7-DkQt6x.8M66FD4J",
+                     *           "link": "http://127.0.0.1:38247/v/vAZRf7Q3o56kqdovh9b3WG#LnGH4-VvAzn3-HrazJ-K8mkz2.XAAT053Z",
                      *           "name": "刘**",
                      *           "number": 4,
                      *           "room": "1-1-202",
-                     *           "serial": "8M66-FD4J",
+                     *           "serial": "XAAT-053Z",
                      *           "stair": "1"
                      *         },
                      *         {
                      *           "area": 7050,
                      *           "building": "1",
-                     *           "link": "http://127.0.0.1:38643/v/fLyXnBT4uj9eL3FDUWFdan#eBkGk-ob5Zgg-bcJCz-efGMhs.A6XR0RXA",
+                     *           "link": "http://127.0.0.1:38247/v/vAZRf7Q3o56kqdovh9b3WG#n4oFZ-j4jmUv-dyCce-DCmQsS.FZDEQTEZ",
                      *           "name": "李**",
                      *           "number": 5,
                      *           "room": "1-1-301",
-                     *           "serial": "A6XR-0RXA",
+                     *           "serial": "FZDE-QTEZ",
                      *           "stair": "1"
                      *         },
                      *         {
                      *           "area": 8900,
                      *           "building": "1",
-                     *           "link": "http://127.0.0.1:38643/v/fLyXnBT4uj9eL3FDUWFdan#dEAFH-n1o9fm-zCoDu-eXxgJ8.JG2VWV17",
+                     *           "link": "http://127.0.0.1:38247/v/vAZRf7Q3o56kqdovh9b3WG#719A2-N912pw-2FjhA-63qYbm.CAF7WP69",
                      *           "name": "陈**",
                      *           "number": 6,
                      *           "room": "1-1-302",
-                     *           "serial": "JG2V-WV17",
+                     *           "serial": "CAF7-WP69",
                      *           "stair": "1"
                      *         },
                      *         {
                      *           "area": 7050,
                      *           "building": "1",
-                     *           "link": "http://127.0.0.1:38643/v/fLyXnBT4uj9eL3FDUWFdan#TmSAG-PTo9fk-AeAuk-Zfs9T9.GS13ZG2V",
+                     *           "link": "http://127.0.0.1:38247/v/vAZRf7Q3o56kqdovh9b3WG#hyGt8-T7UL6p-2XyA8-Vp5cye.KJ2C59VG",
                      *           "name": "林**",
                      *           "number": 7,
                      *           "room": "1-1-401",
-                     *           "serial": "GS13-ZG2V",
+                     *           "serial": "KJ2C-59VG",
                      *           "stair": "1"
                      *         },
                      *         {
                      *           "area": 8900,
                      *           "building": "1",
-                     *           "link": "http://127.0.0.1:38643/v/fLyXnBT4uj9eL3FDUWFdan#4QHDN-6BA7WM-M5YTu-mrnpSW.TTADADYZ",
+                     *           "link": "http://127.0.0.1:38247/v/vAZRf7Q3o56kqdovh9b3WG#8b6Hb-DznP7z-id9dy-dAX217.EBTYCKK3",
                      *           "name": "赵**",
                      *           "number": 8,
                      *           "room": "1-1-402",
-                     *           "serial": "TTAD-ADYZ",
+                     *           "serial": "EBTY-CKK3",
                      *           "stair": "1"
                      *         }
                      *       ]
@@ -33533,13 +33534,13 @@ export interface operations {
                      * @example {
                      *       "invitations": [
                      *         {
-                     *           "expires_at": "2027-01-10T02:29:06.226Z",
-                     *           "link": "http://127.0.0.1:37429/invite#ClA2pgM-rnBzZY3nFlu-FaXCUKV3TiwI7yYZjBp-xsA",
+                     *           "expires_at": "2027-01-10T03:25:30.586Z",
+                     *           "link": "http://127.0.0.1:40511/invite#cKm0_T_K-WwyHFw58DssX08IA4_CO4GNFYdRCoiQTOI",
                      *           "place": 2
                      *         },
                      *         {
-                     *           "expires_at": "2027-01-10T02:29:06.226Z",
-                     *           "link": "http://127.0.0.1:37429/invite#4GOQYjKoeFyja4KcPPIDKXNhFGcj6Bqe5RSRp2LlMWA",
+                     *           "expires_at": "2027-01-10T03:25:30.586Z",
+                     *           "link": "http://127.0.0.1:40511/invite#p3cnoRBuExxtbxTczt-KkYoSO7IiaPU547k4A5c7Gh8",
                      *           "place": 3
                      *         }
                      *       ]
@@ -33615,7 +33616,7 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "link": "http://127.0.0.1:37429/trustee#g19VB6OlXuMVnvzwNVKxrbJcuBQ8jUyDJzF7jS3nJ2I",
+                     *       "link": "http://127.0.0.1:40511/trustee#9w_RZt0psgFWzQj5tQ7uKAXD3TX5oLqNOVygc2AM3vQ",
                      *       "name": "周明",
                      *       "place": 1
                      *     }
@@ -33822,17 +33823,17 @@ export interface operations {
                      * @example {
                      *       "links": [
                      *         {
-                     *           "link": "http://127.0.0.1:38643/trustee#_ylXokbtD0PWQeXf9NwgfEY1RMfzU0exPIHKg2ZzDZs",
+                     *           "link": "http://127.0.0.1:38247/trustee#KJV84KdqFCrqUWPcHbbLKEbBHotefCXvaJontjBh-tg",
                      *           "name": "街道办事处",
                      *           "place": 1
                      *         },
                      *         {
-                     *           "link": "http://127.0.0.1:38643/trustee#WZ8x5GL_M5AcjhYOSK7VCiZ9uLrWcLpV0kccwh3NfcQ",
+                     *           "link": "http://127.0.0.1:38247/trustee#v9oP1yQrp3Qq2f-DXR6Jewnbz9CGnnrR2ihfY-2SNvM",
                      *           "name": "社区居民委员会",
                      *           "place": 2
                      *         },
                      *         {
-                     *           "link": "http://127.0.0.1:38643/trustee#_cwk_eYDn8dNXOb6Mz_lx9r9a0G6f3ZDxjJva9zUkhU",
+                     *           "link": "http://127.0.0.1:38247/trustee#IQoDd5HyxxZ4WK7GLnDMzWeizvWvdC85eaWtd1T0gfg",
                      *           "name": "业主代表",
                      *           "place": 3
                      *         }
@@ -34314,9 +34315,9 @@ export interface operations {
                      * @example {
                      *       "because": "业主同意由系统制作",
                      *       "changed_phones": 1,
-                     *       "frozen_at": "2026-06-21T01:00:22.598Z",
+                     *       "frozen_at": "2026-06-21T01:00:55.387Z",
                      *       "made_by": "service",
-                     *       "roll_version": "019e80b2-203d-7bd3-9fe0-e7e29ed92250",
+                     *       "roll_version": "019e80b2-9615-7a6e-a49b-58538519fc86",
                      *       "voters": 8,
                      *       "waiting": 0
                      *     }
@@ -34912,11 +34913,11 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "base": "019e80b2-203d-7bd3-9fe0-e7e29ed92250",
-                     *       "begun_at": "2026-07-16T01:00:31.266Z",
-                     *       "begun_by": "019e80b2-1ede-77b4-a1a3-c7602d4eff35",
+                     *       "base": "019e80b2-9615-7a6e-a49b-58538519fc86",
+                     *       "begun_at": "2026-07-16T01:01:11.001Z",
+                     *       "begun_by": "019e80b2-9267-703f-881a-5f697a8477a6",
                      *       "file_digest": "9637e8320d85c5d9b613284702198f63fd7820aebf7c572b3550fae07acc1484",
-                     *       "id": "019f6870-80a2-7ce7-bcf1-d1d7a29e5acd",
+                     *       "id": "019f6871-1bd9-7c38-9026-5dbb8f791bc4",
                      *       "state": "open"
                      *     }
                      */
@@ -35071,10 +35072,10 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "begun_at": "2026-06-01T01:00:17.744Z",
-                     *       "begun_by": "019e80b2-1ede-77b4-a1a3-c7602d4eff35",
+                     *       "begun_at": "2026-06-01T01:00:47.823Z",
+                     *       "begun_by": "019e80b2-9267-703f-881a-5f697a8477a6",
                      *       "file_digest": "7b343f3d6e4fbd45ceb232bd810235ce9aa05d2264cd1b1c09ff550a31a2ceaa",
-                     *       "id": "019e80b2-1fd0-7ed1-bdc3-3f5976ec5ff2",
+                     *       "id": "019e80b2-954f-7e9a-8449-8519392e82d6",
                      *       "state": "open"
                      *     }
                      */
@@ -35436,7 +35437,7 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "id": "01a2d961-0e00-73cc-8766-6d68f6008aa1",
+                     *       "id": "01a2d994-b195-78b5-9022-1d1da0d36ffd",
                      *       "rows": 6,
                      *       "waiting": 0
                      *     }
@@ -36047,10 +36048,10 @@ export interface operations {
                      * @example {
                      *       "changed": true,
                      *       "version": {
-                     *         "digest": "bc0fe56135d8805f8e78da807a829ec7d98b7743240aa6a024f8030458044152",
-                     *         "id": "019e80b2-1ff9-7cd0-970e-35da6feb8d78",
-                     *         "made_at": "2026-06-01T01:00:17.792Z",
-                     *         "made_by": "019e80b2-1ede-77b4-a1a3-c7602d4eff35",
+                     *         "digest": "d76e5d008c95bec3d6f4feabb1221bf846213e9533847ba1f2bf95b6555430ff",
+                     *         "id": "019e80b2-958b-7e9a-9244-81475ce57844",
+                     *         "made_at": "2026-06-01T01:00:47.886Z",
+                     *         "made_by": "019e80b2-9267-703f-881a-5f697a8477a6",
                      *         "masked_digest": "3646f298133c8a46e0bf09ba226f1781ef9cf953997e52125ab078ce59a1a7a1",
                      *         "number": 1,
                      *         "origin": "import",
@@ -38063,8 +38064,8 @@ export interface operations {
                  * @example {
                  *       "login": "operator",
                  *       "name": "钱运维",
-                 *       "password": "BOXxnsw2ukkpS-daFg5rr1mp",
-                 *       "secret": "nJ_vcFPHxPehiC0U0aZ8EiSoD55JyRcz8n5KOW-sq_k"
+                 *       "password": "LaoNxjA4xzuqXyIKw2k-d0Y0",
+                 *       "secret": "HYFsGUEO54KuiMlDuVTAXlxltMs9-JJ2VB2bQnWL5eg"
                  *     }
                  */
                 "application/json": components["schemas"]["Accept"];
@@ -38079,7 +38080,7 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "account": "019e80b2-1e58-72f0-8a06-35162aca5292"
+                     *       "account": "019e80b2-905a-7a55-8990-e3d17a784f7f"
                      *     }
                      */
                     "application/json": components["schemas"]["Accepted"];
@@ -38143,7 +38144,7 @@ export interface operations {
             content: {
                 /**
                  * @example {
-                 *       "secret": "k1v7Ld6K5Vn1xnGJKQC7lc5gSQdVEtq4zil0DsSrtys"
+                 *       "secret": "wwpfOhMnwrkMoLfpIqzDHyTbdawcft2cs3u0-tkURLs"
                  *     }
                  */
                 "application/json": components["schemas"]["Join"];
@@ -39391,9 +39392,9 @@ export interface operations {
                     /**
                      * @example {
                      *       "bytes": 629,
-                     *       "created_at": "2026-06-01T01:00:17.822Z",
+                     *       "created_at": "2026-06-01T01:00:47.957Z",
                      *       "digest": "001100387a3dab57376a3b26393b8e3e7ffceef4f8e81e3285034499569603f7",
-                     *       "id": "019e80b2-201e-7df0-a5e3-c3566ef5e310",
+                     *       "id": "019e80b2-95d5-7153-b13e-2cabe0b65b72",
                      *       "media": "image/jpeg"
                      *     }
                      */
@@ -39996,8 +39997,8 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "number": "SWZR-KNJ2",
-                     *       "secret": "dR8srd0ZD0WfytDFkcOtbFvQLox0Kfr8MFr9bLR3ngg"
+                     *       "number": "51KA-JS0F",
+                     *       "secret": "-RobahrJhZpLKKKcRPCFBV3zW9F5Hjx_8LS9gt-8w_k"
                      *     }
                      */
                     "application/json": components["schemas"]["ClaimMade"];
@@ -42169,14 +42170,14 @@ export interface operations {
                      * @example {
                      *       "candidates": {
                      *         "digest": "337d670c99de3629a370d7087cbcf25d26971bf177cac9e0ba0bbbfaef70e4be",
-                     *         "published_at": "2026-06-11T01:00:21.501Z"
+                     *         "published_at": "2026-06-11T01:00:52.911Z"
                      *       },
                      *       "changed_phones": 1,
-                     *       "community": "019e80b2-1e9b-7364-829d-e274743490ab",
+                     *       "community": "019e80b2-919d-7225-84ce-ce20259cc438",
                      *       "community_name": "青竹园小区",
                      *       "convener": "preparatory_group",
-                     *       "created_at": "2026-06-01T01:00:17.875Z",
-                     *       "id": "fLyXnBT4uj9eL3FDUWFdan",
+                     *       "created_at": "2026-06-01T01:00:48.063Z",
+                     *       "id": "vAZRf7Q3o56kqdovh9b3WG",
                      *       "identity_checks": 0,
                      *       "items": [
                      *         {
@@ -42247,15 +42248,15 @@ export interface operations {
                      *       ],
                      *       "late": [],
                      *       "meeting": {
-                     *         "announced_at": "2026-06-21T01:00:21.854Z",
-                     *         "closes": "2026-07-16T01:00:21Z",
-                     *         "opens": "2026-07-08T01:00:21Z",
-                     *         "package": "3e269f4722577bd95898b7439053709f28f0c93ef2c97f926038f5eff411145f"
+                     *         "announced_at": "2026-06-21T01:00:53.547Z",
+                     *         "closes": "2026-07-16T01:00:53Z",
+                     *         "opens": "2026-07-08T01:00:53Z",
+                     *         "package": "7dde0acfc9d48dbfd484227ac192c2350ee5821d5c78afa2d37aef219c4015c0"
                      *       },
                      *       "overrides": [],
                      *       "periods": [
                      *         {
-                     *           "began": "2026-06-01T01:00:17.958Z",
+                     *           "began": "2026-06-01T01:00:48.431Z",
                      *           "ends": "2026-06-08T16:00:00Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2026-06-08",
@@ -42267,7 +42268,7 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2026-06-11T01:00:21.729Z",
+                     *           "began": "2026-06-11T01:00:53.262Z",
                      *           "ends": "2026-06-18T16:00:00Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2026-06-18",
@@ -42279,7 +42280,7 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2026-06-21T01:00:22.021Z",
+                     *           "began": "2026-06-21T01:00:53.782Z",
                      *           "ends": "2026-07-06T16:00:00Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2026-07-06",
@@ -42291,8 +42292,8 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2026-07-08T01:00:21Z",
-                     *           "ends": "2026-07-16T01:00:21Z",
+                     *           "began": "2026-07-08T01:00:53Z",
+                     *           "ends": "2026-07-16T01:00:53Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2026-07-16",
                      *           "name": {
@@ -42305,9 +42306,9 @@ export interface operations {
                      *       ],
                      *       "record_access": "public",
                      *       "roll": {
-                     *         "digest": "b17905324cf420e511d3c87a4d35d3b8a13282fb46290d7b1e8ac99cabe634fd",
+                     *         "digest": "927db46354b6e6797035e6efef400a60bd26d6a7e8019ff3d305022099fb1ad0",
                      *         "masked_digest": "200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757",
-                     *         "published_at": "2026-06-01T01:00:17.894Z"
+                     *         "published_at": "2026-06-01T01:00:48.152Z"
                      *       },
                      *       "round": 1,
                      *       "rules": {
@@ -42434,8 +42435,8 @@ export interface operations {
             content: {
                 /**
                  * @example {
-                 *       "ballot": "{\"election_uuid\":\"fLyXnBT4uj9eL3FDUWFdan\",\"election_hash\":\"bZCKrVeL72VaD2grDXyxzjWH3oBlGBvee6RM17DYH+k\",\"credential\":\"be814fb415c05a5a44d4b2f746d4d0eba7f475767a160bfbb409c23e920d8ca7\",\"answers\":[{\"choices\":[{\"alpha\":\"d48a79d8faf0b07ccfb6ecb8e36e1a1f26fc42697e7df4f6b436bb433f27b7b3\",\"beta\":\"984a736aab653dba4e3306a280657dbeef3f193d5907fdd2cc7f02d2eea26c92\"},{\"alpha\":\"b3f9846562ddaf62ee7f9ce32149dc4dd57352f73a6b4e7ac5e9203e6b2e6609\",\"beta\":\"80d4d7ded70601cb57d1ef1756cd3f2ee263f8cd86b25ad724050f23fddaf0d8\"},{\"alpha\":\"1ef1920afbfa972034b7c7d7e662491177fa1ce34dabcf1d7c59862fe58dd261\",\"beta\":\"770aeb7806da591bd28c838e85fee291d4d7d5e571163f904a3f7b671b41d6f0\"},{\"alpha\":\"695ed22363a507bb4892923e346884b4ccd0a2c89cb05dba249ea5098d75255a\",\"beta\":\"76a12dcd195a376e806608b60590d176ca2d5c1d44abe83e371e436495ec3df3\"},{\"alpha\":\"356e371425957397a9d6e15768b1c35679cce176bdd0be72f321e14d5db33225\",\"beta\":\"4653ee38bcd19c4a8b130b743ac40b824a061e77742894eb29f2378d57a28249\"},{\"alpha\":\"df1a236c41aa0e5fa6c27d6ce133a669e3d9fb9638bcd6dd09982e34b505ee5d\",\"beta\":\"bc34499ddcbc5b06acdbd93dd6fdc9ad694ba67e42db8d72a26f9230e308e542\"},{\"alpha\":\"6d58f1f68006b0c8d7174162389c6ea0940726298e02590cbb7f5aa949492176\",\"beta\":\"1eadba7e3235d671041081cf0a9edac5422fa779c54ba34671b9a54315eac076\"}],\"individual_proofs\":[[{\"challenge\":\"538732434856387854521998942674486795354557271884487407643923974942033114812\",\"response\":\"7157605589659301407490911562088283491269157189425734791584788711151014948607\"},{\"challenge\":\"6288930837095149578099496742816684253011440352627774203215447008420230784818\",\"response\":\"3045174496095812947787497945186010767356966657096279380763049586334222307813\"}],[{\"challenge\":\"5682719111268123506836256740097734654516037420162297406895054727555999039878\",\"response\":\"1050327160985952186589970883765273592995879397773450021242965064446426930024\"},{\"challenge\":\"1468805693222216648254616898486071895572945839431832035946400451955666875520\",\"response\":\"3554260035459546145899527070991402023431958348425410300418973514916545355907\"}],[{\"challenge\":\"2915677220326259825829621497027710013432547164008676724118187861286436712586\",\"response\":\"40912119774933192230106558345382330611005226722756662990583454824943519664\"},{\"challenge\":\"3229246081434649685841107552758749655168215926797047701115725370256163676012\",\"response\":\"5794038173504638997330849048319761123472860584755844999919077146770918779068\"}],[{\"challenge\":\"6267153278916113138751457825539210349891654555183038131284461336034016507778\",\"response\":\"3349683375388693399364402980482381707587733697467284366978060136484329109006\"},{\"challenge\":\"941785489233410925450017446339048592464365643791958708243572623746445145142\",\"response\":\"4337136772611064992037759153260634933146748367251161031562034625063211271863\"}],[{\"challenge\":\"6337071421661280767197715470366516639858399019000437622237527547291296041840\",\"response\":\"3847941265063099900278861933949696004244712571328726292766425673452872415185\"},{\"challenge\":\"3092441765375619010433888928965351141251547817146037249702874877801564566124\",\"response\":\"5095436927765151515667264339348111284880298296390666919684388529702432519012\"}],[{\"challenge\":\"3063188600514497325087864850174176519296386335555468288520823465674091682328\",\"response\":\"225890405572356775942373404600343406704083429788442030520482037527218580571\"},{\"challenge\":\"6638508075894437383522754649605758668520476352965942311593963239423427674612\",\"response\":\"5068748613397305001763471897854639331507468198163188468452169967399159995191\"}],[{\"challenge\":\"6570707157973853056839098301079723349841467454754205297977046348979201071023\",\"response\":\"3605565807848378513270716528257612830218310084670198385227712804772452287258\"},{\"challenge\":\"1565688266546173911733760549784818393009952125965055059829233205300877805556\",\"response\":\"6724442359752864130877450594862004245134864311591796434845859650749195522635\"}]],\"overall_proof\":[{\"challenge\":\"5260359558027703112822508318700019153274285501387707167394202715159528913377\",\"response\":\"6394472538664715709309851839345906020201172698604041828103875473956402341163\"},{\"challenge\":\"3002987398988036104585371018403403415462517370761341307092712466640412548471\",\"response\":\"4920821296687640302108615301013654571368401644159597889279594248808219686664\"},{\"challenge\":\"575813591112542685652747391966344287070299168897138152013638430424416316470\",\"response\":\"6487649169287382166941515317145768762495710169540959150478822270977180252353\"},{\"challenge\":\"2636804675855386209672375452412354196981111777034969843162447856593496157606\",\"response\":\"3265232522446054284255834585174541647753673022543069727746165705706315568471\"},{\"challenge\":\"6124102873589183581400087531176577741893861033201834699890172954409682792050\",\"response\":\"6428873494394999212822102529690082111747717443866275425455314046260247631790\"},{\"challenge\":\"762599035909513568948007813520299401657426134896116750774626613519290970126\",\"response\":\"6013105415823117488080765086923252780094686005270432173085385444869215205712\"}],\"blank_proof\":[{\"challenge\":\"472174859982296313274457964253434115415901549968471703148777277521727068545\",\"response\":\"2922099376228302627422020080073222797824362648321168736388414251467879674704\"},{\"challenge\":\"1038872509675510862852530466485523261371521919072768908996545725701116658461\",\"response\":\"3125041495283207808945404981986021477967271485021620989264952419735262432586\"}]}],\"signature\":{\"hash\":\"+hIinmzBp1FPfd/Ed0DEaIC9rEUfiL6/T5zJ+JlxfMA\",\"proof\":{\"challenge\":\"4469621569581259218073717967988980024508514052933629790182245127210852168754\",\"response\":\"2274526852863582425834077197850369653476157965316971406403706701574118366301\"}}}",
-                 *       "hints": "uUTWpr6D/ub5e9uk7wiBfNDVEJ+asoxhdKL4SuXXynWQx4g0e7V27wjUeA9eNvUQcVFxXAwfXlr7DpzEIovwAWYDP5IJv/llCSzu0DXwbH6mLFW2TluzOeTBbPN9dED7nxvQ6KECGQ2kdopGeNuQGP19VW+UiGgIu4cEmq0oXFnMhLKHh33WEBB2LK+a687FD3w1GXTzX/0nH03lLvhmdmwXuqmKrJYJLgW86NBEAzGaYM6MF1RHS+g7l1iKnbFoFGcF6gmByTBmG1YXs0ftl/WPw7ctbjW2GjYakm9cLOdqWnFUZK+0tk81CPlvbTs77b7T3dLMfN7u/Ww04b1jM7zglaVnAxg+2mbh49yfg+FNNzjs83Gn/j9Zh9QRflrRER43nrPuHpkGjPOKKXt5cw0uFeR4t3rAK5S+1UpFps3yjDC80x5PN9skkllwNQwMzAEB9QWWNElTkmZVy6GgII8qpcBEsbPih/4R3F9EGI298FaZYlRW40NmV2MX4LtzOZn1yoXiMv7CDwmnLyUeH8eoFP4FZYxyu6KTpowMxwXLDIv+jxTEIS7wX2+Att8woU50pdMfsYbjzR6BYLUdPjskkJ2xCQhBykL3U/vCiAM1EQQCdc9EBUowjloTFQUjprcBpAeidUOhcsiGi86ifaXZuwI4bgL9JVhP1K3YVcZc1fJU1970IbKV/7Pn3MDHxWIQc7uXJSIJaltzToaFWyvT6iFmLuW/0CcU0nWQeCnyXZa9iVu1+6yXAUERaWAGZyUyKacejVNR1/dKnTocPDq9wK5H2/BUpvFUmrtcNGLV7xJWirh37JqVRKFWOJJBUvo6kkXA5TwajJtNka/Pw03mOO1RKZ7pRX7rGXX9czCqNuJjgaHznfDF1IUiI8PPs6YPWhUvR6fm+ZGj2WeSjvjCAV3oK9pKK7/bZ9vLpBKFNtuVdufT3FbPiA2x3qUt4EvWCvZCMQoqLnYm2qcqfrWCOWJi70Lw6vfra57x0pePyPi44UGQnQKV3WDGCuDXkIA7gJcjPUm3WAhzqFdqBVLTFklv9zFM0cg/kkHFK4lt8ue2Oh7ugENs8ZpfmH9CWZ39R3mxz84QT2PlPWA8iGIaK/HpG13H665/ZmoEdcX2FzV3+hZkcSbB/5gT+LKmoKJg28E4w2fHZ+PCcx7Klb7ptittN0Sq5NY1qf+ZaRjQs58wOSPDo3gJJp4LI394AEPydgpMXpaP32gQM5+BpR/EY/sjNIskTSXNWHZLkU2pSegZdGp97byKQlM1D2Lp2bF+hiiFwSVMAcmENQldRZ7balRy1fJ+5wNlmuGzbFGKVsNkJhCeQ+D3aUlsDpmWaq0rFffGuJJHMdSj0Gwy9ySTYyrCYFr542PvWIozFu9NIBa+3k563sKlEANBE03B7/iyjknStkokYjTjgHF+Pc1Xy288iFuDMEDbamSucuLggtcVMY0i6jT+W437PRGJqGpIc9opnuD5qRYOSslo4KiGWWlJuJXfLh4ZW9HA+0Lc9K/fYa8WGdpF3QMLp5GN4q0OYHTKMZxFYJtqdvRguiAfeqiYjYcDtDaMUBpkmO6Ix2VyQxHNddpWQhXIWFRNNFiEMg2+x7JbB2x9VgoOIjakf0fNPDwGyXKijhw6Y5x9Z+Lk3A5f/Yngqavr/UBwWhRHMBGl095vNGL8XQiarbC2qOk8C/McVmWl/KmOZZdvKHEPr6TGWNsa9OBR88rM5yU+++6DHu1JtqmC0DsqLjSz1CzQVz642CDK2dOEY6FB+2p9tbBN9GOmiUOzTLlg7GUT4KIYa9KCWnkc6wcfN+M6QsZyS+yL89O+Go56hQhAQZNbzVZ1aD9AqsMCU97Jm/wl2wkDdaAenn010YYEN5IerYOr7dGvTr9KsQXktflnztV8KWLqucg9bPLtT5bFOs8wUzflqYwhrNBsaeM+zBkoPuu/VcRGg0PL4tOtgmZS2RZq5/uNgTGuNjJxIFuEJytU3qGvFb3NssomrkA51hNRgpPASH74ULhIFPKsKM/pTp2Gjexu8WOYjIqtSlEb5aoBU/D088+5NroTw8lQRIVWOriMnZ4pLqWQsaOwYGbjwabmyZoJ5OwQgZOOZakzp2AWg22UmmfYz8QNwCMDdW3OTEbGRmBfC7EEuR10MCu/AZzj36vw0G4+sHksYU660rwfKnEQS1zz1HBAS0G5imVmGpdy9i8/+eeDChhRBcVgI8knax1w6OQ55+MWP996pmRxR/EqpFrepDlQP/tLM0SMplILstYI0ata+6OgA4W4ag/OGr1bzN7uSv2euwQutgwPc9t5waVWQoSS+VKq8m+F9X9u80vq7iSHITyqKOWBnBjAVZ2DyANAictPSmvErxh/6zmoPzaVFuG0edOHCtwNVJc5sUs/6AL7r4Mjuua/YEj7EpdEjE26ypXhfpBFtQ7Ftwhg0N8Dqlp/niGBzd4bKMKimCAHkVmTZPF+vTU="
+                 *       "ballot": "{\"election_uuid\":\"vAZRf7Q3o56kqdovh9b3WG\",\"election_hash\":\"5WZy3vSfyt7fr1AeqkWcohYtJNpEYwFkdAeOiRgVqrU\",\"credential\":\"a2d256f7f33958e097fab70e66145c33382a089c25c735902a705da0e84f833d\",\"answers\":[{\"choices\":[{\"alpha\":\"561bec571ee4aee3c5ddd9e3bd125c698851ef8daa69b91b02e9d1ce2ead48ad\",\"beta\":\"87a9ad9148eb2ecd339c98c764ef52b53370277b3233d52a6b03e06f0775705a\"},{\"alpha\":\"c2420bcc6dae8c3b8ee3849fd427d0809a6bfd690b98c5fd0225d0bb9128d5ec\",\"beta\":\"efe8df93d0a62fdbbe2cab36d7f8bf779b44ffed92f99dc26ed933082761abc5\"},{\"alpha\":\"98be073f8e73a23da34893f07fd650048e746e5416bcf6caf17ebb9c670c803c\",\"beta\":\"58d79c05bd0310f3c88140dd1fd2eb52251867ff8518bf599613b4f29294c23c\"},{\"alpha\":\"a8f51f44726be6400b065deed9ad0c21613c95060efce56314f26f4b4c8fd59b\",\"beta\":\"7e4635d250f8ceccf08cf87460acb27112ab4beb08456ce0e764da2090775af3\"},{\"alpha\":\"306077ec957ee85ae91b5cdc4f91821bdb0623769caab0ad200d6ffdc7e2fa4b\",\"beta\":\"20202dec75c37d4dca2d04b5501ff32839523644f4c104cf8c0742b3655ea8e9\"},{\"alpha\":\"03082911888690585eedf7ff58cc4714c23690f0111b418874eaf4fd20040917\",\"beta\":\"f537b29ae14830e32114aff5f7663f5d834df16923935bd511036977090bfb70\"},{\"alpha\":\"a3adf58de65239b54fb1464a1e93bc4e2464aa2ab0785ae8a446866d54b448c0\",\"beta\":\"d66b90aa178db7ff0b8de28cbe7f473b6ba16e407f0ac3484e3ff023e694de0f\"}],\"individual_proofs\":[[{\"challenge\":\"87586985556102272761146377614972124892330078783980836299108219776516674665\",\"response\":\"6027535297673056701558794920319043791521700995256504450006114853733444084133\"},{\"challenge\":\"1181259335058598141189424670147798427887141143312739778566366949038499915586\",\"response\":\"3556955853915542699722122288560719822131999936658597862299748729021531254410\"}],[{\"challenge\":\"1526379261809692109148029646337116466638769430576408314118617100825309139643\",\"response\":\"7013957157192785465207428598145020690326720326488850662164721131017400089944\"},{\"challenge\":\"4759810287475657644613702488502089919258647225510886645059071668281002254415\",\"response\":\"1581083544493378160896273457962185464856693784469797505496346718989433286956\"}],[{\"challenge\":\"5148531943823277153393225428857262794984495645934957775841093068325243976487\",\"response\":\"7134920012308679844954273182514510438869539162164066973126169942363410783975\"},{\"challenge\":\"7112712081633822595732475851435586832472252025476240076893817108354960165846\",\"response\":\"6387066991184955314331786173354617144672837528132409382838349304432392519907\"}],[{\"challenge\":\"1524602856333685135613566143768349001166060856154030429394827031410236414066\",\"response\":\"1997601991320468424133812856308233960139123527936735287103017134446573757292\"},{\"challenge\":\"147980982549307818039101977927856237156696297071076689214299575727437166379\",\"response\":\"5122344830548069911667181880083131513027019973137640722212659455946925562990\"}],[{\"challenge\":\"1753616679522643707536929722503245767346598725045737955991451730100916760472\",\"response\":\"1319468849760503803703724719069776680651648888901282794997401242751832258102\"},{\"challenge\":\"4459146307679895976438602577881208966842132640315414288770362823595248750909\",\"response\":\"2680088023570358113208041696882616286250852326829578491484781047620613704342\"}],[{\"challenge\":\"6262763133355214403915549072137806575334884623534627096903299150869037514115\",\"response\":\"5361784457686645536000545240175543482934984961154205779402633243146785884812\"},{\"challenge\":\"6672006751089133999347174600138642690126034537873256775250751593870555981782\",\"response\":\"712381608013925764843916345451933799664759937851639019999606504906986822492\"}],[{\"challenge\":\"1293351041969057974624808627769469655771956621832386229253091798128554418747\",\"response\":\"4874469451707140232283102252082098126953268358147413871071311557513467280109\"},{\"challenge\":\"1749178015985893202873959927476700947841666553703560417106306075589992446137\",\"response\":\"7026137134513302460300894889533876743470373423983730406478716826726796670333\"}]],\"overall_proof\":[{\"challenge\":\"2290843387694142379371584974966757309134320437466482808321615658560904344918\",\"response\":\"3366661351991751145678324744032697198848705522414826578766213947383881924874\"},{\"challenge\":\"1533998166245481536761667495092789034502815518654486193177856760539812811241\",\"response\":\"2441954176680323559529613890042677941959782114374914625191338742611192557976\"},{\"challenge\":\"6728077689614038427122332135184001443298178763756986216872332373154782097269\",\"response\":\"242785871170672841361647780403847649978895200438435626411317960905592875530\"},{\"challenge\":\"303527423684100378285990106282799259163977560554261099812340143534059884455\",\"response\":\"822915340042188112108903091271312493682667917637459515669416367418567137861\"},{\"challenge\":\"3858969588005078808578302894281418077957801135175789440224393276349598060145\",\"response\":\"6183522442810909554152685836319433869226902982108951709495112072499982634063\"},{\"challenge\":\"3300607323259215681934824061721690496200442603484780519061604404131703686581\",\"response\":\"6026984009541110680247178807568424972877889172802295738170045871726327721699\"}],\"blank_proof\":[{\"challenge\":\"4119979246957316399878311557903607967598925034291557968649144322471160282052\",\"response\":\"242712307051374740790443354907865668650159118131460843741990820482749903961\"},{\"challenge\":\"5878195812095250926166459106857472815972004540988797978782210870098391153432\",\"response\":\"463776098495792008306727998889635149372755758240715352912676800813231074972\"}]}],\"signature\":{\"hash\":\"mA79hLIdenib9SuJjqkpikGFFvH0Su3t461lNMglDQk\",\"proof\":{\"challenge\":\"5265780795228804980751996897446427221169962605604561122595019113550605587754\",\"response\":\"4132217352360688270988257867981281904386139277906362580320873123289400934661\"}}}",
+                 *       "hints": "rL09QyrLxDPJdbPWaAepDBUHt6vsf9/Qcrlz35SR78Fc8UDT+cbVRP5uKcr37XtO6iZrRopniRASAXYv7lcJ0CFr1nBAYlZYw4hs0m1crPinBi9vRyOap2J/7r6lrDYDn+DySziNjz4NhmxbQfFIsUZVZBU0a8d1naCCYD8Um5mXmSF1ZcQOeI/KLlpzJm5H48EtxEO92FSN3ZD3f8etIbh/I8A3MniVg07sTgPhRUUJLxYQt8Ic0ya4rNH+4ek/oVVy/UnKVX9Cnp8eF6GO04sRZ4QWg2PPxhX1+fQ9XSdAwthLLgGlhKOQLWdV9f+ta9WpbB+05uCesUxz7AYYPcakIw9rycDscsyXJqCp6NelyFRY3XheiuZwv1fj+vJIZRkuONtiy2AHGsy7kt4ZC8wjS5TJIzfA6q+aCWwae0ybsYrVji2XCGnuklS+wrzNmp0fxWjQ/Q4l9h8T8s2wn2GrVbOSo1Je9vj/lv3Dp+aMpj6VJ18TjT80p459J7MZPHud9Bpl5v9Wr4NZls+dCHton7SDhReIbGZ566CwlARipjQD7ohJdG11VPiiHE3AG6UxHXcrNWv+U7eQ462OnVQhXECeGzFPzDM73CeTCNGxrLx5XRqrMA4BmqDDBKPK2JuTUmIgjVUqUT0sjx57m1ssV05CZKTafWvnVdZPrKEbNp0difOQfALvW7b3nNfwdmigLx320yKULe7Wst5FLHAqThqPXc/qI2qwKJ4Jy5jk73bsnj1LbRkptnKd6MbSGQ95CHJ1IsXuDuhq4scurqdkLMoY9ALJPoMHkSzxeRuuPwvViMiSNsHF5Q/7eIjdtLazbTReDAZzD4ULYpZsKEK99uKX8Aut7W+BgWTw9vMlHqgIyp1tXGpQFPIZEh3EQJ078iWgeD+90aCo5LKlVTp8z2pjcSOhGQneV4Y90A3AUpqhzD14rBIac0+mwk8YGMyHl/Highb9EbYpEZvZWWRVWBtVistMWhQ+dQb60KjRuCc/GfVWc9OaKzQo38wqX/0ffrI96DU7mRy9wsivLKgW8JkhYjSp8F7HNRH3sqaBWEmYkwoNDaRG1kuytzqHrVZ2YampjMiRM3LfgibfK7t9EnjffGATBcmn9r1W7iQIQFgv7E/QuqWou2J2I7cIFjrqnsDpJfny194VcsdmhVrHE9GPzjlQRSEHHBnON80NNkgpKKwWBE8Hk/uaik7sCKCzxs9wYUts+McAJ03C8aSp9cy0Awl4GqvP7N7cGszYuJj2y9GKBTagsPgnpDhQRHHLfpqriKyURHzKYQLotGc8RhD8EFjDvbktqgdOnfJONcmuEAmL4J41HFp8Cn+FUiz8m0WqrBK6iNDp5MKtwEXuGearlX5WBlfZaZ0Shxl1WXUeIbRe6qEnM5jm+SSbk+6x98HL7BTzokOZpCl+u9915MlMvEozngjCS5A253OyxfxCXAZRADKoYVFx0Oxb3IyoQIYg5ezIWBFVUmrSESas84lMnK8ywxUJBvoZKPeQl5NSWoGqAhE/tVZ0DsA6KOogpGRTbGTrxYYUOpsv9bECCd5sJB5+2p/T6TfvKeMoCUXgzJXqGdGMec9td6w0bCjxcLoWGz2Ll8p06o+KV2wcB+TyhZCnfp6GSKA7ZepPHzLDV2oFhOvKj45goustiahBLw2DTSMjmJEcB5qZ1o/Xt4usDv8N7zMcAo79a/m6u4Q9F72qM6/V8XMfjIA73s0RBP8IpYufoiBN8VyK5lBrKjn+/sQVS2yODXcY/XBFkziHlGXCGftTY9xT5RuenwrIGx48ww5mxdYSAKOrqbj71spfG7E1DEUA2+hX2GwGYz0M77dbE6d7Wa7tebpZKD7OEyt55Le0Jv6Efc42pkQZtGCHFmrbHl3Kfe/xVLhnOxlcCyLxUVhRv+Qlhh1/JPs+MHsgbiI3y9l00jRvU/cQgyzlkbrU7LgCs/7tyIpGaGymO+HRLjFhh4tsRm9D7mz8hn3/MamjGcbjw2JXgx7lp+3C8xLUysZNz0cgDOc7xS/ybKXCdcXwvCHrS7n2gfdFhEQ29zeC7FncPGaIiJbi6iMW30WL66ksjGQIOopATmtfMWSLF4PRrnQ7asBfb8y5ORXno2wT6Ga7u8jCch/+aZ9qN4iGC/SDKX1AYW510Z6QEURBUfedMB5Q0vXps92odTJoy/wY4b2Tecqu1KuDyELyogbBVTkcbaWw7Elf4bkwWlXwjp0vH6t+LllLdgHU+GteSc6zWt/HZrxciiC0LRIDdBvhYFac/HoqQNhVGjchnK7IMd246RFSN/6axwokcYdbeQLTex2YniAcVC3CFq7UlpIYKvgOxlaQXyWBs0V6/Qo5uuA3yvhi0YUONsP0Z/RdyPULQhoILO1MAiJeZbVYnJEnQIW2B97kWrXN+fV8vZF3BAat4HAZOpgpYBhEXnXcEAIJAtIAwqN/pZpBUnZlrhAvahmOqx3ynfk="
                  *     }
                  */
                 "application/json": components["schemas"]["NewBallot"];
@@ -42450,8 +42451,8 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "receipt": "yepiao/receipt/v1\n127.0.0.1:38643/fLyXnBT4uj9eL3FDUWFdan\nbZCKrVeL72VaD2grDXyxzjWH3oBlGBvee6RM17DYH+k\n1\n7727721c8e71db8356faa7cb1bb29c9055ef610b59d2374d00c56e0e0ba2f750\nHC75r7d3v85PG6sHuFax4S8ZKzsUw1M0aN+XQCxRCL8\n1783472423794\n{\"credential\":\"be814fb415c05a5a44d4b2f746d4d0eba7f475767a160bfbb409c23e920d8ca7\",\"index\":1,\"nonce\":\"a86f89bc8d2637c04f295d336f9e5cda\",\"sha256\":\"1c2ef9afb777bfce4f1bab07b856b1e12f192b3b14c3533468df97402c5108bf\",\"time\":1783472423794,\"type\":\"ballot\"}\n\n— 127.0.0.1:38643/fLyXnBT4uj9eL3FDUWFdan y27SoLLRqcUipeOTls+CQ08FtP/fCwK6w8gsNyqYsMPlGOO7WS+3w1TN+qbVb6ASSwr3IwJM1a/4+NMCktdIPNOyPQg=\n",
-                     *       "tracker": "HC75r7d3v85PG6sHuFax4S8ZKzsUw1M0aN+XQCxRCL8"
+                     *       "receipt": "yepiao/receipt/v1\n127.0.0.1:38247/vAZRf7Q3o56kqdovh9b3WG\n5WZy3vSfyt7fr1AeqkWcohYtJNpEYwFkdAeOiRgVqrU\n1\n7332ac051916f15a8d09106cbb3778bdaed4ec79fb8d0a8fb3cf01679eb00179\nda5EIy8tGNGPBni3eYohUEQ8vm7/iEcUltkQdc+Vg+g\n1783472457874\n{\"credential\":\"a2d256f7f33958e097fab70e66145c33382a089c25c735902a705da0e84f833d\",\"index\":1,\"nonce\":\"d2a99d15f2dfabdde132ccb44b685c93\",\"sha256\":\"75ae44232f2d18d18f0678b7798a2150443cbe6eff88471496d91075cf9583e8\",\"time\":1783472457874,\"type\":\"ballot\"}\n\n— 127.0.0.1:38247/vAZRf7Q3o56kqdovh9b3WG VUEAvPF+SDnTNBGpOI1drUSfAAevBBFHO3n7ikRkWTciev8tAn+4KPjJ90PaxMgso5Wf0fOH6jpASwDInKzTT2kL5wU=\n",
+                     *       "tracker": "da5EIy8tGNGPBni3eYohUEQ8vm7/iEcUltkQdc+Vg+g"
                      *     }
                      */
                     "application/json": components["schemas"]["Receipt"];
@@ -42647,13 +42648,13 @@ export interface operations {
             content: {
                 /**
                  * @example {
-                 *       "credential": "be814fb415c05a5a44d4b2f746d4d0eba7f475767a160bfbb409c23e920d8ca7",
-                 *       "nonce": "0000019f3f3f5776b84a8417ddf1ec2ddd3d18be86d0c70fc24a5cdfc0a06174",
+                 *       "credential": "a2d256f7f33958e097fab70e66145c33382a089c25c735902a705da0e84f833d",
+                 *       "nonce": "0000019f3f3fdb17e1e7e365b6eb46a4ab92158f214ab0bd988a8cbed230a4d7",
                  *       "proof": {
-                 *         "challenge": "4718521747360252107990915430993700517028023877076210360982030480209068490356",
-                 *         "response": "2040266038824499229712162821136142283555207870081976995919518384545521547616"
+                 *         "challenge": "833293520077624566865934361544620643181839604338230254801560382457490334348",
+                 *         "response": "4479369662018629669694449558675213152734317247259432207590243922915448864651"
                  *       },
-                 *       "serial": "C3AFX6HN"
+                 *       "serial": "M85B9NHC"
                  *     }
                  */
                 "application/json": components["schemas"]["NewSession"];
@@ -42668,15 +42669,15 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "expires_at": "2026-07-08T01:30:23.614Z",
+                     *       "expires_at": "2026-07-08T01:30:57.379Z",
                      *       "levels": [
                      *         "sms",
                      *         "witness"
                      *       ],
-                     *       "pairing": "9224",
+                     *       "pairing": "6803",
                      *       "paper_requested": false,
                      *       "revote": "no",
-                     *       "session": "P7JLbDHRszMRZrU0URMHf4BtnMAj4KjMq-q85Y9GjQY",
+                     *       "session": "T8EsSjDQqWqQf5LLqh_Hi-bkbrs9xCVymdMvjJwwJY0",
                      *       "voter": {
                      *         "area": 7050,
                      *         "building": "1",
@@ -42789,7 +42790,7 @@ export interface operations {
             content: {
                 /**
                  * @example {
-                 *       "session": "P7JLbDHRszMRZrU0URMHf4BtnMAj4KjMq-q85Y9GjQY"
+                 *       "session": "T8EsSjDQqWqQf5LLqh_Hi-bkbrs9xCVymdMvjJwwJY0"
                  *     }
                  */
                 "application/json": components["schemas"]["TheSession"];
@@ -42804,10 +42805,10 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "challenge": "Ft-g8B0rpUnIcE7B-qG-Wgv5mOcaRYtP1PmOgBODelo",
-                     *       "expires_at": "2026-07-08T01:10:23.637Z",
+                     *       "challenge": "lOeG7POwbIsymCLr0SUxMP7kA-NkwJJEjerv7VPz80M",
+                     *       "expires_at": "2026-07-08T01:10:57.506Z",
                      *       "phone": "199****0001",
-                     *       "sends_at": "2026-07-08T01:00:23.637Z",
+                     *       "sends_at": "2026-07-08T01:00:57.506Z",
                      *       "wait_seconds": 0
                      *     }
                      */
@@ -42897,10 +42898,10 @@ export interface operations {
             content: {
                 /**
                  * @example {
-                 *       "challenge": "Ft-g8B0rpUnIcE7B-qG-Wgv5mOcaRYtP1PmOgBODelo",
+                 *       "challenge": "lOeG7POwbIsymCLr0SUxMP7kA-NkwJJEjerv7VPz80M",
                  *       "level": "sms",
-                 *       "session": "P7JLbDHRszMRZrU0URMHf4BtnMAj4KjMq-q85Y9GjQY",
-                 *       "typed": "850451"
+                 *       "session": "T8EsSjDQqWqQf5LLqh_Hi-bkbrs9xCVymdMvjJwwJY0",
+                 *       "typed": "027408"
                  *     }
                  */
                 "application/json": components["schemas"]["SecondFactor"];
@@ -42915,10 +42916,10 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "access_token": "eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjctMDEtMDMifQ.eyJhdWQiOiJjYXN0Iiwic3ViIjoiYmU4MTRmYjQxNWMwNWE1YTQ0ZDRiMmY3NDZkNGQwZWJhN2Y0NzU3NjdhMTYwYmZiYjQwOWMyM2U5MjBkOGNhNyIsInBvbGwiOiJmTHlYbkJUNHVqOWVMM0ZEVVdGZGFuIiwic2lkIjoiNjAzZTdiNWNhZmZmY2Y4YTE0YjU4M2QwY2YyNWU3M2FlMGEwMzI2YTg5ZDkwZjA0OWEwYjc0ZmIxZWJjYTJjNCIsInNsaXAiOiIwMTllZTdiMS02MmM2LTc0ODQtOTU2My05ZDIzYzIxNzFmY2QiLCJsZXZlbCI6InNtcyIsImlhdCI6MTc4MzQ3MjQyMywiZXhwIjoxNzgzNDczMDIzfQ.RAFaHvNzTf7nAKZiQq-dx06RHYfhUAvIrAgPPgbXVCjxm4UQalcxhWQ1D2rfTxF_b7TK0-d-1oedvQed5igABg",
-                     *       "expires_at": "2026-07-08T01:10:23Z",
+                     *       "access_token": "eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjctMDEtMDMifQ.eyJhdWQiOiJjYXN0Iiwic3ViIjoiYTJkMjU2ZjdmMzM5NThlMDk3ZmFiNzBlNjYxNDVjMzMzODJhMDg5YzI1YzczNTkwMmE3MDVkYTBlODRmODMzZCIsInBvbGwiOiJ2QVpSZjdRM281NmtxZG92aDliM1dHIiwic2lkIjoiMmYzYzNkMWY4MzA5YzQ1N2VjMmM1MTY1ZjQ0YmQwYTA4ODI1YzE1MDVjYjgzNWFjZDNiMjY1NzJjODZhYTNmYSIsInNsaXAiOiIwMTllZTdiMS1lMmRiLTczMWEtOTVjNC0zNzgxZmY4YWFkNWEiLCJsZXZlbCI6InNtcyIsImlhdCI6MTc4MzQ3MjQ1NywiZXhwIjoxNzgzNDczMDU3fQ.NU5y5r2Jr0iUydpJRdiwwgxTHa124ynkkjsHcFHcrTGGXYz84Q1O4Dz9sVi8pVvGQaJSsO2ZIawS9IvLDQ88BQ",
+                     *       "expires_at": "2026-07-08T01:10:57Z",
                      *       "level": "sms",
-                     *       "renewable_until": "2026-07-08T01:40:23.767Z"
+                     *       "renewable_until": "2026-07-08T01:40:57.811Z"
                      *     }
                      */
                     "application/json": components["schemas"]["CastToken"];
@@ -43129,13 +43130,13 @@ export interface operations {
             content: {
                 /**
                  * @example {
-                 *       "credential": "87a622998673c7cf923f706812957f955b2a09368fcb6182d83c3dac190c60bf",
-                 *       "nonce": "000001a2d96310cb95807e1d33eea9e174bd0f667b54c36982d52682403abfa2",
+                 *       "credential": "912578359b6a94dcdf7efc4107d40ba8aec83de6c5c830980122edffef26ee51",
+                 *       "nonce": "000001a2d996c0c2a0d773e54e05a0eaa58c6c2b88114b63e5d1e394c1089905",
                  *       "proof": {
-                 *         "challenge": "1381365878930245276172730084165067511849225165840188782945564941594598025013",
-                 *         "response": "5922211329873883384403881912112710772715999198045794843435673044991893666243"
+                 *         "challenge": "3304091408225737344770727667945363388463010370634100134559619265973563373382",
+                 *         "response": "3054542438873400502290331811038939198922684743099007935399795221966923692039"
                  *       },
-                 *       "session": "h7dSAtCCvAZCJ-nM1N36s8q_wxZ8SFcCShyK9exJL7w"
+                 *       "session": "BJv3GmnFDgfcxZy1tm4r60MiSB_a7uXJTjq-ovqsPDo"
                  *     }
                  */
                 "application/json": components["schemas"]["Renewal"];
@@ -43150,10 +43151,10 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "access_token": "eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjctMDEtMDMifQ.eyJhdWQiOiJjYXN0Iiwic3ViIjoiODdhNjIyOTk4NjczYzdjZjkyM2Y3MDY4MTI5NTdmOTU1YjJhMDkzNjhmY2I2MTgyZDgzYzNkYWMxOTBjNjBiZiIsInBvbGwiOiIzQzY1VVNZOENiR29yQzRnZENGNWltIiwic2lkIjoiZmMxZmY2ZjE5MDY5M2YzMDgzZjAwNDg0NWNkNzMwOGNhOTk3NDEzY2E1NTNkMTAxNGI2MThhZTM3MzgyOWU1OSIsInNsaXAiOiIwMWEyZDk2MS0xM2I4LTdkYzktYjk1NS03YTk5MmVlZjM3MDQiLCJsZXZlbCI6IndpdG5lc3MiLCJpYXQiOjE3OTg5NDMzNTcsImV4cCI6MTc5ODk0Mzk1N30.tSc-8_5FB6YgtsDJkGj9QfF20E9S3SMl4qnuZyoD4sIC9mbEFhUbgWl51R4E8TOuVw12WcqoPdJ2xr5_A09VCg",
-                     *       "expires_at": "2027-01-03T02:39:17Z",
+                     *       "access_token": "eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjctMDEtMDMifQ.eyJhdWQiOiJjYXN0Iiwic3ViIjoiOTEyNTc4MzU5YjZhOTRkY2RmN2VmYzQxMDdkNDBiYThhZWM4M2RlNmM1YzgzMDk4MDEyMmVkZmZlZjI2ZWU1MSIsInBvbGwiOiJwWW54ODNzOFY2VHlTM2RZRnVabkFWIiwic2lkIjoiMmM1YTdmMmJmMjBhMzhiOGE0MzM1YjE4NjRiMWNlYjI5MWM2ZDQzMDZhZGNkM2Y3NTk5ZDQ4NmM1MDIyNTZlYyIsInNsaXAiOiIwMWEyZDk5NC1jNzc5LTcxYTktOTdlMy0wMDY4ZDc3MTUyOTIiLCJsZXZlbCI6IndpdG5lc3MiLCJpYXQiOjE3OTg5NDY3NDUsImV4cCI6MTc5ODk0NzM0NX0.-kHSoJjLGGBUIFXJBq5Lkyxzcybf7-5od7x8wnbgRX_GcQV5ACednx1FHMDcaCMMRA64969plpNyMPWh5pk3Aw",
+                     *       "expires_at": "2027-01-03T03:35:45Z",
                      *       "level": "witness",
-                     *       "renewable_until": "2027-01-03T03:09:17.969Z"
+                     *       "renewable_until": "2027-01-03T04:05:45.361Z"
                      *     }
                      */
                     "application/json": components["schemas"]["CastToken"];
@@ -43246,7 +43247,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    /** @example eyJhbGciOiJFZERTQSIsImtpZCI6ImNCbHhaZFQ5NXFlUkxtMXZiVGlRcWREQTdVWWlaN0V5anYzTWV2bzFtZjgiLCJ0eXAiOiJ5ZXBpYW8tY2VydGlmaWNhdGUtdjErandzIn0.eyJjaGVja3BvaW50Ijp7InJvb3QiOiIxOGJmNGY4MDBiMGFjZDBhYzE3NTU1ZWFjZjZhMGRlZDQzYzhiZjRjNjE3M2Q1Mjk3YTJiZjdmYTgzYzZlMWY5Iiwic2l6ZSI6MTJ9LCJmaWxlcyI6eyJhcmVhLmJlbCI6ImJhYWVhYzlmMjIzNmU3ODIwYWZlMjY4OTFmNGJmYzM5OWM2YTI5M2MxMDlkZGVhMDI5OTUyZmIxYTYwMjQ5YTYiLCJiYWxsb3RzLmpzb25sIjoiMzdlZTdmZDdkMjQyYWQyMjVhZmI0ZTgxMjJlYWYyODZkZmI4YWY4OTUyYzgxODUwNzkyNjQ4NGU5Zjc3NmE4MyIsImNhc3QuanNvbmwiOiJiNTI0YTg3MzUxODhiMDE5NTU3MzYxY2YwZmE2OGFiNDk2NWMwNTdiZGFiMmUxNjEyOWQ4MGNjNmFhMTFiZDFjIiwiY2hlY2twb2ludCI6IjBiMzlmZWQxY2E0ODdkZGJhZTQ4ZDA1MzRhNGVlZDExZTg1M2I1MmNmYWQyMjA3Zjk2NjA5OTU1YjVmMzI0ZDgiLCJjbG9zaW5nLmpzb24iOiI5Y2RmOWYyMmM2YzQzYTM5MGE3YWI3Mjk0NDk2ZmEwZjI1YjY5ZTk1YjIxNzZiN2EyOTY1NmI4OTE0MWVjYWNjIiwibG9nLmpzb25sIjoiYzk1NjliYWVkMjk5ZDg1M2Q0ZjU4M2E1ZDg3Yjk1YjMyYWJmYzc5MDU0NWZiNWEwNzgxMTVhZDAxNjUyZDY0OSIsIm9wZW5pbmcuanNvbiI6IjAxNjIzYzRhYjJlZWIyOTFlZWU4ODdiYjQ1ZGZmNmNkMWQ1MDMzOWE5NDFjMTI3YTcxMzFkMDljMTk2Zjc4MzQiLCJwYWNrYWdlLmpzb24iOiIzZTI2OWY0NzIyNTc3YmQ5NTg5OGI3NDM5MDUzNzA5ZjI4ZjBjOTNlZjJjOTdmOTI2MDM4ZjVlZmY0MTExNDVmIiwicGFwZXIuanNvbiI6IjQwNTM2N2RjMTAwNjQ2ZmJhMDJkM2YxMDdkNzEwMzk5ODFlMDhkZTRjZmVlMjUzMDhmZmIwYzAxYWQ2Njg3ZDQiLCJwZW9wbGUuYmVsIjoiNWYzNWY5YzlkOTk2MjU4MTg2Y2YwY2YwZDhkZTgxMDZlYWQ3ZGY0YTQzYzFmZjU3ODNiNDQyNzIxNjcwZTM0NSIsInJvbGwuanNvbiI6IjIwMGU0ZjkzYWRlNGQwZDlkNzQ4N2RhZjcwOWZiZDMyOGNkMDczYTg4ZWUzN2ZhZGI2MmY1NmJlZDIwZWY3NTciLCJydWxlcy50b21sIjoiMzhmYTI0ZmU5MzQyMzlkNjNiMzEzOWJkMTY2ZGU3MGE4YzBjZWNmODAwZjViNTA5YTM0MjgxMjVjZDM3NDU4MiIsInN0cm9uZy8xLmpzb24iOiIyN2Y5ZmM5OWUwYmY4NTM2YjExN2YwMjRjYmMwOTQ4YzE4ODk5ZmUwM2E1NTk1ZDhmMzNhNWRhZDJlZGEyNDNiIiwic3Ryb25nLzMuanNvbiI6IjNkMDkwMzM1MzJiNzUyYjE4ZWMxODU3ODU0NzUyZjc4ZGQxNTM1YWQ0YjFkMTE3N2I5OTE2YjM2ZmRlZDFlYjEiLCJ0dXJub3V0Lmpzb24iOiJkY2I4YjhmOTdjNzQyOTFmYjliNjVkZWMzNTkyMDcxYjcyOGJhMTc5ZTZhMmIxZjdjZDE4YmFiNTc3ZTA4ZWY0In0sIml0ZW1zIjpbeyJhbHRlcm5hdGVfcGxhY2VzIjowLCJhbHRlcm5hdGVzIjpbXSwiZWFjaCI6ZmFsc2UsImVsZWN0ZWQiOlt7Im5hbWUiOiLkuIHmlofljY4iLCJwb3NpdGlvbiI6MH0seyJuYW1lIjoi546L56eA5YWwIiwicG9zaXRpb24iOjF9LHsibmFtZSI6IuWPtuW7uuWbvSIsInBvc2l0aW9uIjoyfSx7Im5hbWUiOiLliJjmoYLoi7EiLCJwb3NpdGlvbiI6M30seyJuYW1lIjoi5p2O5b-X5by6IiwicG9zaXRpb24iOjR9XSwibGVhc3QiOjUsIm9wdGlvbnMiOlt7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLkuIHmlofljY4iLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLnjovnp4DlhbAiLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLlj7blu7rlm70iLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLliJjmoYLoi7EiLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLmnY7lv5flvLoiLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6MCwicGVvcGxlIjowfSwiZWxlY3Ryb25pYyI6eyJhcmVhIjowLCJwZW9wbGUiOjB9LCJuYW1lIjoi6LW15bCP5piOIiwicGFwZXIiOnsiYXJlYSI6MCwicGVvcGxlIjowfX1dLCJyZWFkaW5ncyI6eyJieV9ydWxlIjp7ImFsdGVybmF0ZXMiOltdLCJhcHByb3ZhbHMiOlt7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjp0cnVlLCJzdGFuZGluZyI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9fSx7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjpmYWxzZSwic3RhbmRpbmciOnsiYXJlYSI6ImJlbG93IiwicGVvcGxlIjoiYmVsb3cifX1dLCJlbGVjdGVkIjpbMCwxLDIsMyw0XSwicGFydGljaXBhdGlvbiI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9LCJ0aWVzIjpbXSwidG9va19wYXJ0Ijp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9LCJ2ZXJkaWN0IjoiY29tcGxldGUifSwib3RoZXJ3aXNlIjp7ImFsdGVybmF0ZXMiOltdLCJhcHByb3ZhbHMiOlt7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjp0cnVlLCJzdGFuZGluZyI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9fSx7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjpmYWxzZSwic3RhbmRpbmciOnsiYXJlYSI6ImJlbG93IiwicGVvcGxlIjoiYmVsb3cifX1dLCJlbGVjdGVkIjpbMCwxLDIsMyw0XSwicGFydGljaXBhdGlvbiI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9LCJ0aWVzIjpbXSwidG9va19wYXJ0Ijp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9LCJ2ZXJkaWN0IjoiY29tcGxldGUifX0sInNlYXRzIjo1LCJzZW50ZW5jZXMiOlt7ImVuIjoiNyBvd25lcnMgd2l0aCA1NDkuMDAgbcKyIHRvb2sgcGFydCBvZiA4IG93bmVycyB3aXRoIDYzOC4wMCBtwrIsIGJvdGggbW9yZSB0aGFuIHR3byB0aGlyZHM6IHRoZSB2b3RlIGlzIHZhbGlkIChDaXZpbCBDb2RlLCBhcnRpY2xlIDI3OCkuIiwiemgiOiLlj4LliqDooajlhrPnmoTkuJrkuLsgNyDkurrjgIHpnaLnp68gNTQ5LjAwIOOOoe-8iOWFqOS9kyA4IOS6uuOAgemdouenryA2MzguMDAg446h77yJ77yM6YO96LaF6L-H5LiJ5YiG5LmL5LqM77yM6KGo5Yaz5pyJ5pWI77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6IjUgZWxlY3RlZCBmb3IgNSBzZWF0cy4iLCJ6aCI6IuW6lOmAiSA1IOS6uu-8jOW9k-mAiSA1IOS6uuOAgiJ9LHsiZW4iOiLkuIHmlofljY46IDcgb3duZXJzIHdpdGggNTQ5LjAwIG3CsiBpbiBmYXZvdXIsIGJvdGggbW9yZSB0aGFuIGhhbGYgb2YgdGhvc2Ugd2hvIHRvb2sgcGFydDogZWxlY3RlZCAoQ2l2aWwgQ29kZSwgYXJ0aWNsZSAyNzgpLiIsInpoIjoi5LiB5paH5Y2O5b6X5YiwIDcg5Lq644CB6Z2i56evIDU0OS4wMCDjjqHlkIzmhI_vvIzpg73ov4fljYrmlbDvvIzlvZPpgInvvIjmsJHms5XlhbjnrKzkuoznmb7kuIPljYHlhavmnaHvvInjgIIifSx7ImVuIjoi546L56eA5YWwOiA3IG93bmVycyB3aXRoIDU0OS4wMCBtwrIgaW4gZmF2b3VyLCBib3RoIG1vcmUgdGhhbiBoYWxmIG9mIHRob3NlIHdobyB0b29rIHBhcnQ6IGVsZWN0ZWQgKENpdmlsIENvZGUsIGFydGljbGUgMjc4KS4iLCJ6aCI6IueOi-engOWFsOW-l-WIsCA3IOS6uuOAgemdouenryA1NDkuMDAg446h5ZCM5oSP77yM6YO96L-H5Y2K5pWw77yM5b2T6YCJ77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6IuWPtuW7uuWbvTogNyBvd25lcnMgd2l0aCA1NDkuMDAgbcKyIGluIGZhdm91ciwgYm90aCBtb3JlIHRoYW4gaGFsZiBvZiB0aG9zZSB3aG8gdG9vayBwYXJ0OiBlbGVjdGVkIChDaXZpbCBDb2RlLCBhcnRpY2xlIDI3OCkuIiwiemgiOiLlj7blu7rlm73lvpfliLAgNyDkurrjgIHpnaLnp68gNTQ5LjAwIOOOoeWQjOaEj--8jOmDvei_h-WNiuaVsO-8jOW9k-mAie-8iOawkeazleWFuOesrOS6jOeZvuS4g-WNgeWFq-adoe-8ieOAgiJ9LHsiZW4iOiLliJjmoYLoi7E6IDcgb3duZXJzIHdpdGggNTQ5LjAwIG3CsiBpbiBmYXZvdXIsIGJvdGggbW9yZSB0aGFuIGhhbGYgb2YgdGhvc2Ugd2hvIHRvb2sgcGFydDogZWxlY3RlZCAoQ2l2aWwgQ29kZSwgYXJ0aWNsZSAyNzgpLiIsInpoIjoi5YiY5qGC6Iux5b6X5YiwIDcg5Lq644CB6Z2i56evIDU0OS4wMCDjjqHlkIzmhI_vvIzpg73ov4fljYrmlbDvvIzlvZPpgInvvIjmsJHms5XlhbjnrKzkuoznmb7kuIPljYHlhavmnaHvvInjgIIifSx7ImVuIjoi5p2O5b-X5by6OiA3IG93bmVycyB3aXRoIDU0OS4wMCBtwrIgaW4gZmF2b3VyLCBib3RoIG1vcmUgdGhhbiBoYWxmIG9mIHRob3NlIHdobyB0b29rIHBhcnQ6IGVsZWN0ZWQgKENpdmlsIENvZGUsIGFydGljbGUgMjc4KS4iLCJ6aCI6IuadjuW_l-W8uuW-l-WIsCA3IOS6uuOAgemdouenryA1NDkuMDAg446h5ZCM5oSP77yM6YO96L-H5Y2K5pWw77yM5b2T6YCJ77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6Iui1teWwj-aYjjogMCBvd25lcnMgd2l0aCAwLjAwIG3CsiBpbiBmYXZvdXIsIGJvdGggbm90IG1vcmUgdGhhbiBoYWxmIG9mIHRob3NlIHdobyB0b29rIHBhcnQ6IG5vdCBlbGVjdGVkIChDaXZpbCBDb2RlLCBhcnRpY2xlIDI3OCkuIiwiemgiOiLotbXlsI_mmI7lvpfliLAgMCDkurrjgIHpnaLnp68gMC4wMCDjjqHlkIzmhI_vvIzpg73mnKrov4fljYrmlbDvvIzmnKrlvZPpgInvvIjmsJHms5XlhbjnrKzkuoznmb7kuIPljYHlhavmnaHvvInjgIIifV0sInRpdGxlIjoi6YCJ5Li-5Lia5Li75aeU5ZGY5Lya5aeU5ZGYIiwidHVybm91dCI6eyJib3RoIjp7ImJsYW5rIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sImludmFsaWQiOnsiYXJlYSI6MCwicGVvcGxlIjowfSwidG90YWwiOnsiYXJlYSI6NjM4MDAsInBlb3BsZSI6OH0sInZhbGlkIjp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9fSwiZWxlY3Ryb25pYyI6eyJibGFuayI6eyJhcmVhIjowLCJwZW9wbGUiOjB9LCJpbnZhbGlkIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sInRvdGFsIjp7ImFyZWEiOjYzODAwLCJwZW9wbGUiOjh9LCJ2YWxpZCI6eyJhcmVhIjo1NDkwMCwicGVvcGxlIjo3fX0sInBhcGVyIjp7ImJsYW5rIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sImludmFsaWQiOnsiYXJlYSI6MCwicGVvcGxlIjowfSwidG90YWwiOnsiYXJlYSI6NjM4MDAsInBlb3BsZSI6OH0sInZhbGlkIjp7ImFyZWEiOjAsInBlb3BsZSI6MH19fSwidHlwZSI6ImNvbW1pdHRlZSJ9XSwib3JpZ2luIjoiMTI3LjAuMC4xOjM4NjQzL2ZMeVhuQlQ0dWo5ZUwzRkRVV0ZkYW4iLCJwYXJ0aWNpcGF0aW9uIjp7ImFzc2lzdGVkIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVudGl0bGVkIjp7ImFyZWEiOjYzODAwLCJwZW9wbGUiOjh9LCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9LCJ0b29rX3BhcnQiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N319LCJwaGkiOiJiWkNLclZlTDcyVmFEMmdyRFh5eHpqV0gzb0JsR0J2ZWU2Uk0xN0RZSCtrIiwicm9sbCI6eyJwYXJraW5nX2NvdW50cyI6ZmFsc2UsIndpdGhfcGFya2luZyI6eyJhcmVhIjo2MzgwMCwicGVvcGxlIjo4fSwid2l0aG91dF9wYXJraW5nIjp7ImFyZWEiOjYzODAwLCJwZW9wbGUiOjh9fSwicnVsZXMiOiIzOGZhMjRmZTkzNDIzOWQ2M2IzMTM5YmQxNjZkZTcwYThjMGNlY2Y4MDBmNWI1MDlhMzQyODEyNWNkMzc0NTgyIiwidXVpZCI6ImZMeVhuQlQ0dWo5ZUwzRkRVV0ZkYW4ifQ.KfwL3DfB6-G-Hda4xcLmfQabdJWwbGSac311ZbbZ0gNdHXt4yaoDCYvvU_dlNTeXH0nHPuYBwIgQxGYAvGWvAw */
+                    /** @example eyJhbGciOiJFZERTQSIsImtpZCI6IlMyUzhCdEV6ZzkyOVRUcFFRUV9IdFYxOVAwcUpjYnpoTUxod05uWWhLbWMiLCJ0eXAiOiJ5ZXBpYW8tY2VydGlmaWNhdGUtdjErandzIn0.eyJjaGVja3BvaW50Ijp7InJvb3QiOiIyZjc3YWE1MTFmMzQ1YWIzZjFiYjhhM2UzZWQ5NTMwNDZhNGJkYTg4NDhlYTBjZmUxNWMwNDNjY2UxMWQ4YjUwIiwic2l6ZSI6MTJ9LCJmaWxlcyI6eyJhcmVhLmJlbCI6IjA2NmM3NGUwOTFhNDcwYjZhN2YxOTZjNzc1ODkzNzM1NjdmMTFmOWRiMDU2ZjZjOTRhNzU3M2NkNWFiYzg1MGIiLCJiYWxsb3RzLmpzb25sIjoiMmI5ZjgxYWQ5NzlhNGJlNzQwZjNhYjU3NzkzZDkzM2QzYTg3YjhkZWRlZThmYjRkNGQ2ZTk1ZGE2ODFjZmY5MCIsImNhc3QuanNvbmwiOiIwYWQ1MWJjOGUzNDY4NDI5NThjYWZmYTU0ZGUwMmQwZGRiYjM3ZWEwNzRkYzI4MjU4ZDg1ZGFhYjkyNmJjZmU4IiwiY2hlY2twb2ludCI6IjAzNDYyZGRjZTBhMzFhZjAxOTJlNTNjYTZlNGI5MDJmMTcxOTAyZTEwY2Q4ZDE5YmI3MWJhNGI5OTQ4N2EyZTEiLCJjbG9zaW5nLmpzb24iOiIyYThmNWQ2Mjc4MDA1ZTY5YTNjODlkYWJiMjU5MDJjOTNmODhhNTI3YTQ0OGI4MWZmZjIyZDQ3OGVjZWExYzljIiwibG9nLmpzb25sIjoiM2NhODEwMDI1NjA3ZmQ1ODM5ZmUxZGZkZDcyYWIyMDRmNzk4YTRiYTI1ZjRiOGE5MjVlMjg2NTdkODU1ZDkwOCIsIm9wZW5pbmcuanNvbiI6IjUyYTIwODllZWYzNWQ2ZGI0N2VhMGRhMGI3ZGE2NzY1MmI0YzUxZjNjM2I3NzlhODM4OTU3Y2Y1NjczYzc2MTQiLCJwYWNrYWdlLmpzb24iOiI3ZGRlMGFjZmM5ZDQ4ZGJmZDQ4NDIyN2FjMTkyYzIzNTBlZTU4MjFkNWM3OGFmYTJkMzdhZWYyMTljNDAxNWMwIiwicGFwZXIuanNvbiI6IjlmZWZmZDcxNjBiMzZjOTNlNjM1YzM5NDllNTcxMWQ1NThjYTQzM2Q1ZGQzYzFmZTJmZDg2ZDI2OGUxMjM1NWQiLCJwZW9wbGUuYmVsIjoiMjYwNDE5M2JlNDE2N2JhMTY1ODYxZDljMGEzNzAxYzI1MzM5MzYzOTNkMDA5OTg2ZGIyYzU0MjNjNjZlYzA2OCIsInJvbGwuanNvbiI6IjIwMGU0ZjkzYWRlNGQwZDlkNzQ4N2RhZjcwOWZiZDMyOGNkMDczYTg4ZWUzN2ZhZGI2MmY1NmJlZDIwZWY3NTciLCJydWxlcy50b21sIjoiMzhmYTI0ZmU5MzQyMzlkNjNiMzEzOWJkMTY2ZGU3MGE4YzBjZWNmODAwZjViNTA5YTM0MjgxMjVjZDM3NDU4MiIsInN0cm9uZy8xLmpzb24iOiJmN2ZhZDA0OTYyODYxMzQ0MTg4NTJhM2U1MzQyOTBmYmJjNzVhZTYxYzYyNGJkOGM3OTYwNTljZTUzMjQwY2I0Iiwic3Ryb25nLzMuanNvbiI6ImI1MzY4NmM2YzRhYjk3NTljZGY0YWZkZGY5YmI0NDA2NDNjNmUzZGM3Yzk2NTRlZmZjY2EwNzI2NGIxNjRmZmEiLCJ0dXJub3V0Lmpzb24iOiJkY2I4YjhmOTdjNzQyOTFmYjliNjVkZWMzNTkyMDcxYjcyOGJhMTc5ZTZhMmIxZjdjZDE4YmFiNTc3ZTA4ZWY0In0sIml0ZW1zIjpbeyJhbHRlcm5hdGVfcGxhY2VzIjowLCJhbHRlcm5hdGVzIjpbXSwiZWFjaCI6ZmFsc2UsImVsZWN0ZWQiOlt7Im5hbWUiOiLkuIHmlofljY4iLCJwb3NpdGlvbiI6MH0seyJuYW1lIjoi546L56eA5YWwIiwicG9zaXRpb24iOjF9LHsibmFtZSI6IuWPtuW7uuWbvSIsInBvc2l0aW9uIjoyfSx7Im5hbWUiOiLliJjmoYLoi7EiLCJwb3NpdGlvbiI6M30seyJuYW1lIjoi5p2O5b-X5by6IiwicG9zaXRpb24iOjR9XSwibGVhc3QiOjUsIm9wdGlvbnMiOlt7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLkuIHmlofljY4iLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLnjovnp4DlhbAiLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLlj7blu7rlm70iLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLliJjmoYLoi7EiLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLmnY7lv5flvLoiLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6MCwicGVvcGxlIjowfSwiZWxlY3Ryb25pYyI6eyJhcmVhIjowLCJwZW9wbGUiOjB9LCJuYW1lIjoi6LW15bCP5piOIiwicGFwZXIiOnsiYXJlYSI6MCwicGVvcGxlIjowfX1dLCJyZWFkaW5ncyI6eyJieV9ydWxlIjp7ImFsdGVybmF0ZXMiOltdLCJhcHByb3ZhbHMiOlt7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjp0cnVlLCJzdGFuZGluZyI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9fSx7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjpmYWxzZSwic3RhbmRpbmciOnsiYXJlYSI6ImJlbG93IiwicGVvcGxlIjoiYmVsb3cifX1dLCJlbGVjdGVkIjpbMCwxLDIsMyw0XSwicGFydGljaXBhdGlvbiI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9LCJ0aWVzIjpbXSwidG9va19wYXJ0Ijp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9LCJ2ZXJkaWN0IjoiY29tcGxldGUifSwib3RoZXJ3aXNlIjp7ImFsdGVybmF0ZXMiOltdLCJhcHByb3ZhbHMiOlt7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjp0cnVlLCJzdGFuZGluZyI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9fSx7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjpmYWxzZSwic3RhbmRpbmciOnsiYXJlYSI6ImJlbG93IiwicGVvcGxlIjoiYmVsb3cifX1dLCJlbGVjdGVkIjpbMCwxLDIsMyw0XSwicGFydGljaXBhdGlvbiI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9LCJ0aWVzIjpbXSwidG9va19wYXJ0Ijp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9LCJ2ZXJkaWN0IjoiY29tcGxldGUifX0sInNlYXRzIjo1LCJzZW50ZW5jZXMiOlt7ImVuIjoiNyBvd25lcnMgd2l0aCA1NDkuMDAgbcKyIHRvb2sgcGFydCBvZiA4IG93bmVycyB3aXRoIDYzOC4wMCBtwrIsIGJvdGggbW9yZSB0aGFuIHR3byB0aGlyZHM6IHRoZSB2b3RlIGlzIHZhbGlkIChDaXZpbCBDb2RlLCBhcnRpY2xlIDI3OCkuIiwiemgiOiLlj4LliqDooajlhrPnmoTkuJrkuLsgNyDkurrjgIHpnaLnp68gNTQ5LjAwIOOOoe-8iOWFqOS9kyA4IOS6uuOAgemdouenryA2MzguMDAg446h77yJ77yM6YO96LaF6L-H5LiJ5YiG5LmL5LqM77yM6KGo5Yaz5pyJ5pWI77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6IjUgZWxlY3RlZCBmb3IgNSBzZWF0cy4iLCJ6aCI6IuW6lOmAiSA1IOS6uu-8jOW9k-mAiSA1IOS6uuOAgiJ9LHsiZW4iOiLkuIHmlofljY46IDcgb3duZXJzIHdpdGggNTQ5LjAwIG3CsiBpbiBmYXZvdXIsIGJvdGggbW9yZSB0aGFuIGhhbGYgb2YgdGhvc2Ugd2hvIHRvb2sgcGFydDogZWxlY3RlZCAoQ2l2aWwgQ29kZSwgYXJ0aWNsZSAyNzgpLiIsInpoIjoi5LiB5paH5Y2O5b6X5YiwIDcg5Lq644CB6Z2i56evIDU0OS4wMCDjjqHlkIzmhI_vvIzpg73ov4fljYrmlbDvvIzlvZPpgInvvIjmsJHms5XlhbjnrKzkuoznmb7kuIPljYHlhavmnaHvvInjgIIifSx7ImVuIjoi546L56eA5YWwOiA3IG93bmVycyB3aXRoIDU0OS4wMCBtwrIgaW4gZmF2b3VyLCBib3RoIG1vcmUgdGhhbiBoYWxmIG9mIHRob3NlIHdobyB0b29rIHBhcnQ6IGVsZWN0ZWQgKENpdmlsIENvZGUsIGFydGljbGUgMjc4KS4iLCJ6aCI6IueOi-engOWFsOW-l-WIsCA3IOS6uuOAgemdouenryA1NDkuMDAg446h5ZCM5oSP77yM6YO96L-H5Y2K5pWw77yM5b2T6YCJ77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6IuWPtuW7uuWbvTogNyBvd25lcnMgd2l0aCA1NDkuMDAgbcKyIGluIGZhdm91ciwgYm90aCBtb3JlIHRoYW4gaGFsZiBvZiB0aG9zZSB3aG8gdG9vayBwYXJ0OiBlbGVjdGVkIChDaXZpbCBDb2RlLCBhcnRpY2xlIDI3OCkuIiwiemgiOiLlj7blu7rlm73lvpfliLAgNyDkurrjgIHpnaLnp68gNTQ5LjAwIOOOoeWQjOaEj--8jOmDvei_h-WNiuaVsO-8jOW9k-mAie-8iOawkeazleWFuOesrOS6jOeZvuS4g-WNgeWFq-adoe-8ieOAgiJ9LHsiZW4iOiLliJjmoYLoi7E6IDcgb3duZXJzIHdpdGggNTQ5LjAwIG3CsiBpbiBmYXZvdXIsIGJvdGggbW9yZSB0aGFuIGhhbGYgb2YgdGhvc2Ugd2hvIHRvb2sgcGFydDogZWxlY3RlZCAoQ2l2aWwgQ29kZSwgYXJ0aWNsZSAyNzgpLiIsInpoIjoi5YiY5qGC6Iux5b6X5YiwIDcg5Lq644CB6Z2i56evIDU0OS4wMCDjjqHlkIzmhI_vvIzpg73ov4fljYrmlbDvvIzlvZPpgInvvIjmsJHms5XlhbjnrKzkuoznmb7kuIPljYHlhavmnaHvvInjgIIifSx7ImVuIjoi5p2O5b-X5by6OiA3IG93bmVycyB3aXRoIDU0OS4wMCBtwrIgaW4gZmF2b3VyLCBib3RoIG1vcmUgdGhhbiBoYWxmIG9mIHRob3NlIHdobyB0b29rIHBhcnQ6IGVsZWN0ZWQgKENpdmlsIENvZGUsIGFydGljbGUgMjc4KS4iLCJ6aCI6IuadjuW_l-W8uuW-l-WIsCA3IOS6uuOAgemdouenryA1NDkuMDAg446h5ZCM5oSP77yM6YO96L-H5Y2K5pWw77yM5b2T6YCJ77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6Iui1teWwj-aYjjogMCBvd25lcnMgd2l0aCAwLjAwIG3CsiBpbiBmYXZvdXIsIGJvdGggbm90IG1vcmUgdGhhbiBoYWxmIG9mIHRob3NlIHdobyB0b29rIHBhcnQ6IG5vdCBlbGVjdGVkIChDaXZpbCBDb2RlLCBhcnRpY2xlIDI3OCkuIiwiemgiOiLotbXlsI_mmI7lvpfliLAgMCDkurrjgIHpnaLnp68gMC4wMCDjjqHlkIzmhI_vvIzpg73mnKrov4fljYrmlbDvvIzmnKrlvZPpgInvvIjmsJHms5XlhbjnrKzkuoznmb7kuIPljYHlhavmnaHvvInjgIIifV0sInRpdGxlIjoi6YCJ5Li-5Lia5Li75aeU5ZGY5Lya5aeU5ZGYIiwidHVybm91dCI6eyJib3RoIjp7ImJsYW5rIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sImludmFsaWQiOnsiYXJlYSI6MCwicGVvcGxlIjowfSwidG90YWwiOnsiYXJlYSI6NjM4MDAsInBlb3BsZSI6OH0sInZhbGlkIjp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9fSwiZWxlY3Ryb25pYyI6eyJibGFuayI6eyJhcmVhIjowLCJwZW9wbGUiOjB9LCJpbnZhbGlkIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sInRvdGFsIjp7ImFyZWEiOjYzODAwLCJwZW9wbGUiOjh9LCJ2YWxpZCI6eyJhcmVhIjo1NDkwMCwicGVvcGxlIjo3fX0sInBhcGVyIjp7ImJsYW5rIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sImludmFsaWQiOnsiYXJlYSI6MCwicGVvcGxlIjowfSwidG90YWwiOnsiYXJlYSI6NjM4MDAsInBlb3BsZSI6OH0sInZhbGlkIjp7ImFyZWEiOjAsInBlb3BsZSI6MH19fSwidHlwZSI6ImNvbW1pdHRlZSJ9XSwib3JpZ2luIjoiMTI3LjAuMC4xOjM4MjQ3L3ZBWlJmN1EzbzU2a3Fkb3ZoOWIzV0ciLCJwYXJ0aWNpcGF0aW9uIjp7ImFzc2lzdGVkIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVudGl0bGVkIjp7ImFyZWEiOjYzODAwLCJwZW9wbGUiOjh9LCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9LCJ0b29rX3BhcnQiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N319LCJwaGkiOiI1V1p5M3ZTZnl0N2ZyMUFlcWtXY29oWXRKTnBFWXdGa2RBZU9pUmdWcXJVIiwicm9sbCI6eyJwYXJraW5nX2NvdW50cyI6ZmFsc2UsIndpdGhfcGFya2luZyI6eyJhcmVhIjo2MzgwMCwicGVvcGxlIjo4fSwid2l0aG91dF9wYXJraW5nIjp7ImFyZWEiOjYzODAwLCJwZW9wbGUiOjh9fSwicnVsZXMiOiIzOGZhMjRmZTkzNDIzOWQ2M2IzMTM5YmQxNjZkZTcwYThjMGNlY2Y4MDBmNWI1MDlhMzQyODEyNWNkMzc0NTgyIiwidXVpZCI6InZBWlJmN1EzbzU2a3Fkb3ZoOWIzV0cifQ.1clpZReeDSIdbzKMoKctIWcc32colash9lghHIiqvGrO6m9c0OxemNUn59zkFyodFNqhWv3pzDo1LBKFNuZoDw */
                     "text/plain": string;
                 };
             };
@@ -43316,8 +43317,8 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "expires_at": "2026-07-08T01:02:23.606Z",
-                     *       "nonce": "0000019f3f3f5776b84a8417ddf1ec2ddd3d18be86d0c70fc24a5cdfc0a06174"
+                     *       "expires_at": "2026-07-08T01:02:57.303Z",
+                     *       "nonce": "0000019f3f3fdb17e1e7e365b6eb46a4ab92158f214ab0bd988a8cbed230a4d7"
                      *     }
                      */
                     "application/json": components["schemas"]["Challenge"];
@@ -43374,7 +43375,7 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "poll": "fLyXnBT4uj9eL3FDUWFdan",
+                     *       "poll": "vAZRf7Q3o56kqdovh9b3WG",
                      *       "stage": "voting",
                      *       "threshold": 2,
                      *       "title": "青竹园小区第一次业主大会会议",
@@ -43427,10 +43428,10 @@ export interface operations {
                      *         {
                      *           "alg": "EdDSA",
                      *           "crv": "Ed25519",
-                     *           "kid": "cBlxZdT95qeRLm1vbTiQqdDA7UYiZ7Eyjv3Mevo1mf8",
+                     *           "kid": "S2S8BtEzg929TTpQQQ_HtV19P0qJcbzhMLhwNnYhKmc",
                      *           "kty": "OKP",
                      *           "use": "sig",
-                     *           "x": "ql-vmi739AwCeKYEg_oypdJs11JogEhlLip5TvQec1o"
+                     *           "x": "fhd3d5FS1u6msKiYjvzdyajez6wnOpBUte_-Sibi7vQ"
                      *         }
                      *       ]
                      *     }
@@ -43462,11 +43463,11 @@ export interface operations {
                 };
                 content: {
                     /**
-                     * @example 127.0.0.1:38643/fLyXnBT4uj9eL3FDUWFdan
+                     * @example 127.0.0.1:38247/vAZRf7Q3o56kqdovh9b3WG
                      *     2
-                     *     STdwTM45cXVwKOj0jDehkIW3yLGOvxcUh/zpFcPgjW4=
+                     *     FCxipMuhxGqyPBXXWmKSlKsMIeXTuootWRrzwPTKAnE=
                      *
-                     *     — 127.0.0.1:38643/fLyXnBT4uj9eL3FDUWFdan Oqf72H2ID960tR2aZwswpJrtKErYvGL7SQKzZCepYqcSTEi+g+OPpLc7twNrJQRnZFKoOn8vUzCSZpYKDC3JZL/Fvgg=
+                     *     — 127.0.0.1:38247/vAZRf7Q3o56kqdovh9b3WG nFOJHnQmmeEtdrPiLmo9XD5yVzEC4CuOPk0lZvEk/k/ARne/nmBwL24HASZOJbWqGcHn7GCft/Qr4A/KbjG2vs69Ywg=
                      */
                     "text/plain": string;
                 };
@@ -43605,9 +43606,9 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "leaf": "7727721c8e71db8356faa7cb1bb29c9055ef610b59d2374d00c56e0e0ba2f750",
+                     *       "leaf": "7332ac051916f15a8d09106cbb3778bdaed4ec79fb8d0a8fb3cf01679eb00179",
                      *       "proof": [
-                     *         "e70c1fb4bd310809ac1d543ade1f4071628c1e01acc0a231bf86fe1fb1c367d6"
+                     *         "15737edce90b11b7b7342651cc34f73a50fbb5789dfa3c0d839f1ec429492fa4"
                      *       ]
                      *     }
                      */
@@ -43719,8 +43720,8 @@ export interface operations {
             content: {
                 /**
                  * @example {
-                 *       "challenge": "hswZ8V6QzrBuCMfT3Y8-QT6W2kgRIwigRTbwzxaPpTs",
-                 *       "code": "332767",
+                 *       "challenge": "Ncdsqz0tkb_j0-jUrOqCGuWY5D8bbvm0mAFkQrgb-WM",
+                 *       "code": "039648",
                  *       "form": {
                  *         "birth": {
                  *           "month": 5,
@@ -43762,9 +43763,9 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "id": "019eb431-baaf-7c8f-9f92-56104ddd5910",
-                     *       "number": "BPRW-662D",
-                     *       "secret": "NQhdKaJbs3zJnEbhC9_-NXRAeNN5Fnnkz2X18Tj-X8M"
+                     *       "id": "019eb432-32ab-79f2-a1cf-3128b5731f74",
+                     *       "number": "WJV6-2AEZ",
+                     *       "secret": "sYuTd9NDGHBI2MvojD6gFy8UDOYWusQlGpqsZd_jEPA"
                      *     }
                      */
                     "application/json": components["schemas"]["NominationMade"];
@@ -43858,9 +43859,9 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "again_at": "2026-06-11T01:01:18.054Z",
-                     *       "challenge": "hswZ8V6QzrBuCMfT3Y8-QT6W2kgRIwigRTbwzxaPpTs",
-                     *       "expires_at": "2026-06-11T01:10:18.054Z"
+                     *       "again_at": "2026-06-11T01:01:48.885Z",
+                     *       "challenge": "Ncdsqz0tkb_j0-jUrOqCGuWY5D8bbvm0mAFkQrgb-WM",
+                     *       "expires_at": "2026-06-11T01:10:48.885Z"
                      *     }
                      */
                     "application/json": components["schemas"]["CodeSent"];
@@ -43996,9 +43997,9 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "id": "01a2d961-0f4f-727e-bf1c-216f61de6bd1",
-                     *       "number": "TZB6-ENKC",
-                     *       "secret": "qN-LRWxZaZrICh8Sd8V1VUFvAFkObOCyQ2beyHLouOk"
+                     *       "id": "01a2d994-b673-71b4-b046-ae022e8476f0",
+                     *       "number": "6EP3-KEB2",
+                     *       "secret": "Fv0bG1Zo3p1ecImSUiL1H3DwD2LTyU8-zgwxW1F68hw"
                      *     }
                      */
                     "application/json": components["schemas"]["NominationMade"];
@@ -44342,11 +44343,11 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "credential_authority": "yepiao/opening/v1:01623c4ab2eeb291eee887bb45dff6cd1d50339a941c127a7131d09c196f7834",
+                     *       "credential_authority": "yepiao/opening/v1:52a2089eef35d6db47ea0da0b7da67652b4c51f3c3b779a838957cf5673c7614",
                      *       "description": "",
                      *       "group": "Ed25519",
                      *       "name": "青竹园小区第一次业主大会会议",
-                     *       "public_key": "6eb6c7101bbd14c17c4a9d784d6e7dcc50c89eb466523ec3c62d3045c89559ef",
+                     *       "public_key": "4b36e1340419013addb38c91dfc69296d75d3853f9b1c6fe13e378d3f5f4813a",
                      *       "questions": [
                      *         {
                      *           "answers": [
@@ -44363,7 +44364,7 @@ export interface operations {
                      *           "question": "选举业主委员会委员"
                      *         }
                      *       ],
-                     *       "uuid": "fLyXnBT4uj9eL3FDUWFdan",
+                     *       "uuid": "vAZRf7Q3o56kqdovh9b3WG",
                      *       "version": 1
                      *     }
                      */
@@ -44774,27 +44775,27 @@ export interface operations {
                     /**
                      * @example {
                      *       "annulled": [],
-                     *       "certificate_digest": "7dd171fe4af2ab3169f7dddb874d272ee61daac9a49724ad6240034ca6c18ae9",
+                     *       "certificate_digest": "079cca9b1dd29edcb4a5f01b719849f7193ad9bff328df7ba64945da8e177e03",
                      *       "certified": {
                      *         "checkpoint": {
-                     *           "root": "18bf4f800b0acd0ac17555eacf6a0ded43c8bf4c6173d5297a2bf7fa83c6e1f9",
+                     *           "root": "2f77aa511f345ab3f1bb8a3e3ed953046a4bda8848ea0cfe15c043cce11d8b50",
                      *           "size": 12
                      *         },
                      *         "files": {
-                     *           "area.bel": "baaeac9f2236e7820afe26891f4bfc399c6a293c109ddea029952fb1a60249a6",
-                     *           "ballots.jsonl": "37ee7fd7d242ad225afb4e8122eaf286dfb8af8952c818507926484e9f776a83",
-                     *           "cast.jsonl": "b524a8735188b019557361cf0fa68ab4965c057bdab2e16129d80cc6aa11bd1c",
-                     *           "checkpoint": "0b39fed1ca487ddbae48d0534a4eed11e853b52cfad2207f96609955b5f324d8",
-                     *           "closing.json": "9cdf9f22c6c43a390a7ab7294496fa0f25b69e95b2176b7a29656b89141ecacc",
-                     *           "log.jsonl": "c9569baed299d853d4f583a5d87b95b32abfc790545fb5a078115ad01652d649",
-                     *           "opening.json": "01623c4ab2eeb291eee887bb45dff6cd1d50339a941c127a7131d09c196f7834",
-                     *           "package.json": "3e269f4722577bd95898b7439053709f28f0c93ef2c97f926038f5eff411145f",
-                     *           "paper.json": "405367dc100646fba02d3f107d71039981e08de4cfee25308ffb0c01ad6687d4",
-                     *           "people.bel": "5f35f9c9d996258186cf0cf0d8de8106ead7df4a43c1ff5783b442721670e345",
+                     *           "area.bel": "066c74e091a470b6a7f196c77589373567f11f9db056f6c94a7573cd5abc850b",
+                     *           "ballots.jsonl": "2b9f81ad979a4be740f3ab57793d933d3a87b8dedee8fb4d4d6e95da681cff90",
+                     *           "cast.jsonl": "0ad51bc8e346842958caffa54de02d0ddbb37ea074dc28258d85daab926bcfe8",
+                     *           "checkpoint": "03462ddce0a31af0192e53ca6e4b902f171902e10cd8d19bb71ba4b99487a2e1",
+                     *           "closing.json": "2a8f5d6278005e69a3c89dabb25902c93f88a527a448b81fff22d478ecea1c9c",
+                     *           "log.jsonl": "3ca810025607fd5839fe1dfdd72ab204f798a4ba25f4b8a925e28657d855d908",
+                     *           "opening.json": "52a2089eef35d6db47ea0da0b7da67652b4c51f3c3b779a838957cf5673c7614",
+                     *           "package.json": "7dde0acfc9d48dbfd484227ac192c2350ee5821d5c78afa2d37aef219c4015c0",
+                     *           "paper.json": "9feffd7160b36c93e635c3949e5711d558ca433d5dd3c1fe2fd86d268e12355d",
+                     *           "people.bel": "2604193be4167ba165861d9c0a3701c2533936393d009986db2c5423c66ec068",
                      *           "roll.json": "200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757",
                      *           "rules.toml": "38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582",
-                     *           "strong/1.json": "27f9fc99e0bf8536b117f024cbc0948c18899fe03a5595d8f33a5dad2eda243b",
-                     *           "strong/3.json": "3d09033532b752b18ec1857854752f78dd1535ad4b1d1177b9916b36fded1eb1",
+                     *           "strong/1.json": "f7fad0496286134418852a3e534290fbbc75ae61c624bd8c796059ce53240cb4",
+                     *           "strong/3.json": "b53686c6c4ab9759cdf4afddf9bb440643c6e3dc7c9654effcca07264b164ffa",
                      *           "turnout.json": "dcb8b8f97c74291fb9b65dec3592071b728ba179e6a2b1f7cd18bab577e08ef4"
                      *         },
                      *         "items": [
@@ -45142,7 +45143,7 @@ export interface operations {
                      *             "type": "committee"
                      *           }
                      *         ],
-                     *         "origin": "127.0.0.1:38643/fLyXnBT4uj9eL3FDUWFdan",
+                     *         "origin": "127.0.0.1:38247/vAZRf7Q3o56kqdovh9b3WG",
                      *         "participation": {
                      *           "assisted": {
                      *             "area": 0,
@@ -45165,7 +45166,7 @@ export interface operations {
                      *             "people": 7
                      *           }
                      *         },
-                     *         "phi": "bZCKrVeL72VaD2grDXyxzjWH3oBlGBvee6RM17DYH+k",
+                     *         "phi": "5WZy3vSfyt7fr1AeqkWcohYtJNpEYwFkdAeOiRgVqrU",
                      *         "roll": {
                      *           "parking_counts": false,
                      *           "with_parking": {
@@ -45180,7 +45181,7 @@ export interface operations {
                      *         "rules": "38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582"
                      *       },
                      *       "comments_until": "2026-07-23T16:00:00Z",
-                     *       "counted_at": "2026-07-16T01:00:30.58Z",
+                     *       "counted_at": "2026-07-16T01:01:09.155Z",
                      *       "disclosure": {
                      *         "clean": true,
                      *         "could_change": false,
@@ -45195,10 +45196,37 @@ export interface operations {
                      *           }
                      *         ]
                      *       },
+                     *       "items": [
+                     *         {
+                     *           "status": "complete",
+                     *           "winners": [
+                     *             {
+                     *               "name": "丁文华",
+                     *               "position": 0
+                     *             },
+                     *             {
+                     *               "name": "王秀兰",
+                     *               "position": 1
+                     *             },
+                     *             {
+                     *               "name": "叶建国",
+                     *               "position": 2
+                     *             },
+                     *             {
+                     *               "name": "刘桂英",
+                     *               "position": 3
+                     *             },
+                     *             {
+                     *               "name": "李志强",
+                     *               "position": 4
+                     *             }
+                     *           ]
+                     *         }
+                     *       ],
                      *       "objections_unanswered": 0,
-                     *       "poll": "fLyXnBT4uj9eL3FDUWFdan",
-                     *       "published_at": "2026-07-16T01:00:30.833Z",
-                     *       "record_digest": "6e96927af7416202262348c349137bbe7410e9517080dde94313df5e87e55494",
+                     *       "poll": "vAZRf7Q3o56kqdovh9b3WG",
+                     *       "published_at": "2026-07-16T01:01:09.655Z",
+                     *       "record_digest": "cd42044a0c36b5ddf68ec6ca0f6df58add492b368dd87271931d4860687ec99e",
                      *       "rulings": [],
                      *       "state": "published",
                      *       "title": "青竹园小区第一次业主大会会议"
@@ -45865,8 +45893,8 @@ export interface operations {
             content: {
                 /**
                  * @example {
-                 *       "message": "{\"message\":\"{\\\"context\\\":{\\\"group\\\":\\\"Ed25519\\\",\\\"size\\\":3,\\\"threshold\\\":2,\\\"index\\\":1},\\\"verification\\\":\\\"76f3648f54da2e1eb99b9918cbda7f4b09bc45a148714101f78f1ac1def3389c\\\",\\\"encryption\\\":\\\"25f66c4b3184b3f1fd4fec4534c120a82a5e8372da92a37b56cf52d712bed14c\\\"}\",\"signature\":{\"challenge\":\"6241542056661010993392399610907478698027855027917345035212898622117182522216\",\"response\":\"6730592817614562564848544858078168918023227823841595671367191211827331408871\"}}",
-                 *       "secret": "_ylXokbtD0PWQeXf9NwgfEY1RMfzU0exPIHKg2ZzDZs",
+                 *       "message": "{\"message\":\"{\\\"context\\\":{\\\"group\\\":\\\"Ed25519\\\",\\\"size\\\":3,\\\"threshold\\\":2,\\\"index\\\":1},\\\"verification\\\":\\\"21425a19f92c75a2db064d9454ffcf9dcc026af517e1ab668a699df76b88a6ea\\\",\\\"encryption\\\":\\\"01176269935aa1c49c2be165154b62af1e670d388a8a89c888e3cdf1ace82631\\\"}\",\"signature\":{\"challenge\":\"5344628823061884904134753741000814305278581596942721546883966560040660939387\",\"response\":\"2637371908471737405015645196705216877928272458457127521030751945934537939289\"}}",
+                 *       "secret": "KJV84KdqFCrqUWPcHbbLKEbBHotefCXvaJontjBh-tg",
                  *       "step": 1
                  *     }
                  */
@@ -45883,11 +45911,11 @@ export interface operations {
                     /**
                      * @example {
                      *       "place": 1,
-                     *       "poll": "fLyXnBT4uj9eL3FDUWFdan",
+                     *       "poll": "vAZRf7Q3o56kqdovh9b3WG",
                      *       "table": {
                      *         "messages": [
                      *           {
-                     *             "message": "{\"message\":\"{\\\"context\\\":{\\\"group\\\":\\\"Ed25519\\\",\\\"size\\\":3,\\\"threshold\\\":2,\\\"index\\\":1},\\\"verification\\\":\\\"76f3648f54da2e1eb99b9918cbda7f4b09bc45a148714101f78f1ac1def3389c\\\",\\\"encryption\\\":\\\"25f66c4b3184b3f1fd4fec4534c120a82a5e8372da92a37b56cf52d712bed14c\\\"}\",\"signature\":{\"challenge\":\"6241542056661010993392399610907478698027855027917345035212898622117182522216\",\"response\":\"6730592817614562564848544858078168918023227823841595671367191211827331408871\"}}",
+                     *             "message": "{\"message\":\"{\\\"context\\\":{\\\"group\\\":\\\"Ed25519\\\",\\\"size\\\":3,\\\"threshold\\\":2,\\\"index\\\":1},\\\"verification\\\":\\\"21425a19f92c75a2db064d9454ffcf9dcc026af517e1ab668a699df76b88a6ea\\\",\\\"encryption\\\":\\\"01176269935aa1c49c2be165154b62af1e670d388a8a89c888e3cdf1ace82631\\\"}\",\"signature\":{\"challenge\":\"5344628823061884904134753741000814305278581596942721546883966560040660939387\",\"response\":\"2637371908471737405015645196705216877928272458457127521030751945934537939289\"}}",
                      *             "place": 1,
                      *             "step": 1
                      *           }
@@ -45963,8 +45991,8 @@ export interface operations {
             content: {
                 /**
                  * @example {
-                 *       "secret": "_ylXokbtD0PWQeXf9NwgfEY1RMfzU0exPIHKg2ZzDZs",
-                 *       "share": "{\"statement\":\"yepiao/close/v1|bZCKrVeL72VaD2grDXyxzjWH3oBlGBvee6RM17DYH+k|12|18bf4f800b0acd0ac17555eacf6a0ded43c8bf4c6173d5297a2bf7fa83c6e1f9|1b34cc72c9ba5d57f469e21c56daa070c1713a92c54b535da3f76d3468602d44|bde5fb255e82b8c2a8efba80f3a4336faa3f804be77ec4f630f158f71466718b\",\"owner\":1,\"people\":{\"decryption_factors\":[[\"e695259a4c424aa5c3bea22349089008b1eccc07dc7994add204ac362b7957f5\",\"6d8a97ff33929b2f66bb5068c7930362f133c31e559bfa3987911dfd32573c5c\",\"b693f7cfe2147e14e9b102e9bec96b33461a1a1a77471e3f7e4e652c92d1d29c\",\"21fb4a4b67de7a3a175b318fa1879e65b20f338b9ce8d01545f3ef1d6104135e\",\"5e65716f45be3782ed88653f430cd61d4cc310f54e63240583fff10884a5afbd\",\"c9d2d02432b8461cbe22fb8b2c88d6cc1dc16f762a6c6deb459da445a2443d07\",\"c77a5eb63683f8869e98d57c8871a3fbe250b61f3b36b3d263104c5078a01f49\"]],\"decryption_proofs\":[[{\"challenge\":\"5906526989358404607432990919567036073895080836000029957509588310290829889296\",\"response\":\"2650914527488183392411373272772846903886706586535410355737889127594806808214\"},{\"challenge\":\"2772104306489287446334920212590055500169014441403588214199054927191263896027\",\"response\":\"2507244748834167261065487297631038710585719642893242008563100618763633445210\"},{\"challenge\":\"415503109591056560857481210727551504533745141270616540341393270652527285014\",\"response\":\"6230199878702745063045909516409457790936640163424670968579268719175696354149\"},{\"challenge\":\"2539020315168800697624430468144577169402902467480506869885414810872178799835\",\"response\":\"1447364798862969995742838250506228911542029970094331965022381991065502577333\"},{\"challenge\":\"1726321725884116495673528930700480978188570728322985966445257561406544638997\",\"response\":\"752418893702467987858007108062539892900582141535517164134426978683761702248\"},{\"challenge\":\"2050472629553203548911792357049677203969999379925631256085891642003869047161\",\"response\":\"6526019103838593405543024272637619671272576402546553933333776246820174698347\"},{\"challenge\":\"2346166570064078081450902822246860114201296501189074959711394176484391256123\",\"response\":\"2952117013589285109729822655979158226815725677660701068205144460987802896551\"}]]},\"area\":{\"decryption_factors\":[[\"5064cf94fa93d957ed33e558cb9baccea4ee468bdeb15e510be9337886ba8882\",\"adbbb41b62ff5a5ab961f18be097b644e5561e6d6dd4238d178447ea8d177f3b\",\"620cd40688137857917a9d5306774d0d39a77bacdb70a667cc12d1f1357b7b0a\",\"f6e25010f049f5b33dc99993ee5f5957cee344d39df4142a3d1633d9dab7f1fc\",\"803ece3d4f5c61aa7c3a002379d69f6ae226c8c3a1235bd58099062e35f46ac6\",\"2dc64174c59c229899c0d95c30e8bd4ae235a919e1acdf9d7f3a32dc4174f468\",\"b9fe8a30eef39d49b41d26bef5d570f8f3751375a87a8169e8756380764c1667\"]],\"decryption_proofs\":[[{\"challenge\":\"153653828242629250943563917466253714542856055438408753210878933594881028009\",\"response\":\"7002946852584674962860955299182346113578269152982244206861012441390528129667\"},{\"challenge\":\"6631719202483218128270517828190851250368895847417094731572400236472819296993\",\"response\":\"5626002856372971565314455819172889552515622761306555244456248276258106226485\"},{\"challenge\":\"5136933586596920537666906679868284219157962545342338862017789744660442559858\",\"response\":\"6628515479183053729581161497638972768353329866908533155655457559942114113544\"},{\"challenge\":\"144040646417518948547349694651598875294771697260369241976563283978864446722\",\"response\":\"982086315746651030676560479145476866337903330567562895547302970574249000726\"},{\"challenge\":\"3912334709428223375517728048830983525013896113096177648252216154066262326386\",\"response\":\"3815766396864769110004103245049452452155666193238728810221586901341823182209\"},{\"challenge\":\"4814305590635495973940002349067851187981102214438525162268370221634362700677\",\"response\":\"734403655003882916619859239060790894579260129281197204212007916155428151648\"},{\"challenge\":\"365503665244990021847672359516893948959542622750612898515145019404565194920\",\"response\":\"6683475581375785010313004488423653785199330198093124823158952561129614978434\"}]]},\"strong\":{\"owner\":1,\"proof\":{\"challenge\":\"5952499702328349191051646976818007359594747716747782229842646726405898761201\",\"response\":\"729329296865144179152834870350345782571579751630390184193080523221989393017\"}}}"
+                 *       "secret": "KJV84KdqFCrqUWPcHbbLKEbBHotefCXvaJontjBh-tg",
+                 *       "share": "{\"statement\":\"yepiao/close/v1|5WZy3vSfyt7fr1AeqkWcohYtJNpEYwFkdAeOiRgVqrU|12|2f77aa511f345ab3f1bb8a3e3ed953046a4bda8848ea0cfe15c043cce11d8b50|086a073800006a0de38b27935e2bcf2d14b2401b5703a25400e034ee957802de|99c214614bedad38565d585f6be215938b3139a16bb17a0bb4d9bd2cc2ee48ed\",\"owner\":1,\"people\":{\"decryption_factors\":[[\"49480ce108af4adafe695864ea1359a78169d74297aa9aa8cbc7547c53842198\",\"f190961838b4ced6ec1dbe6dbe5afb36aa0d2b8b9f6c5989bc97141795c658e8\",\"a9e505085b66c0bc4a7b3929b6955421be07a5afe86f9acce77b7f59769ef85b\",\"50b920cf5251a4dcb343e8b8441a1e75a0766eb9eddfd55c6f2d15a35b951f0f\",\"c97c6d93a52a573da7223739a5ddbf532e6c026729af677e60ea49874c66478d\",\"407630451307bb861264e933c2e7ccbec683ddf7d25ba26e0a084a341c6adf04\",\"f8727bbeb1818cd270770bb6ea3b0dfb90cf566847bfaf41f287983d39787202\"]],\"decryption_proofs\":[[{\"challenge\":\"5775252910362497717082292110623949257595999165570209921973277248626246612664\",\"response\":\"3261765132093705466310472694058268932984986606703216043035990883848349823527\"},{\"challenge\":\"1622488537012276427135053979512308890585571385226173080520165392104813254022\",\"response\":\"6706587883588581391116891194458252619378304089629182555529693882503296462717\"},{\"challenge\":\"6310646005265039795888124617771568106145819330488367054885327032644366444358\",\"response\":\"7055747211557390629803439032570759252502568423182537699886716349506813909976\"},{\"challenge\":\"5131173931825490909256212827576614610676941678047255070607175809135483516345\",\"response\":\"5538140176409358498080940757196137628343392587698953542778639904199541417089\"},{\"challenge\":\"4707629080620020664007450322999717217879402508572190248211837613310261505069\",\"response\":\"2938265663013745650531372639990503657613749299599771991551384661138802649772\"},{\"challenge\":\"3137246222937258090053174194075508958284854849417263395532100721742780448354\",\"response\":\"3717496157837232202400726639781013171268150388904408887920076248753639966656\"},{\"challenge\":\"1062655794396485714655231288959050948135447458585490457039686460667155368933\",\"response\":\"895675893000185917930334347331157985962336378275468554844310260615140027814\"}]]},\"area\":{\"decryption_factors\":[[\"75a8337f2203aa8982e885db9d1a303e098151c6f882575ec7330c75bcd53ecf\",\"72b27d20b4c1996c80576ced8b2b38d37b76bc200622fd867fa00423781b9e19\",\"a30b38754b8c3eded7fbf86e182c677607c94ea651180be7ba53b8dca57495a9\",\"f79c6f8866f063ed99a3fa2254fd2a2c1c1c8c85c57df440472752f0595cb905\",\"1709f7250ccbbb0bf23c5a160174d2e87707fd581fd8addcd7b22dcb8ab6a78c\",\"4394c9cb5d48f10c5bf5931276e25dfc47348587bcf026b64ba10cdaabcf6569\",\"47e81b53e93aa50d3e1a96e493238b4c0c08a1f5fb8971441a7423da47e5f0ef\"]],\"decryption_proofs\":[[{\"challenge\":\"3883496431521463541399804418884630323375179079162489157225589653701970899119\",\"response\":\"3638040380071678023041439866952070248921079496937446883627112122596633166274\"},{\"challenge\":\"1428210819295826410082526861424426979188992308505384683233224763511104569757\",\"response\":\"99274936915580016381583832917231559327212977096371402923999719214072711116\"},{\"challenge\":\"4899233412064870556263238671769133656313120708734231000908419162086062013717\",\"response\":\"4649284688931974831942328476447256284134223121271628101759678757550296839211\"},{\"challenge\":\"5519012812960723697731420538349634135122836926743904486391041954013199669637\",\"response\":\"2599132688266309437243078360267894110234411926866456895546000238556449110725\"},{\"challenge\":\"4904726859562859589989693940023929488454690757503703024722981411672141612602\",\"response\":\"1722516180056317905089452074713172919922392213698691393083915133769646998194\"},{\"challenge\":\"6382481492905724821686406269829702512867538452176899956372906357233049248334\",\"response\":\"1582583585148953757184667900313345501819554918518623501767673672719338329676\"},{\"challenge\":\"2294741549834814965422624172967993492229707367360657237838531291667887535612\",\"response\":\"1125616644923402938441164902140828453002445980989169008033863283308117496413\"}]]},\"strong\":{\"owner\":1,\"proof\":{\"challenge\":\"3334871648857140543311484113395819182040744096596621282024090402511604589548\",\"response\":\"3725047460712301275773607122374967848902023600793971678549690618171117612803\"}}}"
                  *     }
                  */
                 "application/json": components["schemas"]["ShareGiven"];
@@ -45982,19 +46010,19 @@ export interface operations {
                      *       "count": {
                      *         "area_centi_m2": 54900,
                      *         "ballots": 7,
-                     *         "poll": "fLyXnBT4uj9eL3FDUWFdan",
+                     *         "poll": "vAZRf7Q3o56kqdovh9b3WG",
                      *         "stage": "decrypting",
-                     *         "statement": "yepiao/close/v1|bZCKrVeL72VaD2grDXyxzjWH3oBlGBvee6RM17DYH+k|12|18bf4f800b0acd0ac17555eacf6a0ded43c8bf4c6173d5297a2bf7fa83c6e1f9|1b34cc72c9ba5d57f469e21c56daa070c1713a92c54b535da3f76d3468602d44|bde5fb255e82b8c2a8efba80f3a4336faa3f804be77ec4f630f158f71466718b",
-                     *         "statement_digest": "32dda6ef10605e740c0cb17de2dac45a89ee9d1dc6487f4e348926dfc6954525",
+                     *         "statement": "yepiao/close/v1|5WZy3vSfyt7fr1AeqkWcohYtJNpEYwFkdAeOiRgVqrU|12|2f77aa511f345ab3f1bb8a3e3ed953046a4bda8848ea0cfe15c043cce11d8b50|086a073800006a0de38b27935e2bcf2d14b2401b5703a25400e034ee957802de|99c214614bedad38565d585f6be215938b3139a16bb17a0bb4d9bd2cc2ee48ed",
+                     *         "statement_digest": "aecf7be21146809bf6bd6d9c91256b423aa4c00a7bb5f93102ea802664ab3657",
                      *         "threshold": 2,
                      *         "title": "青竹园小区第一次业主大会会议",
                      *         "trustees": [
                      *           {
                      *             "name": "街道办事处",
                      *             "place": 1,
-                     *             "shared_at": "2026-07-16T01:00:29.97Z",
-                     *             "signature": "{\"signature\":{\"challenge\":\"832312484742584712445567750311226863837604133098748118050723417385768982343\",\"owner\":1,\"response\":\"5312233716486858057731826493094251114979524679308571773293150477474459464023\"},\"statement\":\"yepiao/close/v1|bZCKrVeL72VaD2grDXyxzjWH3oBlGBvee6RM17DYH+k|12|18bf4f800b0acd0ac17555eacf6a0ded43c8bf4c6173d5297a2bf7fa83c6e1f9|1b34cc72c9ba5d57f469e21c56daa070c1713a92c54b535da3f76d3468602d44|bde5fb255e82b8c2a8efba80f3a4336faa3f804be77ec4f630f158f71466718b\"}",
-                     *             "signed_at": "2026-07-16T01:00:29.722Z"
+                     *             "shared_at": "2026-07-16T01:01:07.539Z",
+                     *             "signature": "{\"signature\":{\"challenge\":\"7210287985239161085439890792606356816392846153383322984449697941618149334521\",\"owner\":1,\"response\":\"5777214076746929269310246337389371672527510062728715491367187786917653393670\"},\"statement\":\"yepiao/close/v1|5WZy3vSfyt7fr1AeqkWcohYtJNpEYwFkdAeOiRgVqrU|12|2f77aa511f345ab3f1bb8a3e3ed953046a4bda8848ea0cfe15c043cce11d8b50|086a073800006a0de38b27935e2bcf2d14b2401b5703a25400e034ee957802de|99c214614bedad38565d585f6be215938b3139a16bb17a0bb4d9bd2cc2ee48ed\"}",
+                     *             "signed_at": "2026-07-16T01:01:06.497Z"
                      *           },
                      *           {
                      *             "name": "社区居民委员会",
@@ -46003,14 +46031,14 @@ export interface operations {
                      *           {
                      *             "name": "业主代表",
                      *             "place": 3,
-                     *             "signature": "{\"signature\":{\"challenge\":\"4542708356189210952307258383119458883157772365360903900965329331793232788226\",\"owner\":3,\"response\":\"5269928241796483877898316400964224427586635679159691588777883258015235373399\"},\"statement\":\"yepiao/close/v1|bZCKrVeL72VaD2grDXyxzjWH3oBlGBvee6RM17DYH+k|12|18bf4f800b0acd0ac17555eacf6a0ded43c8bf4c6173d5297a2bf7fa83c6e1f9|1b34cc72c9ba5d57f469e21c56daa070c1713a92c54b535da3f76d3468602d44|bde5fb255e82b8c2a8efba80f3a4336faa3f804be77ec4f630f158f71466718b\"}",
-                     *             "signed_at": "2026-07-16T01:00:29.816Z"
+                     *             "signature": "{\"signature\":{\"challenge\":\"5850786598906598794725909584406153906705958110338792967128861171518181306973\",\"owner\":3,\"response\":\"1973086157183019965879468255443874887294784063836738840334270674012846360589\"},\"statement\":\"yepiao/close/v1|5WZy3vSfyt7fr1AeqkWcohYtJNpEYwFkdAeOiRgVqrU|12|2f77aa511f345ab3f1bb8a3e3ed953046a4bda8848ea0cfe15c043cce11d8b50|086a073800006a0de38b27935e2bcf2d14b2401b5703a25400e034ee957802de|99c214614bedad38565d585f6be215938b3139a16bb17a0bb4d9bd2cc2ee48ed\"}",
+                     *             "signed_at": "2026-07-16T01:01:06.905Z"
                      *           }
                      *         ]
                      *       },
                      *       "name": "街道办事处",
                      *       "place": 1,
-                     *       "record": "/api/v1/public/polls/fLyXnBT4uj9eL3FDUWFdan/record"
+                     *       "record": "/api/v1/public/polls/vAZRf7Q3o56kqdovh9b3WG/record"
                      *     }
                      */
                     "application/json": components["schemas"]["CountOfTrustee"];
@@ -46073,8 +46101,8 @@ export interface operations {
             content: {
                 /**
                  * @example {
-                 *       "secret": "_ylXokbtD0PWQeXf9NwgfEY1RMfzU0exPIHKg2ZzDZs",
-                 *       "signature": "{\"signature\":{\"challenge\":\"832312484742584712445567750311226863837604133098748118050723417385768982343\",\"owner\":1,\"response\":\"5312233716486858057731826493094251114979524679308571773293150477474459464023\"},\"statement\":\"yepiao/close/v1|bZCKrVeL72VaD2grDXyxzjWH3oBlGBvee6RM17DYH+k|12|18bf4f800b0acd0ac17555eacf6a0ded43c8bf4c6173d5297a2bf7fa83c6e1f9|1b34cc72c9ba5d57f469e21c56daa070c1713a92c54b535da3f76d3468602d44|bde5fb255e82b8c2a8efba80f3a4336faa3f804be77ec4f630f158f71466718b\"}"
+                 *       "secret": "KJV84KdqFCrqUWPcHbbLKEbBHotefCXvaJontjBh-tg",
+                 *       "signature": "{\"signature\":{\"challenge\":\"7210287985239161085439890792606356816392846153383322984449697941618149334521\",\"owner\":1,\"response\":\"5777214076746929269310246337389371672527510062728715491367187786917653393670\"},\"statement\":\"yepiao/close/v1|5WZy3vSfyt7fr1AeqkWcohYtJNpEYwFkdAeOiRgVqrU|12|2f77aa511f345ab3f1bb8a3e3ed953046a4bda8848ea0cfe15c043cce11d8b50|086a073800006a0de38b27935e2bcf2d14b2401b5703a25400e034ee957802de|99c214614bedad38565d585f6be215938b3139a16bb17a0bb4d9bd2cc2ee48ed\"}"
                  *     }
                  */
                 "application/json": components["schemas"]["SignatureGiven"];
@@ -46092,18 +46120,18 @@ export interface operations {
                      *       "count": {
                      *         "area_centi_m2": 54900,
                      *         "ballots": 7,
-                     *         "poll": "fLyXnBT4uj9eL3FDUWFdan",
+                     *         "poll": "vAZRf7Q3o56kqdovh9b3WG",
                      *         "stage": "signing",
-                     *         "statement": "yepiao/close/v1|bZCKrVeL72VaD2grDXyxzjWH3oBlGBvee6RM17DYH+k|12|18bf4f800b0acd0ac17555eacf6a0ded43c8bf4c6173d5297a2bf7fa83c6e1f9|1b34cc72c9ba5d57f469e21c56daa070c1713a92c54b535da3f76d3468602d44|bde5fb255e82b8c2a8efba80f3a4336faa3f804be77ec4f630f158f71466718b",
-                     *         "statement_digest": "32dda6ef10605e740c0cb17de2dac45a89ee9d1dc6487f4e348926dfc6954525",
+                     *         "statement": "yepiao/close/v1|5WZy3vSfyt7fr1AeqkWcohYtJNpEYwFkdAeOiRgVqrU|12|2f77aa511f345ab3f1bb8a3e3ed953046a4bda8848ea0cfe15c043cce11d8b50|086a073800006a0de38b27935e2bcf2d14b2401b5703a25400e034ee957802de|99c214614bedad38565d585f6be215938b3139a16bb17a0bb4d9bd2cc2ee48ed",
+                     *         "statement_digest": "aecf7be21146809bf6bd6d9c91256b423aa4c00a7bb5f93102ea802664ab3657",
                      *         "threshold": 2,
                      *         "title": "青竹园小区第一次业主大会会议",
                      *         "trustees": [
                      *           {
                      *             "name": "街道办事处",
                      *             "place": 1,
-                     *             "signature": "{\"signature\":{\"challenge\":\"832312484742584712445567750311226863837604133098748118050723417385768982343\",\"owner\":1,\"response\":\"5312233716486858057731826493094251114979524679308571773293150477474459464023\"},\"statement\":\"yepiao/close/v1|bZCKrVeL72VaD2grDXyxzjWH3oBlGBvee6RM17DYH+k|12|18bf4f800b0acd0ac17555eacf6a0ded43c8bf4c6173d5297a2bf7fa83c6e1f9|1b34cc72c9ba5d57f469e21c56daa070c1713a92c54b535da3f76d3468602d44|bde5fb255e82b8c2a8efba80f3a4336faa3f804be77ec4f630f158f71466718b\"}",
-                     *             "signed_at": "2026-07-16T01:00:29.722Z"
+                     *             "signature": "{\"signature\":{\"challenge\":\"7210287985239161085439890792606356816392846153383322984449697941618149334521\",\"owner\":1,\"response\":\"5777214076746929269310246337389371672527510062728715491367187786917653393670\"},\"statement\":\"yepiao/close/v1|5WZy3vSfyt7fr1AeqkWcohYtJNpEYwFkdAeOiRgVqrU|12|2f77aa511f345ab3f1bb8a3e3ed953046a4bda8848ea0cfe15c043cce11d8b50|086a073800006a0de38b27935e2bcf2d14b2401b5703a25400e034ee957802de|99c214614bedad38565d585f6be215938b3139a16bb17a0bb4d9bd2cc2ee48ed\"}",
+                     *             "signed_at": "2026-07-16T01:01:06.497Z"
                      *           },
                      *           {
                      *             "name": "社区居民委员会",
@@ -46117,7 +46145,7 @@ export interface operations {
                      *       },
                      *       "name": "街道办事处",
                      *       "place": 1,
-                     *       "record": "/api/v1/public/polls/fLyXnBT4uj9eL3FDUWFdan/record"
+                     *       "record": "/api/v1/public/polls/vAZRf7Q3o56kqdovh9b3WG/record"
                      *     }
                      */
                     "application/json": components["schemas"]["CountOfTrustee"];
@@ -46233,7 +46261,7 @@ export interface operations {
                 /**
                  * @example {
                  *       "login": "operator",
-                 *       "password": "BOXxnsw2ukkpS-daFg5rr1mp"
+                 *       "password": "LaoNxjA4xzuqXyIKw2k-d0Y0"
                  *     }
                  */
                 "application/json": components["schemas"]["SignIn"];
@@ -46248,9 +46276,9 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "access_token": "eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjctMDEtMDMifQ.eyJhdWQiOiJzdGFmZiIsInN1YiI6IjAxOWU4MGIyLTFlNTgtNzJmMC04YTA2LTM1MTYyYWNhNTI5MiIsInNpZCI6IjAxOWU4MGIyLTFlOTEtN2M1Yy1iOGVlLTRmMThkZWQyZmNmYyIsImlhdCI6MTc4MDI3NTYxNywiZXhwIjoxNzgwMjc2NTE3fQ.EoleAdXSO1laHJGh8hsHjmo-657r_m5qPrWfnkQyQCbI97EFxB6QMpA3GytB2sfp-Vt4NIMNzMHHFxJSr7LXAQ",
-                     *       "account": "019e80b2-1e58-72f0-8a06-35162aca5292",
-                     *       "expires_at": "2026-06-01T01:15:17.428Z"
+                     *       "access_token": "eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjctMDEtMDMifQ.eyJhdWQiOiJzdGFmZiIsInN1YiI6IjAxOWU4MGIyLTkwNWEtN2E1NS04OTkwLWUzZDE3YTc4NGY3ZiIsInNpZCI6IjAxOWU4MGIyLTkxNzktNzYyYS1iYjE3LWFhMTFjM2UzYmQ3MSIsImlhdCI6MTc4MDI3NTY0NiwiZXhwIjoxNzgwMjc2NTQ2fQ.0jqCtBgHdO00m58t7M9izKDI1HUuYMmnlBEQae3-uPNPIsNVqstRLRPJslpRUbTUNVtK1n6CuaPCRALvfegDAw",
+                     *       "account": "019e80b2-905a-7a55-8990-e3d17a784f7f",
+                     *       "expires_at": "2026-06-01T01:15:46.855Z"
                      *     }
                      */
                     "application/json": components["schemas"]["Session"];

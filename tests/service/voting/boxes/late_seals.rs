@@ -169,7 +169,7 @@ fn a_box_that_is_excluded_after_it_was_scanned_needs_a_ruling(server: &Server) {
     assert_needs_ruling(&mut team, 3, [0, 3]);
 }
 
-fn a_decisive_box_that_is_corrected_from_late_to_punctual_gets_a_warning(server: &Server) {
+fn a_decisive_box_that_is_corrected_from_late_to_punctual_gets_a_note(server: &Server) {
     let mut team = Team::start(server, 3);
     team.end_voting(1);
     team.confirm(&seal_late(&team, 3, "late"));
@@ -178,14 +178,14 @@ fn a_decisive_box_that_is_corrected_from_late_to_punctual_gets_a_warning(server:
         team.scan(BOX, serial, "sound").ok(200);
     }
 
-    assert_eq!(team.finish(3, &["的封箱记录"])["level"], "warning");
+    assert_eq!(team.finish(3, &["的封箱记录"])["level"], "note");
     team.try_finalize().ok(200);
 }
 
 stories!(
     envelopes_count_once_their_late_box_is_corrected,
     a_second_envelope_follows_its_box_in_both_directions,
-    a_decisive_box_that_is_corrected_from_late_to_punctual_gets_a_warning,
+    a_decisive_box_that_is_corrected_from_late_to_punctual_gets_a_note,
     a_slightly_late_box_counts_if_two_people_vouch_for_it,
     a_decisive_excluded_box_needs_a_ruling,
     an_excluded_box_that_cannot_matter_delays_nothing,

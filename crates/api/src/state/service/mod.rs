@@ -234,6 +234,7 @@ impl Service {
         Context {
             conn,
             now,
+            machine_time: now,
             rng,
             vault: &self.vault,
             holidays: self.holidays.as_ref(),

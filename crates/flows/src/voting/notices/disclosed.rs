@@ -7,9 +7,10 @@ use yepiao_assembly::notice::draft::GAP;
 use yepiao_assembly::notice::{self, Kind, Part};
 use yepiao_assembly::pasted::clean_line;
 use yepiao_crypto::hash::Digest;
+use yepiao_election::ruling::Remedy;
 
 use crate::voting::filing::remarks::list_remarks;
-use crate::voting::notices::{Notice, page, result_changes};
+use crate::voting::notices::{Notice, page, prefill, result_changes};
 use crate::voting::polls::Poll;
 use crate::voting::{counting, disclosure, rulings};
 use crate::{Context, Result};
@@ -97,7 +98,12 @@ fn write_lines(
 ) -> Result<Vec<String>> {
     // A quoted reason must not look like a placeholder, or the notice could never be frozen.
     let to_plain = |line: &String| clean_line(line).replace('【', "（").replace('】', "）");
-    let changes = result_changes::describe(ctx, poll)?;
+    let mut changes = result_changes::describe(ctx, poll)?;
+    // The notice on the boards may say only that the result was annulled.
+    if text.kind != Kind::Result && is_reinstated(ctx, poll)? {
+        changes.extend(prefill::write_result(ctx, poll)?.lines().map(str::to_owned));
+    }
+
     let printed = disclosure::load_printed(ctx, poll)?;
     let remarks = list_remarks(&printed);
     let lines: Vec<String> =
@@ -110,6 +116,11 @@ fn write_lines(
         *matter = paragraphs.join("\n");
     }
     Ok(lines)
+}
+
+fn is_reinstated(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    let corrections = counting::list_corrections(ctx, &poll.row.id)?;
+    Ok(corrections.iter().any(|correction| matches!(correction.remedy, Remedy::Revoke { .. })))
 }
 
 fn find_part(text: &mut notice::Notice, part: Part) -> Option<&mut String> {

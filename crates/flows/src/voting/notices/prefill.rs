@@ -103,13 +103,7 @@ pub(super) fn collect_prefill(
                     .collect();
             }
         }
-        Kind::Result => {
-            prefill.result = describe_result(&figures::read(ctx, poll)?, prefill.access);
-            if let Some((_, sentence)) = ties::read_tie_break(ctx, id)? {
-                prefill.result.push('\n');
-                prefill.result.push_str(&sentence);
-            }
-        }
+        Kind::Result => prefill.result = write_result(ctx, poll)?,
         Kind::Filing => {
             let steps = poll_step::page(ctx.conn, id, -1, MAX_ROWS)?;
             prefill.filed =
@@ -119,6 +113,16 @@ pub(super) fn collect_prefill(
     }
 
     Ok(prefill)
+}
+
+/// States the current result, including any tie-break.
+pub(super) fn write_result(ctx: &mut Context<'_>, poll: &Poll) -> Result<String> {
+    let mut text = describe_result(&figures::read(ctx, poll)?, find_owner_access(ctx));
+    if let Some((_, sentence)) = ties::read_tie_break(ctx, &poll.row.id)? {
+        text.push('\n');
+        text.push_str(&sentence);
+    }
+    Ok(text)
 }
 
 /// Copies the ballot box locations from the frozen meeting notice into a draft about the voting, if

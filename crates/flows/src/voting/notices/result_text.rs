@@ -48,7 +48,7 @@ pub(super) fn describe_result(result: &CertifiedTotals, access: OwnerAccess) -> 
 
 /// Removes the title and the citation from the sentence that states an item's outcome.
 fn shorten_outcome(item: &ItemTotals, sentence: &str) -> String {
-    if item.kind == ItemKind::Committee {
+    if item.kind == ItemKind::Committee && !item.is_annulled() {
         return sentence.to_owned();
     }
 

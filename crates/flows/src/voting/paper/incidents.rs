@@ -106,11 +106,7 @@ pub fn list_box_incidents(poll: &Poll, ballot_box: &BallotBox) -> Vec<Incident> 
             incidents.push(to_incident(kind, difference, new));
         }
         if !new.seal.has_same_timing(&old.seal) {
-            let is_admitted = old.seal.is_excluded(poll)
-                && !new.seal.is_excluded(poll)
-                && new.seal.sealed_at != old.seal.sealed_at;
-            let admitted = if is_admitted { new.seal.envelopes } else { 0 };
-            incidents.push(to_incident(IncidentKind::BoxRetimed, admitted, new));
+            incidents.push(to_incident(IncidentKind::BoxRetimed, 0, new));
         }
     }
 

@@ -40,11 +40,11 @@ export const RULES = {
   original_counted: 'weighed',
   entries_lost: 'weighed',
   owners_omitted: 'weighed',
-  box_retimed: 'weighed',
   objections_upheld: 'weighed',
 
   replaced: 'note',
   boxes_delayed: 'note',
+  box_retimed: 'note',
   rejection_reversed: 'note',
   box_accepted: 'note',
   sheet_misdated: 'note',

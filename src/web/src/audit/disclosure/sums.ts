@@ -33,9 +33,16 @@ function estimate(count: number, entitled: Weight): Weight {
 export const findExcludedBoxes = ({ addenda }: Facts): Sums | undefined =>
   addenda.find((addendum) => addendum.kind === 'boxes_excluded');
 
+/** Any lost entry may have been a vote. Those with a receipt are already weighed as `lost`. */
+function weighLostEntries({ addenda, doubts }: Facts, entitled: Weight): Weight {
+  const counts = addenda.map((addendum) => (addendum.kind === 'entries_lost' ? addendum.count : 0));
+  return estimate(Math.max(0, ...counts) - Number(doubts.lost?.people ?? 0), entitled);
+}
+
 /** The ballots that can hold up a result. */
-export function sumBlocking(facts: Facts): Sums {
-  const sums = sumDoubts(facts, isBlocking);
+export function sumBlocking(facts: Facts, entitled: Weight): Sums {
+  const doubts = sumDoubts(facts, isBlocking);
+  const sums = { ...doubts, uncounted: add(doubts.uncounted, weighLostEntries(facts, entitled)) };
   const boxes = findExcludedBoxes(facts);
   if (!boxes) return sums;
 
@@ -78,12 +85,12 @@ function sumBoxCorrections({ incidents }: Facts): number[] {
 export function sumAll(facts: Facts, entitled: Weight): Sums {
   let { counted, uncounted } = sumDoubts(facts, (doubt) => doubt !== 'unreturned');
   uncounted = add(uncounted, weighMissingEnvelopes(facts));
+  uncounted = add(uncounted, weighLostEntries(facts, entitled));
 
   for (const difference of sumBoxCorrections(facts)) {
     if (difference < 0) uncounted = add(uncounted, estimate(-difference, entitled));
     else counted = add(counted, estimate(difference, entitled));
   }
-  counted = add(counted, estimate(countIncidents(facts, 'box_retimed'), entitled));
 
   // Records of 0.6.0 state only the numbers of envelopes in late boxes.
   const countedLate = countIncidents(facts, 'box_sealed_late') - countIncidents(facts, 'envelope_late');
@@ -91,10 +98,6 @@ export function sumAll(facts: Facts, entitled: Weight): Sums {
 
   for (const addendum of facts.addenda) {
     if ('weight' in addendum) counted = add(counted, addendum.weight);
-    if (addendum.kind === 'entries_lost') {
-      const known = Number(facts.doubts.lost?.people ?? 0);
-      uncounted = add(uncounted, estimate(addendum.count - known, entitled));
-    }
   }
   return { counted, uncounted };
 }

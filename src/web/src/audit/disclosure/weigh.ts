@@ -42,7 +42,7 @@ export interface Disclosure {
 export function weighFacts(result: CurrentResult, facts: Facts, isStated: boolean): Disclosure {
   const nonVoters = lessOf(result.participation.entitled, result.participation.tookPart);
   const all = toDisputed(sumAll(facts, result.participation.entitled), nonVoters);
-  const blocking = toDisputed(sumBlocking(facts), nonVoters);
+  const blocking = toDisputed(sumBlocking(facts, result.participation.entitled), nonVoters);
   const withNonVoters = { removed: all.removed, added: add(all.removed, nonVoters) };
   const doNonVotersMatter = mayHaveLoweredTurnout(facts) && !equals(nonVoters, ZERO);
   const omitted = weighOmitted(facts);
