@@ -44884,6 +44884,8 @@ components:
           maxItems: 25
         annulled:
           $ref: "#/components/schemas/IgnoredField"
+        below_minimum:
+          $ref: "#/components/schemas/IgnoredField"
         ends_on:
           type: string
           format: date
@@ -53990,6 +53992,8 @@ components:
       - ends_on
       properties:
         annulled:
+          $ref: "#/components/schemas/IgnoredField"
+        below_minimum:
           $ref: "#/components/schemas/IgnoredField"
         deputies:
           type: array

@@ -1,7 +1,7 @@
 //! What an upheld objection establishes: the voters whose votes are in doubt, or a miscount.
 //!
 //! Only a finding can hold up a result. An objection that was merely filed, and a figure that
-//! somebody typed in, cannot.
+//! somebody typed in, cannot, unless the roll confirms that owners were omitted.
 
 use std::collections::BTreeSet;
 
@@ -32,7 +32,7 @@ pub struct Upheld {
     pub answered_at: Millis,
     pub voters: Vec<i64>,
     pub miscount: bool,
-    /// The figure that the answer publishes. It can put a warning on a result, but not hold it up.
+    /// The figure that the answer publishes. On its own, it can only put a warning on a result.
     pub disputed: Weight,
 }
 

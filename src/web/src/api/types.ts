@@ -16433,6 +16433,7 @@ export interface components {
             /** @description The alternate members, in the order in which they fill vacancies. */
             alternates?: components["schemas"]["NewTermMember"][];
             annulled?: components["schemas"]["IgnoredField"];
+            below_minimum?: components["schemas"]["IgnoredField"];
             /**
              * Format: date
              * @description The last day of the term.
@@ -21357,6 +21358,7 @@ export interface components {
         /** @description The dates and offices of a term. */
         TermUpdate: {
             annulled?: components["schemas"]["IgnoredField"];
+            below_minimum?: components["schemas"]["IgnoredField"];
             /** @description The ids of the members who are deputy directors (副主任). */
             deputies?: string[];
             /** @description The id of the member who is the committee director (主任). */

@@ -87,6 +87,8 @@ struct NewTerm {
     _unconfirmed: IgnoredField,
     #[serde(default, rename = "annulled")]
     _annulled: IgnoredField,
+    #[serde(default, rename = "below_minimum")]
+    _below_minimum: IgnoredField,
 }
 
 #[derive(Deserialize, ToSchema)]
@@ -126,6 +128,8 @@ struct TermUpdate {
     _unconfirmed: IgnoredField,
     #[serde(default, rename = "annulled")]
     _annulled: IgnoredField,
+    #[serde(default, rename = "below_minimum")]
+    _below_minimum: IgnoredField,
 }
 
 #[derive(Deserialize, ToSchema)]

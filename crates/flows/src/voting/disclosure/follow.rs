@@ -1,7 +1,7 @@
 //! Keeps the logged facts in step with the database.
 
 use yepiao_assembly::course::Phase;
-use yepiao_election::disclosure::{Doubt, Facts};
+use yepiao_election::disclosure::{Addendum, Doubt, Facts, Period};
 use yepiao_election::log::leaf::State;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::{log as logs, poll, restoration};
@@ -52,8 +52,8 @@ pub fn follow_changes(ctx: &mut Context<'_>) -> Result<()> {
         let Some(Comparison { current, logged, .. }) = compare(ctx, &id)? else { continue };
         let is_news = match before.or(logged) {
             Some(known) => known != current,
-            // Releases up to 0.5.0 logged no facts, and a faultless poll needs none.
-            None => is_irregular(&current),
+            // Releases up to 0.5.0 logged no facts, and only a dispute may change their records.
+            None => is_disputed(&current),
         };
         if is_news {
             log_now(ctx, &id)?;
@@ -63,10 +63,24 @@ pub fn follow_changes(ctx: &mut Context<'_>) -> Result<()> {
     Ok(())
 }
 
-fn is_irregular(facts: &Facts) -> bool {
-    let mut rest = facts.clone();
-    rest.doubts.remove(&Doubt::Unreturned);
-    rest != Facts::default()
+fn is_disputed(facts: &Facts) -> bool {
+    let is_complaint =
+        |doubt: &Doubt| matches!(doubt, Doubt::Challenged | Doubt::Excluded | Doubt::Lost);
+    let is_objection = |addendum: &Addendum| {
+        matches!(
+            addendum,
+            Addendum::ObjectionsUpheld { .. }
+                | Addendum::OwnersOmitted { .. }
+                | Addendum::RejectedAlone { .. }
+        )
+    };
+
+    facts.miscount
+        || facts.stands.is_some()
+        || facts.corrections > 0
+        || facts.doubts.keys().any(is_complaint)
+        || facts.addenda.iter().any(is_objection)
+        || facts.periods.iter().any(|short| short.period == Period::ResultComment)
 }
 
 /// Logs whatever facts the log lacks, even if this transaction has not changed them. It leaves the

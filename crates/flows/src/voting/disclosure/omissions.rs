@@ -83,15 +83,21 @@ fn list_omitted_areas(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<u64>> {
     Ok(areas.0.clone())
 }
 
-/// A unit that replaces one of the same owners has only had its address corrected.
+/// A unit that replaces one of the same owners has only had its address corrected. Units
+/// without names are matched by their area.
 fn list_added<'u>(before: &[Unit], after: &'u [Unit]) -> Vec<&'u Unit> {
+    let identify = |unit: &Unit| {
+        let names = name_owners(unit);
+        (names.is_empty().then_some(unit.content.area), names)
+    };
+
     let mut moved: HashMap<_, Vec<&Unit>> = HashMap::new();
     for unit in list_missing_from(after, before) {
-        moved.entry(name_owners(unit)).or_default().push(unit);
+        moved.entry(identify(unit)).or_default().push(unit);
     }
 
     let mut added = list_missing_from(before, after);
-    added.retain(|unit| moved.get_mut(&name_owners(unit)).and_then(Vec::pop).is_none());
+    added.retain(|unit| moved.get_mut(&identify(unit)).and_then(Vec::pop).is_none());
     added
 }
 
