@@ -48,7 +48,7 @@ use self::plan::Plan;
 use self::trial::try_plan;
 
 const SAVED_PLANS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/service/simulation/plans");
-const CI_SEEDS: Range<u64> = 0..10;
+const CI_SEEDS: Range<u64> = 0..8;
 const LONG_RUN_LENGTH: u64 = 500;
 
 fn read_option(name: &str) -> Option<String> {

@@ -46,10 +46,9 @@ pub(super) const ALL: &[Disturbance] = &[
     Disturbance::new("clock-put-back", Slip, CLOCK_SPANS, put_back)
         .with_values(SETBACKS)
         .ends(correct_clock),
-    Disturbance::new("lost-data", Trouble, RESTORABLE, back_up).ends(restore_and_collect_receipts),
-    Disturbance::new("lost-data-unnoticed", Trouble, RESTORABLE, back_up)
-        .only_if(|_| false)
-        .ends(restore),
+    Disturbance::new("lost-data", Trouble, RESTORABLE, back_up)
+        .with_values(&[0, 6])
+        .ends(restore_and_collect_receipts),
 ];
 
 pub(in crate::simulation) struct Backup {
@@ -153,11 +152,12 @@ fn restore(run: &mut Run<'_>, value: usize) -> Option<()> {
     restart(run, value)
 }
 
-fn restore_and_collect_receipts(run: &mut Run<'_>, value: usize) -> Option<()> {
+/// Up to `count` of the owners whose ballot was lost hand in their receipts.
+fn restore_and_collect_receipts(run: &mut Run<'_>, count: usize) -> Option<()> {
     let voters = run.entered().cast.clone();
-    restore(run, value)?;
+    restore(run, count)?;
 
-    for room in &voters - &run.entered().cast {
+    for room in (&voters - &run.entered().cast).into_iter().take(count) {
         let body = json!({ "receipt": run.round().receipts[&room] });
         run.client.post(Actor::Visitor, &run.public_path("/lost-receipts"), &body);
     }

@@ -74,13 +74,6 @@ impl Run<'_> {
     fn check_annulled_committee(&mut self) {
         ResultIsTrue.compare("an annulled committee sits", self.list_sitting(), BTreeSet::new());
 
-        let unit = self.find_unit(BYSTANDER).unwrap();
-        let path = self.community_path(&format!("/roll/units/{}/look", text(&unit["id"])));
-        let look = |actor| self.client.post(actor, &path, &json!({ "purpose": "call" })).is_ok();
-        StaffCanFinish.require(look(Actor::Chair), "no chair is left", "");
-        let has_access = look(Actor::Director);
-        ResultIsTrue.require(!has_access, "an annulled director reads owners' details", "");
-
         let road = self.in_poll(0, |run| run.read(Actor::Chair, "/road"));
         let sequel = self.ledger.polls.get(1).map(|poll| poll.id.as_str());
         let has_repeat = road["repeated_by"].as_str().is_some_and(|id| Some(id) != sequel);
@@ -89,6 +82,13 @@ impl Run<'_> {
             "an annulled election cannot be repeated",
             "",
         );
+
+        let unit = self.find_unit(BYSTANDER).unwrap();
+        let path = self.community_path(&format!("/roll/units/{}/look", text(&unit["id"])));
+        let look = |actor| self.client.post(actor, &path, &json!({ "purpose": "call" })).is_ok();
+        StaffCanFinish.require(look(Actor::Chair), "no chair is left", "");
+        let has_access = look(Actor::Director);
+        ResultIsTrue.require(!has_access, "an annulled director reads owners' details", "");
 
         if sequel.is_some() {
             let disclosure = &self.in_poll(1, |run| run.read_public("/result"))["disclosure"];

@@ -70,6 +70,11 @@ impl Run<'_> {
     }
 
     pub(super) fn choose_director(&self) -> Option<()> {
+        let is_director = |one: &Value| one["office"] == "director" && one["standing"] == "sitting";
+        if self.find_member(is_director).is_some() {
+            return None;
+        }
+
         let term = self.read_term();
         let director = self.find_member(|member| member["standing"] == "sitting")?;
         let body = json!({
@@ -142,13 +147,12 @@ impl Run<'_> {
     }
 
     pub(super) fn approve_term_changes(&self) -> Option<()> {
-        self.client.account(Actor::Supervisor)?;
-
-        let path = self.community_path("/term-proposals");
-        let listed = self.client.get(Actor::Supervisor, &path).body;
+        let listed = self.read_community("/term-proposals");
         let proposal = items(&listed["proposals"]).first()?;
-        self.client
-            .press(Actor::Supervisor, &format!("{path}/{}/confirm", text(&proposal["id"])))
-            .done()
+        let path =
+            self.community_path(&format!("/term-proposals/{}/confirm", text(&proposal["id"])));
+
+        let approvers = [Actor::Supervisor, Actor::Director, Actor::Operator];
+        approvers.into_iter().find_map(|actor| self.client.press(actor, &path).done())
     }
 }
