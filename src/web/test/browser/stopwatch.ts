@@ -28,7 +28,8 @@ function reportInputs(): void {
   }
 
   // The browser also fires `click` for Enter in a form, and twice for a label.
-  addEventListener('pointerdown', onClick, true);
+  // If the page shifts under a click, Playwright stops it at the window and tries again. That is still one action.
+  document.addEventListener('pointerdown', onClick, true);
   addEventListener('keydown', onKey, true);
   addEventListener('input', onInput, true);
 
