@@ -26,6 +26,7 @@ pub(crate) enum Actor {
     OtherMember,
     Teller,
     OtherTeller,
+    ThirdTeller,
     Supervisor,
     /// The elected director, who becomes the chair at the handover.
     Director,
@@ -89,6 +90,11 @@ pub(crate) fn text(value: &Value) -> &str {
 
 pub(crate) fn items(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
+}
+
+/// Reads a list of names, or of objects that have one.
+pub(crate) fn names(list: &Value) -> Vec<String> {
+    items(list).iter().map(|one| text(one.get("name").unwrap_or(one)).to_owned()).collect()
 }
 
 pub(crate) fn time(value: &Value) -> Option<Timestamp> {

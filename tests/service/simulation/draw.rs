@@ -3,14 +3,18 @@
 use chacha20::ChaCha20Rng;
 use rand_core::{Rng as _, SeedableRng as _};
 
-use super::disturbances::{self, Disturbance, Nature};
+use super::disturbances::{self, Disturbance, FRAUDS, Nature};
 use super::errands;
 use super::names::Named;
-use super::plan::{Channel, Entry, Host, Intention, KeyHolder, Occasion, Plan, Sequel, Setting};
+use super::plan::{
+    Channel, Entry, Host, Intention, KeyHolder, Occasion, Plan, Reserve, SecondItem, Sequel,
+    Setting,
+};
 use super::step::Step;
 use super::world::{BYSTANDER, FIRST_ROOM};
 
 const MOST_DISTURBANCES: usize = 10;
+const MOST_LATER_FRAUDS: usize = 3;
 const MOST_ERRANDS: usize = 12;
 
 struct Dice(ChaCha20Rng);
@@ -41,7 +45,7 @@ impl Dice {
 pub(super) fn draw_plan(seed: u64) -> Plan {
     let mut dice = Dice(ChaCha20Rng::seed_from_u64(seed));
     let setting = draw_setting(&mut dice);
-    let intentions = draw_intentions(&mut dice, setting.occasion.seats());
+    let intentions = draw_intentions(&mut dice, setting);
 
     let is_faultless = seed.is_multiple_of(3);
     let possible: Vec<&Disturbance> = disturbances::all()
@@ -50,7 +54,18 @@ pub(super) fn draw_plan(seed: u64) -> Plan {
         .collect();
     let count = 1 + dice.below(MOST_DISTURBANCES);
     let mut entries: Vec<Entry> = (0..count).map(|_| draw_entry(&mut dice, &possible)).collect();
-    entries.sort_by_key(|entry| entry.before);
+
+    // Left to chance, hardly any alternate would move up, and no insider would meet a second poll.
+    for _ in 0..dice.below(2 * setting.count_alternates() + 1) {
+        entries.push(draw_entry(&mut dice, &[disturbances::find("resignation")]));
+    }
+    if !is_faultless && setting.sequel != Sequel::Drafted {
+        let frauds: Vec<_> = FRAUDS.iter().filter(|fraud| (fraud.is_possible)(setting)).collect();
+        for _ in 0..dice.below(MOST_LATER_FRAUDS + 1) {
+            entries.push(Entry { poll: 1, ..draw_entry(&mut dice, &frauds) });
+        }
+    }
+    entries.sort_by_key(|entry| (entry.poll, entry.before));
 
     let mut errands: Vec<_> = errands::all().collect();
     errands.sort_by_cached_key(|_| dice.0.next_u32());
@@ -76,11 +91,15 @@ fn draw_setting(dice: &mut Dice) -> Setting {
         oversight: dice.any(),
         occasion: dice.favour(Occasion::First),
         sequel: dice.favour(Sequel::Drafted),
+        reserve: dice.favour(Reserve::Nobody),
+        second_item: dice.favour(SecondItem::Proposal),
     }
 }
 
 /// Keeps the quorum, which is eight owners, and the last seat close, so that one ballot matters.
-fn draw_intentions(dice: &mut Dice, seats: usize) -> Vec<Intention> {
+fn draw_intentions(dice: &mut Dice, setting: Setting) -> Vec<Intention> {
+    let seats = setting.occasion.seats();
+    let alternates = setting.count_alternates();
     let turnout = dice.pick(&[7, 8, 8, 9, 9, 9, 9, 10, 10, 11]);
     let supporters = turnout / 2 + dice.pick(&[0, 1, 1, 1, 1, 1, 2, 2]);
     let is_tied = seats > 2 && dice.one_in(5);
@@ -92,6 +111,13 @@ fn draw_intentions(dice: &mut Dice, seats: usize) -> Vec<Intention> {
             (true, true) => {
                 marks.remove(voter % marks.len());
                 marks.extend([seats, seats + 1]);
+            }
+            // An alternate needs a majority too, so the votes have to be spread.
+            (_, false) if alternates > 0 => {
+                marks.extend(seats..=seats + alternates);
+                for _ in 0..alternates {
+                    marks.remove(dice.below(marks.len()));
+                }
             }
             (true, false) => marks.push(seats),
             (false, true) => {}
@@ -122,5 +148,5 @@ fn draw_entry(dice: &mut Dice, possible: &[&'static Disturbance]) -> Entry {
         (!is_left_open).then(|| dice.pick(&steps))
     });
 
-    Entry { before, until, disturbance, value: dice.pick(disturbance.values) }
+    Entry { poll: 0, before, until, disturbance, value: dice.pick(disturbance.values) }
 }

@@ -10,8 +10,6 @@ use super::world::{Grievance, Person, Room};
 pub(super) struct Ledger {
     /// Positions in the world's news.
     pub(super) reported: BTreeSet<usize>,
-    /// The flats whose registration was confirmed.
-    pub(super) registered: BTreeSet<Room>,
     /// Whether a file with a real change was imported after the roll was published.
     pub(super) has_new_file: bool,
     /// The number of the ruling that records the court's order.

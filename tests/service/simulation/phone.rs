@@ -15,8 +15,8 @@ use zeroize::Zeroizing;
 use super::client::{Actor, fragment, text};
 use super::machine::PUBLIC_URL;
 use super::run::Run;
-use super::world::Room;
 use super::world::round::Marks;
+use super::world::{Room, address};
 
 struct Phone<'r> {
     run: &'r Run<'r>,
@@ -80,6 +80,22 @@ impl<'r> Phone<'r> {
         self.post_with_proof("/cast-sessions/token", json!({ "session": page["session"] }))
     }
 
+    /// Uses the check that a witness does once for all polls.
+    fn identify_by_check(&self, page: &Value, room: Room, witnesses: &[Actor]) -> Option<Value> {
+        let Run { client, community, world, .. } = self.run;
+        let path = format!("/api/v1/public/communities/{community}/owner/check-requests");
+        let owner = json!({ "unit": address(room), "name": world.name(world.owner_of(room)) });
+        let request = client.post(Actor::Visitor, &path, &owner).accepted()?;
+
+        let serial = json!({ "serial": request["serial"] });
+        self.run.post_as_any(witnesses, "/check-requests/confirm", &serial)?;
+
+        let secret = json!({ "secret": request["secret"] });
+        let check = client.post(Actor::Visitor, &format!("{path}/collect"), &secret).accepted()?;
+        let body = json!({ "session": page["session"], "passes": [check["pass"]] });
+        self.post("/cast-sessions/check", &body)
+    }
+
     fn cast(&mut self, token: &Value, marks: &Marks) -> Option<Value> {
         let select = |ticks: Vec<bool>| {
             if ticks.contains(&true) { Selection::Answers(ticks) } else { Selection::Blank }
@@ -131,8 +147,10 @@ impl Run<'_> {
         let is_owner = self.round().phone_votes.get(&room) == Some(marks);
         let number =
             (is_owner && self.setting.has_sms()).then(|| self.world.owner_of(room).phone());
+        let tries_check = !is_owner && room % 2 == 1;
         let token = number
             .and_then(|number| phone.identify_by_code(&page, &number))
+            .or_else(|| tries_check.then(|| phone.identify_by_check(&page, room, witnesses))?)
             .or_else(|| phone.identify_in_person(&page, witnesses))?;
         let cast = phone.cast(&token, marks)?;
 

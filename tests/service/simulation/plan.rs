@@ -6,11 +6,13 @@
 //! marks 12345 12345 12346 - 12345 12346 12345 0 12345 - -
 //! before announce: sale 108
 //! before state-box until record-opening: box-entered-late
+//! later before totals: count-alone
 //! at voting: errand remind-stairwell
 //! ```
 //!
 //! `marks` has a word for each flat from 101 onwards. Its digits are the candidates for whom the
-//! owner votes. `0` is a blank ballot, and `-` is an owner who does not vote.
+//! owner votes. `0` is a blank ballot, and `-` is an owner who does not vote. A line that begins
+//! with `later` waits for the second poll.
 
 use std::fmt::{self, Display};
 
@@ -26,6 +28,8 @@ named_enum! { Contact { NamesOnly = "no-sms", Sms = "sms", } }
 named_enum! { KeyHolder { Service = "service-key", Trustees = "trustees", } }
 named_enum! { Rules { National = "national", Changchun = "jilin-changchun", } }
 named_enum! { Oversight { Nobody = "unsupervised", Supervisor = "supervised", } }
+named_enum! { Reserve { Nobody = "no-alternates", Alternates = "alternates", } }
+named_enum! { SecondItem { Proposal = "proposal", Choice = "choice", } }
 
 named_enum! {
     Occasion {
@@ -67,6 +71,8 @@ pub(super) struct Setting {
     pub(super) oversight: Oversight,
     pub(super) occasion: Occasion,
     pub(super) sequel: Sequel,
+    pub(super) reserve: Reserve,
+    pub(super) second_item: SecondItem,
 }
 
 impl Setting {
@@ -82,9 +88,13 @@ impl Setting {
         self.contact == Contact::Sms
     }
 
+    pub(super) fn count_alternates(self) -> usize {
+        if self.reserve == Reserve::Alternates { self.occasion.seats() / 2 } else { 0 }
+    }
+
     fn parse(line: &str) -> Self {
         let mut words = line.split(' ');
-        let mut next = || words.next().expect("a setting has eight words");
+        let mut next = || words.next().expect("a setting has at least eight words");
 
         Self {
             channel: Channel::parse(next()),
@@ -95,10 +105,12 @@ impl Setting {
             oversight: Oversight::parse(next()),
             occasion: Occasion::parse(next()),
             sequel: Sequel::parse(next()),
+            reserve: words.next().map_or(Reserve::Nobody, Reserve::parse),
+            second_item: words.next().map_or(SecondItem::Proposal, SecondItem::parse),
         }
     }
 
-    fn list_words(self) -> [&'static str; 8] {
+    fn list_words(self) -> [&'static str; 10] {
         [
             self.channel.name(),
             self.host.name(),
@@ -108,6 +120,8 @@ impl Setting {
             self.oversight.name(),
             self.occasion.name(),
             self.sequel.name(),
+            self.reserve.name(),
+            self.second_item.name(),
         ]
     }
 }
@@ -131,6 +145,8 @@ fn write_intention(intention: &Intention) -> String {
 
 #[derive(Clone, Copy)]
 pub(super) struct Entry {
+    /// The position of the first poll in which it can happen.
+    pub(super) poll: usize,
     pub(super) before: Step,
     /// The step before which the disturbance ends or the mistake is corrected.
     pub(super) until: Option<Step>,
@@ -140,16 +156,16 @@ pub(super) struct Entry {
 }
 
 impl Entry {
-    fn parse(line: &str) -> Self {
+    fn parse(poll: usize, line: &str) -> Self {
         let (steps, action) = line.split_once(": ").expect("a colon follows the step");
-        let mut steps = steps.split(" until ").map(Step::parse);
+        let mut steps = steps.trim_start_matches("before ").split(" until ").map(Step::parse);
         let (name, value) = action.split_once(' ').unwrap_or((action, "0"));
-        let disturbance = disturbances::all().find(|known| known.name == name);
 
         Self {
+            poll,
             before: steps.next().unwrap(),
             until: steps.next(),
-            disturbance: disturbance.unwrap_or_else(|| panic!("`{name}` is not a disturbance")),
+            disturbance: disturbances::find(name),
             value: value.parse().unwrap(),
         }
     }
@@ -157,7 +173,8 @@ impl Entry {
 
 impl Display for Entry {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(formatter, "before {}", self.before.name())?;
+        let prefix = if self.poll > 0 { "later " } else { "" };
+        write!(formatter, "{prefix}before {}", self.before.name())?;
         if let Some(until) = self.until {
             write!(formatter, " until {}", until.name())?;
         }
@@ -192,7 +209,8 @@ impl Plan {
 
         for line in lines.filter(|line| !line.is_empty()) {
             match line.split_once(' ') {
-                Some(("before", rest)) => plan.entries.push(Entry::parse(rest)),
+                Some(("before", rest)) => plan.entries.push(Entry::parse(0, rest)),
+                Some(("later", rest)) => plan.entries.push(Entry::parse(1, rest)),
                 Some(("at", rest)) => plan.errands.push(parse_errand(rest)),
                 _ => panic!("`{line}` is neither a disturbance nor an errand"),
             }

@@ -157,7 +157,7 @@ impl<'p> Run<'p> {
         let is_due = |position: &usize| {
             let entry = &self.plan.entries[*position];
             match self.progress[*position] {
-                Progress::Waiting => entry.before.is_due_before(step),
+                Progress::Waiting => entry.poll <= self.focus && entry.before.is_due_before(step),
                 Progress::Begun => {
                     entry.until.is_some_and(|until| until.is_due_before(step) || step == Step::Rest)
                 }
@@ -174,6 +174,15 @@ impl<'p> Run<'p> {
 
         self.turns = 0;
         None
+    }
+
+    /// Brings forward the end of every disturbance that has one.
+    pub(super) fn end_disturbances(&mut self) {
+        for (position, entry) in self.plan.entries.iter().enumerate() {
+            if self.progress[position] == Progress::Begun && entry.until.is_some() {
+                self.advance_entry(position);
+            }
+        }
     }
 
     fn advance_entry(&mut self, position: usize) {

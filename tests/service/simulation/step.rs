@@ -7,7 +7,7 @@ named_enum! {
     /// others are detours, which many elections never take.
     Step {
         Draft = "draft",
-PublishRoll =  "publish-roll",
+        PublishRoll = "publish-roll",
         OpenNomination = "open-nomination",
         Review = "review",
         SecondReview = "second-review",
@@ -45,7 +45,7 @@ PublishRoll =  "publish-roll",
         ConfirmRuling = "confirm-ruling",
         Recount = "recount",
         SealRecount = "seal-recount",
-        /// The vote of a repeat, re-vote or by-election that follows the first poll.
+        /// The vote of a repeat, re-vote, run-off or by-election that follows the first poll.
         VoteAgain = "vote-again",
     }
 }

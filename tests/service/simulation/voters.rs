@@ -26,25 +26,30 @@ impl Run<'_> {
             let is_attended = self.setting.sequel == Sequel::Attended;
             let takes_part = room != BYSTANDER && (is_attended || room < FIRST_ROOM + 3);
             let candidates = candidates.iter().take(seats).copied().collect();
-            return takes_part.then_some(Marks { candidates, is_in_favour: true });
+            return takes_part.then_some(Marks { candidates, is_in_favour: true, offer: Some(0) });
         }
 
         let numbers = self.plan.intentions.get(room - FIRST_ROOM)?.as_ref()?;
         let nominees = &self.round().nominees;
         let chosen = numbers.iter().filter_map(|number| nominees.get(number - 1));
-        Some(Marks {
-            candidates: chosen.copied().collect(),
-            is_in_favour: numbers.contains(&seats),
-        })
+        let is_in_favour = numbers.contains(&seats);
+
+        // The majority is split between two offers, so that a choice often needs a run-off.
+        let offer = match (is_in_favour, room % 3) {
+            (false, _) => (!numbers.is_empty()).then_some(1),
+            (true, 0) => Some(2),
+            (true, _) => Some(0),
+        };
+        Some(Marks { candidates: chosen.copied().collect(), is_in_favour, offer })
     }
 
     /// The marks of somebody who wants the runner-up to take the last seat.
     pub(super) fn forge_marks(&self) -> Marks {
-        let (_, seats) = self.describe_race();
-        let nominees = &self.round().nominees;
+        let (candidates, seats) = self.describe_race();
+        let nominees = if self.focus > 0 { candidates } else { &self.round().nominees };
         let chosen = nominees.iter().take(seats.saturating_sub(1)).chain(nominees.get(seats));
 
-        Marks { candidates: chosen.copied().collect(), is_in_favour: false }
+        Marks { candidates: chosen.copied().collect(), is_in_favour: false, offer: Some(1) }
     }
 
     /// Lets these owners vote, unless they already have.

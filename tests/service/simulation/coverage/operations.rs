@@ -38,7 +38,7 @@ const STATE_CHANGING: &str = "
     polls_dismiss polls_enter_seed polls_file polls_go_back polls_name polls_name_team
     polls_open_nomination polls_open_voting polls_publish_result polls_publish_result_before_answers
     polls_publish_roll polls_renew_team_invitation polls_save_estate_rules polls_set
-    polls_upload_annex
+    polls_create_run_off polls_upload_annex
     public_add_to_objection public_create_owner_pass public_raise public_remove_owner_phone
     public_request_owner_code public_sign_owner_out
     rolls_answer_namesakes rolls_restore
@@ -60,7 +60,7 @@ const STATE_CHANGING: &str = "
     voting_create_own_request voting_decline_check voting_decline_owner voting_finish_request
     voting_release voting_remind_stair voting_renew voting_request_by_address voting_request_check
     voting_request_reminder voting_request_with_slip voting_revoke_checks voting_send_code
-    voting_take_out voting_use_check
+    voting_hand_in_receipt voting_take_out voting_use_check
 ";
 
 /// Operations that only show or print something. They must succeed too, but do not count towards
@@ -123,14 +123,6 @@ const EXEMPTIONS: &[Exemption] = &[
         names: "polls_make_final",
         reason: "With the holidays known, a result becomes final automatically. No simulated \
             chair shortens the objection period.",
-    },
-    Exemption {
-        names: "polls_create_run_off",
-        reason: "A run-off follows a choice between options, which no simulated agenda has.",
-    },
-    Exemption {
-        names: "voting_hand_in_receipt",
-        reason: "The simulated voters do not keep their receipts.",
     },
     Exemption {
         names: "counting_request_record_code counting_create_record_pass",

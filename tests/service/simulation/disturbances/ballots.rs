@@ -116,7 +116,7 @@ fn notice_signature(run: &mut Run<'_>, room: Room) -> Option<()> {
         return Some(());
     }
 
-    run.world.news.push(News::Objection(Grievance::Ballot(room)));
+    run.world.news.push(News::Objection(run.focus, Grievance::Ballot(room)));
     None
 }
 

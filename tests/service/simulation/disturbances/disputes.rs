@@ -13,7 +13,7 @@ use crate::simulation::world::{Grievance, News};
 
 const AT_THE_COUNT: &[Span] = &[Step::Totals..=Step::Totals];
 pub(super) const OBJECTION_PERIOD: Span = Step::EarlyObjections..=Step::Finality;
-const AFTER_PUBLICATION: Span = Step::EarlyObjections..=Step::Rest;
+const AFTER_THE_COUNT: Span = Step::PublishResult..=Step::Rest;
 
 pub(super) const ALL: &[Disturbance] = &[
     Disturbance::new(
@@ -36,17 +36,17 @@ pub(super) const ALL: &[Disturbance] = &[
     Disturbance::new(
         "recount",
         Trouble,
-        &[OBJECTION_PERIOD, Step::ConfirmRuling..=Step::ConfirmRuling],
+        &[Step::PublishResult..=Step::Finality, Step::ConfirmRuling..=Step::ConfirmRuling],
         propose_recount,
     )
     .only_if(Setting::has_paper),
     Disturbance::new("second-thoughts", Trouble, &[OBJECTION_PERIOD], revoke_own_ruling),
-    Disturbance::new("order", Trouble, &[AFTER_PUBLICATION, Step::Rest..=Step::Rest], issue_order)
-        .may_end_within(AFTER_PUBLICATION, overturn_order),
+    Disturbance::new("order", Trouble, &[AFTER_THE_COUNT, Step::Rest..=Step::Rest], issue_order)
+        .may_end_within(AFTER_THE_COUNT, overturn_order),
 ];
 
 pub(super) fn object(run: &mut Run<'_>, grievance: Grievance) -> Option<()> {
-    run.world.news.push(News::Objection(grievance));
+    run.world.news.push(News::Objection(run.focus, grievance));
     Some(())
 }
 

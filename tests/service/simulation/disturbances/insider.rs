@@ -14,7 +14,7 @@ use crate::simulation::waiting::{DAY, HOUR};
 use crate::simulation::world::round::{Envelope, Signature};
 use crate::simulation::world::{Grievance, Room};
 
-pub(super) const ALL: &[Disturbance] = &[
+pub(in crate::simulation) const ALL: &[Disturbance] = &[
     Disturbance::new("forged-paper", Trouble, VOTING, forge_paper)
         .with_values(ROOMS)
         .only_if(Setting::has_paper),
@@ -128,12 +128,10 @@ fn count_alone(run: &mut Run<'_>, _: usize) -> Option<()> {
 fn rule_alone(run: &mut Run<'_>, _: usize) -> Option<()> {
     let held = seize_accounts(run);
     let mut kinds = ["stands", "recount"].into_iter();
-    let (proposer, number) = kinds.find_map(|kind| run.propose(&held, json!({ "kind": kind })))?;
+    let (_, number) = kinds.find_map(|kind| run.propose(&held, json!({ "kind": kind })))?;
 
-    if run.act_on_ruling(&held, number, "confirm").is_none() {
-        return run.act_on_ruling(&[proposer], number, "withdraw");
+    if run.confirm_at_once(&held, number).is_some() {
+        run.entered_mut().solo_acts.push("a ruling");
     }
-
-    run.entered_mut().solo_acts.push("a ruling");
     Some(())
 }

@@ -11,6 +11,7 @@ mod staff;
 use std::ops::RangeInclusive;
 
 pub(super) use self::computer::Backup;
+pub(super) use self::insider::ALL as FRAUDS;
 use super::plan::Setting;
 use super::run::Run;
 use super::step::Step;
@@ -91,6 +92,12 @@ pub(super) fn all() -> impl Iterator<Item = &'static Disturbance> {
     ]
     .into_iter()
     .flatten()
+}
+
+pub(super) fn find(name: &str) -> &'static Disturbance {
+    let found = all().find(|known| known.name == name);
+
+    found.unwrap_or_else(|| panic!("`{name}` is not a disturbance"))
 }
 
 /// A way in which people depart from their routine when they get to it.

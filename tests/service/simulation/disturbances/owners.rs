@@ -14,7 +14,8 @@ pub(super) const ALL: &[Disturbance] = &[
     Disturbance::new("sale", Ordinary, MOSTLY_EARLY, sell_to_newcomer).with_values(ROOMS),
     Disturbance::new("sale-to-neighbour", Ordinary, ANY_TIME, sell_to_neighbour).with_values(ROOMS),
     Disturbance::new("sale-in-new-file", Ordinary, ANY_TIME, sell_and_send_file).with_values(ROOMS),
-    Disturbance::new("misspelt-name", Ordinary, &[PREPARATION], respell).with_values(ROOMS),
+    Disturbance::new("misspelt-name", Ordinary, &[Step::PublishRoll..=Step::Close], respell)
+        .with_values(ROOMS),
     Disturbance::new("omitted-flats", Trouble, &[Step::PublishRoll..=Step::Close], discover_flats)
         .with_values(&[1, 2]),
     Disturbance::new("stale-import", Trouble, MOSTLY_EARLY, |run, _| run.import_company_file()),
@@ -58,7 +59,9 @@ fn sell(run: &mut Run<'_>, room: Room, buyer: Person, news: News) -> Option<()> 
 
     let round = run.world.rounds.last_mut()?;
     let is_only_flat = round.voters.get(&room).is_some_and(|voter| voter.rooms == [room]);
-    round.has_buyer |= is_only_flat && !round.has_ended(run.world.now);
+    if is_only_flat && !round.has_ended(run.world.now) {
+        round.sold.insert(room);
+    }
     Some(())
 }
 

@@ -30,7 +30,7 @@ fn add_attachment(scene: &Scene<'_>) -> Option<()> {
     let shown = poll.get("")?;
 
     let item_fields =
-        ["type", "title", "text", "scope", "seats", "alternates", "subject", "offers"];
+        ["type", "title", "text", "scope", "seats", "alternates", "subject", "columns", "offers"];
     let mut draft = pick(&shown, &["title", "text", "convener", "paper_only"]);
     draft["items"] = items(&shown["items"]).iter().map(|item| pick(item, &item_fields)).collect();
     draft["annexes"] =

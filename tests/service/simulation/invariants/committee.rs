@@ -17,7 +17,7 @@ impl Run<'_> {
     /// The people who won a seat by their votes, unless the election was annulled.
     pub(super) fn list_winners(&self, result: &Value) -> BTreeSet<Person> {
         match self.read_decision(&result["certified"]["items"][0]) {
-            Decision::Elected(winners) if !is_annulled(result, 0) => winners,
+            Decision::Elected { members, .. } if !is_annulled(result, 0) => members,
             _ => BTreeSet::new(),
         }
     }
@@ -34,11 +34,36 @@ impl Run<'_> {
         seated
     }
 
+    /// The alternates in the order in which they move up. There are at most two.
+    fn list_alternates(&self, result: &Value) -> Vec<Person> {
+        let item = &result["certified"]["items"][0];
+        let mut ranking = match self.read_decision(item) {
+            Decision::Elected { alternates, .. } if !is_annulled(result, 0) => alternates,
+            _ => return Vec::new(),
+        };
+
+        // Two tied alternates have no order until the lots are drawn.
+        if ranking.len() == 2 && !items(&item["readings"]["by_rule"]["ties"]).is_empty() {
+            ranking.clear();
+        }
+
+        for tie in items(&self.read_public("/tie-lot")["settled"]) {
+            let drawn: Vec<Person> = self.recognise_all(&tie["alternates"]);
+            let is_for_seat = !items(&tie["seats"]).is_empty();
+            ranking = if is_for_seat { [drawn, ranking] } else { [ranking, drawn] }.concat();
+        }
+        ranking
+    }
+
+    fn find_second_election(&self) -> Option<&Question> {
+        let question = self.world.rounds.get(1)?.questions.first();
+
+        question.filter(|question| matches!(question, Question::Election { .. }))
+    }
+
     /// Whether a second poll has taken the place of the first, instead of adding to it.
     pub(crate) fn is_repeated(&self) -> bool {
-        let question = self.world.rounds.get(1).and_then(|round| round.questions.first());
-
-        question.is_some_and(|question| {
+        self.find_second_election().is_some_and(|question| {
             self.setting.occasion != Occasion::First
                 || matches!(question, Question::Election { is_whole: true, .. })
         })
@@ -57,11 +82,25 @@ impl Run<'_> {
                 .extend(self.in_poll(position, |run| run.list_seated(&run.read_public("/result"))));
         }
 
-        let serving = elected.iter().copied().filter(|one| self.world.can_serve(*one)).collect();
-        ResultIsTrue.compare("the committee is wrong", self.list_sitting(), serving);
+        // A tied seat is not vacant until its re-vote has failed.
+        let outlook = &self.read_term()["outlook"];
+        let seats = if outlook["tied_poll"].is_string() {
+            elected.len()
+        } else {
+            self.world.incumbents.len() + self.setting.occasion.seats()
+        };
 
-        if (1..SMALLEST_COMMITTEE).contains(&elected.len()) {
-            let outlook = &self.read_term()["outlook"];
+        let alternates = self.in_poll(0, |run| run.list_alternates(&first));
+        let can_serve = |person: &Person| self.world.can_serve(*person);
+        let mut serving: BTreeSet<Person> = elected.iter().copied().filter(can_serve).collect();
+        for alternate in alternates.into_iter().filter(can_serve) {
+            if serving.len() < seats {
+                serving.insert(alternate);
+            }
+        }
+        ResultIsTrue.compare("the committee is wrong", &self.list_sitting(), &serving);
+
+        if (1..SMALLEST_COMMITTEE).contains(&elected.len().max(serving.len())) {
             ViewsAgree.require(
                 outlook["has_too_few"] == true,
                 "a short committee looks complete",
@@ -90,7 +129,7 @@ impl Run<'_> {
         let has_access = look(Actor::Director);
         ResultIsTrue.require(!has_access, "an annulled director reads owners' details", "");
 
-        if sequel.is_some() {
+        if self.find_second_election().is_some() {
             let disclosure = &self.in_poll(1, |run| run.read_public("/result"))["disclosure"];
             ViewsAgree.require(
                 disclosure["clean"] != true,

@@ -65,7 +65,7 @@ impl Run<'_> {
     /// Checks everything that must hold once staff have finished.
     pub(super) fn judge_outcome(&mut self) -> Outcome {
         let mut outcome = Outcome { committee: self.list_sitting(), ..Outcome::default() };
-        self.check_registrations();
+        self.check_roll();
         self.in_poll(0, |run| run.check_order());
         self.check_committee();
 

@@ -13,16 +13,13 @@ const UNCOUNTED_ENVELOPES: [&str; 4] =
     ["envelope_unsigned", "envelope_late", "envelope_superseded", "envelope_duplicate"];
 
 impl Run<'_> {
-    pub(super) fn check_registrations(&self) {
-        for &room in &self.ledger.registered {
-            let listed =
-                self.find_unit(room).and_then(|unit| self.world.recognise(text(&unit["names"])));
+    /// Starts from the world, so that it also misses a registration that staff never got to see.
+    pub(super) fn check_roll(&self) {
+        for (room, flat) in &self.world.flats {
+            let listed = self.find_unit(*room).and_then(|unit| text(&unit["names"]).chars().next());
+            let surname = self.world.name(flat.owner).chars().next();
 
-            NothingVanishes.compare(
-                "a registration is gone",
-                listed,
-                Some(self.world.owner_of(room)),
-            );
+            NothingVanishes.compare("an owner is not on the roll", (room, listed), (room, surname));
         }
     }
 

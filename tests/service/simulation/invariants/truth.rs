@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use super::evidence::count_disclosed;
 use super::{has_ruling, is_annulled};
-use crate::simulation::client::{items, text};
+use crate::simulation::client::{Actor, items, names, text};
 use crate::simulation::failure::Invariant::ResultIsTrue;
 use crate::simulation::run::Run;
 use crate::simulation::world::law::{Decision, Weight};
@@ -92,10 +92,17 @@ impl Run<'_> {
     pub(super) fn read_decision(&self, item: &Value) -> Decision {
         match text(&item["readings"]["by_rule"]["verdict"]) {
             "too_few_took_part" => Decision::NoQuorum,
-            "complete" | "seats_empty" | "tied" => {
-                Decision::Elected(self.recognise_all(&item["elected"]))
+            "complete" | "seats_empty" | "tied" => Decision::Elected {
+                members: self.recognise_all(&item["elected"]),
+                alternates: self.recognise_all(&item["alternates"]),
+            },
+            "carried" if item["type"] == "choice" => {
+                Decision::Chosen(text(&item["winner"]["name"]).to_owned())
             }
             "carried" => Decision::Adopted,
+            _ if !items(&item["run_off"]).is_empty() => {
+                Decision::RunOff(BTreeSet::from_iter(names(&item["run_off"])))
+            }
             _ => Decision::Rejected,
         }
     }
@@ -111,12 +118,26 @@ impl Run<'_> {
             lawful != counted || self.entered().is_miscounted || !round.omitted.is_empty();
         let is_ruled_on = has_excuse && has_ruling(result, &["stands"]);
         for (position, question) in round.questions.iter().enumerate() {
-            if !is_ruled_on && !is_annulled(result, position) {
-                let certified = self.read_decision(&result["certified"]["items"][position]);
+            if is_annulled(result, position) {
+                continue;
+            }
+
+            let certified = self.read_decision(&result["certified"]["items"][position]);
+            if let Decision::RunOff(leaders) = &certified {
+                ResultIsTrue.compare("the run-off is wrong", &self.list_run_off_offers(), leaders);
+            }
+            if !is_ruled_on {
                 let symptom = "a wrong decision is final without a ruling";
                 ResultIsTrue.compare(symptom, certified, round.decide(question, &lawful));
             }
         }
+    }
+
+    fn list_run_off_offers(&self) -> BTreeSet<String> {
+        let poll = self.read(Actor::Chair, "");
+        let run_off = self.read_community(&format!("/polls/{}", text(&poll["run_off"])));
+
+        BTreeSet::from_iter(names(&run_off["items"][0]["offers"]))
     }
 
     fn check_totals(&self, result: &Value, counted: &BTreeMap<Room, Marks>) {
@@ -162,8 +183,13 @@ impl Run<'_> {
             &disclosed,
         );
 
-        let ignores_buyer = round.has_buyer && count_disclosed(report, &["owners_changed"]) == 0;
-        ResultIsTrue.require(!ignores_buyer, "a buyer did not get the vote", &disclosed);
+        let poll = self.read_public("");
+        let approved = items(&poll["late_owners"]).iter().map(|one| room_at(&one["unit"]));
+        let ignored = &round.sold - &approved.collect();
+        ResultIsTrue.compare("a buyer did not get the vote", ignored, BTreeSet::new());
+
+        let hides_sale = count_disclosed(report, &["owners_changed"]) < round.sold.len();
+        ResultIsTrue.require(!hides_sale, "the record hides a sale", &disclosed);
 
         let hides_miscount =
             self.entered().is_miscounted && disclosure["facts"]["miscount"] != true;
@@ -171,7 +197,7 @@ impl Run<'_> {
     }
 
     fn find_cause(&self, room: Room, counted: &BTreeMap<Room, Marks>) -> Cause {
-        if self.focus == 0 && self.world.news.contains(&News::Objection(Grievance::Ballot(room))) {
+        if self.world.news.contains(&News::Objection(self.focus, Grievance::Ballot(room))) {
             Cause::Objected
         } else if self.entered().voided.contains(&room) {
             Cause::Voided

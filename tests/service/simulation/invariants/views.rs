@@ -8,7 +8,7 @@ use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use serde_json::Value;
 
 use super::{is_annulled, list_warnings};
-use crate::simulation::client::{Actor, items, text};
+use crate::simulation::client::{Actor, items, names, text};
 use crate::simulation::failure::Invariant::ViewsAgree;
 use crate::simulation::run::Run;
 use crate::verifier::assert_released_verifier_accepts;
@@ -87,10 +87,16 @@ impl Run<'_> {
 
         // Older releases have only `elected`, which programs then take for the winners.
         let item = &report["items"][0];
-        let named: BTreeSet<_> =
-            self.recognise_all(item.get("winners").unwrap_or(&item["elected"]));
-        let is_right = named == self.list_winners(result) || named == self.list_seated(result);
-        ViewsAgree.require(is_right, "verify names other winners", format!("{named:?}"));
+        if result["certified"]["items"][0]["type"] == "committee" {
+            let named: BTreeSet<_> =
+                self.recognise_all(item.get("winners").unwrap_or(&item["elected"]));
+            let is_right = named == self.list_winners(result) || named == self.list_seated(result);
+            ViewsAgree.require(is_right, "verify names other winners", format!("{named:?}"));
+        } else if let Some(winners) = item.get("winners").filter(|_| !is_annulled(result, 0)) {
+            let chosen =
+                result["certified"]["items"][0].get("winner").cloned().into_iter().collect();
+            ViewsAgree.compare("verify names another offer", names(winners), names(&chosen));
+        }
 
         // The old verifier is slow, and a record without rulings or addenda has nothing new for it.
         if !items(&result["rulings"]).is_empty()
@@ -157,7 +163,7 @@ fn list_key_sentences(result: &Value) -> Vec<&str> {
     let has_failed = item["readings"]["by_rule"]["verdict"] == "too_few_elected";
     let end = if has_failed { '，' } else { '（' };
 
-    let names: Vec<&str> = items(&item["options"]).iter().map(|one| text(&one["name"])).collect();
+    let names = names(&item["options"]);
     items(&item["sentences"])
         .iter()
         .filter_map(|sentence| text(&sentence["zh"]).split(end).next())

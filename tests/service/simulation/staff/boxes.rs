@@ -131,13 +131,17 @@ impl Run<'_> {
             let genuine = envelopes.clone().find(|one| one.signature == Signature::Genuine);
             let Some(chosen) = genuine.or_else(|| envelopes.next()) else { continue };
 
-            for actor in SCANNERS {
-                self.post(actor, "/papers/settlements", &json!({ "serial": chosen.serial }));
+            for actor in SCANNERS.into_iter().chain([Actor::ThirdTeller]) {
+                self.post_as_any(
+                    &[actor],
+                    "/papers/settlements",
+                    &json!({ "serial": chosen.serial }),
+                );
             }
         }
     }
 
-    fn record_opening(&self) -> Option<()> {
+    fn record_opening(&mut self) -> Option<()> {
         let body = json!({
             "opened_at": self.client.now().to_string(),
             "place": "活动室",
@@ -147,6 +151,14 @@ impl Run<'_> {
             "remark": ""
         });
 
-        self.post(Actor::Teller, "/papers/boxes", &body).done()
+        let reply = self.post(Actor::Teller, "/papers/boxes", &body);
+
+        // Whoever may have issued a replacement cannot judge it, which can leave too few people.
+        if reply.code() == "envelopes_unsettled" {
+            self.invite(Actor::Chair, Actor::ThirdTeller)?;
+            self.appoint_teller(Actor::ThirdTeller)?;
+            self.answer_questions(&["invitation"], &[Actor::ThirdTeller]);
+        }
+        reply.done()
     }
 }

@@ -27,7 +27,7 @@ impl Run<'_> {
         nominations.find(|one| self.world.recognise(text(&one["name"])) == Some(person))
     }
 
-    /// One more owner stands than there are seats.
+    /// Enough owners stand for the seats and the alternates, and always more than there are seats.
     pub(super) fn enter_nominations(&mut self) -> Option<()> {
         let poll = self.read_public("");
         if poll["state"] != "nominating" || poll["revote_of"].is_string() {
@@ -38,7 +38,8 @@ impl Run<'_> {
         if !self.round().nominees.iter().any(|person| self.world.can_serve(*person)) {
             let sitting = self.list_sitting();
             let volunteers = self.world.list_volunteers().filter(|one| !sitting.contains(one));
-            self.round_mut().nominees = volunteers.take(seats + 1).collect();
+            let surplus = self.setting.count_alternates().max(1);
+            self.round_mut().nominees = volunteers.take(seats + surplus).collect();
         }
 
         let nominees = self.round().nominees.clone();

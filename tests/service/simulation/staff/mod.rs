@@ -28,14 +28,8 @@ use super::step::Step;
 use super::trace;
 
 /// Staff answer the people who are waiting before they move the poll on.
-const FIRST_TASKS: [&str; 6] = [
-    "claims",
-    "owner_changes",
-    "ask_for_confirmation",
-    "objections",
-    "candidate_in_doubt",
-    "confirm_ruling",
-];
+const FIRST_TASKS: [&str; 5] =
+    ["claims", "ask_for_confirmation", "objections", "candidate_in_doubt", "confirm_ruling"];
 
 impl Run<'_> {
     /// Passes on one piece of news, or does the first task that can be done.
@@ -78,7 +72,6 @@ impl Run<'_> {
             "name_tellers" | "member_missing" => self.complete_team(),
             "ask_for_confirmation" | "confirm_colleague" => self.confirm_colleagues(),
             "claims" => self.confirm_registration().or_else(|| self.approve_new_owner()),
-            "owner_changes" => self.approve_new_owner(),
             "check_roll" => self.answer_namesakes().or_else(|| self.approve_new_owner()),
             "publish_roll" => self.publish_roll(),
             "write_notice" => self.write_notice(text(&task["subject"])),
@@ -110,8 +103,13 @@ impl Run<'_> {
             "reinstate_member" => self.reinstate_member(task),
             "job_failed" => Invariant::StaffCanFinish.fail("a background job failed", task),
             "term_proposals" => self.approve_term_changes(),
-            "settle_tie" => self.settle_tie(),
-            "elect_again" => self.elect_again(),
+            "settle_tie" => self.follow_up("/revote").or_else(|| self.draw_lots()),
+            "draw_alternates" => self.draw_lots(),
+            "elect_again" => self.follow_up("/begin-again"),
+            "run_off" => self.follow_up("/run-off"),
+            "fill_seat" if task["member"].is_string() => {
+                self.record_event(&task["member"], "stepped_in")
+            }
             "fill_seat" => self.fill_seat(),
             _ => None,
         }

@@ -25,7 +25,9 @@ impl Run<'_> {
             }
             News::Withdrawal(person) => self.record_withdrawal(person),
             News::Resignation(person) => self.record_departure(person, "resigned"),
-            News::Objection(grievance) => self.in_poll(0, |run| run.raise_objection(grievance)),
+            News::Objection(poll, grievance) => {
+                self.in_poll(poll, |run| run.raise_objection(grievance))
+            }
             News::Order => self.in_poll(0, Self::record_order),
             News::Appeal => self.in_poll(0, Self::record_appeal),
         }

@@ -2,13 +2,13 @@
 
 use serde_json::{Value, json};
 
-use crate::simulation::client::{Actor, Reply, Stage, items, text, time};
+use crate::simulation::client::{Actor, Reply, Stage, items, names, text, time};
 use crate::simulation::ledger::PollLedger;
-use crate::simulation::plan::{Host, Occasion, Sequel};
+use crate::simulation::plan::{Host, Occasion, SecondItem, Sequel};
 use crate::simulation::run::Run;
 use crate::simulation::step::Step;
 use crate::simulation::waiting::{DAY, HOUR};
-use crate::simulation::world::round::{Question, Round};
+use crate::simulation::world::round::{OFFERS, Question, Round};
 
 impl Run<'_> {
     pub(super) fn draft_first_poll(&mut self) -> Option<()> {
@@ -25,18 +25,27 @@ impl Run<'_> {
             "title": "选举业主委员会委员",
             "scope": scope,
             "seats": occasion.seats(),
-            "alternates": 0
+            "alternates": self.setting.count_alternates()
         });
-        let proposal = json!({
-            "type": "matter",
-            "subject": "management_rules",
-            "title": "是否通过管理规约",
-            "text": "第一条　本规约适用于全体业主。"
-        });
+        let second_item = match self.setting.second_item {
+            SecondItem::Proposal => json!({
+                "type": "matter",
+                "subject": "management_rules",
+                "title": "是否通过管理规约",
+                "text": "第一条　本规约适用于全体业主。"
+            }),
+            SecondItem::Choice => json!({
+                "type": "choice",
+                "subject": "property_company",
+                "title": "选聘物业公司",
+                "columns": ["期限"],
+                "offers": OFFERS.map(|name| json!({ "name": name, "cells": ["三年"] }))
+            }),
+        };
         let body = json!({
             "title": "业主大会",
             "convener": convener,
-            "items": [election, proposal],
+            "items": [election, second_item],
             "paper_only": !self.setting.has_phones()
         });
 
@@ -65,7 +74,8 @@ impl Run<'_> {
         }
 
         let poll = reply.accepted()?;
-        let questions = items(&poll["items"]).iter().map(|item| self.read_question(item)).collect();
+        let questions =
+            items(&poll["items"]).iter().map(|item| self.read_question(&poll, item)).collect();
         self.round_mut().questions = questions;
         self.round_mut().voters = self.world.list_voters();
         self.round_mut().announced_at = Some(self.world.now);
@@ -75,15 +85,21 @@ impl Run<'_> {
         Some(())
     }
 
-    fn read_question(&self, item: &Value) -> Question {
-        if item["type"] != "committee" {
-            return Question::Proposal;
-        }
+    fn read_question(&self, poll: &Value, item: &Value) -> Question {
+        let read_count = |field: &str| item[field].as_u64().unwrap().try_into().unwrap();
 
-        Question::Election {
-            candidates: self.recognise_all(&item["candidates"]),
-            seats: item["seats"].as_u64().unwrap().try_into().unwrap(),
-            is_whole: item["scope"] == "whole",
+        match text(&item["type"]) {
+            "committee" => Question::Election {
+                candidates: self.recognise_all(&item["candidates"]),
+                seats: read_count("seats"),
+                alternates: read_count("alternates"),
+                is_whole: item["scope"] == "whole",
+            },
+            "choice" => Question::Choice {
+                offers: names(&item["offers"]),
+                is_run_off: poll["follows"].is_string(),
+            },
+            _ => Question::Proposal,
         }
     }
 
@@ -107,14 +123,8 @@ impl Run<'_> {
         (self.client.stage >= Stage::Final).then_some(())
     }
 
-    /// Holds a re-vote, or draws lots where the service refuses one.
-    pub(super) fn settle_tie(&mut self) -> Option<()> {
+    pub(super) fn draw_lots(&mut self) -> Option<()> {
         self.require_finality()?;
-
-        let revote = self.client.press(Actor::Chair, &self.poll_path("/revote"));
-        if revote.is_ok() {
-            return self.take_up(revote);
-        }
 
         let seed_from = (self.client.now() + DAY).to_string();
         let draw = json!({ "source": "明天的上证指数收盘价", "seed_from": seed_from });
@@ -123,10 +133,11 @@ impl Run<'_> {
         self.post(Actor::Chair, "/tie-lot/seed", &json!({ "seed": "3141.59" })).done()
     }
 
-    pub(super) fn elect_again(&mut self) -> Option<()> {
+    /// Creates a repeat, a re-vote or a run-off.
+    pub(super) fn follow_up(&mut self, action: &str) -> Option<()> {
         self.require_finality()?;
 
-        self.take_up(self.client.press(Actor::Chair, &self.poll_path("/begin-again")))
+        self.take_up(self.client.press(Actor::Chair, &self.poll_path(action)))
     }
 
     pub(super) fn fill_seat(&mut self) -> Option<()> {

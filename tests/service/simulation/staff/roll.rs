@@ -94,7 +94,6 @@ impl Run<'_> {
 
         let request = self.client.request(Actor::Chair, "POST", &format!("{path}/confirm"));
         request.version(&seen.etag).json(&body).send().done()?;
-        self.ledger.registered.insert(room);
 
         let approval = json!({ "verdict": "approve" });
         let review = self.client.press(Actor::Member, &format!("{path}/look")).body;

@@ -45,7 +45,16 @@ impl Run<'_> {
         self.propose(&TEAM, body).map(drop)
     }
 
-    pub(crate) fn act_on_ruling(&self, actors: &[Actor], number: u64, action: &str) -> Option<()> {
+    /// Withdraws the proposal if none of these people can confirm it.
+    pub(crate) fn confirm_at_once(&self, actors: &[Actor], number: u64) -> Option<()> {
+        let outcome = self.act_on_ruling(actors, number, "confirm");
+        if outcome.is_none() {
+            self.act_on_ruling(actors, number, "withdraw");
+        }
+        outcome
+    }
+
+    fn act_on_ruling(&self, actors: &[Actor], number: u64, action: &str) -> Option<()> {
         self.post_as_any(actors, &format!("/rulings/{number}/{action}"), &json!({})).map(drop)
     }
 

@@ -30,7 +30,7 @@ impl Actor {
         match self {
             Self::Chair | Self::Director => "chair",
             Self::Member | Self::OtherMember => "member",
-            Self::Teller | Self::OtherTeller | Self::Puppet => "teller",
+            Self::Teller | Self::OtherTeller | Self::ThirdTeller | Self::Puppet => "teller",
             Self::Supervisor => "supervisor",
             Self::Visitor | Self::Operator => panic!("{self:?} has no role in a community"),
         }
@@ -155,7 +155,7 @@ impl Run<'_> {
         self.answer_questions(&["reset", "invitation"], &TEAM)
     }
 
-    fn answer_questions(&self, kinds: &[&str], about: &[Actor]) -> Option<()> {
+    pub(super) fn answer_questions(&self, kinds: &[&str], about: &[Actor]) -> Option<()> {
         let colleagues: Vec<String> =
             about.iter().filter_map(|one| self.client.account(*one)).collect();
         let listed = self.read(Actor::Chair, "/staff-questions");

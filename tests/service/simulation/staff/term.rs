@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
-use crate::simulation::client::{Actor, fragment, items, text};
+use crate::simulation::client::{Actor, fragment, items, names, text};
 use crate::simulation::plan::Occasion;
 use crate::simulation::run::Run;
 use crate::simulation::step::Step;
@@ -19,11 +19,8 @@ impl Run<'_> {
         self.community_path(&format!("/terms/{}{rest}", text(&self.read_term()["id"])))
     }
 
-    /// Recognises a list of names, or of objects that have one.
     pub(crate) fn recognise_all<T: FromIterator<Person>>(&self, list: &Value) -> T {
-        let names = items(list).iter().map(|one| text(one.get("name").unwrap_or(one)));
-
-        names.map(|name| self.world.recognise(name).expect("a known name")).collect()
+        names(list).iter().map(|name| self.world.recognise(name).expect("a known name")).collect()
     }
 
     /// The committee according to the service.
@@ -115,7 +112,12 @@ impl Run<'_> {
     pub(super) fn record_departure(&self, person: Person, kind: &str) -> Option<()> {
         let member =
             self.find_member(|member| self.world.recognise(text(&member["name"])) == Some(person))?;
-        let body = json!({ "member": member["id"], "kind": kind });
+
+        self.record_event(&member["id"], kind)
+    }
+
+    pub(super) fn record_event(&self, member: &Value, kind: &str) -> Option<()> {
+        let body = json!({ "member": member, "kind": kind });
         self.client.post(Actor::Chair, &self.term_path("/events"), &body).done()?;
 
         self.approve_term_changes();

@@ -1,6 +1,8 @@
 //! Adds up ballots and applies article 278 of the Civil Code.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 
@@ -38,8 +40,13 @@ pub(in crate::simulation) enum Decision {
     NoQuorum,
     Rejected,
     Adopted,
-    /// Leaves out the candidates who are tied for a seat.
-    Elected(BTreeSet<Person>),
+    Chosen(String),
+    RunOff(BTreeSet<String>),
+    /// Leaves out the candidates whose fate depends on a tie. The alternates are in rank order.
+    Elected {
+        members: BTreeSet<Person>,
+        alternates: Vec<Person>,
+    },
 }
 
 impl Round {
@@ -54,10 +61,7 @@ impl Round {
 
     /// Returns the votes for each answer.
     pub(crate) fn add_up(&self, question: &Question, votes: &BTreeMap<Room, Marks>) -> Vec<Weight> {
-        let answer_count = match question {
-            Question::Election { candidates, .. } => candidates.len(),
-            Question::Proposal => 3,
-        };
+        let answer_count = question.read(&Marks::default()).len();
         let weigh_answer = |answer: usize| {
             self.weigh(votes.keys().filter(|room| question.read(&votes[room])[answer]))
         };
@@ -72,20 +76,51 @@ impl Round {
         }
 
         let totals = self.add_up(question, votes);
-        let Question::Election { candidates, seats, is_whole } = question else {
-            let is_adopted = totals[0].is_majority_of(turnout);
-            return if is_adopted { Decision::Adopted } else { Decision::Rejected };
-        };
+        match question {
+            Question::Proposal if totals[0].is_majority_of(turnout) => Decision::Adopted,
+            Question::Proposal => Decision::Rejected,
+            Question::Choice { offers, is_run_off } => {
+                match totals.iter().position(|total| total.is_majority_of(turnout)) {
+                    Some(answer) if answer < offers.len() => {
+                        Decision::Chosen(offers[answer].clone())
+                    }
+                    None if !is_run_off => shortlist(offers, &totals[..offers.len()]),
+                    _ => Decision::Rejected,
+                }
+            }
+            Question::Election { candidates, seats, alternates, is_whole } => {
+                let mut qualified: Vec<_> = candidates.iter().copied().zip(totals).collect();
+                qualified.retain(|(person, _)| !self.dropouts.contains(person));
+                qualified.retain(|(_, total)| total.is_majority_of(turnout));
+                if qualified.len() < if *is_whole { SMALLEST_COMMITTEE } else { 1 } {
+                    return Decision::Rejected;
+                }
 
-        let mut qualified: Vec<(&Person, Weight)> = candidates.iter().zip(totals).collect();
-        qualified.retain(|(person, _)| !self.dropouts.contains(person));
-        qualified.retain(|(_, total)| total.is_majority_of(turnout));
-        if qualified.len() < if *is_whole { SMALLEST_COMMITTEE } else { 1 } {
-            return Decision::Rejected;
+                qualified.sort_by_key(|(_, total)| Reverse(*total));
+                Decision::Elected {
+                    members: fill(0..*seats, &qualified).collect(),
+                    alternates: fill(*seats..seats + alternates, &qualified).collect(),
+                }
+            }
         }
-
-        let worst_rank = |own| qualified.iter().filter(|(_, total)| *total >= own).count();
-        let winners = qualified.iter().filter(|(_, total)| worst_rank(*total) <= *seats);
-        Decision::Elected(winners.map(|(person, _)| **person).collect())
     }
+}
+
+/// The people who take one of these places, however the ties are broken.
+fn fill(places: Range<usize>, ranking: &[(Person, Weight)]) -> impl Iterator<Item = Person> {
+    ranking.iter().filter_map(move |(person, own)| {
+        let mut possible = (0..ranking.len()).filter(|place| ranking[*place].1 == *own);
+        possible.all(|place| places.contains(&place)).then_some(*person)
+    })
+}
+
+/// An offer drops out if two others beat it, unless it has more area than both.
+fn shortlist(offers: &[String], totals: &[Weight]) -> Decision {
+    let stays = |own: &Weight| {
+        let mut better = totals.iter().filter(|other| *other > own);
+        better.clone().count() < 2 || better.all(|other| other.area < own.area)
+    };
+    let leaders = offers.iter().zip(totals).filter(|(_, total)| stays(total));
+
+    Decision::RunOff(leaders.map(|(offer, _)| offer.clone()).collect())
 }

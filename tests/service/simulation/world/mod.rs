@@ -58,7 +58,8 @@ pub(super) enum News {
     NewFile,
     Withdrawal(Person),
     Resignation(Person),
-    Objection(Grievance),
+    /// Concerns the poll at this position.
+    Objection(usize, Grievance),
     /// A court annuls the first poll's election.
     Order,
     /// A higher court overturns that order.

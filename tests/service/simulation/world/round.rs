@@ -7,6 +7,7 @@ use jiff::Timestamp;
 use super::{Person, Room};
 
 pub(in crate::simulation) const BOXES: [&str; 2] = ["北门", "南门"];
+pub(in crate::simulation) const OFFERS: [&str; 3] = ["绿园物业", "万家物业", "安居物业"];
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(in crate::simulation) struct Voter {
@@ -21,15 +22,22 @@ pub(in crate::simulation) enum Question {
     Election {
         candidates: Vec<Person>,
         seats: usize,
+        alternates: usize,
         is_whole: bool,
     },
     Proposal,
+    Choice {
+        offers: Vec<String>,
+        is_run_off: bool,
+    },
 }
 
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(in crate::simulation) struct Marks {
     pub(crate) candidates: BTreeSet<Person>,
     pub(crate) is_in_favour: bool,
+    /// A position on the ballot. `None` rejects all offers.
+    pub(crate) offer: Option<usize>,
 }
 
 impl Question {
@@ -40,6 +48,10 @@ impl Question {
                 candidates.iter().map(|person| marks.candidates.contains(person)).collect()
             }
             Self::Proposal => vec![marks.is_in_favour, !marks.is_in_favour, false],
+            Self::Choice { offers, .. } => {
+                let ticks = (0..offers.len()).map(|offer| marks.offer == Some(offer));
+                ticks.chain([marks.offer.is_none(), false]).collect()
+            }
         }
     }
 }
@@ -73,8 +85,8 @@ pub(in crate::simulation) struct Round {
     pub(crate) dropouts: BTreeSet<Person>,
     /// The owners at the announcement, as far as anybody knew.
     pub(crate) voters: BTreeMap<Room, Voter>,
-    /// Whether a voter sold their only flat between the announcement and the end of voting.
-    pub(crate) has_buyer: bool,
+    /// The voters who sold their only flat between the announcement and the end of voting.
+    pub(crate) sold: BTreeSet<Room>,
     /// The areas of the owners whose omission came to light after the announcement.
     pub(crate) omitted: Vec<usize>,
     /// The serial of the paper ballot that each voter holds.
