@@ -125,8 +125,20 @@ fn tied_alternates_draw_lots_under_rules_that_prescribe_a_revote(server: &Server
     let has_task =
         || read_list(chair, &open.poll.community).to_string().contains("draw_alternates");
     assert!(has_task());
+
+    let read_term = || terms::current(chair, &open.poll.community);
+    let term = read_term();
+    assert!(term["outlook"]["awaited_draw"].is_null());
+    let id = term["id"].as_str().unwrap();
+    let events = format!("/api/v1/communities/{}/terms/{id}/events", open.poll.community);
+    chair.post(&events, &json!({ "kind": "resigned", "member": term["members"][0]["id"] })).ok(201);
+    assert_eq!(read_term()["outlook"]["awaited_draw"], open.poll.poll);
+    assert!(has_task());
+    assert!(!read_list(chair, &open.poll.community)["tasks"].to_string().contains("fill_seat"));
+
     let drawn = chair.post(&format!("{path}/seed"), &json!({ "seed": "03 08 11" })).ok(200);
     assert!(!has_task());
+    assert!(read_term()["outlook"]["awaited_draw"].is_null());
 
     let [winner, loser] = [0, 1].map(|place| drawn["order"][place].as_str().unwrap());
     assert_eq!(terms::names(&terms::current(chair, &open.poll.community), "alternate"), [winner]);

@@ -9,6 +9,7 @@ use yepiao_assembly::duties::Duty;
 use yepiao_assembly::term::{Event, EventKind, Member, Office, Standing};
 use yepiao_flows::accounts::committee::{self, PollPurpose, RunningPoll, StoredTerm};
 use yepiao_flows::governance::duties::list_term_duties;
+use yepiao_flows::voting::ties;
 use yepiao_flows::{CommunityAccess, Context, Error};
 use yepiao_store::accounts::membership;
 use yepiao_store::ids::{AccountId, CommunityId};
@@ -129,6 +130,11 @@ struct TermOutlook {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     next_alternate: Option<String>,
+    /// The id of an election with tied alternates, if a seat is vacant. Hold its draw before you
+    /// fill the seat, because the draw can change `next_alternate`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    awaited_draw: Option<String>,
     /// The recalls and elections that are under way.
     polls: Vec<TermPoll>,
     /// The names of the people who would lose their roles in a hand-over. Missing until a successor
@@ -272,6 +278,7 @@ impl TermOutlook {
                 .as_ref()
                 .map(|tied_seats| tied_seats.poll.clone()),
             next_alternate: stored_term.term.next_alternate().map(|member| member.id.clone()),
+            awaited_draw: ties::find_awaited_draw(ctx, &stored_term.term)?.map(Into::into),
             polls: committee::list_running_polls(ctx, stored_term)?
                 .into_iter()
                 .map(to_poll)

@@ -216,6 +216,7 @@ pub fn load(
     if let Some(stored_term) = &term {
         tasks.extend(term::list_undated_tasks(ctx, access, stored_term, &backlogs, &open_duties)?);
         term::put_reinstatements_first(&stored_term.term, &mut tasks);
+        term::put_draw_first(ctx, access, &stored_term.term, &mut tasks)?;
     }
 
     restrict_completion_to_own_duties(&mut tasks, &backlogs.duties);

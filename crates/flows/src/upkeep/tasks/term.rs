@@ -176,6 +176,29 @@ fn has_lost_deputy(term: &Term, today: Date) -> bool {
         && term.sitting().all(|member| member.office != Office::Deputy)
 }
 
+/// Replaces the tasks to fill a seat with the draw that decides who is next in line.
+pub(super) fn put_draw_first(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    term: &Term,
+    tasks: &mut Vec<Task>,
+) -> Result<()> {
+    let fills_seat = |task: &Task| task.kind == TaskKind::Duty(Duty::FillSeat);
+    let Some(vacancy) = tasks.iter().find(|task| fills_seat(task)) else { return Ok(()) };
+    let Some(poll) = ties::find_awaited_draw(ctx, term)? else { return Ok(()) };
+
+    let draw = Task {
+        poll: Some(poll),
+        due: vacancy.due,
+        law: vacancy.law.clone(),
+        ..words::DRAW_FOR_VACANCY.build()
+    };
+    tasks.retain(|task| !fills_seat(task));
+    tasks.retain(|task| task.kind != draw.kind || task.poll != draw.poll);
+    tasks.push(draw.offer_to(access.roles()));
+    Ok(())
+}
+
 /// Hides the duties that follow from a departure while staff are asked to undo it.
 pub(super) fn put_reinstatements_first(term: &Term, tasks: &mut Vec<Task>) {
     let is_reinstatement = |task: &Task| task.kind == TaskKind::Todo(Todo::ReinstateMember);

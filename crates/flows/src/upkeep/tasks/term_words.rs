@@ -161,6 +161,17 @@ pub(super) const SETTLE_TIE: Template = Template {
     },
 };
 
+pub(super) const DRAW_FOR_VACANCY: Template = Template {
+    kind: TaskKind::Todo(Todo::DrawAlternates),
+    wording: Wording {
+        title: ["委员有空缺：先抽签定候补委员", "Draw lots among the alternates to fill a seat"],
+        hint: ["有人得票相同，抽签以后再递补", "They are tied, so a draw decides their order"],
+        button: ["去抽签", "Draw lots"],
+        screen: Screen::Poll("result"),
+    },
+    ..SETTLE_TIE
+};
+
 pub(super) const CORRECT_TERM: Template = Template {
     kind: TaskKind::Todo(Todo::CorrectTerm),
     area: Area::Term,

@@ -10,10 +10,12 @@
 //! and the seed, so that somebody who controls the database cannot replace them later. A poll has
 //! only one such draw, unless a recount changes who is tied.
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::nomination::order::draw::draw;
+use yepiao_assembly::term::Term;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::log::leaf::Entry as LogEntry;
 use yepiao_election::rules::TieRule;
@@ -126,7 +128,28 @@ pub(crate) fn awaits_alternate_draw(ctx: &mut Context<'_>, poll: &Poll) -> Resul
     if ties.is_empty() || ties.iter().any(|(tie, _)| tie.seats > 0) {
         return Ok(false);
     }
-    Ok(find_current_draw(ctx, &poll.row.id)?.is_none_or(|row| row.seed.is_none()))
+    is_undrawn(ctx, &poll.row.id)
+}
+
+/// Finds the election whose alternates have to be drawn before a vacant seat can be filled.
+pub fn find_awaited_draw(ctx: &mut Context<'_>, term: &Term) -> Result<Option<PollId>> {
+    if term.count_vacancies() == 0 {
+        return Ok(None);
+    }
+
+    let candidacies = term.members.iter().filter_map(|member| member.candidacy.as_ref());
+    let elections: BTreeSet<&String> = candidacies.map(|candidacy| &candidacy.poll).collect();
+    for id in elections.into_iter().map(PollId::new) {
+        let ties = load_unresolved_ties(ctx, &id)?.ties;
+        if ties.iter().any(|(tie, _)| tie.alternates > 0) && is_undrawn(ctx, &id)? {
+            return Ok(Some(id));
+        }
+    }
+    Ok(None)
+}
+
+fn is_undrawn(ctx: &mut Context<'_>, id: &PollId) -> Result<bool> {
+    Ok(find_current_draw(ctx, id)?.is_none_or(|row| row.seed.is_none()))
 }
 
 fn draw_order(seed: &str, entrants: &[String]) -> Result<Vec<usize>> {

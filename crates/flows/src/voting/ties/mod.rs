@@ -8,7 +8,8 @@ mod second_round;
 
 pub(crate) use lot::awaits_alternate_draw;
 pub use lot::{
-    TieDrawState, TieResult, announce_lot, get_tie_draw, read_tie_break, set_tie_draw_seed,
+    TieDrawState, TieResult, announce_lot, find_awaited_draw, get_tie_draw, read_tie_break,
+    set_tie_draw_seed,
 };
 pub use revote::create_revote;
 pub(crate) use revote::is_outdated_revote;

@@ -86,6 +86,9 @@ function findWarning(member: Member): Bilingual | undefined {
       <footer v-if="election && isUpForElection(index)">
         <RouterLink :to="linkTo('', community, election.id)">{{ t(TEXTS.seeElection) }}</RouterLink>
       </footer>
+      <footer v-else-if="outlook.awaited_draw">
+        <RouterLink :to="linkTo('result', community, outlook.awaited_draw)">{{ t(TEXTS.drawFirst) }}</RouterLink>
+      </footer>
       <footer v-else-if="nextAlternate && index === 0 && isAllowed('step_in')">
         <button type="button" @click="$emit('act', { kind: 'step_in', member: nextAlternate })">
           {{ t(describeStepIn(nextAlternate.name)) }}

@@ -222,6 +222,7 @@ export const TEXTS = {
   seeRecall: bilingual('看罢免', 'See the recall'),
   vacant: bilingual('空缺', 'Vacant'),
   tied: bilingual('得票相同', 'Tied'),
+  drawFirst: bilingual('先抽签定候补委员', 'Draw lots among the alternates first'),
   unfilled: bilingual('还没有补上', 'Not filled yet'),
   electing: bilingual('正在选举', 'Election under way'),
   seeElection: bilingual('看选举', 'See the election'),
