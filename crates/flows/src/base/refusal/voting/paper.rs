@@ -210,8 +210,8 @@ refusal_table! {
         403,
         "replacement_issuer",
         [
-            "这一户的票是您补发的，请由另一位计票人和组长来认定",
-            "You issued this voter's replacement ballot. Ask the other teller and the chair to decide"
+            "这一户的票是您补发的，请由另一位计票人和组长来认定。其中有人也不能认定的，请组长再邀请并指定一位计票人",
+            "You issued this voter's replacement ballot. Ask the other teller and the chair to decide. If one of them is refused too, the chair invites and appoints another teller"
         ]
     ),
     NotReversible => (
