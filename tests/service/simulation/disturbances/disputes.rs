@@ -32,6 +32,7 @@ pub(super) const ALL: &[Disturbance] = &[
     Disturbance::new("tolerated-miscount", Trouble, AT_THE_COUNT, tolerate_miscount)
         .only_if(Setting::has_paper)
         .ends_within(OBJECTION_PERIOD, |run, _| object(run, Grievance::Miscount)),
+    Disturbance::new("watched-count", Trouble, AT_THE_COUNT, watch_count).with_values(ROOMS),
     Disturbance::new("strict-team", Trouble, AT_THE_COUNT, |run, _| run.adopt(Quirk::Strict)),
     Disturbance::new(
         "recount",
@@ -48,6 +49,12 @@ pub(super) const ALL: &[Disturbance] = &[
 pub(super) fn object(run: &mut Run<'_>, grievance: Grievance) -> Option<()> {
     run.world.news.push(News::Objection(run.focus, grievance));
     Some(())
+}
+
+fn watch_count(run: &mut Run<'_>, room: usize) -> Option<()> {
+    run.adopt(Quirk::Watchful)?;
+    object(run, Grievance::Miscount)?;
+    object(run, Grievance::Ballot(room))
 }
 
 fn tolerate_miscount(run: &mut Run<'_>, _: usize) -> Option<()> {

@@ -119,6 +119,8 @@ pub(super) enum Quirk {
     Typo,
     /// Both counters enter the same wrong totals.
     Miscount,
+    /// Owners watch the count, and object without waiting for its publication.
+    Watchful,
     /// The team lets a miscounted result stand.
     Lenient,
     /// The team annuls a doubtful result.

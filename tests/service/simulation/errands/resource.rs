@@ -112,13 +112,14 @@ impl Scene<'_> {
     }
 
     pub(super) fn community_as(&self, actor: Actor) -> Resource<'_> {
-        let is_public = actor == Actor::Visitor;
-        self.resource(actor, if is_public { &self.public_community } else { &self.community })
+        let area = if actor == Actor::Visitor { "/public" } else { "" };
+        self.resource(actor, &format!("/api/v1{area}/communities/{}", self.run.community))
     }
 
     pub(super) fn poll_as(&self, actor: Actor) -> Resource<'_> {
         let is_public = actor == Actor::Visitor;
-        self.resource(actor, if is_public { &self.public_poll } else { &self.poll })
+        let path = if is_public { self.run.public_path("") } else { self.run.poll_path("") };
+        self.resource(actor, &path)
     }
 
     /// What the bystander enters to identify herself.

@@ -9,6 +9,7 @@ use crate::simulation::client::Actor::{Chair, Member, OtherTeller, Visitor};
 use crate::simulation::client::Stage::Voting;
 use crate::simulation::client::{items, text};
 use crate::simulation::scene::Scene;
+use crate::simulation::world::BYSTANDER;
 
 pub(super) const ERRANDS: &[Errand] = &[
     errand("abandoned-voting-page", &[Voting], abandon_voting_page),
@@ -94,7 +95,7 @@ fn read_sent_serial(scene: &Scene<'_>) -> Option<String> {
 /// The bystander gets as far as the ballot, but does not cast it.
 fn abandon_voting_page(scene: &Scene<'_>) -> Option<()> {
     let public = scene.poll_as(Visitor);
-    let (serial, page) = scene.open_voting_page()?;
+    let (serial, page) = scene.run.open_voting_page(BYSTANDER)?;
     let session = &page["session"];
     public.post("/cast-sessions/reminder", &json!({ "session": session }));
     public.post("/cast-sessions/request", &json!({ "session": session, "wants": "slip" }));

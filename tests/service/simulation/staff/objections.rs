@@ -2,17 +2,19 @@
 
 use serde_json::json;
 
-use crate::simulation::client::{Actor, items};
+use crate::simulation::client::{Actor, Stage, items};
+use crate::simulation::disturbances::Quirk;
 use crate::simulation::run::Run;
 use crate::simulation::step::Step;
 use crate::simulation::world::{BYSTANDER, Grievance};
 
 impl Run<'_> {
     pub(crate) fn raise_objection(&mut self, grievance: Grievance) -> Option<()> {
-        let has_result = self.round().result_published_at.is_some();
+        let has_watched =
+            self.quirks.contains(&Quirk::Watchful) && self.read_stage() == Stage::Counted;
+        let has_result = has_watched || self.round().result_published_at.is_some();
         let (about, room) = match grievance {
             Grievance::Groundless if !has_result => ("roll", BYSTANDER),
-            // Owners learn what was counted from the published result.
             _ if !has_result => return None,
             Grievance::Groundless | Grievance::Miscount => ("result", BYSTANDER),
             Grievance::Ballot(room) => ("ballot", room),
