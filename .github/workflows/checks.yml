@@ -50,7 +50,7 @@ jobs:
     needs: build
     runs-on: ubuntu-24.04
     container: rust:1.95-trixie
-    timeout-minutes: 60
+    timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:

@@ -100,6 +100,14 @@ check_times() {
   run_browser_tests timed
 }
 
+# Over 500 elections, the release build saves more time than it takes to compile.
+simulate_elections() {
+  local -x YEPIAO_PROGRAM=$built/release/yepiao
+  find_tools
+  build_release
+  run_rust_tests simulation
+}
+
 # run_part NAME: runs a part, an area or a file of browser tests.
 run_part() {
   case $1 in
@@ -110,12 +118,13 @@ run_part() {
     packages) check_packages ;;
     fuzz) check_fuzz_targets ;;
     timed) check_times ;;
+    simulation) simulate_elections ;;
     sqlite)
       find_tools
       run_rust_tests sqlite
       step "examples in rustdoc, if there are any" plain cargo_test --doc
       ;;
-    postgres* | simulation | archives)
+    postgres* | archives)
       find_tools
       run_rust_tests "$1"
       ;;

@@ -1,9 +1,11 @@
 //! Runs many plans, goes on after failures and groups them.
 
 use std::collections::BTreeMap;
-use std::fs;
 use std::io::{self, Write as _};
+use std::ops::Range;
 use std::path::Path;
+use std::sync::Mutex;
+use std::{fs, thread};
 
 use super::coverage::Coverage;
 use super::draw::draw_plan;
@@ -14,11 +16,11 @@ use super::trial::{shrink, try_plan};
 
 #[derive(Default)]
 pub(super) struct Campaign {
-    pub(super) coverage: Coverage,
+    pub(super) coverage: Mutex<Coverage>,
     /// Whether to report progress even while the test's output is captured.
     is_long: bool,
     /// The labels of the plans that failed, by headline.
-    failures: BTreeMap<String, Vec<String>>,
+    failures: Mutex<BTreeMap<String, Vec<String>>>,
 }
 
 impl Campaign {
@@ -26,12 +28,28 @@ impl Campaign {
         Self { is_long: true, ..Self::default() }
     }
 
-    pub(super) fn run_seed(&mut self, seed: u64, engine: Engine) {
+    /// Runs one election on each core at a time.
+    pub(super) fn run_seeds(&self, seeds: Range<u64>, choose_engine: fn(u64) -> Engine) {
+        let waiting = Mutex::new(seeds);
+        let take_seed = || waiting.lock().unwrap().next();
+
+        thread::scope(|scope| {
+            for _ in 0..thread::available_parallelism().unwrap().get() {
+                scope.spawn(|| {
+                    while let Some(seed) = take_seed() {
+                        self.run_seed(seed, choose_engine(seed));
+                    }
+                });
+            }
+        });
+    }
+
+    pub(super) fn run_seed(&self, seed: u64, engine: Engine) {
         self.run(&format!("seed {seed}"), draw_plan(seed), engine);
     }
 
     /// Runs a saved plan, or all those in a folder.
-    pub(super) fn run_saved(&mut self, path: &Path, engine: Engine) {
+    pub(super) fn run_saved(&self, path: &Path, engine: Engine) {
         if path.is_file() {
             let plan = Plan::parse(&fs::read_to_string(path).unwrap());
             return self.run(&path.file_name().unwrap().to_string_lossy(), plan, engine);
@@ -45,20 +63,28 @@ impl Campaign {
         }
     }
 
-    pub(super) fn run(&mut self, label: &str, mut plan: Plan, engine: Engine) {
+    pub(super) fn run(&self, label: &str, mut plan: Plan, engine: Engine) {
         let trial = try_plan(&plan, engine);
-        self.coverage.add(&trial.calls, &trial.happened);
+        self.coverage.lock().unwrap().add(&trial.calls, &trial.happened);
         let Err(mut failure) = trial.verdict else { return self.say(&format!("{label}: ok")) };
 
         // Shrinking costs an election for each line, so only the first of a group gets it.
-        let group = self.failures.entry(failure.headline()).or_default();
-        group.push(label.to_owned());
-        if group.len() == 1 && read_option("YEPIAO_SHRINK").as_deref() != Some("0") {
+        let group_size = self.add_failure(failure.headline(), label);
+        if group_size == 1 && read_option("YEPIAO_SHRINK").as_deref() != Some("0") {
             (plan, failure) = shrink(plan, failure, engine);
         }
 
         let command = write_replay_command(&plan, engine);
         self.say(&format!("{label}: {failure}\n\n{plan}\nReplay: {command}\n"));
+    }
+
+    /// Returns how many plans have now failed with this headline.
+    fn add_failure(&self, headline: String, label: &str) -> usize {
+        let mut failures = self.failures.lock().unwrap();
+        let group = failures.entry(headline).or_default();
+
+        group.push(label.to_owned());
+        group.len()
     }
 
     pub(super) fn say(&self, message: &str) {
@@ -73,7 +99,7 @@ impl Campaign {
     pub(super) fn assert_passed(&self) {
         let describe =
             |(headline, labels): (_, &Vec<_>)| format!("{headline} ({})", labels.join(", "));
-        let groups: Vec<String> = self.failures.iter().map(describe).collect();
+        let groups: Vec<String> = self.failures.lock().unwrap().iter().map(describe).collect();
 
         assert!(groups.is_empty(), "{}", groups.join("\n"));
     }

@@ -63,7 +63,7 @@ fn trace(line: Arguments<'_>) {
 
 #[test]
 fn seeds_keep_the_invariants() {
-    let mut campaign = Campaign::default();
+    let campaign = Campaign::default();
     for seed in CI_SEEDS {
         campaign.run_seed(seed, Engine::Sqlite);
     }
@@ -73,7 +73,7 @@ fn seeds_keep_the_invariants() {
 
 #[test]
 fn saved_plans_keep_the_invariants() {
-    let mut campaign = Campaign::default();
+    let campaign = Campaign::default();
     campaign.run_saved(Path::new(SAVED_PLANS), Engine::Sqlite);
 
     campaign.assert_passed();
@@ -114,7 +114,7 @@ fn choose_engine(number: u64) -> Engine {
 #[test]
 #[ignore = "tests scale; needs PostgreSQL"]
 fn long_run() {
-    let mut campaign = Campaign::long();
+    let campaign = Campaign::long();
 
     if let Some(plan) = read_option("YEPIAO_PLAN") {
         if Path::new(&plan).exists() {
@@ -126,9 +126,7 @@ fn long_run() {
     }
 
     let seeds = choose_seeds();
-    for seed in seeds.clone() {
-        campaign.run_seed(seed, choose_engine(seed));
-    }
+    campaign.run_seeds(seeds.clone(), choose_engine);
 
     // With the saved plans, the coverage of rare operations does not depend on luck.
     let is_full_run = seeds.end - seeds.start >= LONG_RUN_LENGTH;
@@ -136,9 +134,10 @@ fn long_run() {
         campaign.run_saved(Path::new(SAVED_PLANS), Engine::Sqlite);
     }
 
-    campaign.say(&campaign.coverage.report());
+    let coverage = campaign.coverage.lock().unwrap();
+    campaign.say(&coverage.report());
     campaign.assert_passed();
     if is_full_run {
-        campaign.coverage.assert_complete();
+        coverage.assert_complete();
     }
 }
