@@ -1733,6 +1733,7 @@ diesel::allow_tables_to_appear_in_same_query!(polls, communities);
 diesel::allow_tables_to_appear_in_same_query!(notices, postings);
 diesel::allow_tables_to_appear_in_same_query!(notices, polls);
 diesel::allow_tables_to_appear_in_same_query!(releases, slips);
+diesel::allow_tables_to_appear_in_same_query!(roll_units, rolls);
 diesel::allow_tables_to_appear_in_same_query!(file_contents, files);
 diesel::allow_tables_to_appear_in_same_query!(claims, files);
 diesel::allow_tables_to_appear_in_same_query!(issues, files);

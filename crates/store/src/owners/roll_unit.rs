@@ -265,6 +265,18 @@ pub fn list_changed(
     Ok(rows.select(UnitRow::as_select()).load(conn)?)
 }
 
+/// Returns the rows that amendments added, oldest first.
+pub fn list_amended(conn: &mut Connection, community: &CommunityId) -> Result<Vec<UnitRow>> {
+    let amendments = rolls::table
+        .filter(rolls::community_id.eq(community))
+        .filter(rolls::origin.eq(roll::RollOrigin::Amendment))
+        .select(rolls::number);
+    let rows = roll_units::table
+        .filter(roll_units::community_id.eq(community))
+        .filter(roll_units::since.eq_any(amendments));
+    Ok(rows.order(roll_units::since).select(UnitRow::as_select()).load(conn)?)
+}
+
 /// The rows of version `number` that are not also rows of version `other`.
 pub fn list_except(
     conn: &mut Connection,

@@ -14,7 +14,7 @@ use yepiao_flows::{FieldError, Permission, Refusal};
 
 use crate::owners::rolls::imports::ImportPath;
 use crate::owners::rolls::rows::load_preview;
-use crate::owners::rolls::views::{ImportWarning, RollEffects};
+use crate::owners::rolls::views::{ImportWarning, RollEffects, read_kept_changes};
 
 /// Query parameters for listing an import's changes.
 #[derive(Debug, Deserialize, utoipa::IntoParams)]
@@ -24,6 +24,8 @@ struct ChangesQuery {
     /// Filters by kind of change: `added`, `removed` or `changed`. By default, all changes are
     /// listed.
     kind: Option<String>,
+    /// Previews an import that is taken with `keep_corrections`.
+    keep_corrections: Option<bool>,
     /// The `next` value from the previous page. Omit it for the first page.
     #[param(max_length = 4000)]
     cursor: Option<String>,
@@ -57,7 +59,7 @@ struct ImportChanges {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     effects_keeping_others: Option<RollEffects>,
-    /// The units that keep their registered owners despite the file. Missing if there are none.
+    /// The units that keep their current owners despite the file. Missing if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     warnings: Vec<ImportWarning>,
@@ -110,7 +112,8 @@ async fn list_import_changes(
             return Err(Refusal::Field { field: "kind", reason: FieldError::Unknown }.into());
         }
 
-        let diff = compare_with_latest(ctx, &access, &preview, draft.counting)?;
+        let kept_changes = read_kept_changes(query.keep_corrections);
+        let diff = compare_with_latest(ctx, &access, &preview, draft.counting, kept_changes)?;
         let count = |kind_filter| {
             diff.changes.iter().filter(|change| change_kind(change) == kind_filter).count()
         };
@@ -123,7 +126,9 @@ async fn list_import_changes(
             .as_ref()
             .filter(|_| kind_filter.is_none() && query.cursor.is_none())
         {
-            Some(base) => predict_import(ctx, base, &preview, draft.counting, keep_others),
+            Some(base) => {
+                predict_import(ctx, base, &preview, draft.counting, keep_others, kept_changes)
+            }
             None => Ok(None),
         };
         let effects = predict(false)?.map(RollEffects::from);

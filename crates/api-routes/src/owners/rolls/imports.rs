@@ -29,7 +29,7 @@ use yepiao_store::owners::roll_import::{Import, ImportStatus, ImportSummary};
 
 use crate::owners::rolls::decisions::CheckedChange;
 use crate::owners::rolls::versions::RollVersion;
-use crate::owners::rolls::views::{ColumnMapping, ImportWarning, Sheet};
+use crate::owners::rolls::views::{ColumnMapping, ImportWarning, Sheet, read_kept_changes};
 
 /// Path parameters of an import.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
@@ -236,6 +236,9 @@ struct CompleteImportBody {
     /// Whether to refuse secret ballots in the name of an owner whose death was confirmed, so that
     /// the heirs must register first. By default, staff are only warned.
     require_heirs: Option<bool>,
+    /// Whether owners that staff corrected directly stay if the file repeats the former ones. This
+    /// is recommended. By default, the file overwrites them.
+    keep_corrections: Option<bool>,
 }
 
 /// The result of an import.
@@ -406,7 +409,8 @@ async fn show_import(call: Call, path: PathParams<ImportPath>) -> Answer {
 /// deleted. Only the chair and members may do this.
 ///
 /// A confirmed claim survives if the file repeats the unit's former owners or omits a unit that the
-/// claim added. The response's `warnings` list these units. Any other owner in the file applies.
+/// claim added. With `keep_corrections`, so do corrected owners. The response's `warnings` list
+/// these units. Any other owner in the file applies.
 ///
 /// If you get `rows_wait`, list the problems with `GET …/imports/{import}/causes`, and resolve each
 /// with `POST …/causes/decisions`. Then try again with the `ETag` of the last decision.
@@ -487,12 +491,14 @@ async fn prepare_import(
             keep_others,
             most_removed: max_removed,
             require_heirs,
+            keep_corrections,
             ..
         } = body.read()?;
         let options = ReplaceOptions {
             overwritten_version_id: overwrites,
             keep_other_units: keep_others,
             max_removed_units: max_removed,
+            kept_changes: read_kept_changes(keep_corrections),
             death: if require_heirs == Some(true) {
                 Death::HeirsMustRegister
             } else {

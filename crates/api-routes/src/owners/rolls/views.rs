@@ -10,7 +10,7 @@ use yepiao_assembly::roll_import::{Action, Column, Field, Layout, RowPosition};
 use yepiao_enums::inline_schemas;
 use yepiao_flows::owners::rolls::effects::Effects;
 use yepiao_flows::owners::rolls::import::RecordedDecision;
-use yepiao_flows::owners::rolls::registrations::KeptRegistration;
+use yepiao_flows::owners::rolls::registrations::{KeptChanges, KeptRegistration};
 
 /// The effects that a roll change would have on owners.
 #[derive(Serialize, ToSchema)]
@@ -37,14 +37,24 @@ impl From<Effects> for RollEffects {
     }
 }
 
-/// A unit for which the file is ignored, because it predates a confirmed claim. If the claim was
-/// wrong, reject it with `undo`.
+pub(super) const fn read_kept_changes(keep_corrections: Option<bool>) -> KeptChanges {
+    match keep_corrections {
+        Some(true) => KeptChanges::ClaimsAndCorrections,
+        Some(false) | None => KeptChanges::Claims,
+    }
+}
+
+/// A unit for which the file is ignored, because it predates a confirmed claim or a correction. If
+/// the file is right, reject the claim with `undo`, or correct the unit again.
 #[derive(Serialize, ToSchema)]
 pub(super) struct ImportWarning {
+    /// `registration_kept` or `correction_kept`.
     #[schema(example = "registration_kept")]
     code: &'static str,
-    /// The claim's reference number.
-    claim_number: String,
+    /// The claim's reference number. Missing for a correction.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    claim_number: Option<String>,
     /// The warning in Chinese.
     zh: String,
     /// The warning in English.
@@ -54,7 +64,9 @@ pub(super) struct ImportWarning {
 impl From<&KeptRegistration> for ImportWarning {
     fn from(kept: &KeptRegistration) -> Self {
         let [zh, en] = kept.describe();
-        Self { code: "registration_kept", claim_number: kept.claim_number.clone(), zh, en }
+        let code =
+            if kept.claim_number.is_some() { "registration_kept" } else { "correction_kept" };
+        Self { code, claim_number: kept.claim_number.clone(), zh, en }
     }
 }
 

@@ -19,7 +19,7 @@ use crate::owners::rolls::create::{
 };
 use crate::owners::rolls::import::ImportDraft;
 use crate::owners::rolls::namesakes::carry_merges;
-use crate::owners::rolls::registrations::{KeptRegistration, carry_registrations};
+use crate::owners::rolls::registrations::{KeptChanges, KeptRegistration, carry_registrations};
 use crate::owners::rolls::version::{Version, latest, lock_latest_version};
 use crate::{CommunityAccess, Context, Refusal, Result};
 
@@ -46,6 +46,7 @@ pub struct ReplaceOptions {
     pub max_removed_units: Option<usize>,
     /// What to record for the owners who have died.
     pub death: Death,
+    pub kept_changes: KeptChanges,
 }
 
 /// Checks that no row needs a decision. Slow, so it is called without a database connection.
@@ -123,9 +124,10 @@ pub(super) fn carry_decisions(
     base: &Version,
     units: &mut Vec<Unit>,
     phones: &mut GivenPhones,
+    kept_changes: KeptChanges,
 ) -> Result<Vec<KeptRegistration>> {
     carry_merges(ctx, base, units, phones)?;
-    carry_registrations(ctx, base, units, phones)
+    carry_registrations(ctx, base, units, phones, kept_changes)
 }
 
 /// Computes the next version of the roll from a checked import. Writes nothing.
@@ -156,7 +158,9 @@ pub fn prepare_import(
         add_other_units(ctx, previous, &mut units, |_| true)?;
     }
     let kept_registrations = match &previous {
-        Some(previous) => carry_decisions(ctx, previous, &mut units, &mut phones)?,
+        Some(previous) => {
+            carry_decisions(ctx, previous, &mut units, &mut phones, options.kept_changes)?
+        }
         None => Vec::new(),
     };
 

@@ -9,7 +9,7 @@ use crate::owners::rolls::complete::{add_other_units, carry_decisions, collect_p
 use crate::owners::rolls::contact::GivenPhones;
 use crate::owners::rolls::content::{Death, Unit};
 use crate::owners::rolls::effects::{self, Effects};
-use crate::owners::rolls::registrations::KeptRegistration;
+use crate::owners::rolls::registrations::{KeptChanges, KeptRegistration};
 use crate::owners::rolls::unknown;
 use crate::owners::rolls::version::{Version, latest, load_roll};
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
@@ -33,6 +33,7 @@ pub fn compare_with_latest(
     access: &CommunityAccess,
     preview: &Preview,
     counting: Counting,
+    kept_changes: KeptChanges,
 ) -> Result<ImportChanges> {
     let community = access.community();
     let Some(base) = latest(ctx, community)? else {
@@ -48,7 +49,8 @@ pub fn compare_with_latest(
         &preview.list_deceased(),
         Death::default(),
     );
-    let kept_registrations = carry_decisions(ctx, &base, &mut units, &mut GivenPhones::new())?;
+    let kept_registrations =
+        carry_decisions(ctx, &base, &mut units, &mut GivenPhones::new(), kept_changes)?;
     let new = Unit::build_roll(&units, counting).map_err(|_| Refusal::RollContradicts)?;
     let old = load_roll(ctx, community, &base.id)?.1;
 
@@ -78,6 +80,7 @@ pub fn predict_import(
     preview: &Preview,
     counting: Counting,
     keep_other_units: bool,
+    kept_changes: KeptChanges,
 ) -> Result<Option<Effects>> {
     let community = &base.community_id;
     let mut units = Unit::from_rows(
@@ -95,7 +98,7 @@ pub fn predict_import(
     }
 
     let mut phones = collect_phones(ctx, community, &preview.taken);
-    carry_decisions(ctx, base, &mut units, &mut phones)?;
+    carry_decisions(ctx, base, &mut units, &mut phones, kept_changes)?;
     match effects::predict(ctx, base, counting, units, phones) {
         Err(Error::Refused(Refusal::RollContradicts)) => Ok(None),
         predicted => predicted.map(Some),

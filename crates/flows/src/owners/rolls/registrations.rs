@@ -1,4 +1,4 @@
-//! What confirmed claims changed on the roll, and how those changes survive an import.
+//! The owners that claims and corrections put on the roll, and how they survive an import.
 //!
 //! The property company's file usually lags behind the owners' own documents. If it still shows a
 //! unit as it was before a registration, the file is out of date and the roll keeps its owners.
@@ -21,9 +21,19 @@ use crate::owners::rolls::succession::normalized_name;
 use crate::owners::rolls::version::Version;
 use crate::{Context, Result};
 
-/// A confirmed claim that changed a unit which is still on the roll.
+/// Which changes of owner survive an outdated file.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub enum KeptChanges {
+    /// Released clients expect a file to overwrite direct corrections.
+    #[default]
+    Claims,
+    ClaimsAndCorrections,
+}
+
+/// A confirmed claim or a correction that changed the owners of a unit which is still on the roll.
 pub(crate) struct Registration {
-    claim_number: String,
+    /// `None` for a correction.
+    claim_number: Option<String>,
     /// `None` if the claim added the unit.
     before: Option<UnitContent>,
     owners_after: Vec<Owner>,
@@ -56,9 +66,12 @@ impl Registration {
         let is_old =
             includes_all(before, owners) && (has_replaced_owner || includes_all(owners, before));
 
-        let current = &self.current.content.owners;
-        let is_current = includes_all(current, owners) && includes_all(owners, current);
-        is_old && !is_current
+        is_old && !are_same_people(&self.current.content.owners, owners)
+    }
+
+    fn reverses(&self, earlier: &Self) -> bool {
+        are_same_people(self.owners_before(), &earlier.owners_after)
+            && are_same_people(&self.owners_after, earlier.owners_before())
     }
 
     /// Returns the unit without this claim's change, or `None` if no owner is left. Later changes
@@ -108,6 +121,10 @@ fn includes_all(owners: &[Owner], wanted: &[Owner]) -> bool {
     wanted.iter().all(|owner| includes(owners, owner))
 }
 
+fn are_same_people(some: &[Owner], others: &[Owner]) -> bool {
+    includes_all(some, others) && includes_all(others, some)
+}
+
 /// Loads what these claims changed. `base` is the newest version.
 pub(crate) fn load(
     ctx: &mut Context<'_>,
@@ -141,7 +158,7 @@ pub(crate) fn load(
         };
 
         registrations.push(Registration {
-            claim_number: claim.number.clone(),
+            claim_number: Some(claim.number.clone()),
             before,
             owners_after: Unit::open(ctx.vault, after)?.content.owners,
             current: Unit::open(ctx.vault, current)?,
@@ -153,6 +170,41 @@ pub(crate) fn load(
 fn load_all(ctx: &mut Context<'_>, base: &Version) -> Result<Vec<Registration>> {
     let confirmed = claim::list_confirmed(ctx.conn, &base.community_id)?;
     load(ctx, base, &confirmed)
+}
+
+/// Loads every amendment that changed a unit's owners. A mistake and its reversal cancel out.
+fn load_corrections(ctx: &mut Context<'_>, base: &Version) -> Result<Vec<Registration>> {
+    let community = &base.community_id;
+    let amended = roll_unit::list_amended(ctx.conn, community)?;
+    let places: Vec<String> = amended.iter().map(|row| row.place.clone()).collect();
+
+    let mut histories: HashMap<String, Vec<UnitRow>> = HashMap::new();
+    for row in roll_unit::list_by_places(ctx.conn, community, &places)? {
+        histories.entry(row.place.clone()).or_default().push(row);
+    }
+
+    let mut by_place: BTreeMap<&str, Vec<Registration>> = BTreeMap::new();
+    for after in &amended {
+        let Some(rows) = histories.get(&after.place) else { continue };
+        let before = rows.iter().find(|row| row.until == Some(after.since));
+        let current = rows.iter().find(|row| row.is_in_version(base.number));
+        let Some((before, current)) = before.zip(current) else { continue };
+
+        let correction = Registration {
+            claim_number: None,
+            before: Some(Unit::open(ctx.vault, before)?.content),
+            owners_after: Unit::open(ctx.vault, after)?.content.owners,
+            current: Unit::open(ctx.vault, current)?,
+        };
+
+        let corrections = by_place.entry(&after.place).or_default();
+        if corrections.last().is_some_and(|last| correction.reverses(last)) {
+            corrections.pop();
+        } else if !are_same_people(correction.owners_before(), &correction.owners_after) {
+            corrections.push(correction);
+        }
+    }
+    Ok(by_place.into_values().flatten().collect())
 }
 
 fn load_unit_history(ctx: &mut Context<'_>, claim: &Claim) -> Result<Vec<UnitRow>> {
@@ -194,7 +246,8 @@ enum Lag {
 
 /// A unit for which an import keeps the roll's owners.
 pub struct KeptRegistration {
-    pub claim_number: String,
+    /// `None` if staff corrected the unit directly.
+    pub claim_number: Option<String>,
     unit: UnitAddress,
     lag: Lag,
 }
@@ -204,6 +257,13 @@ impl KeptRegistration {
         let unit = &self.unit;
         let flat = english_flat(unit);
         match self.lag {
+            Lag::FormerOwners if self.claim_number.is_none() => [
+                format!("{unit}：文件里还是更正以前的业主，名册上的业主不变。"),
+                format!(
+                    "{flat}: the file has the owners from before a correction, so the roll keeps \
+                     its current owners."
+                ),
+            ],
             Lag::FormerOwners => [
                 format!("{unit}：文件里还是业主登记以前的业主，名册上的业主不变。"),
                 format!(
@@ -222,14 +282,19 @@ impl KeptRegistration {
     }
 }
 
-/// Brings a file's units up to date with the confirmed claims, and lists the affected units.
+/// Brings a file's units up to date with these changes, and lists the affected units.
 pub(super) fn carry_registrations(
     ctx: &mut Context<'_>,
     base: &Version,
     units: &mut Vec<Unit>,
     phones: &mut GivenPhones,
+    kept_changes: KeptChanges,
 ) -> Result<Vec<KeptRegistration>> {
-    let registrations = load_all(ctx, base)?;
+    // Claims are amendments too. They come first, so that their warnings have a claim number.
+    let mut registrations = load_all(ctx, base)?;
+    if kept_changes == KeptChanges::ClaimsAndCorrections {
+        registrations.extend(load_corrections(ctx, base)?);
+    }
     if registrations.is_empty() {
         return Ok(Vec::new());
     }

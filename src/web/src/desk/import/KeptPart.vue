@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Lists the flats for which the file is ignored, because it predates a confirmed registration. */
+/** Lists the flats for which the file is ignored, because it predates a registration or a correction. */
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
@@ -15,9 +15,12 @@ const MAX_EXPANDED = 10;
   <details class="panel" :open="kept.length <= MAX_EXPANDED">
     <summary>{{ t(TEXTS.registrationsKept) }}</summary>
     <ul>
-      <li v-for="warning in kept" :key="warning.claim_number">
+      <li v-for="warning in kept" :key="warning.zh">
         {{ t(warning) }}
-        <RouterLink :to="{ path: linkTo('claims', community), query: { claim: warning.claim_number } }">
+        <RouterLink
+          v-if="warning.claim_number"
+          :to="{ path: linkTo('claims', community), query: { claim: warning.claim_number } }"
+        >
           {{ t(TEXTS.seeRegistration) }}
         </RouterLink>
       </li>

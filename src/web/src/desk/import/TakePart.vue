@@ -34,7 +34,10 @@ const { path } = draft;
 const page = (kind?: Kind) => (cursor?: string) =>
   read(
     api.GET('/api/v1/communities/{community}/roll/imports/{import}/changes', {
-      params: { path, query: { ...(kind ? { kind } : { limit: 1 }), ...(cursor !== undefined && { cursor }) } },
+      params: {
+        path,
+        query: { keep_corrections: true, ...(kind ? { kind } : { limit: 1 }), ...(cursor !== undefined && { cursor }) },
+      },
     }),
   );
 const changes = useQuery(() => page()());
@@ -96,6 +99,7 @@ const applyImport = (): Promise<void> =>
       keep_others: missingFlatsChoice.value === 'keep',
       most_removed: missingFlatsChoice.value === 'drop' ? removed : 0,
       require_heirs: true,
+      keep_corrections: true,
     };
 
     try {
