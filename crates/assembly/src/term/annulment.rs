@@ -11,6 +11,9 @@ use crate::term::{Member, Office, Term, TermError};
 pub struct SuspendedRole {
     pub account: String,
     pub role: Role,
+    /// The buildings of a canvasser.
+    #[serde(default)]
+    pub buildings: Vec<String>,
     pub is_property_staff: bool,
     pub granted_by: Option<String>,
     /// In Unix milliseconds.

@@ -90,6 +90,7 @@ fn an_order_suspends_the_roles_of_the_committee_until_it_is_revoked(server: &Ser
         secret(answer.ok(201)["link"].as_str().unwrap())
     };
 
+    let [independent, taken_over] = ["teller"; 2].map(|role| chair.add_staff(community, role));
     let offices = json!({
         "starts_on": term["starts_on"],
         "ends_on": term["ends_on"],
@@ -100,6 +101,19 @@ fn an_order_suspends_the_roles_of_the_committee_until_it_is_revoked(server: &Ser
     director.request("POST", &format!("{term_path}/hand-over")).send().ok(204);
 
     let clerk = director.add_staff(community, "member");
+    let teller = director.add_staff(community, "teller");
+
+    let reset_path = format!("{community_path}/staff/{}/reset", taken_over.id);
+    let reset = director.request("POST", &reset_path).send().ok(201);
+    let body = json!({ "secret": secret(reset["link"].as_str().unwrap()), "password": PASSWORD });
+    server.post("/api/v1/invitations/reset", &body).ok(204);
+    let taken_over = server.sign_in(&taken_over.login, PASSWORD);
+
+    let offer = json!({ "role": "canvasser", "buildings": ["1"] });
+    let invitation = director.post(&format!("{community_path}/invitations"), &offer).ok(201);
+    let canvasser = server.accept_invitation(&secret(invitation["link"].as_str().unwrap()));
+    let accounts = [&director, &clerk, &teller, &taken_over, &canvasser];
+
     let links =
         [invite(&director, &term["members"][1]["id"]), director.invite(community, "member")];
     let read_roll =
@@ -108,7 +122,8 @@ fn an_order_suspends_the_roles_of_the_committee_until_it_is_revoked(server: &Ser
     let supervisor = server.sign_in(&supervisor.login, PASSWORD);
     let operator = open.sign_in_operator();
     let number = open.rule([&operator, &supervisor], &order(0));
-    assert_eq!([&director, &clerk].map(read_roll), [404, 404]);
+    assert_eq!(accounts.map(read_roll), [404; 5]);
+    assert_eq!(read_roll(&independent), 200);
     assert_eq!(read_public_term(&open)["annulled"], true);
     for link in links {
         let invitation = server.post("/api/v1/invitations/look", &json!({ "secret": link }));
@@ -121,14 +136,19 @@ fn an_order_suspends_the_roles_of_the_committee_until_it_is_revoked(server: &Ser
     assert!(open.has_own_task(&operator, "chair_missing"));
 
     open.rule([&operator, &supervisor], &revoke(number));
-    assert_eq!([&director, &clerk].map(read_roll), [200, 200]);
+    assert_eq!(accounts.map(read_roll), [200; 5]);
+    assert_eq!(canvasser.get("/api/v1/me").ok(200)["roles"][0]["buildings"], offer["buildings"]);
     director.invite(community, "member");
 
     open.rule([&operator, &supervisor], &order(0));
-    assert_eq!([&director, &clerk].map(read_roll), [404, 404]);
+    assert_eq!(accounts.map(read_roll), [404; 5]);
 
     // Either the supervisor or the operator can appoint somebody to run the repeat.
     let caretaker = server.accept_invitation(&invite(&supervisor, &Value::Null));
+    let invitation = json!({ "secret": caretaker.invite(community, "teller") });
+    teller.post("/api/v1/invitations/join", &invitation);
+    assert_eq!(read_roll(&teller), 200, "an honest teller can be invited again");
+
     for chair in [caretaker, operator.add_staff(community, "chair")] {
         assert_eq!(find_task(&read_list(&chair, community), "elect_again")["poll"], open.poll.poll);
 

@@ -94,18 +94,22 @@ pub(super) fn set_role(
     }
 
     for old in current_roles.into_iter().filter(|old| Some(old.role) != role) {
-        membership::remove(ctx.conn, community, account, old.role, old.version)?;
-        audit::record(
-            ctx,
-            community,
-            actor,
-            Action::RoleRemoved,
-            account,
-            &[("role", old.role.as_str().into())],
-        )?;
-        rehearsal::remove_role(ctx, community, actor, account, old.role)?;
+        remove_role(ctx, actor, &old)?;
     }
     Ok(())
+}
+
+pub(super) fn remove_role(
+    ctx: &mut Context<'_>,
+    actor: Option<&AccountId>,
+    held: &Membership,
+) -> Result<()> {
+    let Membership { community_id: community, account_id: account, .. } = held;
+    membership::remove(ctx.conn, community, account, held.role, held.version)?;
+
+    let details = [("role", held.role.as_str().into())];
+    audit::record(ctx, community, actor, Action::RoleRemoved, account, &details)?;
+    rehearsal::remove_role(ctx, community, actor, account, held.role)
 }
 
 /// Updates the members' roles to match their offices. Members without a role do not get one,

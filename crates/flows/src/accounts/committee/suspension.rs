@@ -6,6 +6,8 @@
 use std::collections::BTreeSet;
 
 use yepiao_assembly::term::SuspendedRole;
+use yepiao_store::TextEnum as _;
+use yepiao_store::accounts::event::EventKind;
 use yepiao_store::accounts::membership::{self, Membership};
 use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::ids::AccountId;
@@ -13,28 +15,32 @@ use yepiao_store::ids::AccountId;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::committee::roles::{self, COMMITTEE_ROLES};
 use crate::accounts::committee::{StoredTerm, guards, load_law_and_day, load_law_and_today};
+use crate::accounts::history::History;
+use crate::accounts::roles::{Role, may_grant};
+use crate::accounts::staff::parse_buildings;
+use crate::base::column;
 use crate::{Context, Result};
 
-/// Lists the committee roles of the members, and of everybody whom they brought in during the term.
-/// A director could otherwise keep access through a second account.
+/// Lists the committee roles of the members, and the roles through which they could keep access.
+/// Even a teller or canvasser can look up owners. Supervisors stay, because they appoint whoever
+/// runs the repeat.
 fn list_roles_from_term(
     ctx: &mut Context<'_>,
     stored_term: &StoredTerm,
 ) -> Result<Vec<Membership>> {
     let StoredTerm { community, term, .. } = stored_term;
-    let mut staff: Vec<Membership> =
+    let staff: Vec<Membership> =
         membership::page(ctx.conn, community, StaffCursor::START, i64::MAX)?
             .into_iter()
             .map(|row| row.membership)
-            .filter(|held| {
-                COMMITTEE_ROLES.contains(&held.role) && !term.is_caretaker(&held.account_id)
-            })
+            .filter(|held| held.role != Role::Supervisor && !term.is_caretaker(&held.account_id))
             .collect();
 
     let mut members: BTreeSet<AccountId> = term
         .members
         .iter()
         .filter_map(|member| member.account.as_ref().map(AccountId::new))
+        .filter(|account| !term.is_caretaker(account))
         .collect();
     for held in &staff {
         if !guards::list_own_seats(ctx, stored_term, &held.account_id)?.is_empty() {
@@ -42,16 +48,40 @@ fn list_roles_from_term(
         }
     }
 
-    let mut invited = BTreeSet::new();
-    for held in &staff {
-        if held.granted_by.as_ref().is_some_and(|inviter| members.contains(inviter)) {
-            let (_, granted_on) = load_law_and_day(ctx, community, held.granted_at)?;
-            invited.extend((granted_on >= term.starts_on).then(|| held.account_id.clone()));
+    let mut listed = Vec::new();
+    for held in staff {
+        let is_own = COMMITTEE_ROLES.contains(&held.role) && members.contains(&held.account_id);
+        if is_own || is_open_to_members(ctx, stored_term, &members, &held)? {
+            listed.push(held);
         }
     }
+    Ok(listed)
+}
 
-    staff.retain(|held| members.contains(&held.account_id) || invited.contains(&held.account_id));
-    Ok(staff)
+/// Whether a member could be using this role, because they created its invitation or the account's
+/// last password reset link during the term.
+fn is_open_to_members(
+    ctx: &mut Context<'_>,
+    stored_term: &StoredTerm,
+    members: &BTreeSet<AccountId>,
+    held: &Membership,
+) -> Result<bool> {
+    let history = History::load(ctx, &held.account_id)?;
+    let mut links = vec![(&held.granted_by, held.granted_at)];
+    if may_grant(Role::Chair, held.role) {
+        let last_reset = history.list(EventKind::Reset).next_back();
+        links.extend(last_reset.map(|reset| (&reset.by_id, reset.at)));
+    }
+
+    for (creator, used_at) in links {
+        if creator.as_ref().is_some_and(|creator| members.contains(creator)) {
+            let (_, used_on) = load_law_and_day(ctx, &stored_term.community, used_at)?;
+            if used_on >= stored_term.term.starts_on {
+                return Ok(true);
+            }
+        }
+    }
+    Ok(false)
 }
 
 /// Takes away the roles and invitations of an annulled committee. The caller saves the term.
@@ -62,10 +92,11 @@ pub(crate) fn suspend_roles(
 ) -> Result<()> {
     let mut suspended = Vec::new();
     for held in list_roles_from_term(ctx, stored_term)? {
-        roles::set_role(ctx, &stored_term.community, actor, &held.account_id, None)?;
+        roles::remove_role(ctx, actor, &held)?;
         suspended.push(SuspendedRole {
             account: held.account_id.into(),
             role: held.role.office(),
+            buildings: parse_buildings(&held.buildings)?,
             is_property_staff: held.property_staff,
             granted_by: held.granted_by.map(String::from),
             granted_at: held.granted_at,
@@ -95,9 +126,10 @@ pub(crate) fn restore_roles(
 
     for suspended in suspended_roles {
         let account = AccountId::new(suspended.account);
-        let current_roles = roles::list_roles(ctx, community, &account)?;
-        let missing_role = COMMITTEE_ROLES
-            .into_iter()
+        let current_roles = membership::list_in_community(ctx.conn, community, &account)?;
+        let missing_role = Role::ALL
+            .iter()
+            .copied()
             .find(|role| role.office() == suspended.role)
             .filter(|role| current_roles.iter().all(|held| held.role != *role));
         let Some(role) = missing_role else { continue };
@@ -107,7 +139,7 @@ pub(crate) fn restore_roles(
             account_id: account,
             role,
             version: 1,
-            buildings: "[]".to_owned(),
+            buildings: column::to_json("memberships.buildings", &suspended.buildings)?,
             property_staff: suspended.is_property_staff,
             granted_by: suspended.granted_by.map(AccountId::new),
             granted_at: suspended.granted_at,
