@@ -2,9 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Schema } from '../src/base/query.ts';
 import { drawn } from '../src/public/candidates/draw.ts';
+import { listCurrentItems } from '../src/public/result/current.ts';
 import { lotHolds } from '../src/public/result/lot.ts';
 import { rankCandidates } from '../src/public/result/ranking.ts';
-import type { Committee, Decided } from '../src/public/result/shape.ts';
+import type { Committee, Decided, Result } from '../src/public/result/shape.ts';
 import { AS_COUNTED, outcomeOf, tagOf, verdictOf, type Outcome } from '../src/public/result/verdict.ts';
 
 const matter = (verdict: string): Outcome => ({ type: 'matter', verdict });
@@ -71,6 +72,14 @@ describe('the verdict', () => {
     const lot = { settled: [{ seats: ['乙'], alternates: [], nothing: ['丙'] }] };
     expect(tagOf(outcomeOf(decided('tied'))).word.zh).toBe('得票相同');
     expect(outcomeOf(decided('tied'), lot)).toMatchObject({ verdict: 'complete', elected: 2 });
+  });
+
+  it('takes the winners of a draw from the draw alone', () => {
+    const items = [{ status: 'complete', winners: [{ name: '甲' }, { name: '丙' }] }];
+    const result = { items, certified: { items: [decided('tied')] } } as unknown as Result;
+    const lot = { settled: [{ seats: ['乙'], alternates: [], nothing: ['丙'] }] };
+
+    expect(listCurrentItems(result, lot)[0]?.elected).toEqual(['甲', '乙']);
   });
 
   it('fills no seats if no committee was formed', () => {

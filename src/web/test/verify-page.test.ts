@@ -46,14 +46,15 @@ it('shows a warning about forged votes next to the verdict when the service gene
   vi.stubGlobal('document', { documentElement: {} });
   const part: { readonly default: unknown } = await import('../src/verify/parts/VerdictCard.vue');
   const report = await runAudit(record);
-  const render = (madeBy: string): Promise<string> => {
-    const opened = { kind: 'record', report: { ...report, madeBy } };
+  const render = (madeBy: string, log = report.log): Promise<string> => {
+    const opened = { kind: 'record', report: { ...report, madeBy, log } };
     return renderToString(
       createSSRApp(part.default as Component, { opened, holds: true, verdict: { zh: '', en: '' }, failing: [] }),
     );
   };
   expect(await render('service')).toMatch(/能替没投票的业主投票[^]*#\/participants/);
   expect(await render('authority')).not.toContain('能替');
+  expect(await render('service', { ...report.log, ballots: 0, papers: 9 })).not.toContain('能替');
 });
 
 it('finds the record inside a filing bundle, and none inside a record', () => {

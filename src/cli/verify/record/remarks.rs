@@ -23,7 +23,7 @@ pub(super) fn remarks(record: &AuditedRecord, lang: Language) -> String {
     notes.extend(describe_parking(report, lang));
     notes.extend(describe_assumed_rules(report, lang));
     notes.extend(
-        report.opening.as_ref().map(|opening| {
+        report.opening.as_ref().filter(|_| !is_paper_only(report)).map(|opening| {
             describe_credential_issuer(opening.credentials.made_by, lang).to_owned()
         }),
     );
@@ -45,6 +45,11 @@ pub(super) fn remarks(record: &AuditedRecord, lang: Language) -> String {
         }));
     }
     notes.iter().map(|line| wrap_hanging("  · ", line)).collect()
+}
+
+/// Whether all ballots were on paper, so that nobody can have misused a credential.
+pub(super) const fn is_paper_only(report: &RecordReport) -> bool {
+    report.log.ballots == 0 && report.log.papers > 0
 }
 
 const fn describe_credential_issuer(maker: Maker, lang: Language) -> &'static str {

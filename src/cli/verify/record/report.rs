@@ -156,7 +156,20 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
 /// Explains that the record cannot prove who voted. Returns one text for the list of limitations
 /// and one for the verdict.
 fn describe_credentials(report: &RecordReport) -> [Text; 2] {
-    if report
+    const ONLY_ADDED_UP: Text = [
+        "这只说明档案里的票加对了，不证明每一票都是业主本人投的。",
+        "This shows that the votes were added correctly, not that the owners themselves cast them.",
+    ];
+
+    if remarks::is_paper_only(report) {
+        [
+            [
+                "须查参加名单和信封上的签名。",
+                "Check the participation list and the signatures on the envelopes.",
+            ],
+            ONLY_ADDED_UP,
+        ]
+    } else if report
         .opening
         .as_ref()
         .is_some_and(|opening| opening.credentials.made_by == Maker::Authority)
@@ -166,10 +179,7 @@ fn describe_credentials(report: &RecordReport) -> [Text; 2] {
                 "拿到别人投票通知单的人可能替他投票。须查参加名单。",
                 "Anyone holding an owner's slip could vote with it. Check the participation list.",
             ],
-            [
-                "这只说明档案里的票加对了，不证明每一票都是业主本人投的。",
-                "This shows that the votes were added correctly, not that the owners themselves cast them.",
-            ],
+            ONLY_ADDED_UP,
         ]
     } else {
         [

@@ -7,6 +7,7 @@ import { said, shown, type Said } from '../audit/said.ts';
 import { describeChannels, TOTALS_MAY_SHOW } from '../base/secrecy.ts';
 import { KEYS } from '../public/items/words.ts';
 import { area, people } from './figures.ts';
+import { isPaperOnly } from './paper-only.ts';
 import { nameOf, W } from './words.ts';
 import type { RecordView } from './work/messages.ts';
 
@@ -69,8 +70,8 @@ function assumed({ remarks }: RecordView): Said[] {
   ];
 }
 
-function maker({ madeBy }: RecordView): Said[] {
-  if (!madeBy) return [];
+function maker({ madeBy, log }: RecordView): Said[] {
+  if (!madeBy || isPaperOnly({ log })) return [];
   return [madeBy === 'service' ? W.byService : W.byAuthority];
 }
 

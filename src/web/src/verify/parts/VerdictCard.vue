@@ -5,6 +5,7 @@ import { computed, onMounted, useTemplateRef } from 'vue';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { summarize } from '../outcome.ts';
+import { isPaperOnly } from '../paper-only.ts';
 import { W as VERIFY_TEXTS } from '../words.ts';
 import type { Audited } from '../work/messages.ts';
 import { isSingleFile } from '../work/start.ts';
@@ -22,7 +23,9 @@ const poll = computed(
   () => (opened.kind === 'record' ? opened.report.archives[0] : opened.report).election?.parameters,
 );
 const caveat = computed(() =>
-  opened.kind === 'record' && opened.report.madeBy === 'service' ? VERIFY_TEXTS.couldVote : VERIFY_TEXTS.notWhoVoted,
+  opened.kind === 'record' && opened.report.madeBy === 'service' && !isPaperOnly(opened.report)
+    ? VERIFY_TEXTS.couldVote
+    : VERIFY_TEXTS.notWhoVoted,
 );
 const summary = computed(() => summarize(opened));
 const turnout = computed(() => (opened.kind === 'record' ? opened.report.participation : undefined));

@@ -13,6 +13,7 @@ import { nameChecks, sortChecks } from '../checks.ts';
 import { count } from '../figures.ts';
 import { listOffers, outcomeOf, rankCandidates, stageOf } from '../outcome.ts';
 import { exposureOf, levels } from '../remarks.ts';
+import { isPaperOnly } from '../paper-only.ts';
 import { W as VERIFY_TEXTS } from '../words.ts';
 import type { Audited, Held, RecordView } from '../work/messages.ts';
 import {
@@ -174,20 +175,25 @@ const writeCaveat = ({ stage, log }: RecordView): Bilingual =>
       ),
   ]);
 
-const listLimits = ({ madeBy }: RecordView, held: readonly Held[]): Row[] => [
-  {
-    label: bilingual('是否本人投票', 'Who voted'),
-    text:
-      madeBy === 'service'
-        ? bilingual(
-            '本次表决中，管系统的人在技术上能替没有投票的业主投票。须查参加名单。',
-            'Whoever runs the service could vote for owners who did not. Check the participation list.',
-          )
-        : bilingual(
-            '拿到投票通知单的人就能投票。须查参加名单。',
-            "Anyone holding an owner's slip could vote with it. Check the participation list.",
-          ),
-  },
+function describeWhoVoted(report: RecordView): Bilingual {
+  if (isPaperOnly(report))
+    return bilingual(
+      '须查参加名单和信封上的签名。',
+      'Check the participation list and the signatures on the envelopes.',
+    );
+  if (report.madeBy === 'service')
+    return bilingual(
+      '本次表决中，管系统的人在技术上能替没有投票的业主投票。须查参加名单。',
+      'Whoever runs the service could vote for owners who did not. Check the participation list.',
+    );
+  return bilingual(
+    '拿到投票通知单的人就能投票。须查参加名单。',
+    "Anyone holding an owner's slip could vote with it. Check the participation list.",
+  );
+}
+
+const listLimits = (report: RecordView, held: readonly Held[]): Row[] => [
+  { label: bilingual('是否本人投票', 'Who voted'), text: describeWhoVoted(report) },
   {
     label: bilingual('是否漏收选票', 'Missing ballots'),
     text: joinSentences([
