@@ -8024,8 +8024,8 @@ paths:
       - filing
       summary: Delete a contact with the filing office that was recorded by mistake.
       description: |-
-        Its uploaded files are also deleted. Only the preparatory group may do this, and only until the
-        result is filed.
+        Its uploaded files are also deleted. Only the preparatory group may do this. Once the result is
+        filed, only contacts marked `after_filing` can be deleted.
 
         **Roles:** `chair`, `member`.
 
@@ -19567,6 +19567,12 @@ paths:
         required: false
         schema:
           type: string
+      - name: keep_corrections
+        in: query
+        description: Previews an import that is taken with `keep_corrections`.
+        required: false
+        schema:
+          type: boolean
       - name: cursor
         in: query
         description: The `next` value from the previous page. Omit it for the first page.
@@ -20354,7 +20360,8 @@ paths:
         deleted. Only the chair and members may do this.
 
         A confirmed claim survives if the file repeats the unit's former owners or omits a unit that the
-        claim added. The response's `warnings` list these units. Any other owner in the file applies.
+        claim added. With `keep_corrections`, so do corrected owners. The response's `warnings` list
+        these units. Any other owner in the file applies.
 
         If you get `rows_wait`, list the problems with `GET …/imports/{import}/causes`, and resolve each
         with `POST …/causes/decisions`. Then try again with the `ETag` of the last decision.
@@ -38072,6 +38079,9 @@ components:
       - text
       - recorded_by
       properties:
+        after_filing:
+          type: boolean
+          description: Present and true if this was recorded after the result was filed, so it can be deleted.
         at:
           type: string
           format: date-time
@@ -39990,7 +40000,7 @@ components:
             type: array
             items:
               $ref: "#/components/schemas/ImportWarning"
-            description: The units that keep their registered owners despite the file. Missing if there are none.
+            description: The units that keep their current owners despite the file. Missing if there are none.
       description: What an import would change, compared with the newest version of the roll.
     ImportColumns:
       type: object
@@ -40191,19 +40201,19 @@ components:
     ImportWarning:
       type: object
       description: |-
-        A unit for which the file is ignored, because it predates a confirmed claim. If the claim was
-        wrong, reject it with `undo`.
+        A unit for which the file is ignored, because it predates a confirmed claim or a correction. If
+        the file is right, reject the claim with `undo`, or correct the unit again.
       required:
       - code
-      - claim_number
       - zh
       - en
       properties:
         claim_number:
           type: string
-          description: The claim's reference number.
+          description: The claim's reference number. Missing for a correction.
         code:
           type: string
+          description: "`registration_kept` or `correction_kept`."
           example: registration_kept
         en:
           type: string
@@ -42876,7 +42886,8 @@ components:
             description: |-
               The largest number of people and the largest area that the objection could affect. It is
               allowed only if the objection was submitted after the announcement, and never holds up a
-              result. The default is the weight of `voters`.
+              result. The default is the weight of `voters`. After voting ends, a new answer cannot lower
+              the figure of an upheld objection.
           - type: "null"
         miscount:
           type:
@@ -43209,6 +43220,8 @@ components:
       - office
       - text
       properties:
+        after_filing:
+          $ref: "#/components/schemas/IgnoredField"
         at:
           type: string
           format: date-time
@@ -48760,6 +48773,11 @@ components:
         added_at:
           type: string
           format: date-time
+        after_filing:
+          type: boolean
+          description: |-
+            Present and true if the document was added after the result was filed. Anybody with
+            `may_add` can delete it, even though the folder's `may_remove` is false.
         bytes:
           type: integer
           format: int64
@@ -50746,8 +50764,8 @@ components:
         status:
           type: string
           description: |-
-            `annulled`, or else the item's verdict. If it is `tied`, the poll's `tie-lot` or a re-vote
-            names the remaining winners.
+            `annulled`, or else the item's verdict. While it is `tied`, `winners` is incomplete. Drawing
+            lots adds the remaining winners and makes it `complete`. A re-vote has its own result.
           enum:
           - annulled
           - too_few_took_part
@@ -53392,6 +53410,13 @@ components:
       type: object
       description: Options for saving an import as a new version of the roll.
       properties:
+        keep_corrections:
+          type:
+          - boolean
+          - "null"
+          description: |-
+            Whether owners that staff corrected directly stay if the file repeats the former ones. This
+            is recommended. By default, the file overwrites them.
         keep_others:
           type: boolean
           description: |-
@@ -53823,6 +53848,11 @@ components:
         after_term:
           $ref: "#/components/schemas/Citation"
           description: The legal source for the rule that a committee cannot decide anything after its term.
+        awaited_draw:
+          type: string
+          description: |-
+            The id of an election with tied alternates, if a seat is vacant. Hold its draw before you
+            fill the seat, because the draw can change `next_alternate`.
         below_minimum:
           type: boolean
           description: |-

@@ -102,6 +102,22 @@ fn a_count_survives_a_flat_battery() {
 }
 
 #[test]
+fn a_notice_announces_a_ruling_that_is_dated_ahead_of_the_clock() {
+    let stored = Stored::on_sqlite(&D4BFE4E6, "recounting");
+    let ruled_at: Timestamp = stored.time.parse().unwrap();
+    let service = start_and_confirm(&stored, ruled_at - SignedDuration::from_hours(15));
+    let poll = Poll::new(&service, stored.folder());
+
+    enter_totals(&poll, &poll.chair, AGAINST);
+    poll.seal_sheet([&poll.tellers[0], &*poll.chair]);
+    poll.post_notice("result");
+
+    let tasks = poll.chair.get(&poll.community_path("tasks"));
+    assert!(!tasks.to_string().contains("notices/write/correction"), "{tasks}");
+    assert_in_order(&poll);
+}
+
+#[test]
 fn a_recount_survives_a_flat_battery() {
     let stored = Stored::on_sqlite(&D4BFE4E6, "recounting");
     let service = start_and_confirm(&stored, FLAT_BATTERY.parse().unwrap());

@@ -61,7 +61,7 @@ text_column!(
 );
 
 inline_schemas!(
-    certificate::ItemStatus,
+    certificate::Verdict,
     evidence::count::Status,
     evidence::count::Way,
     evidence::marks::LineMark,

@@ -127,8 +127,6 @@ pub struct Context<'w> {
     /// A database connection, inside a transaction.
     pub conn: &'w mut Connection,
     pub now: Millis,
-    /// The machine's time. `now` is earlier while a missed opening is being logged.
-    pub machine_time: Millis,
     /// A random generator, seeded by the operating system.
     pub rng: &'w mut ChaCha20Rng,
     /// The keys for personal data.
@@ -178,7 +176,6 @@ impl<'w> Context<'w> {
         Self {
             conn,
             now,
-            machine_time: now,
             rng,
             vault,
             holidays: None,

@@ -160,8 +160,8 @@ it('later log entries can add doubts, but cannot clear any', async () => {
   expect(concludeAfter({ ...original, statedFacts: { ...NO_FACTS, miscount: true } }, {})).toContain('in doubt');
 });
 
-/** Audits the original record with a supplement that admits a miscount and lets the result stand. */
-function auditSupplement(key: number, changes: Fields = {}): Promise<RecordReport> {
+/** Returns the original record with a supplement that admits a miscount and lets the result stand. */
+function addSupplement(key: number, changes: Fields = {}): Source {
   const [certificate = ''] = certificates;
   const stands = { by: ['周五', '吴六'], reason: '只差一票' };
   const facts = writeSorted({ corrections: 0, doubts: {}, miscount: true, periods: [], stands });
@@ -170,11 +170,11 @@ function auditSupplement(key: number, changes: Fields = {}): Promise<RecordRepor
 
   const header = Buffer.from(certificate.split('.')[0] ?? '', 'base64url').toString();
   const signed = jws(key, base64url(utf8(header.replace('certificate', 'supplement'))), base64url(utf8(payload)));
-  return audit(repack([], certificate, `Read me.\nyepiao/supplement/v1 ${signed}\n`));
+  return repack([], certificate, `Read me.\nyepiao/supplement/v1 ${signed}\n`);
 }
 
 it('a supplement discloses what happened after the count', async () => {
-  const report = await auditSupplement(CERTIFICATE_KEY);
+  const report = await audit(addSupplement(CERTIFICATE_KEY));
   expect(report.disclosure?.facts).toMatchObject({ miscount: true, stands: { reason: '只差一票' } });
   // The shortened period stays, and an entry that is older than the supplement changes nothing.
   expect(report.disclosure?.facts.periods).toHaveLength(1);
@@ -186,7 +186,19 @@ it.each<[number, Fields]>([
   [CERTIFICATE_KEY, { certificate: '0'.repeat(64) }],
   [CERTIFICATE_KEY, { reasons: [] }],
 ])('rejects a supplement with key %i and %o', async (key, changes) => {
-  expect(isRecordValid(await auditSupplement(key, changes))).toBe(false);
+  expect(isRecordValid(await audit(addSupplement(key, changes)))).toBe(false);
+});
+
+it('a saved copy reveals that a supplement was removed or weakened', async () => {
+  const saved = addSupplement(CERTIFICATE_KEY);
+  const clean = writeSorted({ corrections: 0, doubts: {}, miscount: false, periods: [] });
+  const cases: [Source, boolean][] = [
+    [addSupplement(CERTIFICATE_KEY, { size: 1000 }), true],
+    [addSupplement(CERTIFICATE_KEY, { size: 998 }), false],
+    [addSupplement(CERTIFICATE_KEY, { size: 1000, reasons: [`yepiao/disclosure/v1 ${clean}`] }), false],
+    [rollBack(0), false],
+  ];
+  for (const [newer, holds] of cases) expect(compare(saved, await audit(newer))).toMatchObject({ holds });
 });
 
 it('a miscount that was admitted before the recount no longer applies', async () => {

@@ -1,15 +1,17 @@
 //! Records whose log states the facts of a disclosure.
 
+use std::io::Cursor;
+
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 use yepiao::election::log::leaf::{Entry, State};
-use yepiao::election::record::{Supplement, files};
+use yepiao::election::record::{Record, RecordComparison, Supplement, compare, files};
 use yepiao::election::weight::Weight;
-use yepiao_election::disclosure::{Addendum, Doubt, Facts, Level};
+use yepiao_election::disclosure::{Addendum, Doubt, Facts, Incident, IncidentKind, Level};
 
 use crate::bundles::cli::{Workspace, strip_whitespace};
 use crate::bundles::later::{page, state};
-use crate::bundles::scenario::{Scenario, checkpoint};
+use crate::bundles::scenario::{Bundle, Scenario, checkpoint};
 use crate::bundles::struck::compare_with_vector;
 use crate::bundles::world::{AREAS, END, Setup, World, key};
 use crate::disclosure::short_notice;
@@ -120,8 +122,8 @@ fn an_unknown_addendum_gives_a_warning_and_a_malformed_one_is_refused() {
     assert_eq!(disclosure.level(), Level::Warning);
 
     let malformed = [
-        r#"[{"count":1,"flats":3,"kind":"entries_lost"}]"#,
-        r#"[{"kind":"entries_lost"}]"#,
+        r#"[{"count":1,"flats":3,"kind":"rejected_alone"}]"#,
+        r#"[{"kind":"rejected_alone"}]"#,
         r#"[{"kind":99}]"#,
     ];
     for json in malformed {
@@ -165,22 +167,86 @@ fn later_entries_can_add_doubts_or_supersede_a_record_but_clear_nothing() {
     assert_eq!(report["warnings"][0]["zh"], "这个结果后来被更正或撤销过，请重新下载选举档案。");
 }
 
+const ONE: Weight = Weight { people: 1, area: AREAS[0] };
+
+fn attach(bundle: &mut Bundle, facts: &Facts, size: u64) {
+    let certificate = Digest::of(&bundle.files[files::CERTIFICATE]);
+    let supplement = Supplement { facts: facts.clone(), size };
+    let [_, readme] = supplement.attach(Default::default(), certificate, &key(3)).unwrap();
+    bundle.files.insert(files::README_EN.into(), readme.into_bytes());
+}
+
+fn with_doubts(doubts: &[Doubt]) -> Facts {
+    Facts { doubts: doubts.iter().map(|doubt| (*doubt, ONE)).collect(), ..Facts::default() }
+}
+
 #[test]
 fn a_supplement_clears_only_what_can_change_after_the_count() {
     let world = World::new();
-    let weight = Weight { people: 1, area: AREAS[0] };
-    let mut lasting = Facts::default();
-    lasting.add(Doubt::Challenged, weight);
-    lasting.addenda.push(Addendum::ReplacementCounted { count: 1, weight });
-    let mut at_count = lasting.clone();
-    at_count.addenda.push(Addendum::OwnersOmitted { omitted: weight, upheld: Weight::ZERO });
+    let many = Weight { people: 5, area: 5 * AREAS[0] };
+    let list_addenda = |omitted| {
+        vec![
+            Addendum::ReplacementCounted { count: 1, weight: ONE },
+            Addendum::OwnersOmitted { omitted, upheld: ONE },
+            Addendum::ObjectionsUpheld { count: 1, weight: many },
+        ]
+    };
+    let doubts = [Doubt::Challenged, Doubt::Excluded, Doubt::Rejected, Doubt::Doubled];
+    let at_count = Facts { addenda: list_addenda(many), ..with_doubts(&doubts) };
 
+    let mut misleading = Facts::default();
+    misleading.incidents.extend(Incident::counted(IncidentKind::EnvelopeLate, 9));
+    misleading.addenda.push(Addendum::BoxesUnsafe { unreturned: Weight::ZERO });
     let mut bundle = with_facts(&world, &at_count).build();
-    let certificate = Digest::of(&bundle.files[files::CERTIFICATE]);
-    let supplement = Supplement { facts: Facts::default(), size: 100 };
-    let [_, readme] = supplement.attach(Default::default(), certificate, &key(3)).unwrap();
-    bundle.files.insert(files::README_EN.into(), readme.into_bytes());
+    attach(&mut bundle, &misleading, 100);
 
+    let lasting = Facts { addenda: list_addenda(ONE), ..at_count };
     assert_eq!(bundle.audit().disclosure(&[]).unwrap().facts, lasting);
     compare_with_vector("record-supplemented", &bundle.zip());
+}
+
+#[test]
+fn a_supplement_can_move_voters_to_a_more_serious_doubt() {
+    let world = World::new();
+    let mut at_count = with_doubts(&[Doubt::Rejected, Doubt::Doubled]);
+    at_count.addenda.push(Addendum::OwnersOmitted { omitted: ONE, upheld: Weight::ZERO });
+    at_count.addenda.push(Addendum::ObjectionsUpheld { count: 1, weight: ONE });
+    let mut bundle = with_facts(&world, &at_count).build();
+
+    let later = with_doubts(&[Doubt::Excluded, Doubt::Challenged]);
+    attach(&mut bundle, &later, 100);
+    assert_eq!(bundle.audit().disclosure(&[]).unwrap().facts, later);
+}
+
+#[test]
+fn an_older_copy_shows_that_a_supplement_was_removed_or_weakened() {
+    let world = World::new();
+    let mut bundle = with_facts(&world, &Facts::default()).build();
+    let hashes = bundle.audit().leaf_hashes;
+    let original = Record::open(Cursor::new(bundle.zip())).unwrap();
+    let mut supplement = |miscount, size| {
+        attach(&mut bundle, &Facts { miscount, ..Facts::default() }, size);
+        Record::open(Cursor::new(bundle.zip())).unwrap()
+    };
+
+    let older = supplement(true, 100);
+    for (first, second) in [(&original, &older), (&older, &supplement(true, 101))] {
+        let compared = compare(first, second, &hashes).unwrap();
+        assert!(matches!(compared, RecordComparison::Continues { .. }), "{compared:?}");
+    }
+    for newer in [original, supplement(true, 99), supplement(false, 101)] {
+        assert_eq!(compare(&older, &newer, &hashes).unwrap(), RecordComparison::Withdrawn);
+    }
+}
+
+#[test]
+fn only_facts_that_can_arise_after_the_count_revise_a_record_without_any() {
+    let mut facts = with_doubts(&[Doubt::Voided, Doubt::Rejected, Doubt::Unrecorded]);
+    facts.periods.push(short_notice());
+    facts.addenda.push(Addendum::NoticeUnproven { reason: "忘了拍照".into() });
+    assert!(!facts.may_postdate_count());
+
+    facts.addenda.push(Addendum::EntriesLost { count: 1, votes: 1, changes: 0 });
+    assert!(facts.may_postdate_count());
+    assert!(with_doubts(&[Doubt::Excluded]).may_postdate_count());
 }

@@ -165,12 +165,14 @@ fn list_addendum_cases() -> Vec<Value> {
         Addendum::ObjectionsUpheld { count: 2, weight: weight(1) },
         Addendum::BoxesUnsafe { unreturned: weight(1) },
         Addendum::NoticeUnproven { reason: "忘了拍照".into() },
-        Addendum::EntriesLost { count: 1 },
+        Addendum::EntriesLost { count: 1, votes: 1, changes: 0 },
         Addendum::Unknown,
         Addendum::OwnersOmitted { omitted: weight(1), upheld: weight(0) },
         Addendum::OwnersOmitted { omitted: weight(1), upheld: weight(1) },
         Addendum::OwnersOmitted { omitted: weight(7), upheld: weight(1) },
         Addendum::SheetMisdated { sheet: yepiao::crypto::hash::Digest::of(b"sheet") },
+        Addendum::EntriesLost { count: 3, votes: 0, changes: 0 },
+        Addendum::EntriesLost { count: 5, votes: 5, changes: 4 },
     ];
 
     let mut cases = Vec::new();

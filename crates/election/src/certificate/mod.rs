@@ -40,7 +40,7 @@ pub use second_tally::{SecondTallyItem, second_tally, second_tally_without};
 use serde::Serialize;
 use serde_json::Value;
 #[doc(hidden)]
-pub use standing::{ItemStanding, ItemStatus};
+pub use standing::{ItemStanding, Verdict};
 use yepiao_crypto::ed25519::{SigningKey, VerifyingKey};
 use yepiao_crypto::hash::Digest;
 

@@ -6,11 +6,11 @@ use serde::{Deserialize, Serialize};
 use super::{Candidate, DecisionItem};
 use crate::outcome::{CommitteeVerdict, MatterVerdict};
 
-/// An item's verdict, unless the item was annulled.
+/// The verdict on a matter, a choice or an election. An annulment overrides the figures.
 #[doc(hidden)]
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum ItemStatus {
+pub enum Verdict {
     Annulled,
     TooFewTookPart,
     Carried,
@@ -22,7 +22,7 @@ pub enum ItemStatus {
     Complete,
 }
 
-impl From<MatterVerdict> for ItemStatus {
+impl From<MatterVerdict> for Verdict {
     fn from(verdict: MatterVerdict) -> Self {
         match verdict {
             MatterVerdict::TooFewTookPart => Self::TooFewTookPart,
@@ -33,7 +33,7 @@ impl From<MatterVerdict> for ItemStatus {
     }
 }
 
-impl From<CommitteeVerdict> for ItemStatus {
+impl From<CommitteeVerdict> for Verdict {
     fn from(verdict: CommitteeVerdict) -> Self {
         match verdict {
             CommitteeVerdict::TooFewTookPart => Self::TooFewTookPart,
@@ -49,7 +49,7 @@ impl From<CommitteeVerdict> for ItemStatus {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub struct ItemStanding<'a> {
     /// The verdict or annulment.
-    pub status: ItemStatus,
+    pub status: Verdict,
     /// The candidates who take a seat, by rank, or the chosen option.
     pub winners: &'a [Candidate],
 }
@@ -57,8 +57,8 @@ pub struct ItemStanding<'a> {
 impl<'a> ItemStanding<'a> {
     /// Applies any annulment to a signed item.
     pub fn of(item: &'a DecisionItem, is_annulled: bool) -> Self {
-        let (status, leaders): (ItemStatus, &[Candidate]) = match item {
-            _ if is_annulled => (ItemStatus::Annulled, &[]),
+        let (status, leaders): (Verdict, &[Candidate]) = match item {
+            _ if is_annulled => (Verdict::Annulled, &[]),
             DecisionItem::Committee(result) => {
                 (result.readings.by_rule.verdict.into(), &result.elected)
             }
@@ -68,7 +68,7 @@ impl<'a> ItemStanding<'a> {
             DecisionItem::Matter(result) => (result.readings.by_rule.verdict.into(), &[]),
         };
 
-        let winners = if status == ItemStatus::TooFewElected { &[] } else { leaders };
+        let winners = if status == Verdict::TooFewElected { &[] } else { leaders };
         Self { status, winners }
     }
 }

@@ -9,7 +9,6 @@ use super::sentences::{append_reason, format_count, format_weight, join_names};
 use crate::jcs::from_jcs;
 use crate::json::JsonFault;
 use crate::language::Text;
-use crate::log::loss::Loss;
 use crate::weight::Weight;
 
 /// One further fact about a poll.
@@ -53,8 +52,9 @@ pub enum Addendum {
     ObjectionsUpheld { count: u32, weight: Weight },
     /// Nothing shows how long the meeting notice was on the boards.
     NoticeUnproven { reason: String },
-    /// Restores from a backup lost this many log entries, each of which may have been a vote.
-    EntriesLost { count: u32 },
+    /// Restores from a backup lost `count` log entries. Up to `votes` of them were votes that
+    /// nobody cast again, and up to `changes` of those replaced a ballot that now counts.
+    EntriesLost { count: u32, votes: u32, changes: u32 },
     /// The newest roll has flats that the frozen one lacks, so their owners had no vote. `upheld` is
     /// the part that upheld objections account for.
     OwnersOmitted { omitted: Weight, upheld: Weight },
@@ -87,13 +87,6 @@ impl Addendum {
         largest
     }
 
-    /// Returns `None` if nothing was lost.
-    pub fn from_losses(losses: &[Loss]) -> Option<Self> {
-        let sizes = losses.iter().map(|loss| loss.size.saturating_sub(loss.kept));
-        let count = u32::try_from(sizes.fold(0, u64::saturating_add)).unwrap_or(u32::MAX);
-        (count > 0).then_some(Self::EntriesLost { count })
-    }
-
     /// Reads a canonical JSON list. It accepts unknown kinds, so that later versions can add some
     /// without making their records invalid here.
     pub(super) fn parse_list(json: &str) -> Result<Vec<Self>, JsonFault> {
@@ -119,8 +112,11 @@ impl Addendum {
     /// Whether this admits at least as much as `other`. Some counts grow after the result.
     pub(super) fn covers(&self, other: &Self) -> bool {
         match (self, other) {
-            (Self::RejectedAlone { count }, Self::RejectedAlone { count: other })
-            | (Self::EntriesLost { count }, Self::EntriesLost { count: other }) => count >= other,
+            (Self::RejectedAlone { count }, Self::RejectedAlone { count: other }) => count >= other,
+            (
+                Self::EntriesLost { count, votes, changes },
+                Self::EntriesLost { count: other, votes: other_votes, changes: other_changes },
+            ) => count >= other && votes >= other_votes && changes >= other_changes,
             (
                 Self::ObjectionsUpheld { count, weight },
                 Self::ObjectionsUpheld { count: other, weight: earlier },
@@ -209,7 +205,11 @@ impl Addendum {
                 ];
                 append_reason(summary.map(str::to_owned), reason)
             }
-            Self::EntriesLost { count } => [
+            Self::EntriesLost { count, votes: 0, .. } => [
+                format!("系统从备份恢复过，丢了 {count} 条记录，没有因此少计选票。"),
+                format!("Log entries lost in a restore, which left no vote uncounted: {count}."),
+            ],
+            Self::EntriesLost { count, .. } => [
                 format!("系统从备份恢复过，丢了 {count} 条记录，其中的选票可能没有重投。"),
                 format!("Log entries lost in a restore, which may include votes that were not cast again: {count}."),
             ],

@@ -172,22 +172,6 @@ impl Facts {
         }
     }
 
-    /// Returns the facts that no later event can change. A supplement has only the service's
-    /// signature, so it must not be able to remove them.
-    pub(crate) fn to_lasting(&self) -> Self {
-        let Self { mut doubts, incidents, mut addenda, .. } = self.clone();
-        doubts.retain(|doubt, _| *doubt == Doubt::Challenged);
-        addenda.retain(|addendum| {
-            !matches!(
-                addendum,
-                Addendum::OwnersOmitted { .. }
-                    | Addendum::ObjectionsUpheld { .. }
-                    | Addendum::RejectedAlone { .. }
-            )
-        });
-        Self { doubts, incidents, addenda, ..Self::default() }
-    }
-
     pub(super) fn weight_of(&self, doubt: Doubt) -> Weight {
         self.doubts.get(&doubt).copied().unwrap_or_default()
     }

@@ -8,6 +8,8 @@ mod facts;
 mod incident;
 mod item;
 mod levels;
+mod lost_entries;
+mod revision;
 mod sentences;
 mod sums;
 
@@ -16,6 +18,7 @@ pub use facts::{Doubt, Facts, Period, ShortPeriod, Stands};
 pub use incident::{Incident, IncidentKind};
 pub use item::Margin;
 pub use levels::{Level, Line, Remark};
+pub use lost_entries::LostEntries;
 use serde::ser::SerializeStruct as _;
 use serde::{Serialize, Serializer};
 

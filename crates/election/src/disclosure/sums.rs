@@ -19,7 +19,7 @@ impl Sums {
     /// The ballots that can hold up a result.
     pub(super) fn blocking(facts: &Facts, entitled: Weight) -> Self {
         let mut sums = Self::of_doubts(facts, Doubt::is_blocking);
-        sums.add_uncounted(weigh_lost_entries(facts, entitled));
+        sums.add_lost_entries(facts, entitled);
         if let Some(excluded) = Self::of_excluded_boxes(facts) {
             // An upheld objection moves a voter from `rejected` to a doubt that is added above.
             sums.add_uncounted(excluded.uncounted.at_most(facts.weight_of(Doubt::Rejected)));
@@ -31,7 +31,7 @@ impl Sums {
     pub(super) fn all(facts: &Facts, entitled: Weight) -> Self {
         let mut sums = Self::of_doubts(facts, |doubt| doubt != Doubt::Unreturned);
         sums.add_uncounted(weigh_missing_envelopes(facts));
-        sums.add_uncounted(weigh_lost_entries(facts, entitled));
+        sums.add_lost_entries(facts, entitled);
 
         for difference in sum_box_corrections(facts) {
             let weight = estimate(difference.unsigned_abs(), entitled);
@@ -89,6 +89,23 @@ impl Sums {
         sums
     }
 
+    /// A changed vote moves a result further than a missing one, so this assumes as many changes as
+    /// possible. Missing votes with a receipt are already weighed as `lost`.
+    fn add_lost_entries(&mut self, facts: &Facts, entitled: Weight) {
+        let mut most_votes = 0;
+        let mut most_changes = 0;
+        for addendum in &facts.addenda {
+            let Addendum::EntriesLost { votes, changes, .. } = *addendum else { continue };
+            most_votes = votes.max(most_votes);
+            most_changes = changes.max(most_changes);
+        }
+
+        let unknown = u64::from(most_votes).saturating_sub(facts.weight_of(Doubt::Lost).people);
+        let changed = unknown.min(u64::from(most_changes));
+        self.add_counted(estimate(changed, entitled));
+        self.add_uncounted(estimate(unknown.saturating_sub(changed), entitled));
+    }
+
     fn add_counted(&mut self, weight: Weight) {
         self.counted = self.counted.saturating_plus(weight);
     }
@@ -103,16 +120,6 @@ impl Sums {
             added: self.uncounted.at_most(non_voters).saturating_plus(self.counted),
         }
     }
-}
-
-/// Any lost entry may have been a vote. Those with a receipt are already weighed as `lost`.
-fn weigh_lost_entries(facts: &Facts, entitled: Weight) -> Weight {
-    let counts = facts.addenda.iter().filter_map(|addendum| match addendum {
-        Addendum::EntriesLost { count } => Some(u64::from(*count)),
-        _ => None,
-    });
-    let known = facts.weight_of(Doubt::Lost).people;
-    estimate(counts.max().unwrap_or(0).saturating_sub(known), entitled)
 }
 
 /// Not voting is no doubt, unless envelopes could have vanished from a box.

@@ -5,10 +5,13 @@ use std::io::{self, Read, Seek};
 use yepiao_crypto::hash::Digest;
 
 use super::audit::streams::{Lines, MAX_LEAF, MIN_LEAF, MaybeStream};
-use super::files::{self, CERTIFICATE, CLOSING, LOG, OPENING, RULINGS};
+use super::files::{self, CERTIFICATE, CLOSING, LOG, OPENING, README_EN, RULINGS};
 use super::reader::Record;
+use super::supplement::Supplement;
 use crate::log::closing::Closing;
+use crate::log::opening::Opening;
 use crate::log::tree::leaf_hash;
+use crate::ruling;
 
 /// The result of comparing a newer record with an older one of the same poll.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -36,8 +39,8 @@ pub enum RecordComparison {
     },
     /// The records have different closing statements, so a trustee signed twice.
     OtherStatement,
-    /// The older record is at a later stage: the trustees' shares, the certificate or a ruling were
-    /// removed since.
+    /// The older record is at a later stage: the trustees' shares, the certificate, a ruling or a
+    /// disclosed fact were removed since.
     Withdrawn,
 }
 
@@ -88,10 +91,46 @@ pub fn compare<O: Read + Seek, N: Read + Seek>(
         return Ok(RecordComparison::Withdrawn);
     }
 
+    if !keeps_supplement(older, newer)? {
+        return Ok(RecordComparison::Withdrawn);
+    }
+
     Ok(RecordComparison::Continues {
         leaves: count(older_hashes.len()),
         same: older_hashes.len() == leaf_hashes.len(),
     })
+}
+
+/// Whether the newer record still discloses what the older one's supplement did.
+fn keeps_supplement<O: Read + Seek, N: Read + Seek>(
+    older: &Record<O>,
+    newer: &Record<N>,
+) -> io::Result<bool> {
+    let Some(earlier) = read_supplement(older)? else { return Ok(true) };
+    let Some(later) = read_supplement(newer)? else { return Ok(false) };
+
+    let rulings = newer.file(RULINGS)?.and_then(|file| ruling::parse(&file.bytes).ok());
+    let new_ruling = rulings.iter().flatten().skip(earlier.facts.corrections).last();
+
+    let mut complete = later.facts.clone();
+    complete.carry_over(&earlier.facts, new_ruling.map(|ruling| &ruling.facts));
+
+    let is_listed = |period| later.facts.periods.iter().any(|short| short.period == period);
+    let keeps_periods = earlier.facts.periods.iter().all(|short| is_listed(short.period));
+    Ok(later.size >= earlier.size && keeps_periods && complete == later.facts)
+}
+
+/// Ignores a supplement that the service did not sign, because anybody could have added it.
+fn read_supplement<R: Read + Seek>(record: &Record<R>) -> io::Result<Option<Supplement>> {
+    let opening = record.file(OPENING)?.and_then(|file| Opening::parse(&file.bytes).ok());
+    let (Some(opening), Some(readme), Some(certificate)) =
+        (opening, record.file(README_EN)?, record.file(CERTIFICATE)?)
+    else {
+        return Ok(None);
+    };
+
+    let supplement = Supplement::read(&readme.bytes, certificate.digest, &opening.keys.certificate);
+    Ok(supplement.ok().flatten())
 }
 
 /// Hashes a log's leaves without validating them.

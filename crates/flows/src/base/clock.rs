@@ -136,7 +136,7 @@ pub fn check(ctx: &mut Context<'_>) -> Result<()> {
 pub(crate) fn check_against(ctx: &Context<'_>, watch: Option<Watch>) -> Result<()> {
     let tolerance = Tolerance::while_running(ctx.has_public_address);
 
-    match watch.and_then(|watch| tolerance.compare(watch, ctx.machine_time)) {
+    match watch.and_then(|watch| tolerance.compare(watch, ctx.now)) {
         Some(_) => Err(Refusal::ClockDoubted.into()),
         None => Ok(()),
     }

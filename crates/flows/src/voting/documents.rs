@@ -18,7 +18,7 @@ use crate::base::files::{self, Kind, Owner, SanitisedFile};
 use crate::voting::filing::Revisions;
 use crate::voting::paper::hand_out_lists;
 use crate::voting::polls::Poll;
-use crate::voting::{filing, mandates, paper};
+use crate::voting::{chronology, filing, mandates, paper};
 use crate::{CommunityAccess, Context, Error, Permission, Refusal, Result};
 
 /// The folder for photos taken when the ballot boxes are opened.
@@ -233,7 +233,11 @@ pub fn remove(
     folder: &str,
     id: &FileId,
 ) -> Result<()> {
-    check_access(ctx, access, poll, folder, Operation::Remove)?;
+    // A later upload is not part of what was filed, so whoever may add one may take it back.
+    let is_after_filing = chronology::list_added_after_filing(ctx, poll)?.contains(id.as_str());
+    let operation = if is_after_filing { Operation::Add } else { Operation::Remove };
+    check_access(ctx, access, poll, folder, operation)?;
+
     files::delete(ctx, Owner(Kind::Document, &owner_id(&poll.row.id, folder)), id)?;
     audit::record_in_community(
         ctx,

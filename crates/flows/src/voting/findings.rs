@@ -16,7 +16,7 @@ use yepiao_store::voting::voter;
 use crate::base::{column, fields};
 use crate::voting::objections::{self, Answer};
 use crate::voting::polls::{self, Poll};
-use crate::voting::{paper, rulings};
+use crate::voting::{disclosure, paper, rulings};
 use crate::{Context, FieldError, Refusal, Result};
 
 const VOTERS_COLUMN: &str = "objections.named_voters";
@@ -69,14 +69,18 @@ pub fn list_upheld(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Upheld>> {
             answered_at: row.answered_at.unwrap_or(row.at),
             voters: finding.voters.into_iter().collect(),
             miscount: finding.miscount,
-            disputed: Weight {
-                people: u64::try_from(row.disputed_people.unwrap_or(0))?,
-                area: u64::try_from(row.disputed_area.unwrap_or(0))?,
-            },
+            disputed: read_disputed(&row)?,
             summary: row.summary.unwrap_or_default(),
         })
     };
     rows.into_iter().filter(objections::is_after_announcement).map(to_upheld).collect()
+}
+
+fn read_disputed(row: &Objection) -> Result<Weight> {
+    Ok(Weight {
+        people: u64::try_from(row.disputed_people.unwrap_or(0))?,
+        area: u64::try_from(row.disputed_area.unwrap_or(0))?,
+    })
 }
 
 /// Whether any answer to this objection has admitted a miscount that still applies.
@@ -84,15 +88,15 @@ pub fn admits_miscount(ctx: &mut Context<'_>, row: &Objection) -> Result<bool> {
     Ok(objection::load_finding(ctx.conn, &row.id)?.miscount)
 }
 
-/// Stores the finding of a new answer, and returns the weight of the named voters. `row` still has
-/// the previous decision.
+/// Stores the finding of a new answer, and returns the disputed weight to publish. `row` still has
+/// the previous answer.
 pub(super) fn apply_answer(
     ctx: &mut Context<'_>,
     poll: &Poll,
     row: &Objection,
     decision: ObjectionDecision,
     answer: &Answer,
-) -> Result<Weight> {
+) -> Result<Option<Weight>> {
     let earlier = Finding::parse(&objection::load_finding(ctx.conn, &row.id)?)?;
     let was_upheld = row.decision.is_some_and(|earlier| earlier != ObjectionDecision::Rejected);
     let is_upheld =
@@ -108,11 +112,17 @@ pub(super) fn apply_answer(
     };
 
     // Once the totals can be known, it takes two people to dismiss a doubt.
-    if poll.are_totals_knowable() {
+    let is_binding = was_upheld && poll.are_totals_knowable();
+    let mut admitted = Weight::ZERO;
+    if is_binding {
         finding.voters.extend(&earlier.voters);
         finding.miscount |= earlier.miscount;
+        admitted = read_disputed(row)?;
     }
-    let contradicts_decision = !is_upheld && !finding.is_empty();
+
+    let has_doubt = !finding.is_empty() || admitted != Weight::ZERO;
+    let contradicts_decision =
+        !is_upheld && (has_doubt || (is_binding && admits_omission(ctx, poll, row)?));
     if contradicts_decision || (is_settled && finding != earlier) {
         return Err(Refusal::FindingStands.into());
     }
@@ -123,7 +133,18 @@ pub(super) fn apply_answer(
         &row.id,
         &FindingRow { named_voters, miscount: finding.miscount },
     )?;
-    weigh(ctx, poll, &finding.voters)
+
+    let named = weigh(ctx, poll, &finding.voters)?;
+    let disputed = answer.disputed.unwrap_or(named).at_least(admitted);
+    Ok((answer.disputed.is_some() || disputed != Weight::ZERO).then_some(disputed))
+}
+
+/// Whether an upheld objection may speak for an omitted owner, in a poll that is not final yet.
+fn admits_omission(ctx: &mut Context<'_>, poll: &Poll, row: &Objection) -> Result<bool> {
+    Ok(row.about == ObjectionTopic::Roll
+        && objections::is_after_announcement(row)
+        && !poll.has_ended()
+        && disclosure::find_upheld_omissions(ctx, poll)?.is_some())
 }
 
 /// Validates the finding that an answer states. Returns `None` if it states none.

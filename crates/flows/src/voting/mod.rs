@@ -5,6 +5,7 @@ pub mod basis;
 pub mod card;
 pub mod casting;
 pub mod check_offer;
+pub mod chronology;
 pub mod counting;
 pub mod disclosure;
 pub mod documents;

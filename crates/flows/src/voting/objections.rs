@@ -289,18 +289,15 @@ fn save_answer(
     let summary = fields::line("summary", &answer.summary, MAX_SUMMARY_LEN);
     let text = fields::text("answer", &answer.answer, MAX_TEXT_LEN);
     fields::accept_all!(summary, text);
-    let named_weight = findings::apply_answer(ctx, poll, &row, decision, answer)?;
+    let disputed = findings::apply_answer(ctx, poll, &row, decision, answer)?;
 
     row.summary = Some(summary);
     row.answer = Some(text);
     let is_new_decision = row.decision.replace(decision) != Some(decision);
     row.answered_at = Some(ctx.now);
-    (row.disputed_people, row.disputed_area) = match (is_after_announcement(&row), answer.disputed)
-    {
-        (false, None) => (None, None),
+    (row.disputed_people, row.disputed_area) = match (is_after_announcement(&row), disputed) {
+        (_, None) => (None, None),
         (true, Some(disputed)) => disputed_columns(ctx, poll, disputed)?,
-        (true, None) if named_weight == Weight::ZERO => (None, None),
-        (true, None) => disputed_columns(ctx, poll, named_weight)?,
         (false, Some(_)) => {
             return Err(Refusal::Field { field: "disputed", reason: FieldError::Unknown }.into());
         }

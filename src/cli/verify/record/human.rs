@@ -593,8 +593,8 @@ fn describe_comparison(against: RecordComparison, lang: Language) -> String {
         }
         (RecordComparison::Withdrawn, _) => lang
             .pick(
-                "旧文件里保管人交来的内容或结果，新文件里没有了",
-                "the older copy has trustee data or a result that is missing here",
+                "旧文件里保管人交来的内容、结果或对结果的说明，新文件里没有了",
+                "the older copy has trustee data, a result or a disclosure that is missing here",
             )
             .to_owned(),
         (RecordComparison::OtherStatement, _) => lang

@@ -47,7 +47,8 @@ pub(in crate::cli::verify) const DESCRIPTION: &str = r#"JSON (--json) for a reco
                 They follow any recount. An annulled item keeps its figures
                 and elected, so read status ("annulled" or the verdict) and
                 winners: [{position, name}], which is empty if the item was
-                annulled or no committee was formed
+                annulled or no committee was formed. If status is "tied",
+                winners is incomplete: the record has no draw or re-vote
   annulled      only if there are any: the annulled items, counted from 0
   rulings       only if there are any: [{remedy: {type: "recount" | "annul" |
                 "order" | "revoke", ...}, by, reason, time, supersedes}]

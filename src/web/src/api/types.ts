@@ -2598,8 +2598,8 @@ export interface paths {
         post?: never;
         /**
          * Delete a contact with the filing office that was recorded by mistake.
-         * @description Its uploaded files are also deleted. Only the preparatory group may do this, and only until the
-         *     result is filed.
+         * @description Its uploaded files are also deleted. Only the preparatory group may do this. Once the result is
+         *     filed, only contacts marked `after_filing` can be deleted.
          *
          *     **Roles:** `chair`, `member`.
          *
@@ -6110,7 +6110,8 @@ export interface paths {
          *     deleted. Only the chair and members may do this.
          *
          *     A confirmed claim survives if the file repeats the unit's former owners or omits a unit that the
-         *     claim added. The response's `warnings` list these units. Any other owner in the file applies.
+         *     claim added. With `keep_corrections`, so do corrected owners. The response's `warnings` list
+         *     these units. Any other owner in the file applies.
          *
          *     If you get `rows_wait`, list the problems with `GET …/imports/{import}/causes`, and resolve each
          *     with `POST …/causes/decisions`. Then try again with the `ETag` of the last decision.
@@ -12821,6 +12822,8 @@ export interface components {
         };
         /** @description A recorded contact with the filing office. */
         DealingShown: {
+            /** @description Present and true if this was recorded after the result was filed, so it can be deleted. */
+            after_filing?: boolean;
             /** Format: date-time */
             at: string;
             /**
@@ -13801,7 +13804,7 @@ export interface components {
             removed: number;
             /** @description The number of units in the `base` version. */
             units_before: number;
-            /** @description The units that keep their registered owners despite the file. Missing if there are none. */
+            /** @description The units that keep their current owners despite the file. Missing if there are none. */
             warnings?: components["schemas"]["ImportWarning"][];
         };
         /** @description The columns of an imported file. */
@@ -13901,13 +13904,16 @@ export interface components {
             unit?: components["schemas"]["Address"] | null;
         };
         /**
-         * @description A unit for which the file is ignored, because it predates a confirmed claim. If the claim was
-         *     wrong, reject it with `undo`.
+         * @description A unit for which the file is ignored, because it predates a confirmed claim or a correction. If
+         *     the file is right, reject the claim with `undo`, or correct the unit again.
          */
         ImportWarning: {
-            /** @description The claim's reference number. */
-            claim_number: string;
-            /** @example registration_kept */
+            /** @description The claim's reference number. Missing for a correction. */
+            claim_number?: string;
+            /**
+             * @description `registration_kept` or `correction_kept`.
+             * @example registration_kept
+             */
             code: string;
             /** @description The warning in English. */
             en: string;
@@ -15562,6 +15568,7 @@ export interface components {
         };
         /** @description A contact with the filing office, to be recorded. */
         NewDealing: {
+            after_filing?: components["schemas"]["IgnoredField"];
             /**
              * Format: date-time
              * @description The day on which the contact with the office took place. Send any timestamp on that day.
@@ -18517,6 +18524,11 @@ export interface components {
         PollDocument: {
             /** Format: date-time */
             added_at: string;
+            /**
+             * @description Present and true if the document was added after the result was filed. Anybody with
+             *     `may_add` can delete it, even though the folder's `may_remove` is false.
+             */
+            after_filing?: boolean;
             /** Format: int64 */
             bytes: number;
             /** @description SHA-256 of the file. */
@@ -19624,8 +19636,8 @@ export interface components {
         /** @description What an item has decided. Its figures are at the same position in `certified.items`. */
         ResultItem: {
             /**
-             * @description `annulled`, or else the item's verdict. If it is `tied`, the poll's `tie-lot` or a re-vote
-             *     names the remaining winners.
+             * @description `annulled`, or else the item's verdict. While it is `tied`, `winners` is incomplete. Drawing
+             *     lots adds the remaining winners and makes it `complete`. A re-vote has its own result.
              * @enum {string}
              */
             status: "annulled" | "too_few_took_part" | "carried" | "rejected" | "no_decision" | "too_few_elected" | "tied" | "seats_empty" | "complete";
@@ -21047,6 +21059,11 @@ export interface components {
         /** @description Options for saving an import as a new version of the roll. */
         Taking: {
             /**
+             * @description Whether owners that staff corrected directly stay if the file repeats the former ones. This
+             *     is recommended. By default, the file overwrites them.
+             */
+            keep_corrections?: boolean | null;
+            /**
              * @description Whether units that are not in the file stay on the roll unchanged. Use it if the file covers
              *     only part of the community.
              * @default false
@@ -21259,6 +21276,11 @@ export interface components {
         TermOutlook: {
             /** @description The legal source for the rule that a committee cannot decide anything after its term. */
             after_term: components["schemas"]["Citation"];
+            /**
+             * @description The id of an election with tied alternates, if a seat is vacant. Hold its draw before you
+             *     fill the seat, because the draw can change `next_alternate`.
+             */
+            awaited_draw?: string;
             /**
              * @description Present and true if a tie has so far kept the committee from reaching its legal minimum
              *     size. A re-vote, a draw or a by-election can complete it.
@@ -35539,6 +35561,8 @@ export interface operations {
                  *     listed.
                  */
                 kind?: string;
+                /** @description Previews an import that is taken with `keep_corrections`. */
+                keep_corrections?: boolean;
                 /** @description The `next` value from the previous page. Omit it for the first page. */
                 cursor?: string;
                 /** @description Maximum number of items on the page: 1 to 200, by default 50. */

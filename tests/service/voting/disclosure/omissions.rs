@@ -3,17 +3,22 @@
 use serde_json::json;
 
 use super::{
-    assert_contains, assert_disclosed, cast_before, read_disclosure, uphold, verify_record,
+    assert_contains, assert_disclosed, cast_before, read_disclosure, uphold, verify_record, weight,
 };
 use crate::owners::claims;
 use crate::stories;
 use crate::support::server::Server;
 use crate::voting::casting::world::{Open, roll};
-use crate::voting::paper::Desk;
+use crate::voting::paper::{self, Desk};
 use crate::voting::rulings::{open_with_team, ruling};
 
-/// Confirms the registration of an omitted flat, and upholds the objection that this raises.
 fn admit_omitted_flat(open: &Open<'_>, number: usize) {
+    register_omitted_flat(open, number);
+    uphold(open, &json!(number));
+}
+
+/// Confirms the registration of an omitted flat, which raises an objection.
+fn register_omitted_flat(open: &Open<'_>, number: usize) {
     let chair = &open.poll.chair;
     let name = ["钱七", "孙八", "周九"][number - 1];
     let claim = claims::of(&format!("1-1-90{number}"), name, &format!("1390000000{number}"));
@@ -34,8 +39,6 @@ fn admit_omitted_flat(open: &Open<'_>, number: usize) {
     });
     let confirmation = chair.request("POST", &format!("{path}/confirm"));
     confirmation.header("If-Match", &details.etag()).json(&body).send().ok(200);
-
-    uphold(open, &json!(number));
 }
 
 /// Counts a poll in which nine of the twelve listed owners vote in favour.
@@ -61,12 +64,11 @@ fn omitted_owners_who_could_cost_the_quorum_need_a_ruling(server: &Server) {
     open.try_finalize().problem(409, "ruling_needed");
 
     // The chair cannot dismiss the doubt alone.
-    for decision in ["rejected", "upheld"] {
-        for number in [1, 2] {
-            open.answer_with(number, &json!({ "decision": decision })).ok(200);
-        }
-        open.try_finalize().problem(409, "ruling_needed");
+    for number in [1, 2] {
+        open.answer_with(number, &json!({ "decision": "rejected" })).problem(409, "finding_stands");
+        open.answer_with(number, &json!({})).ok(200);
     }
+    open.try_finalize().problem(409, "ruling_needed");
 
     // A ruling covers only the owners that it knew about.
     let supervisor = open.add_supervisor();
@@ -114,7 +116,55 @@ fn the_disclosure_follows_the_roll_until_the_result_is_final(server: &Server) {
     assert_eq!(import(roll(15)), settled);
 }
 
+fn one_objection_for_several_omitted_owners_is_weighed_once(server: &Server) {
+    let open = count_with_omissions(server, 0);
+    open.poll.chair.import_roll(&open.poll.community, roll(14).as_bytes());
+    let objection = open.raise_objection("roll");
+    let dispute = |people: u64| {
+        let disputed = json!({ "people": people, "area_centi_m2": people * 8000 });
+        open.answer_with(objection, &json!({ "disputed": disputed })).ok(200);
+        verify_record(&open)["addenda"].take()
+    };
+
+    let omitted = json!({ "kind": "owners_omitted", "omitted": weight(2), "upheld": weight(2) });
+    assert_eq!(dispute(2), json!([omitted]));
+
+    let rest = json!({ "kind": "objections_upheld", "count": 1, "weight": weight(1) });
+    assert_eq!(dispute(3), json!([omitted, rest]));
+}
+
+fn the_chair_cannot_dismiss_an_omission_while_the_papers_are_counted(server: &Server) {
+    let mut desk = open_with_team(server, 3);
+    desk.does(0, "", &json!({ "count": 2 })).ok(201);
+    for voter in 0..2 {
+        desk.votes(voter);
+    }
+    let all = paper::weight(2, desk.area(&[0, 1]));
+
+    // During voting, a wrong answer can still be corrected.
+    let open = &desk.open;
+    open.poll.chair.import_roll(&open.poll.community, roll(4).as_bytes());
+    let objection = open.raise_objection("roll");
+    for decision in ["upheld", "rejected", "upheld"] {
+        open.answer_with(objection, &json!({ "decision": decision })).ok(200);
+    }
+
+    desk.closes();
+    let open = &mut desk.open;
+    open.poll.chair.import_roll(&open.poll.community, roll(3).as_bytes());
+    open.answer_with(objection, &json!({ "decision": "rejected" })).problem(409, "finding_stands");
+
+    open.count_papers(desk.tellers.each_ref(), &paper::tally([0, 2, 0, 0], &all, &all));
+    open.count_comes_to("signing");
+    open.opens();
+    open.step("publish-result").ok(200);
+    open.try_finalize().problem(409, "ruling_needed");
+    assert_eq!(verify_record(open)["items"][0]["contested"], true);
+}
+
 stories!(
+    one_objection_for_several_omitted_owners_is_weighed_once,
+    the_chair_cannot_dismiss_an_omission_while_the_papers_are_counted,
     omitted_owners_who_could_cost_the_quorum_need_a_ruling,
     an_omitted_owner_who_cannot_matter_is_one_note,
     the_disclosure_follows_the_roll_until_the_result_is_final,

@@ -77,8 +77,17 @@ fn a_teller_can_be_added_for_a_recount(server: &Server) {
     let substitute = open.poll.chair.add_staff(&open.poll.community, "teller");
     open.poll.office("PUT", &substitute, "teller").problem(409, "wrong_state");
 
+    let list_prompted = || {
+        [&open.poll.chair, &substitute, teller]
+            .map(|person| open.has_own_task(person, "name_tellers"))
+    };
+    assert_eq!(list_prompted(), [false; 3]);
     open.rule([&open.poll.chair, teller], &recount());
+    assert_eq!(list_prompted(), [true, true, false]);
+
     open.poll.office("PUT", &substitute, "teller").ok(204);
+    assert_eq!(list_prompted(), [false; 3]);
+    assert!(open.has_own_task(&substitute, "recount_papers"));
     open.poll.office("DELETE", absent, "teller").problem(409, "wrong_state");
     open.count_papers([&substitute, teller], &totals);
     open.corrected_result();

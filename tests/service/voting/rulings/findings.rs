@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{publish_miscount, ruling, wait};
+use super::{count_phone_votes, publish_miscount, ruling, wait};
 use crate::stories;
 use crate::support::server::Server;
 use crate::voting::disclosure::verify_record;
@@ -49,7 +49,22 @@ fn the_response_says_that_an_admitted_miscount_still_needs_a_ruling(server: &Ser
     verify_record(open);
 }
 
+fn answering_again_does_not_erase_a_disputed_figure(server: &Server) {
+    let desk = count_phone_votes(server, &[0; 6], 0);
+    let open = &desk.open;
+    let objection = open.raise_objection("notice");
+    open.answer_with(objection, &dispute("upheld", 4)).ok(200);
+    open.answer_with(objection, &dispute("rejected", 0)).problem(409, "finding_stands");
+
+    for answer in [json!({}), dispute("partly", 0), json!({ "voters": [1] })] {
+        let response = open.answer_with(objection, &answer).ok(200);
+        assert_eq!(response["answer"]["disputed"]["people"], 4, "{answer}");
+        assert_eq!(verify_record(open)["level"], "warning", "{answer}");
+    }
+}
+
 stories!(
+    answering_again_does_not_erase_a_disputed_figure,
     an_answer_that_disputes_no_votes_admits_no_miscount,
     the_response_says_that_an_admitted_miscount_still_needs_a_ruling
 );

@@ -5,6 +5,7 @@ mod counters;
 mod finality;
 mod findings;
 mod lock_outs;
+mod lost_entries;
 mod orders;
 mod people;
 mod recounts;

@@ -5,8 +5,9 @@ use serde_json::json;
 use super::{annul, publish_miscount, recount, revoke, ruling, verdict, wait};
 use crate::stories;
 use crate::support::server::Server;
+use crate::support::server::program;
 use crate::support::wait::{Job, wait_for_round};
-use crate::upkeep::tasks::{freeze_notice, record_posting};
+use crate::upkeep::tasks::{freeze_notice, read_list, record_posting};
 use crate::voting::opening::DAY;
 use crate::voting::paper_count::{count_draft_keys, count_stored_totals, request_key};
 
@@ -146,7 +147,35 @@ fn an_unfinished_recount_does_not_replace_the_first_count(server: &Server) {
     assert!(minutes.contains("重新计票还没有完成") && !minutes.contains("轮一致"), "{minutes}");
 }
 
+fn the_result_notice_waits_for_a_recount(server: &Server) {
+    let (desk, _) = publish_miscount(server);
+    let open = &desk.open;
+    let chair = &open.poll.chair;
+    let is_due = || read_list(chair, &open.poll.community).to_string().contains("表决结果公示》");
+    freeze_notice(chair, &open.poll.path, "result");
+    assert!(is_due());
+
+    let number = open.rule(desk.tellers.each_ref(), &recount());
+    assert!(!is_due());
+    open.rule(desk.tellers.each_ref(), &revoke(number));
+    assert!(is_due());
+}
+
+fn the_report_on_a_paper_poll_does_not_suspect_slips_or_the_operator(server: &Server) {
+    let (desk, _) = publish_miscount(server);
+    let file = server.folder().join("record.zip");
+    std::fs::write(&file, server.get(&desk.open.path("record")).bytes).unwrap();
+
+    let report = program(&["verify", file.to_str().unwrap()]).ok();
+    let report = report.split_whitespace().collect::<Vec<_>>().join(" ");
+    for claim in ["could vote", "could cast", "credentials were generated"] {
+        assert!(!report.contains(claim), "{report}");
+    }
+}
+
 stories!(
+    the_result_notice_waits_for_a_recount,
+    the_report_on_a_paper_poll_does_not_suspect_slips_or_the_operator,
     an_unfinished_recount_does_not_replace_the_first_count,
     an_admitted_miscount_is_recounted_and_both_tallies_stay_readable,
     an_abandoned_recount_restores_the_first_count_and_a_disputed_one_allows_annulment,

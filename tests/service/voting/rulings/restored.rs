@@ -38,7 +38,7 @@ fn back_up_on_last_day() -> (Server, DetachedPoll, impl Fn(&Open<'_>)) {
 }
 
 /// Stops the server, restores its backup and resumes with the latest checkpoint.
-fn restore(open: &Open<'_>, now: Timestamp) {
+pub(super) fn restore(open: &Open<'_>, now: Timestamp) {
     let server = open.server;
     let [backup, checkpoint] =
         ["backup", "checkpoint"].map(|name| server.folder().join(name).display().to_string());

@@ -1,6 +1,6 @@
 //! Tests that the filing and the first meeting follow a corrected result.
 
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::rulings::{SWAPPED, elect_after_recount};
 use super::timeline::NOMINEES;
@@ -107,7 +107,35 @@ fn documents_are_outdated_only_while_what_they_state_is_wrong(server: &Server) {
     verify_record(&open);
 }
 
+fn only_what_was_added_after_filing_can_be_removed(server: &Server) {
+    let (open, _) = elect_after_recount(server, SWAPPED, meet_and_file);
+    open.try_finalize().ok(200);
+    open.step("file").ok(200);
+
+    // Uploading a filed pledge again renews it, which must not make it removable.
+    upload_documents(&open, "first");
+    upload_documents(&open, "wrong");
+    hand_in(&open);
+
+    let chair = &open.poll.chair;
+    let locate = |rest: &str| format!("{}/{rest}", open.poll.path);
+    let remove = |list: &str, item: &Value| {
+        let path = locate(&format!("{list}/{}", item["id"].as_str().unwrap()));
+        chair.request("DELETE", &path).send()
+    };
+    for (list, items) in [
+        ("documents/pledges", &chair.get(&locate("documents/pledges")).ok(200)["documents"]),
+        ("filing/dealings", &chair.get(&locate("filing")).ok(200)["dealings"]),
+    ] {
+        remove(list, &items[0]).problem(409, "documents_fixed");
+        remove(list, &items[1]).ok(204);
+        assert_eq!([0, 1].map(|index| items[index]["after_filing"] == true), [false, true]);
+    }
+    verify_record(&open);
+}
+
 stories!(
+    only_what_was_added_after_filing_can_be_removed,
     a_recount_that_changes_a_seat_outdates_the_filing_and_the_meeting,
     documents_are_outdated_only_while_what_they_state_is_wrong,
 );

@@ -162,6 +162,15 @@ fn a_reproducible_drawing_of_lots_breaks_a_tie(server: &Server) {
     let both = format!("{{\"announcement\":{},\"seed\":\"{SEED}\"}}", json!(lot["announcement"]));
     assert_logged(&open, &lot["seeded_index"], &both);
 
+    let certified = &result["certified"]["items"][0];
+    let mut options = certified["options"].as_array().unwrap().iter();
+    let position = options.position(|option| option["name"] == first);
+    let mut winners = certified["elected"].as_array().unwrap().clone();
+    assert_eq!(result["items"][0], json!({ "status": "tied", "winners": winners }));
+
+    winners.push(json!({ "position": position, "name": first }));
+    assert_eq!(open.result()["items"][0], json!({ "status": "complete", "winners": winners }));
+
     // The certificate is unchanged, and the longer log is consistent with it.
     assert_eq!(open.result()["certified"], result["certified"]);
     open.assert_latest_checkpoint_verifies("final");

@@ -17,14 +17,14 @@ use yepiao_api::{
     Answer, Call, PathParams, PublicPollPath, QueryParams, Result, Router, add_routes, to_rfc3339,
 };
 use yepiao_assembly::course::Phase;
-use yepiao_election::certificate::{Candidate, Decision, ItemStanding, ItemStatus};
+use yepiao_election::certificate::{Candidate, Decision, ItemStanding, Verdict};
 use yepiao_election::outcome::{CommitteeVerdict, Majority, MatterVerdict, Subject};
 use yepiao_flows::Context;
 use yepiao_flows::accounts::communities;
 use yepiao_flows::voting::counting::{self, CertifiedResult};
-use yepiao_flows::voting::polls::signed_result::parse_payload;
+use yepiao_flows::voting::polls::signed_result::{ItemTotals, parse_payload};
 use yepiao_flows::voting::rulings::{self, Awaited};
-use yepiao_flows::voting::{basis, disclosure, headline};
+use yepiao_flows::voting::{basis, disclosure, headline, ties};
 use yepiao_store::ids::PollId;
 
 use crate::voting::counting::EditionQuery;
@@ -110,22 +110,38 @@ struct PollResult {
 /// What an item has decided. Its figures are at the same position in `certified.items`.
 #[derive(Serialize, ToSchema)]
 struct ResultItem {
-    /// `annulled`, or else the item's verdict. If it is `tied`, the poll's `tie-lot` or a re-vote
-    /// names the remaining winners.
-    status: ItemStatus,
+    /// `annulled`, or else the item's verdict. While it is `tied`, `winners` is incomplete. Drawing
+    /// lots adds the remaining winners and makes it `complete`. A re-vote has its own result.
+    status: Verdict,
     /// The candidates who take a seat, by rank, or the chosen option. Empty for a proposal, and if
     /// the item was annulled or no committee was formed.
     winners: Vec<RankedCandidate>,
 }
 
-impl From<ItemStanding<'_>> for ResultItem {
-    fn from(ItemStanding { status, winners }: ItemStanding<'_>) -> Self {
+impl ResultItem {
+    fn new(ItemStanding { status, winners }: ItemStanding<'_>, drawn: &[Candidate]) -> Self {
         let to_view = |winner: &Candidate| RankedCandidate {
             position: u64::try_from(winner.position).unwrap_or(u64::MAX),
             name: winner.name.clone(),
         };
-        Self { status, winners: winners.iter().map(to_view).collect() }
+
+        let status = if drawn.is_empty() { status } else { Verdict::Complete };
+        Self { status, winners: winners.iter().chain(drawn).map(to_view).collect() }
     }
+}
+
+/// Lists the candidates who won their seat by lot, in the drawn order.
+fn list_drawn(
+    ctx: &mut Context<'_>,
+    poll: &PollId,
+    election: &ItemTotals,
+) -> Result<Vec<Candidate>> {
+    let (results, _) = ties::read_tie_break(ctx, poll)?.unwrap_or_default();
+    let find_candidate = |name: String| {
+        let position = election.options.iter().position(|option| option.name == name)?;
+        Some(Candidate { position, name })
+    };
+    Ok(results.into_iter().flat_map(|result| result.seats).filter_map(find_candidate).collect())
 }
 
 /// The content of the signed certificate.
@@ -435,9 +451,17 @@ impl PollResult {
         let disclosure = disclosure::load(ctx, &poll)?;
 
         let decision: Decision = parse_payload(&certificate)?;
-        let to_item =
-            |(position, item)| ItemStanding::of(item, result.annulled.contains(&position)).into();
-        let items = decision.items.iter().enumerate().map(to_item).collect();
+        let mut items = Vec::new();
+        for (item, totals) in decision.items.iter().zip(&result.items) {
+            let standing = ItemStanding::of(item, totals.is_annulled());
+            // A draw belongs to the result that is in force.
+            let drawn = if standing.status == Verdict::Tied && superseded_by.is_none() {
+                list_drawn(ctx, &poll.row.id, totals)?
+            } else {
+                Vec::new()
+            };
+            items.push(ResultItem::new(standing, &drawn));
+        }
 
         Ok(Self {
             state: poll.phase(),

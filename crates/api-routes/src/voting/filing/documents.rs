@@ -1,5 +1,7 @@
 //! Scans and photos in the folders of a poll.
 
+use std::collections::HashSet;
+
 use actix_web::web::{Bytes, Payload};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -13,7 +15,7 @@ use yepiao_flows::accounts::audit::{self, Action};
 use yepiao_flows::base::files;
 use yepiao_flows::voting::documents::{self, Operation};
 use yepiao_flows::voting::filing::Revisions;
-use yepiao_flows::voting::polls;
+use yepiao_flows::voting::{chronology, polls};
 use yepiao_flows::{Error, Permission};
 use yepiao_store::base::file::{File, StoredMediaType};
 use yepiao_store::ids::{CommunityId, FileId, PollId};
@@ -69,13 +71,27 @@ struct PollDocument {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     outdated: bool,
+    /// Present and true if the document was added after the result was filed. Anybody with
+    /// `may_add` can delete it, even though the folder's `may_remove` is false.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    after_filing: bool,
 }
 
 impl PollDocument {
-    fn new(file: File, folder: &str, revisions: &Revisions) -> Self {
+    fn new(file: File, folder: &str, revisions: &Revisions, later: &HashSet<String>) -> Self {
         let outdated = revisions.is_file_outdated(folder, &file);
+        let after_filing = later.contains(file.id.as_str());
         let File { id, media, bytes, digest, created_at, .. } = file;
-        Self { id: id.into(), media, bytes, digest, added_at: to_rfc3339(created_at), outdated }
+        Self {
+            id: id.into(),
+            media,
+            bytes,
+            digest,
+            added_at: to_rfc3339(created_at),
+            outdated,
+            after_filing,
+        }
     }
 }
 
@@ -105,9 +121,10 @@ fn list_documents(call: Call, path: PathParams<FolderPath>) -> PendingAnswer {
         documents::check_access(ctx, &access, &poll, &path.folder, Operation::View)?;
 
         let revisions = Revisions::load(ctx, &poll)?;
+        let later = chronology::list_added_after_filing(ctx, &poll)?;
         let documents = documents::list_all(ctx, &poll, &path.folder)?
             .into_iter()
-            .map(|file| PollDocument::new(file, &path.folder, &revisions))
+            .map(|file| PollDocument::new(file, &path.folder, &revisions, &later))
             .collect();
 
         let mut is_allowed =
@@ -167,7 +184,8 @@ async fn add_document(call: Call, path: PathParams<FolderPath>, payload: Payload
         let file = documents::add(ctx, &access, &poll, &path.folder, &upload)?;
 
         let revisions = Revisions::load(ctx, &poll)?;
-        reply::json(201, &PollDocument::new(file, &path.folder, &revisions))
+        let later = chronology::list_added_after_filing(ctx, &poll)?;
+        reply::json(201, &PollDocument::new(file, &path.folder, &revisions, &later))
     })
     .await
 }

@@ -4,6 +4,8 @@ mod bundle;
 mod documents;
 mod sheets;
 
+use std::collections::HashSet;
+
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::body::IgnoredField;
@@ -14,7 +16,7 @@ use yepiao_flows::accounts::access;
 use yepiao_flows::voting::documents::list as list_documents;
 use yepiao_flows::voting::filing::{self, ChecklistItem, OfficeEvent, OfficeExchange, Revisions};
 use yepiao_flows::voting::memos::Memo;
-use yepiao_flows::voting::polls;
+use yepiao_flows::voting::{chronology, polls};
 use yepiao_flows::{FieldError, Permission, Refusal};
 use yepiao_store::ids::{CommunityId, MemoId, PollId};
 
@@ -117,6 +119,8 @@ struct NewOfficeContact {
     _before_count: IgnoredField,
     #[serde(default, rename = "outdated")]
     _outdated: IgnoredField,
+    #[serde(default, rename = "after_filing")]
+    _after_filing: IgnoredField,
 }
 
 /// A recorded contact with the filing office.
@@ -140,11 +144,21 @@ struct OfficeContactView {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     outdated: bool,
+    /// Present and true if this was recorded after the result was filed, so it can be deleted.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    after_filing: bool,
 }
 
 impl OfficeContactView {
-    fn new(memo: Memo<OfficeExchange>, counted_at: Option<i64>, revisions: &Revisions) -> Self {
+    fn new(
+        memo: Memo<OfficeExchange>,
+        counted_at: Option<i64>,
+        revisions: &Revisions,
+        later: &HashSet<String>,
+    ) -> Self {
         let outdated = revisions.is_exchange_outdated(&memo);
+        let after_filing = later.contains(memo.id.as_str());
         let Memo { id, author, content, .. } = memo;
         let before_count = counted_at.is_some_and(|counted_at| content.predates(counted_at));
         let OfficeExchange { event, at, office, text } = content;
@@ -157,6 +171,7 @@ impl OfficeContactView {
             recorded_by: author,
             before_count,
             outdated,
+            after_filing,
         }
     }
 }
@@ -197,9 +212,10 @@ fn show_filing(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
         let exchanges = filing::list_office_exchanges(ctx, &poll)?;
         let counted_at = filing::find_counted_at(ctx, &poll)?;
         let revisions = Revisions::load(ctx, &poll)?;
+        let later = chronology::list_added_after_filing(ctx, &poll)?;
         let dealings = exchanges
             .into_iter()
-            .map(|memo| OfficeContactView::new(memo, counted_at, &revisions))
+            .map(|memo| OfficeContactView::new(memo, counted_at, &revisions, &later))
             .collect();
         let minutes = Minutes { host, recorder, guests, remarks };
         let answer_files = list_documents(ctx, &poll, filing::ANSWER_FOLDER)?.len();
@@ -284,8 +300,8 @@ fn record_dealing(
 
 /// Delete a contact with the filing office that was recorded by mistake.
 ///
-/// Its uploaded files are also deleted. Only the preparatory group may do this, and only until the
-/// result is filed.
+/// Its uploaded files are also deleted. Only the preparatory group may do this. Once the result is
+/// filed, only contacts marked `after_filing` can be deleted.
 #[utoipa::path(
     delete,
     path = "/api/v1/communities/{community}/polls/{poll}/filing/dealings/{dealing}",

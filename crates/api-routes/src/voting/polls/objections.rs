@@ -252,7 +252,8 @@ struct NewAnswer {
     answer: String,
     /// The largest number of people and the largest area that the objection could affect. It is
     /// allowed only if the objection was submitted after the announcement, and never holds up a
-    /// result. The default is the weight of `voters`.
+    /// result. The default is the weight of `voters`. After voting ends, a new answer cannot lower
+    /// the figure of an upheld objection.
     disputed: Option<DisputedWeight>,
     /// The numbers of the voters whose votes are in doubt. If they could change the outcome, the
     /// result waits for a ruling.

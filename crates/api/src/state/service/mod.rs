@@ -234,7 +234,6 @@ impl Service {
         Context {
             conn,
             now,
-            machine_time: now,
             rng,
             vault: &self.vault,
             holidays: self.holidays.as_ref(),

@@ -1,35 +1,72 @@
 //! Collects the facts that a record discloses about its result.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 use std::io::{Read, Seek};
 
 use yepiao_crypto::hash::Digest;
 
 use super::{AuditedRecord, Setup, Work};
 use crate::certificate::CertificateFault;
-use crate::disclosure::{Addendum, Disclosure, Doubt, Facts, Subject};
+use crate::disclosure::{Addendum, Disclosure, Doubt, Facts, LostEntries, Subject};
 use crate::json::JsonFault;
-use crate::log::leaf::Leaf;
+use crate::log::leaf::{Entry, Leaf};
+use crate::log::replay::{Fate, History};
+use crate::log::stage::Standing;
 use crate::paper::check::PaperFault;
 use crate::record::check::RecordCheck;
 use crate::record::files::{CERTIFICATE, LOG, README_EN};
 use crate::record::supplement::Supplement;
 
 impl<R: Read + Seek + Send> Work<'_, R> {
-    /// Remembers the facts that a leaf states, if any.
+    /// Remembers the facts that a leaf states, and where voting closed.
     pub(super) fn read_facts(&mut self, bytes: &[u8]) {
         // Most leaves are ballots, so avoid parsing them a second time.
-        if !Facts::may_be_in(bytes) {
+        if !Facts::may_be_in(bytes) && memchr::memmem::find(bytes, br#""close""#).is_none() {
             return;
         }
         // The replay reports malformed leaves.
         let Ok(leaf) = Leaf::parse(bytes) else { return };
+        if leaf.entry == Entry::Close {
+            self.close_index = Some(leaf.index);
+        }
 
         if let Err(fault) = Facts::update(&mut self.logged_facts, &leaf.entry) {
             let path = format!("entry {}.reason", leaf.index);
             let fault = JsonFault::Shape { path, reason: fault.to_string() };
             self.fail(RecordCheck::Log, LOG, fault);
         }
+    }
+
+    pub(super) fn find_lost_entries(&self, history: &History) -> Option<Addendum> {
+        let mut losses = self.losses.clone();
+        losses.retain(|loss| history.sheet.as_ref().is_none_or(|sheet| loss.kept < sheet.size));
+        if losses.is_empty() {
+            return None;
+        }
+
+        let mut voters: HashMap<_, Standing> = HashMap::new();
+        for ballot in history.ballots.iter().filter(|one| !matches!(one.fate, Fate::Void(_))) {
+            let voter = voters.entry(ballot.credential).or_default();
+            voter.ballots = voter.ballots.saturating_add(1);
+            voter.last = Some(ballot.index);
+        }
+        for paper in &history.papers {
+            voters.entry(paper.credential).or_default().paper = Some(paper.index);
+        }
+
+        let rules = &history.stage.as_ref()?.rules;
+        let receipts = self.lost_receipts.iter();
+        let entries = LostEntries {
+            losses,
+            close: self.close_index,
+            revote: rules.revote,
+            conflict: rules.conflict,
+            receipts: receipts
+                .filter_map(|(index, voter)| Some((*index, *voters.get(voter)?)))
+                .collect(),
+            voters: voters.into_values().collect(),
+        };
+        entries.to_addendum()
     }
 
     /// Whether this fault is an early time on a sheet that the record declares to be misdated.
@@ -48,9 +85,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             Supplement::read(readme, certificate, key).map_err(CertificateFault::Jws)
         })??;
 
-        if let Some(at_count) = &self.logged_facts {
-            supplement.facts.include(&at_count.to_lasting());
-        }
+        let at_count = self.logged_facts.clone().unwrap_or_default();
+        supplement.facts.carry_over(&at_count, self.rulings.last().map(|ruling| &ruling.facts));
         Some(supplement)
     }
 }
@@ -68,7 +104,7 @@ impl AuditedRecord {
             is_record: true,
         };
 
-        let mut proven = self.void_facts.clone();
+        let mut proven = self.proven_facts.clone();
         proven.add(Doubt::Lost, self.lost_votes.map(|lost| lost.uncounted).unwrap_or_default());
         // A period that was shortened stays shortened, whatever the service states afterwards.
         proven.periods.extend(self.logged_facts.iter().flat_map(|facts| facts.periods.clone()));
@@ -76,14 +112,14 @@ impl AuditedRecord {
         let supplement = self.supplement.as_ref().map(|supplement| &supplement.facts);
         // Rulings cannot carry addenda, so those in the log still apply after one.
         let logged = supplement.or(self.logged_facts.as_ref());
-        proven.addenda.extend(logged.iter().flat_map(|facts| facts.addenda.clone()));
-        proven.addenda.extend(Addendum::from_losses(&self.losses));
+        proven.addenda.splice(..0, logged.iter().flat_map(|facts| facts.addenda.clone()));
 
         let ruled = self.rulings.last().map(|ruling| &ruling.facts);
         let signed = supplement.or(ruled).or(logged);
         let mut stated = self.find_later_facts(later).or_else(|| signed.cloned());
         // Later entries carry no signature of their own, so they can add doubts but not clear any.
         if let (Some(stated), Some(signed)) = (&mut stated, signed) {
+            stated.carry_over(signed, None);
             stated.include(signed);
         }
 

@@ -42,8 +42,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 .ok()
                 .and_then(|note| Receipt::open(&note, &key, phi).ok());
             let lost = receipt.filter(|receipt| receipt.agrees_with(&history.leaf_hashes).is_err());
-            let (Some(notice), Some(Entry::Ballot { credential, .. })) =
-                (notice, lost.map(|receipt| receipt.leaf.entry))
+            let (Some(notice), Some((index, Entry::Ballot { credential, .. }))) =
+                (notice, lost.map(|receipt| (receipt.leaf.index, receipt.leaf.entry)))
             else {
                 let reason = "the receipt does not match the next lost ballot in the log".into();
                 self.fail(
@@ -56,6 +56,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
 
             last_notice = notice;
             voters.insert(credential);
+            self.lost_receipts.push((index, credential));
         }
 
         for voted in history

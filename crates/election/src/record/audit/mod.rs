@@ -23,6 +23,7 @@ use std::io::{Read, Seek};
 use streams::MaybeStream;
 use strikes::Notices;
 use yepiao_crypto::elgamal::Ciphertext;
+use yepiao_crypto::group::Encoding;
 use yepiao_crypto::hash::Digest;
 
 use super::check::RecordCheck;
@@ -89,8 +90,8 @@ pub struct AuditedRecord {
     /// The last facts that the log states.
     logged_facts: Option<Facts>,
     supplement: Option<Supplement>,
-    /// The facts that follow from the log's `void` entries.
-    void_facts: Facts,
+    /// The facts that follow from the log's `void` entries and its losses.
+    proven_facts: Facts,
     ranking: Option<Ranking>,
 }
 
@@ -164,6 +165,8 @@ pub fn audit<R: Read + Seek + Send>(
         files: BTreeMap::new(),
         read: 0,
         losses: Vec::new(),
+        lost_receipts: Vec::new(),
+        close_index: None,
         notices: Notices::default(),
         logged_facts: None,
         supplement: None,
@@ -236,6 +239,9 @@ struct Work<'r, R> {
     read: u64,
     /// The losses that the log declares.
     losses: Vec<Loss>,
+    /// The index and credential on each receipt for a lost ballot.
+    lost_receipts: Vec<(u64, Encoding)>,
+    close_index: Option<u64>,
     /// The last facts that the log states.
     logged_facts: Option<Facts>,
     supplement: Option<Supplement>,
@@ -455,6 +461,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             _ => Remarks::default(),
         };
 
+        let lost_entries = history.as_ref().and_then(|history| self.find_lost_entries(history));
         let checks = self.findings.close(|check| match check {
             RecordCheck::Paper => counted,
             RecordCheck::Closing => stage >= RecordStage::Signed,
@@ -466,8 +473,9 @@ impl<R: Read + Seek + Send> Work<'_, R> {
 
         let Sides { people, area } = sides;
         let history = history.unwrap_or_default();
-        let mut void_facts = Facts::default();
-        void_facts.add_voids(&history, &area.facts.credentials);
+        let mut proven_facts = Facts::default();
+        proven_facts.addenda.extend(lost_entries);
+        proven_facts.add_voids(&history, &area.facts.credentials);
 
         let count = |items: usize| u64::try_from(items).unwrap_or(u64::MAX);
         let log = LogCounts {
@@ -527,7 +535,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             rulings: self.rulings,
             logged_facts: self.logged_facts,
             supplement: self.supplement,
-            void_facts,
+            proven_facts,
             ranking: setup.rules.map(|rules| rules.rules().ranking.value),
         }
     }

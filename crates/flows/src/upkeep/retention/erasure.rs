@@ -294,7 +294,7 @@ pub fn process_erasures(ctx: &mut Context<'_>, community: &CommunityId) -> Resul
 fn erase_poll(ctx: &mut Context<'_>, id: &PollId) -> Result<()> {
     let mut poll = polls::lock_as_system(ctx, id)?;
     // Releases up to 0.5.0 logged no doubts, and they cannot be worked out without the voters.
-    disclosure::log_now(ctx, id)?;
+    disclosure::log_now(ctx, id, None)?;
 
     wipe::delete_personal_data(ctx.conn, &poll.row.community_id, id)?;
     objections::erase_objectors(ctx, &poll)?;

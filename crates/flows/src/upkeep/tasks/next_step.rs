@@ -11,8 +11,6 @@ use yepiao_election::language::Text;
 use yepiao_election::package::Scope;
 use yepiao_store::Millis;
 use yepiao_store::accounts::membership;
-use yepiao_store::base::cursor::StaffCursor;
-use yepiao_store::voting::poll_staff;
 use yepiao_store::voting::poll_step::StepAction;
 
 use crate::accounts::roles::Role;
@@ -365,10 +363,7 @@ fn find_opening_task(facts: &PollFacts<'_>, now: Millis) -> Result<Option<Task>>
 }
 
 fn find_teller_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
-    let staff = poll_staff::page(ctx.conn, &facts.poll.row.id, StaffCursor::START, i64::MAX)?;
-    if staff.iter().filter(|(appointment, _)| appointment.role == Role::Teller).count()
-        >= MIN_TELLERS
-    {
+    if polls::list_serving_tellers(ctx, facts.poll)?.len() >= MIN_TELLERS {
         return Ok(None);
     }
 

@@ -32,7 +32,7 @@ use crate::upkeep::tasks::{candidates, doors, next_step, papers, poll_words as w
 use crate::voting::casting::requests;
 use crate::voting::notices::{self, RequiredNotice};
 use crate::voting::polls::{self, Poll};
-use crate::voting::{nominations, review};
+use crate::voting::{nominations, review, rulings};
 use crate::{Context, Error, Permission, Result};
 
 /// A warning for the counting task, which is listed first although deliveries cannot be recorded
@@ -304,6 +304,12 @@ fn list_notice_batches<'f>(
     let mut batches: Vec<Vec<&RequiredNotice>> = Vec::new();
     for notice in facts.counted.required_notices.iter().filter(|notice| !notice.is_posted()) {
         if notice.kind == Kind::Candidates && nominations::is_list_outdated(ctx, facts.poll)? {
+            continue;
+        }
+        // The recount will replace the result, which then needs a new notice.
+        if notice.kind == Kind::Result
+            && rulings::find_count_under_review(ctx, facts.poll)?.is_some()
+        {
             continue;
         }
 

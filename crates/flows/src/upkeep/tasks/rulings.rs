@@ -6,7 +6,10 @@ use yepiao_election::language::Text;
 
 use crate::accounts::roles::Role;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
-use crate::upkeep::tasks::task::{Area, GROUP, Screen, Stakes, Task, Template, Wording};
+use crate::upkeep::tasks::task::{
+    Area, CHAIR, GROUP, Screen, Stakes, TELLER, Task, Template, Wording,
+};
+use crate::voting::filing;
 use crate::voting::paper::counters::Counters;
 use crate::voting::polls::{self, Poll};
 use crate::voting::rulings::{
@@ -72,6 +75,33 @@ const CHANGE_COUNTERS: Template = Template {
     ..PROPOSE
 };
 
+const APPOINT_NEWCOMER: Template = Template {
+    kind: TaskKind::Todo(Todo::NameTellers),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["指定{}参加重新计票", "Appoint {} for the recount"],
+        hint: [
+            "新加入的计票人，要选进这次表决才能计票",
+            "A new teller cannot count until you assign them to this poll",
+        ],
+        button: ["去指定", "Appoint"],
+        screen: Screen::Poll("staff"),
+    },
+};
+
+const AWAIT_APPOINTMENT: Template = Template {
+    roles: TELLER,
+    wording: Wording {
+        title: ["请负责人指定您参加重新计票", "Ask the chair to appoint you for the recount"],
+        hint: ["指定以后，您才能计票", "You cannot count until then"],
+        button: ["看计票人", "See the tellers"],
+        screen: Screen::Poll("staff"),
+    },
+    ..APPOINT_NEWCOMER
+};
+
 const REVIEW_REJECTIONS: Template = Template {
     kind: TaskKind::Todo(Todo::ReviewRejections),
     area: Area::Poll,
@@ -100,15 +130,45 @@ pub(super) fn list_ruling_tasks(
     access: &CommunityAccess,
     poll: &Poll,
 ) -> Result<Vec<Task>> {
-    if !access.has_permission(Permission::Rule) {
+    let mut tasks = list_newcomer_tasks(ctx, access, poll)?;
+    if access.has_permission(Permission::Rule) {
+        tasks.extend(find_ruling_task(ctx, access, poll)?);
+        tasks.extend(find_counting_task(ctx, access, poll)?);
+        tasks.extend(find_review_task(ctx, poll)?.map(|task| task.offer_to(access.roles())));
+    }
+    Ok(tasks.into_iter().map(|task| task.with_poll(poll)).collect())
+}
+
+/// A teller who joined after the first count was probably invited for the recount, but still needs
+/// an appointment.
+fn list_newcomer_tasks(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<Vec<Task>> {
+    if rulings::find_count_under_review(ctx, poll)?.is_none() {
         return Ok(Vec::new());
     }
 
+    let counted_at = filing::find_counted_at(ctx, poll)?;
     let mut tasks = Vec::new();
-    tasks.extend(find_ruling_task(ctx, access, poll)?);
-    tasks.extend(find_counting_task(ctx, access, poll)?);
-    tasks.extend(find_review_task(ctx, poll)?.map(|task| task.offer_to(access.roles())));
-    Ok(tasks.into_iter().map(|task| task.with_poll(poll)).collect())
+    for teller in polls::list_spare_tellers(ctx, poll)? {
+        let account = &teller.membership.account_id;
+        let is_new = counted_at.is_some_and(|at| at <= teller.membership.granted_at);
+        if !is_new || rulings::is_on_panel(ctx, poll, account)? {
+            continue;
+        }
+
+        let task = if *account == access.caller().account {
+            AWAIT_APPOINTMENT.build()
+        } else if access.has_permission(Permission::Conduct) {
+            APPOINT_NEWCOMER.build().with_name(&teller.name)
+        } else {
+            continue;
+        };
+        tasks.push(Task { is_mine: true, ..task.with_subject(account) });
+    }
+    Ok(tasks)
 }
 
 fn find_ruling_task(

@@ -3,7 +3,6 @@
 //! Verifiers reject such a tally sheet even if a later one supersedes it, so counting again would
 //! not help. They accept it once the poll's disclosure declares the mistake.
 
-use yepiao_assembly::course::Phase;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::disclosure::{Addendum, Facts};
 use yepiao_election::log::leaf::Leaf;
@@ -16,7 +15,7 @@ use crate::voting::{disclosure, opening, polls};
 use crate::{Context, Error, Result, ResultExt as _};
 
 /// Returns the declaration that a poll's latest sealed sheet needs, if any.
-pub(crate) fn find_misdated_sheet(ctx: &mut Context<'_>, id: &PollId) -> Result<Option<Addendum>> {
+fn find_misdated_sheet(ctx: &mut Context<'_>, id: &PollId) -> Result<Option<Addendum>> {
     let Some(text) = paper::find_count(ctx.conn, id)?.and_then(|count| count.sheet) else {
         return Ok(None);
     };
@@ -70,14 +69,12 @@ pub fn list_misdated(ctx: &mut Context<'_>) -> Result<Vec<DueStep>> {
 }
 
 pub fn declare_misdated(ctx: &mut Context<'_>, id: &PollId) -> Result<()> {
-    let mut poll = polls::lock_as_system(ctx, id)?;
+    polls::lock_as_system(ctx, id)?;
 
     // A misdated recount also moved the start of the objection period into the past.
-    if let Some(result) = poll.course.result().filter(|_| poll.phase() == Phase::Published) {
-        let certificate = result.digest;
-        polls::supersede_result(ctx, &mut poll, certificate)?;
-    }
+    polls::restart_objection_period(ctx, id)?;
 
-    disclosure::log_now(ctx, id)?;
+    let declaration = find_misdated_sheet(ctx, id)?;
+    disclosure::log_now(ctx, id, declaration)?;
     update_supplement(ctx, id)
 }

@@ -34,7 +34,6 @@ pub(crate) use bundle::parse_results;
 pub use bundle::{OutputFiles, RecordStage, current_record_stage, write_record};
 pub use corrections::{Edition, save_corrected_record};
 pub(crate) use corrections::{add_correction, list_corrections, list_effective_strikes};
-pub(crate) use misdated::find_misdated_sheet;
 pub use misdated::{declare_misdated, list_misdated};
 pub use open::{decrypt_result, save_result};
 pub use progress::{

@@ -48,13 +48,21 @@ impl Cached for Doubts {
 }
 
 /// Returns the doubts of a poll whose tally sheet is logged. The sheet fixes the papers, so only a
-/// log entry or a finding makes it necessary to read every voter again.
+/// receipt or a named voter makes it necessary to read every voter again.
 pub(super) fn load_after_sheet(
     ctx: &mut Context<'_>,
     poll: &Poll,
     log: &Log,
+    logged: Option<&Facts>,
 ) -> Result<BTreeMap<Doubt, Weight>> {
-    let upheld = format!("{:?}", findings::list_upheld(ctx, poll)?);
+    let mut upheld = findings::list_upheld(ctx, poll)?;
+    upheld.retain(|one| !one.voters.is_empty());
+    let has_receipts = lost_receipts::count(ctx, &log.poll_id)? > 0;
+    if let Some(logged) = logged.filter(|_| upheld.is_empty() && !has_receipts) {
+        return Ok(logged.doubts.clone());
+    }
+
+    let upheld = format!("{upheld:?}");
     let key = format!("{} {} {}", log.poll_id, log.parts, Digest::of(upheld.as_bytes()));
 
     let cache = ctx.cache;
@@ -128,7 +136,7 @@ fn load_histories(ctx: &mut Context<'_>, poll: &Poll) -> Result<HashMap<String, 
         let history = histories.entry(credential).or_default();
         history.last_voided = history.last_voided.max(Some(index));
     }
-    for credential in lost_receipts::list_credentials(ctx, id)? {
+    for (_, credential) in lost_receipts::list_ballots(ctx, id, i64::MAX)? {
         histories.entry(credential).or_default().has_lost_ballot = true;
     }
 

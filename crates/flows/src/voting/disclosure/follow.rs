@@ -1,7 +1,7 @@
 //! Keeps the logged facts in step with the database.
 
 use yepiao_assembly::course::Phase;
-use yepiao_election::disclosure::{Addendum, Doubt, Facts, Period};
+use yepiao_election::disclosure::{Addendum, Facts};
 use yepiao_election::log::leaf::State;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::{log as logs, poll, restoration};
@@ -50,46 +50,34 @@ pub fn follow_changes(ctx: &mut Context<'_>) -> Result<()> {
     // Most transactions change no fact, so this compares them before it takes the log's lock.
     for (id, before) in touched.polls {
         let Some(Comparison { current, logged, .. }) = compare(ctx, &id)? else { continue };
-        let is_news = match before.or(logged) {
-            Some(known) => known != current,
-            // Releases up to 0.5.0 logged no facts, and only a dispute may change their records.
-            None => is_disputed(&current),
-        };
-        if is_news {
-            log_now(ctx, &id)?;
+
+        // Releases up to 0.5.0 logged no facts. Their records may have been filed, so they are not
+        // written again for facts that were already fixed at the count.
+        let may_revise = logged.is_some() || current.may_postdate_count();
+        if may_revise && before.or(logged) != Some(current) {
+            log_now(ctx, &id, None)?;
             counting::update_supplement(ctx, &id)?;
         }
     }
     Ok(())
 }
 
-fn is_disputed(facts: &Facts) -> bool {
-    let is_complaint =
-        |doubt: &Doubt| matches!(doubt, Doubt::Challenged | Doubt::Excluded | Doubt::Lost);
-    let is_objection = |addendum: &Addendum| {
-        matches!(
-            addendum,
-            Addendum::ObjectionsUpheld { .. }
-                | Addendum::OwnersOmitted { .. }
-                | Addendum::RejectedAlone { .. }
-        )
-    };
-
-    facts.miscount
-        || facts.stands.is_some()
-        || facts.corrections > 0
-        || facts.doubts.keys().any(is_complaint)
-        || facts.addenda.iter().any(is_objection)
-        || facts.periods.iter().any(|short| short.period == Period::ResultComment)
-}
-
-/// Logs whatever facts the log lacks, even if this transaction has not changed them. It leaves the
-/// record as it is.
-pub(crate) fn log_now(ctx: &mut Context<'_>, id: &PollId) -> Result<()> {
+/// Logs whatever facts the log lacks, even if this transaction has not changed them, together with
+/// a `declared` addendum that then stays. It leaves the record as it is.
+pub(crate) fn log_now(
+    ctx: &mut Context<'_>,
+    id: &PollId,
+    declared: Option<Addendum>,
+) -> Result<()> {
     logs::lock(ctx.conn, id)?;
-    let Some(Comparison { poll, state, current, logged }) = compare(ctx, id)? else {
+    let Some(Comparison { poll, state, mut current, logged }) = compare(ctx, id)? else {
         return Ok(());
     };
+
+    // Updates move the other addenda to the end, so any other position would look like a change.
+    if let Some(addendum) = declared.filter(|one| !current.addenda.contains(one)) {
+        current.addenda.insert(0, addendum);
+    }
     if logged.as_ref() == Some(&current) {
         return Ok(());
     }
@@ -103,7 +91,7 @@ fn compare(ctx: &mut Context<'_>, id: &PollId) -> Result<Option<Comparison>> {
     let Some(state) = log.state.filter(|state| *state != State::Cancelled) else { return Ok(None) };
 
     let poll = polls::load_as_system(ctx, id)?;
-    let current = find_current(ctx, &poll, &log)?;
     let logged = find_logged(ctx, &log)?;
+    let current = find_current(ctx, &poll, &log, logged.as_ref())?;
     Ok(Some(Comparison { poll, state, current, logged }))
 }

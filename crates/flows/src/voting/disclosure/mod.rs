@@ -5,9 +5,11 @@
 //! Every write transaction ends with [`follow_changes`], which keeps the log up to date.
 
 mod addenda;
+mod answers;
 mod doubts;
 mod follow;
 mod incidents;
+mod lost_entries;
 mod omissions;
 pub mod own_ballots;
 mod printed;
@@ -17,6 +19,7 @@ mod unsigned;
 
 pub use follow::follow_changes;
 pub(crate) use follow::{log_now, watch};
+pub(crate) use omissions::find_upheld_omissions;
 pub use printed::{PrintedDisclosure, load_printed};
 pub(crate) use scales::Scales;
 use yepiao_election::certificate::Decision;
@@ -52,47 +55,48 @@ pub(crate) fn assess(ctx: &mut Context<'_>, poll: &Poll, facts: Facts) -> Result
 /// Returns the logged doubts and periods, together with the current state of the rulings.
 pub(crate) fn load_facts(ctx: &mut Context<'_>, poll: &Poll) -> Result<Facts> {
     let log = logs::by_poll(ctx.conn, &poll.row.id)?.ok_or(Refusal::NotCounted)?;
-    // The log does not have this transaction's changes yet.
-    if ctx.touched.polls.contains_key(&poll.row.id) {
-        return find_current(ctx, poll, &log);
+    match find_logged(ctx, &log)? {
+        Some(facts) if !ctx.touched.polls.contains_key(&poll.row.id) => {
+            bring_up_to_date(ctx, poll, facts)
+        }
+        // The log lacks this transaction's changes, and releases up to 0.5.0 logged no facts.
+        logged => find_current(ctx, poll, &log, logged.as_ref()),
     }
-
-    // Releases up to 0.5.0 logged no facts.
-    let facts = find_logged(ctx, &log)?.map_or_else(|| gather(ctx, poll), Ok)?;
-    bring_up_to_date(ctx, poll, facts)
 }
 
 /// Logs the facts just before the paper tally sheet, so that the trustees sign them with it.
 pub(crate) fn log_before_sheet(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
-    logs::lock(ctx.conn, &poll.row.id)?;
-    let facts = gather(ctx, poll)?;
-    let facts = bring_up_to_date(ctx, poll, facts)?;
+    let log = logs::lock(ctx.conn, &poll.row.id)?.ok_or(Refusal::NotCounted)?;
+    let facts = find_current(ctx, poll, &log, None)?;
     append(ctx, poll, State::Closed, &facts)
 }
 
 /// Returns the facts as they are now, whatever the log states.
-fn find_current(ctx: &mut Context<'_>, poll: &Poll, log: &Log) -> Result<Facts> {
-    let facts = if erasure::is_erased(ctx.conn, &poll.row.id)? {
-        find_logged(ctx, log)?.map_or_else(|| gather(ctx, poll), Ok)?
-    } else {
-        gather(ctx, poll)?
+fn find_current(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    log: &Log,
+    logged: Option<&Facts>,
+) -> Result<Facts> {
+    let facts = match logged {
+        Some(facts) if erasure::is_erased(ctx.conn, &poll.row.id)? => facts.clone(),
+        _ => gather(ctx, poll, log, logged)?,
     };
     bring_up_to_date(ctx, poll, facts)
 }
 
 /// Collects the facts from the database.
-fn gather(ctx: &mut Context<'_>, poll: &Poll) -> Result<Facts> {
-    let log = logs::by_poll(ctx.conn, &poll.row.id)?;
-    let mut facts = Facts::default();
-    if let Some(log) = log.filter(|log| log.sheet_at.is_some()) {
+fn gather(ctx: &mut Context<'_>, poll: &Poll, log: &Log, logged: Option<&Facts>) -> Result<Facts> {
+    let mut facts = logged.cloned().unwrap_or_default();
+    if log.sheet_at.is_some() {
         // Incidents and most addenda concern the voting and the count, so they stay as logged.
-        facts = find_logged(ctx, &log)?.unwrap_or_default();
-        facts.doubts = doubts::load_after_sheet(ctx, poll, &log)?;
+        facts.doubts = doubts::load_after_sheet(ctx, poll, log, logged)?;
     } else {
         facts.incidents = incidents::list(ctx, poll)?;
         let mut scales = doubts::add_to_facts(ctx, poll, &mut facts)?;
         facts.addenda = addenda::list_fixed(ctx, poll, &facts, &mut scales)?;
         facts.fit_addenda_into_log();
+        facts.addenda.extend(find_upheld_omissions(ctx, poll)?);
     }
 
     facts.periods = short_periods::list(ctx, poll)?;

@@ -3,20 +3,37 @@
 
 use std::cmp::Reverse;
 use std::collections::{BTreeSet, HashMap, HashSet};
+use std::sync::Arc;
 
 use yepiao_election::disclosure::Addendum;
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::weight::Weight;
+use yepiao_store::ids::RollId;
+use yepiao_store::owners::roll;
 use yepiao_store::voting::objection::ObjectionTopic;
 
 use crate::base::cache::Cached;
 use crate::owners::rolls::{self, Unit, voting_names};
+use crate::voting::disclosure::answers::count_objectors;
+use crate::voting::findings::{self, Upheld};
+use crate::voting::late_owners;
 use crate::voting::polls::Poll;
-use crate::voting::{findings, late_owners};
 use crate::{Context, Result};
 
-/// The area of each omitted household, largest first.
+/// The running total of the omitted households' areas, largest household first.
+#[derive(Default)]
 struct OmittedAreas(Vec<u64>);
+
+impl OmittedAreas {
+    /// The number of people is an upper limit, because some may have voted with another flat.
+    fn weigh_largest(&self, households: usize) -> Result<Weight> {
+        let totals = self.0.get(..households).unwrap_or(&self.0);
+        Ok(Weight {
+            people: u64::try_from(totals.len())?,
+            area: totals.last().copied().unwrap_or(0),
+        })
+    }
+}
 
 impl Cached for OmittedAreas {
     fn size_in_bytes(&self) -> usize {
@@ -28,6 +45,7 @@ impl Cached for OmittedAreas {
 pub(super) fn find(
     ctx: &mut Context<'_>,
     poll: &Poll,
+    objections: &[Upheld],
     logged: Option<Addendum>,
 ) -> Result<Option<Addendum>> {
     // The roll goes on changing for years, which says nothing about a final result.
@@ -35,52 +53,55 @@ pub(super) fn find(
         return Ok(logged);
     }
 
-    let areas = list_omitted_areas(ctx, poll)?;
-    if areas.is_empty() && logged.is_none() {
-        return Ok(None);
-    }
+    let Some(newest) = rolls::latest(ctx, &poll.row.community_id)? else { return Ok(logged) };
+    let areas = load_areas(ctx, poll, &newest.id)?;
 
     // It takes two people to dismiss an upheld doubt, so deleting the flats again does not.
     let admitted = Addendum::weigh_omitted(logged.as_slice()).upheld;
-    let objectors = count_objectors(ctx, poll)?;
-    let upheld = weigh(areas.iter().take(objectors)).at_least(admitted);
-    let omitted = weigh(areas.iter()).at_least(upheld);
+    let upheld = areas.weigh_largest(count_objectors(objections)?)?.at_least(admitted);
+    let omitted = areas.weigh_largest(usize::MAX)?.at_least(upheld);
     Ok((omitted != Weight::ZERO).then_some(Addendum::OwnersOmitted { omitted, upheld }))
 }
 
-/// An upheld objection to the roll speaks for one owner, or for as many as its answer states.
-fn count_objectors(ctx: &mut Context<'_>, poll: &Poll) -> Result<usize> {
-    let mut objections = findings::list_upheld(ctx, poll)?;
-    objections.retain(|one| one.about == ObjectionTopic::Roll);
+/// Returns the upheld omissions that any version of the roll has shown since voting ended. The log
+/// remembers them only from the tally sheet on, but the totals can be known before that.
+pub(crate) fn find_upheld_omissions(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+) -> Result<Option<Addendum>> {
+    let objections = findings::list_upheld(ctx, poll)?;
+    let Some(first) = objections.iter().find(|one| one.about == ObjectionTopic::Roll) else {
+        return Ok(None);
+    };
+    let since = first.raised_at.max(poll.course.ends().unwrap_or(ctx.now));
+    let objectors = count_objectors(&objections)?;
 
-    let people = objections.iter().map(|one| one.disputed.people.max(1));
-    Ok(usize::try_from(people.fold(0, u64::saturating_add))?)
+    let mut upheld = Weight::ZERO;
+    let mut before = i64::MAX;
+    while let Some(version) = roll::page(ctx.conn, &poll.row.community_id, before, 1)?.pop() {
+        upheld = upheld.at_least(load_areas(ctx, poll, &version.id)?.weigh_largest(objectors)?);
+        if version.made_at <= since || poll.row.roll_version_id == Some(version.id) {
+            break;
+        }
+        before = version.number;
+    }
+    Ok((upheld != Weight::ZERO).then_some(Addendum::OwnersOmitted { omitted: upheld, upheld }))
 }
 
-/// The number of people is an upper limit, because some may have voted with another flat.
-fn weigh<'a>(areas: impl Iterator<Item = &'a u64>) -> Weight {
-    areas.fold(Weight::ZERO, |sum, area| Weight {
-        people: sum.people.saturating_add(1),
-        area: sum.area.saturating_add(*area),
-    })
-}
-
-fn list_omitted_areas(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<u64>> {
+fn load_areas(ctx: &mut Context<'_>, poll: &Poll, version: &RollId) -> Result<Arc<OmittedAreas>> {
     let community = &poll.row.community_id;
-    let Some(frozen) = &poll.row.roll_version_id else { return Ok(Vec::new()) };
-    let Some(newest) = rolls::latest(ctx, community)?.filter(|newest| newest.id != *frozen) else {
-        return Ok(Vec::new());
+    let Some(frozen) = poll.row.roll_version_id.as_ref().filter(|frozen| *frozen != version) else {
+        return Ok(Arc::default());
     };
 
     let cache = ctx.cache;
-    let areas = cache.get_or_load(&format!("{} {}", poll.row.id, newest.id), || -> Result<_> {
-        let mut before = voting_names::load_differing(ctx, community, frozen, &newest.id)?;
-        let mut after = voting_names::load_differing(ctx, community, &newest.id, frozen)?;
+    cache.get_or_load(&format!("{} {version}", poll.row.id), || {
+        let mut before = voting_names::load_differing(ctx, community, frozen, version)?;
+        let mut after = voting_names::load_differing(ctx, community, version, frozen)?;
         before.retain(|unit| late_owners::has_vote(poll, unit));
         after.retain(|unit| late_owners::has_vote(poll, unit));
         Ok(sum_by_household(&list_added(&before, &after)))
-    })?;
-    Ok(areas.0.clone())
+    })
 }
 
 /// A unit that replaces one of the same owners has only had its address corrected. Units
@@ -121,5 +142,11 @@ fn sum_by_household(units: &[&Unit]) -> OmittedAreas {
 
     let mut areas: Vec<u64> = households.into_values().collect();
     areas.sort_by_key(|area| Reverse(*area));
+
+    let mut total = 0_u64;
+    for area in &mut areas {
+        total = total.saturating_add(*area);
+        *area = total;
+    }
     OmittedAreas(areas)
 }

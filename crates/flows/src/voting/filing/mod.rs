@@ -25,7 +25,7 @@ use crate::accounts::audit::{self, Action};
 use crate::base::fields;
 use crate::voting::memos::{self, Memo, MemoContent};
 use crate::voting::polls::{self, Poll};
-use crate::voting::{documents, notices, paper, review};
+use crate::voting::{chronology, documents, notices, paper, review};
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
 /// The folder with the office's written answers.
@@ -355,8 +355,8 @@ pub fn record_office_exchange(
     memos::add(ctx, access, poll, &OfficeExchange { office, text, ..*new })
 }
 
-/// Deletes a wrongly recorded exchange with the filing office, and its uploads. Fails once the
-/// result is filed.
+/// Deletes a wrongly recorded exchange with the filing office, and its uploads. Once the result is
+/// filed, only later exchanges can be deleted.
 pub fn remove_office_exchange(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -364,7 +364,8 @@ pub fn remove_office_exchange(
     id: &MemoId,
 ) -> Result<()> {
     list_office_exchanges(ctx, poll)?.iter().find(|memo| memo.id == *id).ok_or(Error::NotFound)?;
-    if poll.phase() == Phase::Filed {
+    let is_after_filing = chronology::list_added_after_filing(ctx, poll)?.contains(id.as_str());
+    if poll.phase() == Phase::Filed && !is_after_filing {
         return Err(Refusal::DocumentsFixed.into());
     }
 

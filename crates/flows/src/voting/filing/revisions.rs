@@ -2,38 +2,25 @@
 //!
 //! Nothing is marked when the result changes. Instead, the result that was in force at the time of
 //! an upload is compared with the current one, so revoking an annulment makes the earlier documents
-//! valid again. The order of events comes from the audit log, because the clock may have been wrong.
+//! valid again.
 
 use std::collections::{BTreeSet, HashMap};
 
-use serde::Deserialize;
 use yepiao_assembly::filing::{MEMBERS_FOLDER, ResultPart};
 use yepiao_election::ruling::{Remedy, Ruling as Correction};
 use yepiao_election::weight::Weight;
 use yepiao_store::Millis;
-use yepiao_store::accounts::audit as audit_rows;
 use yepiao_store::base::file::File;
 use yepiao_store::voting::tie_lot;
 
 use crate::accounts::audit::Action;
-use crate::base::column;
+use crate::voting::chronology::{self, Position};
 use crate::voting::filing::{OfficeEvent, OfficeExchange};
 use crate::voting::memos::Memo;
 use crate::voting::polls::Poll;
 use crate::voting::polls::signed_result::{ItemKind, SignedResult, parse_payload};
 use crate::voting::{counting, documents, rulings};
 use crate::{Context, Result};
-
-/// The position of an entry in the community's audit log.
-type Position = i64;
-
-/// The fields that identify the subject of an audit entry.
-#[derive(Deserialize)]
-struct Details {
-    file: Option<String>,
-    memo: Option<String>,
-    number: Option<i64>,
-}
 
 #[derive(PartialEq, Eq)]
 struct ItemFigures {
@@ -110,18 +97,11 @@ impl Revisions {
             return Ok(Self::default());
         }
 
-        let mut recorded = HashMap::new();
-        for action in [Action::DocumentAdded, Action::DealingRecorded] {
-            for (position, details) in list_entries(ctx, poll, action)? {
-                recorded.extend(details.file.or(details.memo).map(|subject| (subject, position)));
-            }
-        }
-
         Ok(Self {
             superseded: list_superseded(ctx, poll, &corrections)?,
             current: Figures::parse(&counting::certified_result(ctx, id)?.certificate)?,
-            drawn: find_last_entry(ctx, poll, Action::DrawSeeded)?,
-            recorded,
+            drawn: chronology::find_last(ctx, poll, Action::DrawSeeded)?,
+            recorded: chronology::list_additions(ctx, poll)?.into_iter().collect(),
         })
     }
 
@@ -168,19 +148,17 @@ fn list_superseded(
     corrections: &[Correction],
 ) -> Result<Vec<Superseded>> {
     let rulings = rulings::list_public(ctx, poll)?;
-    let confirmations = list_entries(ctx, poll, Action::RulingConfirmed)?;
+    let confirmations = chronology::list_confirmations(ctx, poll)?;
     let find_confirmation = |index: usize| {
         let ruling = rulings.iter().find(|ruling| ruling.correction == Some(index))?;
-        let (position, _) =
-            confirmations.iter().find(|(_, details)| details.number == Some(ruling.number))?;
-        Some(*position)
+        confirmations.get(&ruling.number).copied()
     };
 
     let mut superseded = Vec::new();
     for (index, correction) in corrections.iter().enumerate() {
         // A recount takes effect when its sheet is sealed, and a poll has only one recount.
         let until = if matches!(correction.remedy, Remedy::Recount { .. }) {
-            find_last_entry(ctx, poll, Action::PaperSheetSealed)?
+            chronology::find_last(ctx, poll, Action::PaperSheetSealed)?
         } else {
             find_confirmation(index)
         };
@@ -192,23 +170,4 @@ fn list_superseded(
         });
     }
     Ok(superseded)
-}
-
-fn find_last_entry(ctx: &mut Context<'_>, poll: &Poll, action: Action) -> Result<Option<Position>> {
-    Ok(list_entries(ctx, poll, action)?.pop().map(|(position, _)| position))
-}
-
-/// Lists the poll's audit entries for one action, oldest first.
-fn list_entries(
-    ctx: &mut Context<'_>,
-    poll: &Poll,
-    action: Action,
-) -> Result<Vec<(Position, Details)>> {
-    let community = &poll.row.community_id;
-    let mut rows = audit_rows::list_actions_on(ctx.conn, community, action.as_str(), &poll.row.id)?;
-    rows.sort_by_key(|row| row.seq);
-
-    rows.iter()
-        .map(|row| Ok((row.seq, column::from_json("audit_entries.details", &row.details)?)))
-        .collect()
 }

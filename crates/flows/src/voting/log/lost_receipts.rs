@@ -131,14 +131,19 @@ pub(super) fn log_pending_receipts(ctx: &mut Context<'_>, poll: &PollId) -> Resu
     Ok(())
 }
 
-/// Returns the public credential on each logged receipt.
-pub(crate) fn list_credentials(ctx: &mut Context<'_>, poll: &PollId) -> Result<Vec<String>> {
-    let mut credentials = Vec::new();
-    for text in lost_receipt::list(ctx.conn, poll, i64::MAX)? {
+/// Returns the index and public credential on each receipt in the first `size` entries of the log.
+pub(crate) fn list_ballots(
+    ctx: &mut Context<'_>,
+    poll: &PollId,
+    size: i64,
+) -> Result<Vec<(u64, String)>> {
+    let mut ballots = Vec::new();
+    for text in lost_receipt::list(ctx.conn, poll, size)? {
         let note = Note::parse(text.as_bytes()).or_corrupt("lost_receipts.receipt")?;
-        credentials.push(SignedReceipt::verify(ctx, poll, &note)?.credential);
+        let receipt = SignedReceipt::verify(ctx, poll, &note)?;
+        ballots.push((receipt.index, receipt.credential));
     }
-    Ok(credentials)
+    Ok(ballots)
 }
 
 /// Returns the lost receipts recorded in the first `size` entries of the log.

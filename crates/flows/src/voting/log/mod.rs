@@ -33,6 +33,7 @@ pub use writer::{DryRun, Writer, dry_run};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::log::leaf::{Entry, Leaf};
 use yepiao_election::log::rules::Rules;
+use yepiao_store::Millis;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::log::{self, Log};
 
@@ -49,6 +50,8 @@ pub struct NewLog<'b> {
     pub opening: Digest,
     /// The rules for this log, from the rule set and the opening.
     pub rules: Rules,
+    /// When voting began, which is in the past if the computer was off at the time.
+    pub began_at: Millis,
 }
 
 /// Starts a poll's log with its `open` entry. A second call fails with
@@ -75,11 +78,11 @@ pub fn begin(ctx: &mut Context<'_>, new_log: &NewLog<'_>) -> Result<AppendedLeaf
     };
     log::create(ctx.conn, &row)?;
 
-    let opened = append(
-        ctx,
-        new_log.poll,
-        Entry::Open { opening: new_log.opening, phi: new_log.phi.to_owned() },
-    )?;
+    let entry = Entry::Open { opening: new_log.opening, phi: new_log.phi.to_owned() };
+    let mut writer = Writer::lock(ctx, new_log.poll)?;
+    let opened = writer.push(ctx, entry, new_log.began_at)?;
+    writer.finish(ctx)?;
+
     resume::append_losses(ctx, new_log.poll)?;
     Ok(opened)
 }

@@ -11,7 +11,6 @@
 //! A checkpoint cannot prove that it is the latest one. So every restore is published, whichever
 //! checkpoint was provided.
 
-use yepiao_assembly::course::Phase;
 use yepiao_election::log::checkpoint::Checkpoint;
 use yepiao_election::log::leaf::Entry;
 use yepiao_election::log::loss::Loss;
@@ -225,7 +224,7 @@ fn handle_late_checkpoint(
     };
     restoration::record_lost_entries(ctx.conn, &row)?;
     resume_log(ctx, &row.poll_id, true)?;
-    restart_objection_period(ctx, &row.poll_id)?;
+    polls::restart_objection_period(ctx, &row.poll_id)?;
     Ok(verdict)
 }
 
@@ -295,7 +294,8 @@ fn resume_log(
         append_losses(ctx, poll)?;
     }
     if may_have_lost_disputes {
-        restart_objection_period(ctx, poll)?;
+        // Otherwise a result that had been overturned could become final at once.
+        polls::restart_objection_period(ctx, poll)?;
     }
     Ok(verdict)
 }
@@ -306,19 +306,6 @@ fn follows_long_gap(ctx: &mut Context<'_>, poll: &PollId) -> Result<bool> {
     let is_long = kept_until.is_some_and(|at| ctx.now.saturating_sub(at) > MAX_HARMLESS_GAP_MS);
 
     Ok(is_long && restoration::awaits_checkpoint(ctx.conn, poll)?)
-}
-
-/// Gives owners and staff the time to repeat lost objections and rulings. Otherwise a result that
-/// had been overturned could become final at once.
-fn restart_objection_period(ctx: &mut Context<'_>, id: &PollId) -> Result<()> {
-    if poll::by_id(ctx.conn, id)?.is_none_or(|row| row.state != Phase::Published) {
-        return Ok(());
-    }
-
-    let mut poll = polls::lock_as_system(ctx, id)?;
-    let result =
-        poll.course.result().ok_or(InternalError::Impossible("a publication of nothing"))?;
-    polls::supersede_result(ctx, &mut poll, result.digest)
 }
 
 /// All restores of a poll's log from a backup, oldest first.

@@ -56,6 +56,7 @@ impl Fixture {
             phi: "phi",
             opening: Digest::of(b"opening"),
             rules: RULES,
+            began_at: fixture.now,
         };
         begin(&mut fixture.context(), &new_log).unwrap();
         fixture

@@ -114,7 +114,7 @@ impl Writer {
             ctx.touched.polls.entry(self.row.poll_id.clone()).or_default();
         }
 
-        let appended = self.push(ctx, entry)?;
+        let appended = self.push(ctx, entry, ctx.now)?;
         match &appended.leaf.entry {
             Entry::Paper { credential } => {
                 self.record_paper_ballot(ctx, credential, appended.leaf.index)?;
@@ -223,11 +223,16 @@ impl Writer {
     }
 
     /// Checks an entry and appends its leaf.
-    fn push(&mut self, ctx: &mut Context<'_>, entry: Entry) -> Result<AppendedLeaf> {
+    pub(super) fn push(
+        &mut self,
+        ctx: &mut Context<'_>,
+        entry: Entry,
+        at: Millis,
+    ) -> Result<AppendedLeaf> {
         let poll = self.row.poll_id.clone();
         let nonce = Nonce::random(ctx.rng);
         let (appended, row) =
-            self.next_leaf(ctx.now, nonce, entry, &mut DbLookup { conn: ctx.conn, poll: &poll })?;
+            self.next_leaf(at, nonce, entry, &mut DbLookup { conn: ctx.conn, poll: &poll })?;
         log::add_leaves(ctx.conn, &[row])?;
         if self.tree.size().is_multiple_of(TILE_SIZE) {
             self.save_tile(ctx)?;

@@ -3,6 +3,8 @@
 //! Staff can reword any draft, and facts can change while it waits. The disclosure is therefore
 //! written again when the notice is frozen.
 
+use std::collections::BTreeMap;
+
 use yepiao_assembly::notice::draft::GAP;
 use yepiao_assembly::notice::{self, Kind, Part};
 use yepiao_assembly::pasted::clean_line;
@@ -12,7 +14,7 @@ use yepiao_election::ruling::Remedy;
 use crate::voting::filing::remarks::list_remarks;
 use crate::voting::notices::{Notice, page, prefill, result_changes};
 use crate::voting::polls::Poll;
-use crate::voting::{counting, disclosure, rulings};
+use crate::voting::{chronology, counting, disclosure, rulings};
 use crate::{Context, Result};
 
 /// Adds the disclosure to a new draft that needs it, and returns the lines that were added.
@@ -71,18 +73,25 @@ pub(crate) fn find_notice_without_ruling(
     }
 
     let rulings = rulings::list_public(ctx, poll)?;
-    let ruled_at = rulings.iter().filter_map(|ruling| Some(ruling.confirmation.as_ref()?.at)).max();
-    if ruled_at.is_none() || rulings::find_awaited(ctx, poll)? == Some(rulings::Awaited::Recount) {
+    if rulings.is_empty() || rulings::find_awaited(ctx, poll)? == Some(rulings::Awaited::Recount) {
         return Ok(None);
     }
 
-    let notices = page(ctx, poll, "", i64::MAX)?;
-    if notices.iter().any(|notice| has_disclosure(notice) && notice.row.frozen_at >= ruled_at) {
-        return Ok(None);
-    }
+    let confirmations = chronology::list_confirmations(ctx, poll)?;
+    let last_ruling = rulings.iter().filter_map(|ruling| confirmations.get(&ruling.number)).max();
+    let Some(&last_ruling) = last_ruling else { return Ok(None) };
 
-    let results = notices.iter().filter(|notice| notice.text.kind == Kind::Result);
-    results.max_by_key(|notice| notice.row.frozen_at).map_or(Ok(None), Notice::digest)
+    let mut results = BTreeMap::new();
+    for notice in page(ctx, poll, "", i64::MAX)?.into_iter().filter(has_disclosure) {
+        let Some(frozen) = chronology::find_freezing(ctx, poll, &notice.row.id)? else { continue };
+        if frozen > last_ruling {
+            return Ok(None);
+        }
+        if notice.text.kind == Kind::Result {
+            results.insert(frozen, notice);
+        }
+    }
+    results.values().next_back().map_or(Ok(None), Notice::digest)
 }
 
 fn has_disclosure(notice: &Notice) -> bool {

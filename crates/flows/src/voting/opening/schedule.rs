@@ -100,7 +100,7 @@ fn open(ctx: &mut Context<'_>, poll: &mut Poll) -> Result<()> {
     let began_at =
         unattended_start.filter(|at| Some(*at) == poll.course.begins()).unwrap_or(ctx.now);
     polls::apply_as_system_at(ctx, poll, action, began_at)?;
-    begin_log_at(ctx, poll, &row, began_at)
+    begin_log(ctx, poll, &row, began_at)
 }
 
 /// Reports if the log's `open` entry was written well after the time that it carries.
@@ -144,7 +144,7 @@ pub fn open_voting(
 
     let row = row.ok_or(InternalError::Impossible("an open poll without an opening"))?;
     timer::claim(ctx.conn, &poll.row.id, TimerAction::Open, ctx.now)?;
-    begin_log_at(ctx, poll, &row, began_at)?;
+    begin_log(ctx, poll, &row, began_at)?;
 
     // A poll whose voting has ended must not look open until the scheduler's next round.
     if timer::claim(ctx.conn, &poll.row.id, TimerAction::Close, ctx.now)? {
@@ -153,21 +153,13 @@ pub fn open_voting(
     Ok(())
 }
 
-fn begin_log_at(
+/// Starts the log of a poll that has opened, and sets the timer that ends the voting.
+fn begin_log(
     ctx: &mut Context<'_>,
     poll: &Poll,
     row: &opening::Opening,
-    at: Millis,
+    began_at: Millis,
 ) -> Result<()> {
-    // The log dates its entries by the context's clock.
-    let now = std::mem::replace(&mut ctx.now, at);
-    let begun = begin_log(ctx, poll, row);
-    ctx.now = now;
-    begun
-}
-
-/// Starts the log of a poll that has opened, and sets the timer that ends the voting.
-fn begin_log(ctx: &mut Context<'_>, poll: &Poll, row: &opening::Opening) -> Result<()> {
     let id = poll.row.id.clone();
     let opening = Opening::parse(row.opening.as_bytes()).or_corrupt("openings.opening")?;
     let new_log = log::NewLog {
@@ -176,6 +168,7 @@ fn begin_log(ctx: &mut Context<'_>, poll: &Poll, row: &opening::Opening) -> Resu
         phi: &row.phi,
         opening: Digest::of(row.opening.as_bytes()),
         rules: Rules::of(poll.rules.rules(), opening.closing),
+        began_at,
     };
     log::begin(ctx, &new_log)?;
 

@@ -2,11 +2,9 @@
 //! can ask before they start.
 
 use yepiao_assembly::course::Phase;
-use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::ids::AccountId;
-use yepiao_store::voting::{paper, poll_staff};
+use yepiao_store::voting::paper;
 
-use crate::accounts::roles::Role;
 use crate::accounts::two_people::{Person, TwoPeople};
 use crate::voting::polls::{self, Poll};
 use crate::voting::rulings;
@@ -119,11 +117,9 @@ fn list_entered(ctx: &mut Context<'_>, poll: &Poll, round: i64) -> Result<Vec<Pe
 }
 
 fn list_tellers(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Person>> {
-    let appointments = poll_staff::page(ctx.conn, &poll.row.id, StaffCursor::START, i64::MAX)?;
-
     let mut tellers = Vec::new();
-    for (appointment, _) in appointments.iter().filter(|(held, _)| held.role == Role::Teller) {
-        let teller = poll.identify(ctx, &appointment.account_id)?;
+    for account in polls::list_serving_tellers(ctx, poll)? {
+        let teller = poll.identify(ctx, &account)?;
         match polls::check_person_has_no_conflict(ctx, poll, &teller) {
             Ok(()) => tellers.push(teller),
             Err(Error::Refused(_)) => {}

@@ -70,7 +70,8 @@ pub use reasons::{WaiverReasons, explanation, refused_period};
 pub(crate) use reasons::{explain_latest_end, explained_error};
 pub(crate) use result::{
     build_publish_action, finalize_by_ruling, finalize_by_timer, is_finality_overdue,
-    load_finalize_action, postpone_finalization, publish_by_ruling, supersede_result,
+    load_finalize_action, postpone_finalization, publish_by_ruling, restart_objection_period,
+    supersede_result,
 };
 pub use result::{make_final, objection_deadline, publish_result, record_filing};
 pub use result_sentences::ResultSentences;
@@ -81,7 +82,7 @@ pub use scope::check_in_scope;
 pub(crate) use scope::{count_few_voters, find_effective_version, has_empty_part, load_voter_list};
 pub(crate) use staff::{
     add_appointment, check_no_conflict, check_no_interest, check_person_has_no_conflict,
-    dismiss_from_all_polls,
+    dismiss_from_all_polls, list_serving_tellers, list_spare_tellers,
 };
 pub use staff::{appoint, dismiss, list_staff};
 pub use steps::{

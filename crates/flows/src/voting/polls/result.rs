@@ -6,9 +6,10 @@ use yepiao_assembly::course::{
 use yepiao_assembly::plan::Planner;
 use yepiao_crypto::hash::Digest;
 use yepiao_store::TextEnum;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::objection::ObjectionTopic;
 use yepiao_store::voting::timer::TimerAction;
-use yepiao_store::voting::{count, timer};
+use yepiao_store::voting::{count, poll as poll_rows, timer};
 
 use crate::accounts::rehearsal;
 use crate::accounts::two_people::TwoPeople;
@@ -18,7 +19,7 @@ use crate::voting::polls::{
     apply_by_ruling, load_decisions, local_day, reasons, save, serialize_course, steps,
 };
 use crate::voting::{filing, rulings};
-use crate::{Result, ResultExt as _};
+use crate::{InternalError, Result, ResultExt as _};
 
 /// Maximum length of a reason, in characters.
 const MAX_REASON_LEN: usize = 1_000;
@@ -78,6 +79,18 @@ pub(crate) fn supersede_result(
         schedule_finalization(ctx, poll)?;
     }
     Ok(())
+}
+
+/// Gives owners the whole objection period again, if it is running.
+pub(crate) fn restart_objection_period(ctx: &mut Context<'_>, id: &PollId) -> Result<()> {
+    if poll_rows::by_id(ctx.conn, id)?.is_none_or(|row| row.state != Phase::Published) {
+        return Ok(());
+    }
+
+    let mut poll = super::lock_as_system(ctx, id)?;
+    let result =
+        poll.course.result().ok_or(InternalError::Impossible("a publication of nothing"))?;
+    supersede_result(ctx, &mut poll, result.digest)
 }
 
 /// Sets the timer for a result that was just published. Posting its notice postpones the timer.

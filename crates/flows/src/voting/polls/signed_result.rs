@@ -7,6 +7,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use yepiao_crypto::hash::Digest;
+pub use yepiao_election::certificate::Verdict;
 use yepiao_election::channels::turnout::Participation;
 use yepiao_election::outcome::Majority;
 use yepiao_election::package::Part;
@@ -65,23 +66,6 @@ pub enum ItemKind {
     Committee,
     Matter,
     Choice,
-}
-
-/// The verdict on an item, which is a matter, a choice or an election.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Verdict {
-    TooFewTookPart,
-    Carried,
-    Rejected,
-    NoDecision,
-    TooFewElected,
-    Tied,
-    SeatsEmpty,
-    Complete,
-    /// A ruling annulled the item, whatever its figures say.
-    #[serde(skip)]
-    Annulled,
 }
 
 /// The totals of one ballot item: a committee election, a matter or a choice.

@@ -3,7 +3,7 @@
 
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_store::TextEnum;
-use yepiao_store::accounts::membership;
+use yepiao_store::accounts::membership::{self, StaffRow};
 use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::ids::AccountId;
 use yepiao_store::voting::poll;
@@ -27,6 +27,41 @@ pub fn list_staff(
     limit: i64,
 ) -> Result<Vec<(Appointment, String)>> {
     Ok(poll_staff::page(ctx.conn, &poll.row.id, after, limit)?)
+}
+
+/// Lists the poll's tellers, without those whose role in the community is suspended.
+pub(crate) fn list_serving_tellers(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<AccountId>> {
+    let (serving, _) = split_tellers(ctx, poll)?;
+    Ok(serving.into_iter().map(|row| row.membership.account_id).collect())
+}
+
+/// Lists the community's tellers whom the chair could still appoint for the poll.
+pub(crate) fn list_spare_tellers(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<StaffRow>> {
+    let (_, others) = split_tellers(ctx, poll)?;
+
+    let mut spare = Vec::new();
+    for row in others {
+        match check_no_interest(ctx, poll, &row.membership.account_id) {
+            Ok(()) => spare.push(row),
+            Err(Error::Refused(_)) => {}
+            Err(error) => return Err(error),
+        }
+    }
+    Ok(spare)
+}
+
+/// Returns the community's tellers who are appointed for the poll, and those who are not.
+fn split_tellers(ctx: &mut Context<'_>, poll: &Poll) -> Result<(Vec<StaffRow>, Vec<StaffRow>)> {
+    let appointments = poll_staff::page(ctx.conn, &poll.row.id, StaffCursor::START, i64::MAX)?;
+    let is_appointed = |row: &StaffRow| {
+        let account = &row.membership.account_id;
+        appointments
+            .iter()
+            .any(|(held, _)| held.role == Role::Teller && held.account_id == *account)
+    };
+
+    let staff = membership::page(ctx.conn, &poll.row.community_id, StaffCursor::START, i64::MAX)?;
+    Ok(staff.into_iter().filter(|row| row.membership.role == Role::Teller).partition(is_appointed))
 }
 
 /// Parses a role to which somebody can be appointed for a poll.

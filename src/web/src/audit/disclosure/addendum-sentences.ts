@@ -81,6 +81,12 @@ function summarize(addendum: Addendum): Bilingual {
     case 'notice_unproven':
       return appendReason(NOTICE_UNPROVEN, addendum.reason);
     case 'entries_lost':
+      if (addendum.votes === 0) {
+        return bilingual(
+          `系统从备份恢复过，丢了 ${count} 条记录，没有因此少计选票。`,
+          `Log entries lost in a restore, which left no vote uncounted: ${count}.`,
+        );
+      }
       return bilingual(
         `系统从备份恢复过，丢了 ${count} 条记录，其中的选票可能没有重投。`,
         `Log entries lost in a restore, which may include votes that were not cast again: ${count}.`,

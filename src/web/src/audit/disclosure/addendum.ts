@@ -2,7 +2,6 @@
 import type { Reader } from '../../crypto/json.ts';
 import { digestText, wholeNumber, type DigestText } from '../json.ts';
 import { equals, lessOf, readWeight, writeWeight, ZERO, type Weight } from '../outcome/weight.ts';
-import type { Loss } from '../record/losses.ts';
 import { MAX_COUNT } from './incident.ts';
 
 export type Addendum = Readonly<
@@ -12,7 +11,8 @@ export type Addendum = Readonly<
   | { kind: 'boxes_excluded'; uncounted: Weight; counted: Weight }
   | { kind: 'boxes_unsafe'; unreturned: Weight }
   | { kind: 'staff_namesake'; name: string; item: number; candidate: number }
-  | { kind: 'rejected_alone' | 'entries_lost'; count: number }
+  | { kind: 'rejected_alone'; count: number }
+  | { kind: 'entries_lost'; count: number; votes: number; changes: number }
   | { kind: 'notice_unproven'; reason: string }
   | { kind: 'owners_omitted'; omitted: Weight; upheld: Weight }
   | { kind: 'sheet_misdated'; sheet: DigestText }
@@ -57,8 +57,11 @@ export function readAddendum(reader: Reader): Addendum {
       const { name, item, candidate } = reader.fields(['candidate', 'item', 'kind', 'name']);
       return { kind, name: name.text(), item: wholeNumber(item), candidate: wholeNumber(candidate) };
     }
+    case 'entries_lost': {
+      const { count, votes, changes } = reader.fields(['changes', 'count', 'kind', 'votes']);
+      return { kind, count: readCount(count), votes: readCount(votes), changes: readCount(changes) };
+    }
     case 'rejected_alone':
-    case 'entries_lost':
       return { kind, count: readCount(reader.fields(['count', 'kind']).count) };
     case 'notice_unproven':
       return { kind, reason: reader.fields(['kind', 'reason']).reason.text() };
@@ -88,16 +91,12 @@ export function covers(one: Addendum, other: Addendum): boolean {
   if (one.kind === 'objections_upheld' && other.kind === 'objections_upheld') {
     return one.count >= other.count && equals(lessOf(other.weight, one.weight), ZERO);
   }
-  if ((one.kind === 'rejected_alone' || one.kind === 'entries_lost') && other.kind === one.kind) {
-    return one.count >= other.count;
+  if (one.kind === 'rejected_alone' && other.kind === 'rejected_alone') return one.count >= other.count;
+  if (one.kind === 'entries_lost' && other.kind === 'entries_lost') {
+    return one.count >= other.count && one.votes >= other.votes && one.changes >= other.changes;
   }
   if (one.kind === 'owners_omitted' && other.kind === 'owners_omitted') {
     return equals(lessOf(other.omitted, one.omitted), ZERO) && equals(lessOf(other.upheld, one.upheld), ZERO);
   }
   return JSON.stringify(writeAddendum(one)) === JSON.stringify(writeAddendum(other));
-}
-
-export function summarizeLosses(losses: readonly Loss[]): Addendum[] {
-  const count = losses.reduce((sum, { size, kept }) => sum + size - kept, 0);
-  return count > 0 ? [{ kind: 'entries_lost', count: Math.min(count, MAX_COUNT) }] : [];
 }

@@ -145,11 +145,3 @@ export function includeFacts(stated: Facts, proven: Facts): Facts {
     miscount: stated.miscount || proven.miscount,
   };
 }
-
-/** The facts that no later event can change. A supplement has only the service's signature, so it cannot remove them. */
-export const selectLasting = ({ doubts: { challenged }, incidents, addenda }: Facts): Facts => ({
-  ...NO_FACTS,
-  doubts: challenged ? { challenged } : {},
-  incidents,
-  addenda: addenda.filter(({ kind }) => !['owners_omitted', 'objections_upheld', 'rejected_alone'].includes(kind)),
-});

@@ -33,16 +33,23 @@ function estimate(count: number, entitled: Weight): Weight {
 export const findExcludedBoxes = ({ addenda }: Facts): Sums | undefined =>
   addenda.find((addendum) => addendum.kind === 'boxes_excluded');
 
-/** Any lost entry may have been a vote. Those with a receipt are already weighed as `lost`. */
-function weighLostEntries({ addenda, doubts }: Facts, entitled: Weight): Weight {
-  const counts = addenda.map((addendum) => (addendum.kind === 'entries_lost' ? addendum.count : 0));
-  return estimate(Math.max(0, ...counts) - Number(doubts.lost?.people ?? 0), entitled);
+/**
+ * A changed vote moves a result further than a missing one, so this assumes as many changes as possible. Missing votes with a
+ * receipt are already weighed as `lost`.
+ */
+function addLostEntries({ counted, uncounted }: Sums, { addenda, doubts }: Facts, entitled: Weight): Sums {
+  const losses = addenda.filter((addendum) => addendum.kind === 'entries_lost');
+  const unknown = Math.max(0, ...losses.map(({ votes }) => votes - Number(doubts.lost?.people ?? 0)));
+  const changed = Math.min(unknown, Math.max(0, ...losses.map(({ changes }) => changes)));
+  return {
+    counted: add(counted, estimate(changed, entitled)),
+    uncounted: add(uncounted, estimate(unknown - changed, entitled)),
+  };
 }
 
 /** The ballots that can hold up a result. */
 export function sumBlocking(facts: Facts, entitled: Weight): Sums {
-  const doubts = sumDoubts(facts, isBlocking);
-  const sums = { ...doubts, uncounted: add(doubts.uncounted, weighLostEntries(facts, entitled)) };
+  const sums = addLostEntries(sumDoubts(facts, isBlocking), facts, entitled);
   const boxes = findExcludedBoxes(facts);
   if (!boxes) return sums;
 
@@ -85,7 +92,6 @@ function sumBoxCorrections({ incidents }: Facts): number[] {
 export function sumAll(facts: Facts, entitled: Weight): Sums {
   let { counted, uncounted } = sumDoubts(facts, (doubt) => doubt !== 'unreturned');
   uncounted = add(uncounted, weighMissingEnvelopes(facts));
-  uncounted = add(uncounted, weighLostEntries(facts, entitled));
 
   for (const difference of sumBoxCorrections(facts)) {
     if (difference < 0) uncounted = add(uncounted, estimate(-difference, entitled));
@@ -99,7 +105,7 @@ export function sumAll(facts: Facts, entitled: Weight): Sums {
   for (const addendum of facts.addenda) {
     if ('weight' in addendum) counted = add(counted, addendum.weight);
   }
-  return { counted, uncounted };
+  return addLostEntries({ counted, uncounted }, facts, entitled);
 }
 
 /** A wrongly counted ballot may have to be replaced by a different one, so it can move either way. */

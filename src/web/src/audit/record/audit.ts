@@ -28,6 +28,7 @@ import { ALWAYS, AREA, CAST, CERTIFICATE, CLOSING, isLong, LOG, MANIFEST, PAPER,
 import { counting, isStateAtLeast, type History } from './log.ts';
 import { readManifest } from './manifest.ts';
 import type { Loss } from './losses.ts';
+import { findLostEntries } from './lost-entries.ts';
 import { checkLostReceipts, type LostVotes } from './lost.ts';
 import type { Opening } from './opening.ts';
 import type { Package } from './package.ts';
@@ -105,6 +106,7 @@ export class Work {
   readonly files = new Map<string, Uint8Array>();
   /** What the log says that it lost. */
   readonly losses: Loss[] = [];
+  readonly lostReceipts: { readonly index: number; readonly credential: string }[] = [];
   rulings: readonly Ruling[] = [];
   /** Bytes read so far. */
   read = 0;
@@ -256,6 +258,9 @@ function close(work: Work, setup: Setup, history: History | undefined, sides: Si
       ? remarksOf({ areas, history, opening, roll: roll?.totals, cosigned, lines, rules, participation, items })
       : NO_REMARKS;
 
+  // Rulings cannot carry addenda, so only a supplement replaces those in the log.
+  const addenda = [...(declared?.facts?.addenda ?? []), ...findLostEntries(work, setup, history)];
+
   const reached = (check: RecordCheck): boolean =>
     check === 'paper' ? isCounted : isStageAtLeast(stage, NEEDED[check] ?? 'closed');
   const report: RecordReport = {
@@ -279,7 +284,7 @@ function close(work: Work, setup: Setup, history: History | undefined, sides: Si
     rulings: work.rulings,
     ...(supplement && { supplement }),
     statedFacts: supplement?.facts ?? work.rulings[work.rulings.length - 1]?.facts ?? history?.facts,
-    provenFacts: history ? findProvenFacts(history, sides, lostVotes?.uncounted) : NO_FACTS,
+    provenFacts: history ? { ...findProvenFacts(history, sides, lostVotes?.uncounted), addenda } : NO_FACTS,
     disclosure: undefined,
     remarks,
     statement,

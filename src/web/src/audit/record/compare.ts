@@ -2,15 +2,18 @@
 import { hex, same } from '../../crypto/bytes.ts';
 import { digest } from '../../crypto/hash.ts';
 import { leafHash } from '../../crypto/log/merkle.ts';
+import type { Facts } from '../disclosure/facts.ts';
+import { carryOver } from '../disclosure/revision.ts';
 import { attempt } from '../faults.ts';
 import type { Source } from '../input.ts';
 import { said, type Said } from '../said.ts';
 import { readClosing } from './closing.ts';
-import { CERTIFICATE, CLOSING, LOG, OPENING, RULINGS, strongOwner } from './files.ts';
+import { CERTIFICATE, CLOSING, LOG, OPENING, README_EN, RULINGS, strongOwner } from './files.ts';
 import { openContainer, type NotARecord } from './reader.ts';
 import type { RecordReport } from './report.ts';
 import { readRulings } from './rulings.ts';
 import { Lines, MAX_LEAF, MIN_LEAF } from './streams.ts';
+import { readSupplement } from './supplement.ts';
 
 export interface Comparison {
   /** The newer log begins with all leaves of the older one, and the trustees signed nothing else since. */
@@ -23,6 +26,24 @@ function keepsRulings(older: Uint8Array | undefined, { rulings }: RecordReport):
   if (!older) return true;
   const earlier = readRulings(older);
   return 'value' in earlier && earlier.value.every((ruling, position) => ruling.digest === rulings[position]?.digest);
+}
+
+const serialize = (facts: Facts): string =>
+  JSON.stringify(facts, (_, value: unknown) => (typeof value === 'bigint' ? String(value) : value));
+
+/** Whether the newer record still discloses what the supplement in the older one's README did. */
+function keepsSupplement(readme: Uint8Array | undefined, { opening, rulings, supplement }: RecordReport): boolean {
+  // Anybody could have added a supplement that the service did not sign.
+  const earlier = readme && opening && attempt(() => readSupplement(readme, opening)).value;
+  if (!earlier?.facts) return true;
+  if (!supplement || supplement.size < earlier.size) return false;
+
+  const { facts } = supplement;
+  const newRuling = rulings.slice(earlier.facts.corrections).pop();
+  return (
+    earlier.facts.periods.every(({ period }) => facts.periods.some((short) => short.period === period)) &&
+    serialize(carryOver(facts, earlier.facts, newRuling?.facts)) === serialize(facts)
+  );
 }
 
 /** Compares an older record with a newer one that was audited. */
@@ -63,8 +84,12 @@ export function compare(older: Source, newer: RecordReport): Comparison | NotARe
     );
   }
   const later = (name: string): boolean => name === CLOSING || name === CERTIFICATE || strongOwner(name) !== undefined;
-  if (container.names.some((name) => later(name) && !newer.listed.has(name)) || !keepsRulings(read(RULINGS), newer)) {
-    return no('旧文件里保管人交来的内容或结果，新文件里没有了', 'the older copy has trustee data or a result that is missing here');
+  const hasLostFile = container.names.some((name) => later(name) && !newer.listed.has(name));
+  if (hasLostFile || !keepsRulings(read(RULINGS), newer) || !keepsSupplement(read(README_EN), newer)) {
+    return no(
+      '旧文件里保管人交来的内容、结果或对结果的说明，新文件里没有了',
+      'the older copy has trustee data, a result or a disclosure that is missing here',
+    );
   }
   const count = known.length;
   return {

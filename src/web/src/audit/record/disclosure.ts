@@ -1,6 +1,6 @@
 /** Collects the facts that a record discloses about its result. */
-import { summarizeLosses } from '../disclosure/addendum.ts';
 import { includeFacts, NO_FACTS, type Facts } from '../disclosure/facts.ts';
+import { carryOver } from '../disclosure/revision.ts';
 import { weighFacts, type Disclosure } from '../disclosure/weigh.ts';
 import { add } from '../outcome/uncertainty.ts';
 import { ZERO, type Weight } from '../outcome/weight.ts';
@@ -9,7 +9,7 @@ import type { Sides } from './audit.ts';
 import { counting, type History } from './log.ts';
 import { isRecordValid, type RecordReport } from './report.ts';
 
-/** Finds the facts that no later statement can take back: voided and lost ballots, shortened periods and addenda. */
+/** Finds the facts that no later statement can take back: voided and lost ballots, and shortened periods. */
 export function findProvenFacts(history: History, [, area]: Sides, lost: Weight = ZERO): Facts {
   const voided = history.ballots.filter(({ fate }) => fate.became === 'void');
   const lastVoided = new Map(voided.map(({ credential, index }) => [credential, index]));
@@ -23,7 +23,7 @@ export function findProvenFacts(history: History, [, area]: Sides, lost: Weight 
     if (countedIndex === undefined) doubts.voided = add(doubts.voided, weight);
     else if (countedIndex < index) doubts.reverted = add(doubts.reverted, weight);
   }
-  return { ...NO_FACTS, doubts, periods: history.facts?.periods ?? [], addenda: history.facts?.addenda ?? [] };
+  return { ...NO_FACTS, doubts, periods: history.facts?.periods ?? [] };
 }
 
 /** Returns the disclosure of a valid record that has a result. `later` is what the log has stated since. */
@@ -32,11 +32,11 @@ export function discloseRecord(report: RecordReport, later?: Facts): Disclosure 
   if (!items || !participation || !ranking || !isRecordValid(report)) return undefined;
 
   // Later entries carry no signature of their own, so they can add doubts but not clear any.
-  const isNewer = later !== undefined && later.corrections >= rulings.length;
-  const stated = isNewer ? includeFacts(later, statedFacts ?? NO_FACTS) : statedFacts;
+  let stated = statedFacts;
+  if (later && later.corrections >= rulings.length) {
+    stated = statedFacts ? includeFacts(carryOver(later, statedFacts), statedFacts) : later;
+  }
 
-  // Rulings cannot carry addenda, so only a supplement replaces those in the log.
-  const addenda = [...(report.supplement?.facts ?? provenFacts).addenda, ...summarizeLosses(report.losses)];
-  const facts = includeFacts(stated ?? NO_FACTS, { ...provenFacts, addenda });
+  const facts = includeFacts(stated ?? NO_FACTS, provenFacts);
   return weighFacts({ items, participation, ranking, rulings }, facts, stated !== undefined);
 }

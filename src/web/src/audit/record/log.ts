@@ -95,6 +95,7 @@ export interface History {
   readonly voids: readonly LoggedVoid[];
   /** Time of `close`, Unix milliseconds UTC. */
   readonly closed: number | undefined;
+  readonly closeIndex: number | undefined;
   readonly sheet: LoggedSheet | undefined;
   readonly states: readonly State[];
   readonly cancelled: Cancellation | undefined;
@@ -210,6 +211,7 @@ export class Replay {
   private readonly papers: LoggedPaper[] = [];
   private readonly voids: LoggedVoid[] = [];
   private closed: number | undefined;
+  private closeIndex: number | undefined;
   private sheet: LoggedSheet | undefined;
   private sheetIndex: number | undefined;
   private readonly states: State[] = [];
@@ -256,6 +258,7 @@ export class Replay {
       papers: this.papers,
       voids: this.voids,
       closed: this.closed,
+      closeIndex: this.closeIndex,
       sheet: this.sheet,
       states: this.states,
       cancelled: this.cancelled,
@@ -419,6 +422,7 @@ export class Replay {
         break;
       case 'close':
         this.closed = time;
+        this.closeIndex = index;
         break;
       case 'sheet':
         this.sheetIndex = index;

@@ -57,6 +57,7 @@ export function checkLostReceipts(
 
     lastNotice = notice;
     voters.add(receipt.leaf.credential);
+    work.lostReceipts.push(receipt.leaf);
   }
 
   for (const { credential } of [...counting(history), ...history.papers]) voters.delete(credential);

@@ -2,7 +2,8 @@
 import { same, utf8 } from '../../crypto/bytes.ts';
 import { jwsPayload } from '../../crypto/jws.ts';
 import { bilingual } from '../../i18n/text.ts';
-import { includeFacts, NO_FACTS, selectLasting, updateFacts, type Facts } from '../disclosure/facts.ts';
+import { NO_FACTS, updateFacts, type Facts } from '../disclosure/facts.ts';
+import { carryOver } from '../disclosure/revision.ts';
 import { digestText, readCanonical, wholeNumber } from '../json.ts';
 import type { Setup, Work } from './audit.ts';
 import { CERTIFICATE, README_EN } from './files.ts';
@@ -42,18 +43,25 @@ function readPayload(bytes: Uint8Array): { certificate: string; facts: Facts | u
   });
 }
 
+/** Throws a `Fault` if the README has a supplement that is malformed or wrongly signed. */
+export function readSupplement(
+  readme: Uint8Array,
+  { keys }: NonNullable<Setup['opening']>,
+): ReturnType<typeof readPayload> | undefined {
+  const signed = findSignedLine(readme);
+  return signed && readPayload(jwsPayload('supplement', keys.certificate, signed));
+}
+
 export function checkSupplement(work: Work, { opening }: Setup, atCount: Facts = NO_FACTS): Supplement | undefined {
   const expected = work.digests.get(CERTIFICATE);
   if (expected === undefined || !opening) return undefined;
 
-  const payload = work.parse('certificate', README_EN, (readme) => {
-    const signed = findSignedLine(readme);
-    return signed && readPayload(jwsPayload('supplement', opening.keys.certificate, signed));
-  });
+  const payload = work.parse('certificate', README_EN, (readme) => readSupplement(readme, opening));
   if (!payload) return undefined;
 
   const { certificate, facts, size } = payload;
-  if (certificate === expected && facts) return { facts: includeFacts(facts, selectLasting(atCount)), size };
+  const ruled = work.rulings[work.rulings.length - 1]?.facts;
+  if (certificate === expected && facts) return { facts: carryOver(facts, atCount, ruled), size };
 
   work.fail('certificate', README_EN, certificate === expected ? EMPTY : OTHER_RESULT);
   return undefined;

@@ -78,7 +78,7 @@ async function remove(): Promise<void> {
           <b class="grow" :class="{ 'is-warn': isReturnedOrRefused(entry) }">{{ t(EVENTS[entry.event].name) }}</b>
           <small>{{ t(day(entry.at)) }}</small>
           <button
-            v-if="mayEdit && state !== 'filed'"
+            v-if="mayEdit && (state !== 'filed' || entry.after_filing)"
             type="button"
             class="quiet"
             :aria-label="t(TEXTS.remove)"

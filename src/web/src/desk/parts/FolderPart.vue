@@ -85,7 +85,7 @@ const remove = ({ id: file, outdated }: Schema<'PollDocument'>): Promise<void> =
           {{ index + 1 }}
         </button>
         <button
-          v-if="value.may_remove"
+          v-if="scan.after_filing ? value.may_add : value.may_remove"
           type="button"
           class="small-button apart"
           :aria-label="`${t(TEXTS.remove)} ${index + 1}`"

@@ -5,6 +5,7 @@ import { digest } from '../../crypto/hash.ts';
 import { jwsPayload } from '../../crypto/jws.ts';
 import { standingOf } from '../../audit/outcome/standing.ts';
 import { readOpening } from '../../audit/record/opening.ts';
+import { listItemsBeforeDraw } from './current.ts';
 import type { Result } from './shape.ts';
 
 /** Whether everything that is shown stands so in what was signed, which says more. */
@@ -17,13 +18,14 @@ function standsIn(shown: unknown, signed: unknown): boolean {
 }
 
 /** The winners are not signed, so they must follow from what is. */
-function hasCertifiedWinners({ items, certified, annulled }: Result): boolean {
+function hasCertifiedWinners(result: Result): boolean {
+  const { certified, annulled } = result;
   const expected = certified.items.map((item, index) => {
     const chosen = item.type === 'choice' && item.winner ? [item.winner] : [];
     const leaders = item.type === 'committee' ? item.elected : chosen;
     return standingOf(item.readings.by_rule.verdict, leaders, annulled.includes(index));
   });
-  return standsIn(expected, items);
+  return standsIn(expected, listItemsBeforeDraw(result));
 }
 
 /** Throws where the certificate is not signed with the key of the opening. */

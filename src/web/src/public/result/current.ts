@@ -21,8 +21,19 @@ const AWAITING: Readonly<Record<NonNullable<Result['awaiting']>, Bilingual>> = {
   recount: bilingual('这是原来的结果，重新计票以后可能会变。', 'This result is from the first count and may change.'),
 };
 
-export function listCurrentItems({ certified, items }: Result, lot: Lot): CurrentItem[] {
-  return certified.items.map((item, index) => {
+/** Leaves out the winners of a draw. They are not certified, so pages take them from the draw, which can be checked. */
+export const listItemsBeforeDraw = ({ certified, items }: Result): Result['items'] =>
+  items.map((standing, index) => {
+    const item = certified.items[index];
+    const wasTied = item?.type === 'committee' && item.readings.by_rule.verdict === 'tied';
+    if (!wasTied || standing.status !== 'complete') return standing;
+
+    return { status: 'tied', winners: standing.winners.slice(0, item.elected.length) };
+  });
+
+export function listCurrentItems(result: Result, lot: Lot): CurrentItem[] {
+  const items = listItemsBeforeDraw(result);
+  return result.certified.items.map((item, index) => {
     const outcome = outcomeOf(item, lot);
     const { status, winners = [] } = items[index] ?? {};
     if (status === 'annulled') return { item, outcome: { ...outcome, verdict: status }, elected: [] };
