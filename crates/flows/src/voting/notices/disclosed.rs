@@ -29,7 +29,7 @@ pub(super) fn add_to_draft(
         if is_corrected && let Some(title) = find_part(text, Part::Title) {
             title.push_str("（更正）");
         }
-    } else if text.corrects.is_some() && text.corrects == find_notice_without_ruling(ctx, poll)? {
+    } else if announces_ruling(ctx, poll, text.corrects)? {
         if let Some(matter) = find_part(text, Part::Matter) {
             *matter = matter.replace(GAP, "");
         }
@@ -38,6 +38,20 @@ pub(super) fn add_to_draft(
     }
 
     write_lines(ctx, poll, text, &[])
+}
+
+/// Whether a correction of this notice has to announce a ruling.
+fn announces_ruling(ctx: &mut Context<'_>, poll: &Poll, corrects: Option<Digest>) -> Result<bool> {
+    if corrects.is_none() || find_notice_without_ruling(ctx, poll)?.is_none() {
+        return Ok(false);
+    }
+
+    for notice in page(ctx, poll, "", i64::MAX)? {
+        if notice.digest()? == corrects {
+            return Ok(has_disclosure(&notice));
+        }
+    }
+    Ok(false)
 }
 
 /// Brings the disclosure up to date in `text`, which is the text of `draft` that will be frozen.
@@ -61,7 +75,8 @@ pub fn is_superseded(ctx: &mut Context<'_>, poll: &Poll, notice: &Notice) -> Res
     Ok(!notice.text.names.contains(&counting::certified_result(ctx, &poll.row.id)?.digest))
 }
 
-/// Returns the digest of the result notice if it needs a correction that announces a later ruling.
+/// Returns the digest of the newest notice about the result, if it needs a correction that announces
+/// a later ruling.
 pub(crate) fn find_notice_without_ruling(
     ctx: &mut Context<'_>,
     poll: &Poll,
@@ -81,17 +96,15 @@ pub(crate) fn find_notice_without_ruling(
     let last_ruling = rulings.iter().filter_map(|ruling| confirmations.get(&ruling.number)).max();
     let Some(&last_ruling) = last_ruling else { return Ok(None) };
 
-    let mut results = BTreeMap::new();
+    let mut frozen_notices = BTreeMap::new();
     for notice in page(ctx, poll, "", i64::MAX)?.into_iter().filter(has_disclosure) {
         let Some(frozen) = chronology::find_freezing(ctx, poll, &notice.row.id)? else { continue };
         if frozen > last_ruling {
             return Ok(None);
         }
-        if notice.text.kind == Kind::Result {
-            results.insert(frozen, notice);
-        }
+        frozen_notices.insert(frozen, notice);
     }
-    results.values().next_back().map_or(Ok(None), Notice::digest)
+    frozen_notices.values().next_back().map_or(Ok(None), Notice::digest)
 }
 
 fn has_disclosure(notice: &Notice) -> bool {

@@ -2,7 +2,7 @@
 
 use crate::voting::counting::{self, Edition};
 use crate::voting::polls::Poll;
-use crate::voting::polls::signed_result::{ItemTotals, Verdict};
+use crate::voting::polls::signed_result::{ItemKind, ItemTotals, Verdict};
 use crate::{Context, Result};
 
 /// Returns a line for each item whose outcome has changed, or nothing for an uncorrected result.
@@ -15,6 +15,13 @@ pub(super) fn describe(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<String>
     let original = counting::load_result(ctx, &poll.row.id, Edition::Original)?.result;
     let mut lines = Vec::new();
     for (number, (before, after)) in (1_u32..).zip(original.items.iter().zip(&current.items)) {
+        // A recount may have replaced the first winners, so naming them would spare the real ones.
+        if after.is_annulled() {
+            let effect = if after.kind == ItemKind::Committee { "，无人当选" } else { "" };
+            lines.push(format!("第 {number} 项的结果已撤销{effect}。"));
+            continue;
+        }
+
         let changes = list_changes(before, after);
         if !changes.is_empty() {
             lines.push(format!("与最初的计票结果相比，第 {number} 项：{}。", changes.join("；")));
@@ -49,7 +56,7 @@ fn list_changes(before: &ItemTotals, after: &ItemTotals) -> Vec<String> {
         changes.extend(removed.map(|names| format!("{names}不再{status}")));
     }
 
-    if old.ties != new.ties && !after.is_annulled() {
+    if old.ties != new.ties {
         changes.push("票数相同的情况有变化".to_owned());
     }
     changes
