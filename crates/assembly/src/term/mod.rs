@@ -16,6 +16,8 @@ mod tests;
 
 pub use annulment::SuspendedRole;
 pub use duties::TermDuty;
+use std::collections::BTreeMap;
+
 use jiff::Span;
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
@@ -262,6 +264,9 @@ pub struct Term {
     /// The roles that were taken away because the election is annulled. `None` until that is done.
     #[serde(default)]
     pub suspended_roles: Option<Vec<SuspendedRole>>,
+    /// The id of the notice that announced an election's annulment, by the id of its poll.
+    #[serde(default)]
+    pub annulment_notices: BTreeMap<String, String>,
     /// How many members the election's rules require to form a committee. `None` if the term was
     /// entered manually or by an earlier version.
     #[serde(default)]
@@ -300,6 +305,7 @@ impl Term {
             end_before_annulment: None,
             unseated: Vec::new(),
             suspended_roles: None,
+            annulment_notices: BTreeMap::new(),
             min_members: None,
             added_seats: Vec::new(),
         }

@@ -125,18 +125,32 @@ fn an_order_suspends_the_roles_of_the_committee_until_it_is_revoked(server: &Ser
     assert_eq!(accounts.map(read_roll), [404; 5]);
     assert_eq!(read_roll(&independent), 200);
     assert_eq!(read_public_term(&open)["annulled"], true);
-    for link in links {
-        let invitation = server.post("/api/v1/invitations/look", &json!({ "secret": link }));
-        assert_eq!(invitation.ok(200)["state"], "withdrawn");
-    }
+    let read_link = |link: &String| {
+        server.post("/api/v1/invitations/look", &json!({ "secret": link })).ok(200)["state"].take()
+    };
+    assert_eq!(links.each_ref().map(read_link), ["withdrawn"; 2]);
 
     let tasks = read_list(&supervisor, community);
     assert!(find_task(&tasks, "term_ended").to_string().contains("选举已被撤销"));
     assert!(!tasks.to_string().contains("任期已满"), "{tasks}");
     assert!(open.has_own_task(&operator, "chair_missing"));
 
+    let read_annulments = |person: &Person<'_>| {
+        person.get("/api/v1/me/hand-overs").ok(200)["annulments"][0]["community"].clone()
+    };
+    assert_eq!([&director, chair].map(read_annulments), [json!(community), json!(community)]);
+
+    let caretaker = server.accept_invitation(&invite(&supervisor, &Value::Null));
+    let assistant = caretaker.add_staff(community, "teller");
+    let unused_link = operator.invite(community, "chair");
+    let stand_ins = [&caretaker, &assistant, &operator.add_staff(community, "chair")];
+    assert_eq!(stand_ins.map(read_roll), [200; 3]);
+
     open.rule([&operator, &supervisor], &revoke(number));
     assert_eq!(accounts.map(read_roll), [200; 5]);
+    assert_eq!(stand_ins.map(read_roll), [404; 3]);
+    assert_eq!(read_link(&unused_link), "withdrawn");
+    assert!(read_annulments(chair).is_null());
     assert_eq!(canvasser.get("/api/v1/me").ok(200)["roles"][0]["buildings"], offer["buildings"]);
     director.invite(community, "member");
 

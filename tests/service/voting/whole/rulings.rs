@@ -13,6 +13,7 @@ use crate::support::pictures::PAPER;
 use crate::support::server::{PASSWORD, Person, Server};
 use crate::upkeep::tasks::freeze_notice;
 use crate::voting::casting::world::Open;
+use crate::voting::notices::begun;
 use crate::voting::rulings::{annul, order, recount, revoke};
 
 /// The winners if tellers swap the rows of 丁一, whom everybody chose, and 钱八, whom nobody did.
@@ -143,7 +144,40 @@ fn the_corrected_notice_names_who_gained_and_lost_a_seat(server: &Server) {
     assert!(!notice.contains("相比，第 2 项"), "{notice}");
 }
 
+fn each_notice_of_an_order_corrects_the_one_before(server: &Server) {
+    let (open, [member, _]) = elect_after_recount(server, SWAPPED, |_| {});
+    let chair = &open.poll.chair;
+    let publish = |kind| freeze_notice(chair, &open.poll.path, kind);
+    let count_corrections =
+        |notice: &String| chair.get(notice).ok(200)["corrected_by"].as_array().unwrap().len();
+    let result = publish("result");
+    open.try_finalize().ok(200);
+
+    let panel = [&member, &open.sign_in_operator()];
+    let number = open.rule(panel, &order(0));
+    let annulment = publish("correction");
+    let text = chair.get(&annulment).text;
+    assert!(text.contains("第 1 项的结果已撤销，无人当选。"), "{text}");
+    assert!(!text.contains("不再当选"), "the first count's winners are not singled out: {text}");
+
+    open.rule(panel, &revoke(number));
+    let digest = &chair.get(&result).ok(200)["digest"];
+    let by_hand = json!({ "kind": "correction", "corrects": digest });
+    let (_, draft) = begun(chair, &open.poll.path, &by_hand);
+    assert!(draft.to_string().contains("丁一改为当选"), "{draft}");
+
+    let reinstatement = publish("correction");
+    assert_eq!([&result, &annulment, &reinstatement].map(count_corrections), [1, 1, 0]);
+
+    let board = server.get(&format!("/api/v1/public/communities/{}/board", open.poll.community));
+    let board = board.ok(200);
+    let items = board["items"].as_array().unwrap().iter();
+    let changes = items.filter(|item| item["title"] == "业主委员会变动公告");
+    assert_eq!(changes.filter(|item| item["corrected"] == true).count(), 1, "{board}");
+}
+
 stories!(
+    each_notice_of_an_order_corrects_the_one_before,
     the_corrected_notice_names_who_gained_and_lost_a_seat,
     the_committee_follows_a_recount_an_order_and_its_revocation,
     a_recount_that_decides_an_item_cancels_its_repeat,

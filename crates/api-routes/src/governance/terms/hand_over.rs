@@ -18,6 +18,18 @@ use crate::governance::terms::{TermPath, lock_term};
 #[derive(Serialize, ToSchema)]
 struct OwnHandOvers {
     hand_overs: Vec<OwnHandOver>,
+    /// The caller's former communities whose committee has lost its roles, because its election was
+    /// annulled. Missing if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    annulments: Vec<OwnAnnulment>,
+}
+
+#[derive(Serialize, ToSchema)]
+struct OwnAnnulment {
+    /// The community's id.
+    community: String,
+    community_name: String,
 }
 
 #[derive(Serialize, ToSchema)]
@@ -99,6 +111,10 @@ fn list_own_hand_overs(call: Call) -> PendingAnswer {
                 day: own.day.to_string(),
                 taken_by: own.taker,
             });
-        reply::json(200, &OwnHandOvers { hand_overs: hand_overs.collect() })
+        let annulments = terms::list_own_annulments(ctx, caller)?
+            .into_iter()
+            .map(|row| OwnAnnulment { community: row.id.into(), community_name: row.name })
+            .collect();
+        reply::json(200, &OwnHandOvers { hand_overs: hand_overs.collect(), annulments })
     })
 }

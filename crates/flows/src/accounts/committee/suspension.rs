@@ -5,12 +5,14 @@
 
 use std::collections::BTreeSet;
 
+use jiff::civil::Date;
 use yepiao_assembly::term::SuspendedRole;
-use yepiao_store::TextEnum as _;
 use yepiao_store::accounts::event::EventKind;
+use yepiao_store::accounts::invitation::{self, Grant};
 use yepiao_store::accounts::membership::{self, Membership};
 use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::ids::AccountId;
+use yepiao_store::{Millis, TextEnum as _};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::committee::roles::{self, COMMITTEE_ROLES};
@@ -110,20 +112,61 @@ pub(crate) fn suspend_roles(
     Ok(())
 }
 
-/// Gives a reinstated committee its roles back, unless its term has run out in the meantime. The
-/// caller saves the term.
-pub(crate) fn restore_roles(
+/// Ends the roles and invitations that were given after the committee's `last_day` in office. Like
+/// the suspension, this spares only supervisors.
+fn dismiss_stand_ins(
+    ctx: &mut Context<'_>,
+    stored_term: &mut StoredTerm,
+    actor: Option<&AccountId>,
+    last_day: Date,
+) -> Result<()> {
+    let community = &stored_term.community;
+    let caretaker = &mut stored_term.term.caretaker;
+    let is_stand_in = |ctx: &mut Context<'_>, role: Role, since: Millis| -> Result<bool> {
+        let (_, first_day) = load_law_and_day(ctx, community, since)?;
+        Ok(role != Role::Supervisor && first_day > last_day)
+    };
+
+    for link in invitation::page(ctx.conn, community, "", i64::MAX)? {
+        if let Grant::Role(role) = link.role
+            && is_stand_in(ctx, role, link.created_at)?
+        {
+            invitation::withdraw(ctx.conn, community, &link.id)?;
+            caretaker.take_if(|caretaker| caretaker.invitation == link.id.as_str());
+        }
+    }
+
+    for row in membership::page(ctx.conn, community, StaffCursor::START, i64::MAX)? {
+        if is_stand_in(ctx, row.membership.role, row.membership.granted_at)? {
+            roles::remove_role(ctx, actor, &row.membership)?;
+        }
+    }
+    Ok(())
+}
+
+/// Undoes a term's annulment. The committee gets its roles back, unless its term has run out in the
+/// meantime. The caller saves the term.
+pub(crate) fn reinstate(
     ctx: &mut Context<'_>,
     stored_term: &mut StoredTerm,
     actor: Option<&AccountId>,
 ) -> Result<()> {
+    let last_day = stored_term.term.ends_on;
+    stored_term.term.reinstate();
+
     let suspended_roles = stored_term.term.suspended_roles.take().unwrap_or_default();
-    let community = &stored_term.community;
-    let (_, today) = load_law_and_today(ctx, community)?;
+    let (_, today) = load_law_and_today(ctx, &stored_term.community)?;
     if stored_term.term.has_ended(today) {
         return Ok(());
     }
 
+    // Otherwise the stand-ins leave at the hand-over, or are the only ones who can run the console.
+    let has_chair = suspended_roles.iter().any(|suspended| suspended.role == Role::Chair.office());
+    if has_chair && stored_term.term.handed_over_on.is_some() {
+        dismiss_stand_ins(ctx, stored_term, actor, last_day)?;
+    }
+
+    let community = &stored_term.community;
     for suspended in suspended_roles {
         let account = AccountId::new(suspended.account);
         let current_roles = membership::list_in_community(ctx.conn, community, &account)?;

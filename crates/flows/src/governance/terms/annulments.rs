@@ -8,7 +8,7 @@ use yepiao_assembly::term::EventKind;
 use yepiao_election::package::{AgendaItem, Scope};
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::term;
-use yepiao_store::ids::AccountId;
+use yepiao_store::ids::{AccountId, BoardEntryId};
 use yepiao_store::voting::{poll as poll_rows, revote};
 
 use crate::accounts::committee::{
@@ -52,9 +52,36 @@ pub(crate) fn follow_annulment(
             days: law.members_notice_days.value,
             corrects: None,
         };
-        post_announcement(ctx, community, actor, announcement)?;
+        announce_change(ctx, poll, item, actor, announcement)?;
     }
     Ok(())
+}
+
+/// The notice that reinstates an election corrects the one that annulled it.
+fn announce_change(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    item: usize,
+    actor: Option<&AccountId>,
+    announcement: Announcement,
+) -> Result<()> {
+    let community = &poll.row.community_id;
+    let Some(mut stored_term) = lock_current(ctx, community)?.filter(|_| is_election(poll, item))
+    else {
+        return post_announcement(ctx, community, actor, announcement).map(drop);
+    };
+
+    let notices = &mut stored_term.term.annulment_notices;
+    let corrects = notices.remove(poll.row.id.as_str()).map(BoardEntryId::new);
+    let id = post_announcement(ctx, community, actor, Announcement { corrects, ..announcement })?;
+    if poll.is_annulled(item) {
+        notices.insert(poll.row.id.to_string(), id.into());
+    }
+    stored_term.save(ctx)
+}
+
+fn is_election(poll: &Poll, item: usize) -> bool {
+    matches!(poll.items.get(item), Some(AgendaItem::Committee(_)))
 }
 
 /// Returns the sentence to post, if any.
@@ -65,7 +92,7 @@ fn follow_item(
     actor: Option<&AccountId>,
     today: Date,
 ) -> Result<Option<String>> {
-    let is_election = matches!(poll.items.get(item), Some(AgendaItem::Committee(_)));
+    let is_election = is_election(poll, item);
     if is_election && !poll.is_annulled(item) {
         return reinstate_election(ctx, poll, actor);
     }
@@ -123,8 +150,7 @@ fn reinstate_election(
     let current_term = lock_current(ctx, &poll.row.community_id)?;
     if let Some(mut stored_term) = current_term.filter(|stored| stored.term.includes_election(id)) {
         if stored_term.term.poll.as_deref() == Some(id) {
-            stored_term.term.reinstate();
-            suspension::restore_roles(ctx, &mut stored_term, actor)?;
+            suspension::reinstate(ctx, &mut stored_term, actor)?;
         } else {
             reseat_winners(ctx, &mut stored_term, poll, actor)?;
         }

@@ -114,17 +114,36 @@ fn find_successor_name(
     }
 }
 
-/// The caller's last hand-over in each community in which they no longer have a role.
-pub fn list_own_hand_overs(ctx: &mut Context<'_>, caller: &Caller) -> Result<Vec<OwnHandOver>> {
+/// Lists the communities in which the caller no longer has a role.
+fn list_former_communities(ctx: &mut Context<'_>, caller: &Caller) -> Result<Vec<CommunityId>> {
     let memberships = membership::list_by_account(ctx.conn, &caller.account)?;
     // Joining a community adds an entry to its audit log.
     let chains = audit::chains_by_account(ctx.conn, &caller.account)?;
     let mut community_ids: Vec<CommunityId> = chains.into_iter().map(CommunityId::new).collect();
     community_ids.retain(|id| memberships.iter().all(|held| held.community_id != *id));
     community_ids.sort();
+    community_ids.truncate(MAX_COMMUNITIES);
+    Ok(community_ids)
+}
 
+/// Lists the caller's former communities whose committee's election is annulled.
+pub fn list_own_annulments(
+    ctx: &mut Context<'_>,
+    caller: &Caller,
+) -> Result<Vec<community::Community>> {
     let mut found = Vec::new();
-    for id in community_ids.iter().take(MAX_COMMUNITIES) {
+    for id in &list_former_communities(ctx, caller)? {
+        if committee::find_current(ctx, id)?.is_some_and(|stored| stored.term.is_annulled()) {
+            found.extend(community::by_id(ctx.conn, id)?);
+        }
+    }
+    Ok(found)
+}
+
+/// The caller's last hand-over in each community in which they no longer have a role.
+pub fn list_own_hand_overs(ctx: &mut Context<'_>, caller: &Caller) -> Result<Vec<OwnHandOver>> {
+    let mut found = Vec::new();
+    for id in &list_former_communities(ctx, caller)? {
         let terms = committee::list_terms(ctx, id, i64::MAX, 2)?;
         let newest = terms.iter().find_map(|stored_term| {
             let own = stored_term.term.hand_overs.iter().rfind(|hand_over| {

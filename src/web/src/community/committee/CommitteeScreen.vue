@@ -56,7 +56,7 @@ const TEXTS = {
   <AskedPart v-slot="{ value: term }" :asked="termQuery">
     <p v-if="!term">{{ t(TEXTS.noCommittee) }}</p>
     <template v-else>
-      <p>
+      <p v-if="!term.annulled">
         {{ t(describeTerm(term)) }}<br />{{ t(describeSeats(term.seats, term.members.length)) }}
       </p>
       <p v-if="term.has_ended" class="panel warn">{{ t(term.annulled ? TERM_ANNULLED : TEXTS.termEnded) }}</p>

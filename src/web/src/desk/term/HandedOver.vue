@@ -1,6 +1,7 @@
 <script setup lang="ts">
-/** Thanks somebody whose role ended with a hand-over, and says who took over. Everybody else sees the slot. */
-import { HeartHandshake } from 'lucide';
+/** Explains that a role ended with a hand-over or an annulment. Everybody else sees the slot. */
+import { HeartHandshake, Scale } from 'lucide';
+import { TERM_ANNULLED } from '../../base/committee.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
@@ -8,7 +9,13 @@ import { dayNamed } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import VerdictCard from './VerdictCard.vue';
 
-const handOvers = useQuery(async () => (await read(api.GET('/api/v1/me/hand-overs'))).hand_overs);
+const endings = useQuery(async () => {
+  const { hand_overs: handOvers, annulments = [] } = await read(api.GET('/api/v1/me/hand-overs'));
+  // After an annulment, whoever took over can no longer help.
+  const isInOffice = ({ community }: Schema<'OwnHandOver'>): boolean =>
+    annulments.every((annulment) => annulment.community !== community);
+  return { annulments, handOvers: handOvers.filter(isInOffice) };
+});
 const THANKS = bilingual('交接完成了，谢谢您', 'The hand-over is complete. Thank you');
 const COMMUNITY_PAGE = bilingual('看小区主页', 'The community page');
 
@@ -22,9 +29,18 @@ function describe({ community_name: communityName, day, taken_by: successor }: S
 </script>
 
 <template>
-  <AskedPart v-slot="{ value }" :asked="handOvers">
+  <AskedPart v-slot="{ value }" :asked="endings">
     <VerdictCard
-      v-for="handOver in value"
+      v-for="annulment in value.annulments"
+      :key="annulment.community"
+      :icon="Scale"
+      :heading="annulment.community_name"
+      :note="t(TERM_ANNULLED)"
+    >
+      <a class="button" :href="`/e/${annulment.community}`">{{ t(COMMUNITY_PAGE) }}</a>
+    </VerdictCard>
+    <VerdictCard
+      v-for="handOver in value.handOvers"
       :key="handOver.community"
       :icon="HeartHandshake"
       :heading="t(THANKS)"
@@ -32,6 +48,6 @@ function describe({ community_name: communityName, day, taken_by: successor }: S
     >
       <a class="button" :href="`/e/${handOver.community}`">{{ t(COMMUNITY_PAGE) }}</a>
     </VerdictCard>
-    <slot v-if="value.length === 0" />
+    <slot v-if="value.annulments.length + value.handOvers.length === 0" />
   </AskedPart>
 </template>
