@@ -41,6 +41,9 @@ pub(super) fn list_outdated(open: &Open<'_>) -> Vec<&'static str> {
         let is_outdated = files.iter().all(|file| file["outdated"] == true);
         let line = checklist.iter().find(|line| line["key"] == folder).unwrap();
         assert_eq!(line["missing"], is_outdated, "{line}");
+
+        let counts = ["files", "outdated_files"].map(|field| line[field].as_u64().unwrap_or(0));
+        assert_eq!(counts[0] + counts[1], u64::try_from(files.len()).unwrap(), "{line}");
         outdated.extend(is_outdated.then_some(folder));
     }
     outdated

@@ -13,7 +13,7 @@ use yepiao_api::http::reply;
 use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_api::{Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes};
 use yepiao_flows::accounts::access;
-use yepiao_flows::voting::documents::list as list_documents;
+use yepiao_flows::voting::documents::{list as list_documents, list_all};
 use yepiao_flows::voting::filing::{self, ChecklistItem, OfficeEvent, OfficeExchange, Revisions};
 use yepiao_flows::voting::memos::Memo;
 use yepiao_flows::voting::{chronology, polls};
@@ -75,6 +75,10 @@ struct FilingItem {
     missing: bool,
     /// The number of uploaded files that are not outdated. Always 0 outside the checklist.
     files: usize,
+    /// The number of files that describe an earlier result. Missing if there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    outdated_files: Option<usize>,
 }
 
 /// The parts of the minutes that the service cannot fill in itself.
@@ -190,11 +194,21 @@ fn show_filing(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Permission::SeeFiling)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
+        let revisions = Revisions::load(ctx, &poll)?;
 
         let mut checklist = Vec::new();
         for ChecklistItem { folder, name: [zh, en] } in filing::checklist(ctx, &poll)? {
-            let files = list_documents(ctx, &poll, &folder)?.len();
-            checklist.push(FilingItem { key: folder, zh, en, missing: files == 0, files });
+            let (outdated, current): (Vec<_>, Vec<_>) = list_all(ctx, &poll, &folder)?
+                .into_iter()
+                .partition(|file| revisions.is_file_outdated(&folder, file));
+            checklist.push(FilingItem {
+                key: folder,
+                zh,
+                en,
+                missing: current.is_empty(),
+                files: current.len(),
+                outdated_files: (!outdated.is_empty()).then_some(outdated.len()),
+            });
         }
 
         let gaps = filing::list_missing_steps(ctx, &poll)?.into_iter();
@@ -204,6 +218,7 @@ fn show_filing(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
             en,
             missing: true,
             files: 0,
+            outdated_files: None,
         });
         let (gaps, warnings): (Vec<FilingItem>, Vec<FilingItem>) =
             lines.partition(|line| GAP_KEYS.contains(&line.key.as_str()));
@@ -211,7 +226,6 @@ fn show_filing(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
         let filing::Minutes { host, recorder, guests, remarks } = filing::read_minutes(ctx, &poll)?;
         let exchanges = filing::list_office_exchanges(ctx, &poll)?;
         let counted_at = filing::find_counted_at(ctx, &poll)?;
-        let revisions = Revisions::load(ctx, &poll)?;
         let later = chronology::list_added_after_filing(ctx, &poll)?;
         let dealings = exchanges
             .into_iter()

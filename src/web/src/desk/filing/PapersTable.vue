@@ -3,7 +3,7 @@
 import { Check, CircleAlert, LockKeyhole, Pencil, Printer } from 'lucide';
 import { useRoute } from 'vue-router';
 import AppIcon from '../../base/parts/AppIcon.vue';
-import { t } from '../../i18n/index.ts';
+import { t, type Bilingual } from '../../i18n/index.ts';
 import FilesButton from './FilesButton.vue';
 import type { Paper, Sheet } from './papers.ts';
 import { TEXTS } from './words.ts';
@@ -20,6 +20,11 @@ defineProps<{
 defineEmits<{ print: [sheet: Sheet, name: string]; write: []; changed: [] }>();
 /** The document to highlight, if the user followed a task's link. */
 const highlightedKey = useRoute().query['paper'];
+
+function describeState(files: number, outdatedFiles: number): Bilingual {
+  if (files > 0) return TEXTS.ready;
+  return outdatedFiles > 0 ? TEXTS.outdatedPaper : TEXTS.missing;
+}
 </script>
 
 <template>
@@ -36,7 +41,7 @@ const highlightedKey = useRoute().query['paper'];
       </thead>
       <tbody>
         <tr
-          v-for="({ key, name, note, sheet, source, files }, index) in papers"
+          v-for="({ key, name, note, sheet, source, files, outdatedFiles }, index) in papers"
           :key="key"
           :class="{ lacking: isCounted && files === 0, wanted: key === highlightedKey && files === 0 }"
         >
@@ -75,14 +80,14 @@ const highlightedKey = useRoute().query['paper'];
               :poll="poll"
               :folder="key"
               :name="t(name)"
-              :files="files"
+              :files="files + outdatedFiles"
               :may-add="mayEdit"
               @changed="$emit('changed')"
             />
           </td>
           <td class="number minor">
             <span class="tag" :class="files > 0 ? 'good' : 'warn'">
-              <AppIcon :icon="files > 0 ? Check : CircleAlert" />{{ t(files > 0 ? TEXTS.ready : TEXTS.missing) }}
+              <AppIcon :icon="files > 0 ? Check : CircleAlert" />{{ t(describeState(files, outdatedFiles)) }}
             </span>
           </td>
         </tr>

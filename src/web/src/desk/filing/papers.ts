@@ -17,6 +17,8 @@ export interface Paper {
   /** Where to get the document if it cannot be printed here. */
   readonly source?: Bilingual;
   readonly files: number;
+  /** The files that describe an earlier result, which `files` leaves out. */
+  readonly outdatedFiles: number;
 }
 
 const FROM_COMPANIES = bilingual('向各家要', 'from the companies');
@@ -61,10 +63,11 @@ const KNOWN_DOCUMENTS: Readonly<Record<string, Partial<Paper>>> = {
 const REQUESTED_NOTE = bilingual('街道：请另交这一份', 'Requested by the office');
 
 export function listPapers({ checklist, dealings }: Schema<'Filing'>, hasShares: boolean): Paper[] {
-  return checklist.map(({ key, zh, en, files }) => ({
+  return checklist.map(({ key, zh, en, files, outdated_files: outdatedFiles = 0 }) => ({
     key,
     name: bilingual(zh, en),
     files,
+    outdatedFiles,
     ...KNOWN_DOCUMENTS[key],
     ...(key === 'fund_shares' && hasShares && { sheet: 'shares' as const }),
     ...(dealings.some(({ id }) => id === key) && { note: REQUESTED_NOTE }),

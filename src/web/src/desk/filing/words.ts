@@ -58,6 +58,7 @@ export const TEXTS = {
   ready: bilingual('已备好', 'Ready'),
   readyOf: (ready: number, all: number) => bilingual(`${ready} / ${all} 份`, `${ready} of ${all}`),
   missing: bilingual('还没有', 'Missing'),
+  outdatedPaper: bilingual('结果变了，要重新上传', 'Outdated: upload a new one'),
   privacyWarning: bilingual(
     '备案包有个人信息，只交街道，不要发到群里。',
     'The bundle contains personal data. Give it only to the subdistrict office.',
