@@ -12,6 +12,7 @@ use crate::voting::casting::world::{DetachedPoll, Open};
 use crate::voting::disclosure::verify_record;
 use crate::voting::notices::{encoded, seen};
 use crate::voting::opening::{DAY, ROLL, later, make_key};
+use crate::voting::paper::Desk;
 
 const LAPTOP: &[&str] = &["--test-without", "public-url"];
 const SERVER: &[&str] = &[];
@@ -206,6 +207,37 @@ fn a_clock_far_behind_cannot_backdate_a_display_period() {
     server.set_clock(today + minutes(10));
     publish().ok(200);
     post().ok(201);
+}
+
+#[test]
+fn a_posting_before_its_notice_points_to_the_clock() {
+    let server = Server::simulated(LAPTOP);
+    let today = server.now();
+    let poll = publish_paper_poll(&server, ROLL);
+    let notice = freeze_notice(&poll.chair, &poll.path, "roll");
+
+    let server = server.restarted_at(today - days(12));
+    confirm(&server, OPERATOR).ok(204);
+
+    let query = format!("place={}&seen=hangs", encoded("大门"));
+    let refusal = seen(&sign_in(&server, CHAIR), &notice, &query).text;
+    assert!(refusal.contains("请核对电脑的时间"), "{refusal}");
+}
+
+#[test]
+fn a_doubted_clock_does_not_make_an_envelope_late() {
+    let server = Server::spawn(None);
+    let desk = Desk::new(&server, 3, &[], 1);
+    let scan = json!({ "serial": desk.issue_for_box(0), "envelope": "sound" });
+    let path = format!("{}/papers/return", desk.open.poll.path);
+    let teller = desk.tellers[1].login.clone();
+    let today = server.now();
+
+    let server = server.restarted_with(LAPTOP).restarted_at(today).restarted_at(today + days(30));
+    sign_in(&server, &teller).post(&path, &scan).problem(503, "clock_doubted");
+
+    server.set_clock(today + minutes(5));
+    assert_eq!(sign_in(&server, &teller).post(&path, &scan).ok(200)["fate"], "valid");
 }
 
 #[test]

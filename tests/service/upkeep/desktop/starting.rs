@@ -150,7 +150,7 @@ fn after_weeks_switched_off_the_health_checks_mention_no_command() {
 
     let findings = laptop.start().get("system/checks")["findings"].to_string();
 
-    assert!(findings.contains("时间没错，继续"), "{findings}");
+    assert!(findings.contains("请在页面上方确认"), "{findings}");
     for command in ["yepiao ", "yepiaoctl", "YEPIAO_", "sudo", " --"] {
         assert!(!findings.contains(command), "{command} in {findings}");
     }

@@ -30,7 +30,7 @@ impl Desk<'_> {
     }
 
     /// Issues a paper ballot that may be returned through a ballot box, and returns its serial.
-    fn issue_for_box(&self, voter: usize) -> String {
+    pub(crate) fn issue_for_box(&self, voter: usize) -> String {
         let issue = json!({
             "voters": [{ "number": self.open.voters[voter].number }],
             "handed": true,

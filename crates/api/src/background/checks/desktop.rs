@@ -22,7 +22,7 @@ const BACK_UP: Text = [
     "Plug in a USB stick, switch to Yepiao's own window, and choose 2 (Back up to a USB stick)",
 ];
 const CONFIRM_CLOCK: Text = [
-    "电脑的时间不对就改正；对的话，请点页面上方的“时间没错，继续”",
+    "电脑的时间不对就改正；对的话，请在页面上方确认",
     "Correct the computer's clock if it is wrong. Otherwise, confirm it at the top of this page",
 ];
 const RESTART_OR_RESTORE: Text = [

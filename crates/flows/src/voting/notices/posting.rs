@@ -3,20 +3,26 @@
 use yepiao_assembly::nomination::review::Person;
 use yepiao_assembly::notice::posting::{self, PostingSummary};
 use yepiao_assembly::pasted::clean_line;
+use yepiao_election::language::Text;
 use yepiao_store::Millis;
 use yepiao_store::base::file::StoredMediaType;
 use yepiao_store::ids::PostingId;
 use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action as Entry};
-use crate::base::clock;
 use crate::base::files::{self, Kind as FileKind, Owner, SanitisedFile};
+use crate::base::{clock, fields};
 use crate::voting::notices::{CommunityAccess, Context, Digest, Error, Notice, rows};
 use crate::voting::polls;
 use crate::{FieldError, Refusal, Result, ResultExt as _};
 
 /// How far the photographer's clock may be ahead of the server's, in milliseconds.
 const MAX_CLOCK_SKEW_MS: Millis = 5 * 60_000;
+
+const CLOCK_BEHIND: Text = [
+    "电脑的时间比这份公告定稿的时间还早。请核对电脑的时间；如果是定稿时电脑的时间错了，请重新写一份公告",
+    "The computer's clock is earlier than the time at which this notice was finalised. Check the clock. If it was wrong when you finalised the notice, write a new one",
+];
 
 /// A check of whether the notice is posted at one place.
 pub struct PostingCheck {
@@ -48,6 +54,9 @@ pub fn record_posting_check(
         .find(is_same_place)
         .ok_or(fault("place", FieldError::Unknown))?
         .clone();
+    if ctx.now < frozen_at && observation.at < frozen_at {
+        return Err(fields::invalid_field("at", "unknown", CLOCK_BEHIND));
+    }
     if observation.at < frozen_at || observation.at > ctx.now.saturating_add(MAX_CLOCK_SKEW_MS) {
         return Err(fault("at", FieldError::Unknown).into());
     }

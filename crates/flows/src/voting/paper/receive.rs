@@ -19,6 +19,7 @@ use yepiao_store::voting::{envelope as envelopes, log as logs};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::two_people::{Person, TwoPeople};
+use crate::base::clock;
 use crate::base::column;
 use crate::voting::paper::reissue::{self, Rival};
 use crate::voting::paper::{
@@ -191,6 +192,9 @@ pub fn receive(
     if paper::find_count(ctx.conn, &poll.row.id)?.is_some() {
         return Err(Refusal::PapersCounted.into());
     }
+
+    // A wrong clock must not make a punctual envelope look late.
+    clock::check(ctx)?;
 
     let paper = Envelope::find_outstanding(ctx, poll, serial_text)?;
     // The envelope may have arrived in time and be scanned late because of a network outage, so it

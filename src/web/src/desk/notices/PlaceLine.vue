@@ -27,7 +27,7 @@ const { path, missing, place, last, canPost } = defineProps<{
 }>();
 const emit = defineEmits<{ recorded: [] }>();
 const id = useId();
-const { sending, problem, send } = useForm();
+const { sending, problem, wrong, send } = useForm();
 
 interface Photo {
   readonly file: Blob;
@@ -133,7 +133,7 @@ onBeforeUnmount(closePhoto);
       </template>
     </span>
     <p v-if="problem && !sending" class="complaint" role="alert">
-      ✗ {{ problem.message }}
+      ✗ {{ wrong['at'] ?? problem.message }}
       <template v-if="pendingPhoto">
         {{ t(TEXTS.kept) }}
         <button type="button" class="small-button" @click="sendPhoto">{{ t(TEXTS.again) }}</button>

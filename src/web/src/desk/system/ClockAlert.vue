@@ -5,7 +5,7 @@ import { moment } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery } from '../../base/query.ts';
-import { bilingual, t } from '../../i18n/index.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { api, isClockDoubted, read } from '../client.ts';
 import { useRepeat } from '../repeat.ts';
 import { session } from '../session.ts';
@@ -42,6 +42,12 @@ const TEXTS = {
   confirm: bilingual('时间没错，继续', 'The time is right'),
   confirmed: bilingual('时间已经确认，可以接着办了。', 'The time is confirmed. You can carry on.'),
 };
+
+/** The usual button is pressed on many mornings, so one that ends a vote must look and read differently. */
+function describeEnding(now: string): Bilingual {
+  const { zh, en } = moment(now);
+  return bilingual(`现在确实是${zh}，到期的就截止`, `Confirm that it is ${en}, and close what is overdue`);
+}
 
 const clock = useQuery(() => read(api.GET('/api/v1/system/clock')));
 const doubted = computed(() => (clock.value?.doubted ? clock.value : undefined));
@@ -102,11 +108,12 @@ const confirmTime = (now: string): Promise<void> =>
     <button
       v-if="doubted.may_confirm"
       type="button"
-      class="button main"
+      class="button"
+      :class="doubted.passes_deadline ? 'danger' : 'main'"
       :disabled="sending"
       @click="confirmTime(doubted.now)"
     >
-      {{ t(TEXTS.confirm) }}
+      {{ t(doubted.passes_deadline ? describeEnding(doubted.now) : TEXTS.confirm) }}
     </button>
   </div>
 </template>
