@@ -9,9 +9,9 @@ use crate::simulation::client::{Actor, items, text};
 use crate::simulation::failure::Invariant::{ResultIsTrue, StaffCanFinish, ViewsAgree};
 use crate::simulation::plan::Occasion;
 use crate::simulation::run::Run;
-use crate::simulation::world::law::{Decision, SMALLEST_COMMITTEE};
+use crate::simulation::world::law::{Decision, SMALLEST_COMMITTEE, needs_new_election};
 use crate::simulation::world::round::Question;
-use crate::simulation::world::{BYSTANDER, Person};
+use crate::simulation::world::{BYSTANDER, News, Person};
 
 impl Run<'_> {
     /// The people who won a seat by their votes, unless the election was annulled.
@@ -76,6 +76,10 @@ impl Run<'_> {
             return self.check_annulled_committee();
         }
 
+        if self.world.news.contains(&News::Appeal) {
+            self.check_chairs();
+        }
+
         let mut elected: BTreeSet<Person> = self.world.incumbents.iter().copied().collect();
         for position in 0..self.ledger.polls.len() {
             elected
@@ -93,12 +97,15 @@ impl Run<'_> {
         let alternates = self.in_poll(0, |run| run.list_alternates(&first));
         let can_serve = |person: &Person| self.world.can_serve(*person);
         let mut serving: BTreeSet<Person> = elected.iter().copied().filter(can_serve).collect();
+        let sitting = self.list_sitting();
         for alternate in alternates.into_iter().filter(can_serve) {
-            if serving.len() < seats {
+            // The alternate may have moved up before the committee fell apart.
+            let is_due = !needs_new_election(serving.len(), seats) || sitting.contains(&alternate);
+            if serving.len() < seats && is_due {
                 serving.insert(alternate);
             }
         }
-        ResultIsTrue.compare("the committee is wrong", &self.list_sitting(), &serving);
+        ResultIsTrue.compare("the committee is wrong", &sitting, &serving);
 
         if (1..SMALLEST_COMMITTEE).contains(&elected.len().max(serving.len())) {
             ViewsAgree.require(
@@ -107,6 +114,14 @@ impl Run<'_> {
                 outlook,
             );
         }
+    }
+
+    /// Whoever stood in during an annulment leaves when it is overturned.
+    fn check_chairs(&self) {
+        let staff = self.read_community("/staff");
+        let chairs = items(&staff["items"]).iter().filter(|entry| entry["role"] == "chair");
+
+        ResultIsTrue.require(chairs.count() <= 1, "a stand-in is still the chair", &staff);
     }
 
     /// Nobody keeps power from an annulled election, and it can be held again.

@@ -97,16 +97,21 @@ impl Run<'_> {
         self.appoint_teller(Actor::OtherTeller)
     }
 
-    /// Has the operator find a new chair if the director has lost access. The new chair brings
-    /// members of their own.
+    /// Has the operator find a stand-in if the director has lost access, and the director return if
+    /// the stand-in has. Each brings members of their own.
     pub(crate) fn replace_lost_chair(&mut self) {
-        let is_elected = self.client.login(Actor::Chair) == self.client.login(Actor::Director);
-
-        if is_elected && self.read_community("/staff").is_null() {
-            self.invite(Actor::Operator, Actor::Chair);
-            self.client.vacate(Actor::Member);
-            self.client.vacate(Actor::OtherMember);
+        let Some(director) = self.client.login(Actor::Director) else { return };
+        if !self.read_community("/staff").is_null() {
+            return;
         }
+
+        if self.client.login(Actor::Chair).as_ref() == Some(&director) {
+            self.invite(Actor::Operator, Actor::Chair);
+        } else {
+            self.client.sign_in(Actor::Chair, &director);
+        }
+        self.client.vacate(Actor::Member);
+        self.client.vacate(Actor::OtherMember);
     }
 
     /// Makes a request about a colleague. If it is refused, the chair asks for consent and retries.

@@ -12,6 +12,11 @@ use super::{Person, Room};
 /// Article 31 of the national guidelines (业主大会和业主委员会指导规则).
 pub(in crate::simulation) const SMALLEST_COMMITTEE: usize = 5;
 
+/// Article 46 of the same guidelines: below half of its seats, a committee is elected again.
+pub(in crate::simulation) fn needs_new_election(members: usize, seats: usize) -> bool {
+    2 * members < seats
+}
+
 /// Weights are ranked by people, and then by area.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(in crate::simulation) struct Weight {
