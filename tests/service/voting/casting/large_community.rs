@@ -240,6 +240,16 @@ fn count_votes(meter: &Meter<'_>, desk: &mut Desk<'_>, counted: &Value) {
     meter.measure_answer("publish the result", || desk.open.step("publish-result"));
 }
 
+/// Until a result is final, every write in its community checks whether the disclosure has changed.
+fn dispute_result(meter: &Meter<'_>, open: &Open<'_>) {
+    let number = meter.measure("raise an objection", || open.raise_objection("ballot"));
+
+    let finding = json!({ "voters": [open.voters[0].number] });
+    meter.measure_answer("uphold it against one ballot", || open.answer_with(number, &finding));
+    meter.measure_answer("download the new record", || meter.server.get(&open.path("record")));
+    meter.measure("raise another objection", || open.raise_objection("result"));
+}
+
 fn hold_poll(server: &Server, flats: u32) -> Vec<Cost> {
     let meter = Meter { server, costs: RefCell::default() };
     let (open, version) = open_poll(&meter, flats);
@@ -272,6 +282,7 @@ fn hold_poll(server: &Server, flats: u32) -> Vec<Cost> {
     meter.read_everything("voting", &logins, &ids);
     count_votes(&meter, &mut desk, &counted);
     meter.read_everything("published", &logins, &ids);
+    dispute_result(&meter, &desk.open);
     meter.costs.into_inner()
 }
 
