@@ -37198,6 +37198,11 @@ components:
         is_phone_change:
           type: boolean
           description: Whether the claim only requests a phone number change.
+        left_out:
+          type: boolean
+          description: |-
+            Present and true if the unit has no vote in a running poll, because that poll's roll was
+            frozen without it.
         number:
           type: string
         reason:
@@ -39266,6 +39271,10 @@ components:
           type: string
         missing:
           type: boolean
+        outdated_files:
+          type: integer
+          description: The number of files that describe an earlier result. Missing if there are none.
+          minimum: 0
         zh:
           type: string
     FlatCard:
@@ -46526,6 +46535,17 @@ components:
         figures:
           $ref: "#/components/schemas/OverviewFigures"
           description: Missing for more than 200 communities, unless `complete=true` was sent.
+    OwnAnnulment:
+      type: object
+      required:
+      - community
+      - community_name
+      properties:
+        community:
+          type: string
+          description: The community's id.
+        community_name:
+          type: string
     OwnClaim:
       type: object
       description: An owner registration that the caller submitted.
@@ -46602,6 +46622,13 @@ components:
       required:
       - hand_overs
       properties:
+        annulments:
+          type: array
+          items:
+            $ref: "#/components/schemas/OwnAnnulment"
+          description: |-
+            The caller's former communities whose committee has lost its roles, because its election was
+            annulled. Missing if there are none.
         hand_overs:
           type: array
           items:

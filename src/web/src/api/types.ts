@@ -12334,6 +12334,11 @@ export interface components {
             files: components["schemas"]["KeptFile"][];
             /** @description Whether the claim only requests a phone number change. */
             is_phone_change: boolean;
+            /**
+             * @description Present and true if the unit has no vote in a running poll, because that poll's roll was
+             *     frozen without it.
+             */
+            left_out?: boolean;
             number: string;
             /**
              * @description Reason for a rejection.
@@ -13441,6 +13446,8 @@ export interface components {
             files: number;
             key: string;
             missing: boolean;
+            /** @description The number of files that describe an earlier result. Missing if there are none. */
+            outdated_files?: number;
             zh: string;
         };
         /** @description A flat, its voting weight, and its owner's status in ongoing polls. */
@@ -17279,6 +17286,11 @@ export interface components {
             /** @description Missing for more than 200 communities, unless `complete=true` was sent. */
             figures?: components["schemas"]["OverviewFigures"];
         };
+        OwnAnnulment: {
+            /** @description The community's id. */
+            community: string;
+            community_name: string;
+        };
         /** @description An owner registration that the caller submitted. */
         OwnClaim: {
             /** @description The staff's answer. */
@@ -17317,6 +17329,11 @@ export interface components {
         };
         /** @description The hand-overs that ended the caller's roles. */
         OwnHandOvers: {
+            /**
+             * @description The caller's former communities whose committee has lost its roles, because its election was
+             *     annulled. Missing if there are none.
+             */
+            annulments?: components["schemas"]["OwnAnnulment"][];
             hand_overs: components["schemas"]["OwnHandOver"][];
         };
         /** @description An issue or an objection to a consultation, as shown to the owner who raised it. */

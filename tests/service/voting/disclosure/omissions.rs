@@ -22,7 +22,9 @@ fn register_omitted_flat(open: &Open<'_>, number: usize) {
     let chair = &open.poll.chair;
     let name = ["钱七", "孙八", "周九"][number - 1];
     let claim = claims::of(&format!("1-1-90{number}"), name, &format!("1390000000{number}"));
-    claims::submit(open.server, &open.poll.community, &claim);
+    let held = claims::submit(open.server, &open.poll.community, &claim);
+    let is_left_out = || held.asks(open.server).ok(200)["left_out"] == true;
+    assert!(!is_left_out());
 
     let path = format!("/api/v1/communities/{}/claims", open.poll.community);
     let listed = chair.get(&path).ok(200);
@@ -39,6 +41,9 @@ fn register_omitted_flat(open: &Open<'_>, number: usize) {
     });
     let confirmation = chair.request("POST", &format!("{path}/confirm"));
     confirmation.header("If-Match", &details.etag()).json(&body).send().ok(200);
+
+    let is_voting = chair.get(&open.poll.path).ok(200)["state"] == "open";
+    assert_eq!(is_left_out(), is_voting, "the owner is told not to expect a ballot");
 }
 
 /// Counts a poll in which nine of the twelve listed owners vote in favour.
@@ -120,17 +125,20 @@ fn one_objection_for_several_omitted_owners_is_weighed_once(server: &Server) {
     let open = count_with_omissions(server, 0);
     open.poll.chair.import_roll(&open.poll.community, roll(14).as_bytes());
     let objection = open.raise_objection("roll");
-    let dispute = |people: u64| {
-        let disputed = json!({ "people": people, "area_centi_m2": people * 8000 });
+    let dispute = |people: u64, area: u64| {
+        let disputed = json!({ "people": people, "area_centi_m2": area });
         open.answer_with(objection, &json!({ "disputed": disputed })).ok(200);
         verify_record(&open)["addenda"].take()
     };
 
-    let omitted = json!({ "kind": "owners_omitted", "omitted": weight(2), "upheld": weight(2) });
-    assert_eq!(dispute(2), json!([omitted]));
+    // The two new flats have 92 and 93 m².
+    let area = 9200 + 9300;
+    let flats = paper::weight(2, area);
+    let omitted = json!({ "kind": "owners_omitted", "omitted": flats, "upheld": flats });
+    assert_eq!(dispute(2, area), json!([omitted]));
 
     let rest = json!({ "kind": "objections_upheld", "count": 1, "weight": weight(1) });
-    assert_eq!(dispute(3), json!([omitted, rest]));
+    assert_eq!(dispute(3, area + 8000), json!([omitted, rest]));
 }
 
 fn the_chair_cannot_dismiss_an_omission_while_the_papers_are_counted(server: &Server) {

@@ -102,6 +102,11 @@ struct ClaimState {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     second_review: Option<LateOwnerState>,
+    /// Present and true if the unit has no vote in a running poll, because that poll's roll was
+    /// frozen without it.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    left_out: bool,
     /// The preparatory group's answer.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = String, nullable = false)]
@@ -183,6 +188,7 @@ async fn show_claim_state(call: Call, path: PathParams<ClaimNumberPath>) -> Answ
         let reviews = late_owners::list_reviews(ctx, &claim)?;
         let state = ClaimState {
             second_review: reviews.first().map(|change| change.row.state),
+            left_out: late_owners::is_left_out(ctx, &claim)?,
             due_on: claims::find_due_day(&claim).map(|day| day.to_string()),
             unit: to_claimed_unit(&claim),
             number: claim.number,

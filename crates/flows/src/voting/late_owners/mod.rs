@@ -11,6 +11,7 @@ mod review;
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
+pub use proposals::is_left_out;
 pub(crate) use proposals::{follow_roll, has_vote, request_review};
 pub use published::{Disclosure, list_disclosures};
 pub(crate) use published::{list_incidents, list_shown_names};

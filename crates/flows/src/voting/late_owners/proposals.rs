@@ -7,7 +7,7 @@ use yepiao_election::package::extent_covers;
 use yepiao_election::roll::{Counting, UnitAddress};
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::ids::{AccountId, CommunityId, LateOwnerId, PollId};
-use yepiao_store::owners::claim::Claim;
+use yepiao_store::owners::claim::{Claim, ClaimStatus};
 use yepiao_store::owners::roll;
 use yepiao_store::voting::late_owner::{self, LateOwner, LateOwnerState};
 use yepiao_store::voting::poll;
@@ -34,19 +34,44 @@ pub(crate) fn follow_roll(
     community: &CommunityId,
     account: &AccountId,
 ) -> Result<()> {
-    let mut rows = poll::page(ctx.conn, community, true, TimeCursor::START, i64::MAX)?;
-    rows.retain(|row| can_still_vote(row.state));
-    if rows.is_empty() {
+    let polls = list_frozen_polls(ctx, community)?;
+    if polls.is_empty() {
         return Ok(());
     }
 
     let roll_number = roll::latest_version_number(ctx.conn, community)?;
     let renamed = voting_names::list_renamed(ctx, community, roll_number)?;
-    for row in rows {
-        let poll = Poll::read(ctx, row)?;
+    for poll in polls {
         propose(ctx, &poll, &renamed, Edit { account, roll_number })?;
     }
     Ok(())
+}
+
+/// Lists the polls whose roll is frozen and whose voting has not ended.
+fn list_frozen_polls(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Vec<Poll>> {
+    let mut rows = poll::page(ctx.conn, community, true, TimeCursor::START, i64::MAX)?;
+    rows.retain(|row| can_still_vote(row.state));
+    rows.into_iter().map(|row| Poll::read(ctx, row)).collect()
+}
+
+/// Whether a confirmed claim's unit would have a vote in a running poll, but is not on its roll.
+pub fn is_left_out(ctx: &mut Context<'_>, claim: &Claim) -> Result<bool> {
+    if claim.state != ClaimStatus::Confirmed {
+        return Ok(false);
+    }
+
+    let address = claims::address(claim);
+    let Some(newest) = rolls::latest(ctx, &claim.community_id)? else { return Ok(false) };
+    let addresses = std::slice::from_ref(&address);
+    let units = voting_names::load_units(ctx, &claim.community_id, &newest.id, addresses)?;
+
+    for poll in list_frozen_polls(ctx, &claim.community_id)? {
+        let is_entitled = units.iter().any(|unit| has_vote(&poll, unit));
+        if is_entitled && list_voting_units(ctx, &poll, addresses)?.is_empty() {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 fn propose(

@@ -102,6 +102,7 @@ export const DECISION_TEXTS = {
   sendReject: bilingual('不通过，看下一份', 'Reject and continue'),
   final: bilingual('按了以后不能撤回。', 'This cannot be undone.'),
   undo: bilingual('撤销这个登记', 'Undo this registration'),
+  undoReason: bilingual('为什么不该通过', 'Why should it have been rejected?'),
   undoEffect: bilingual(
     '确认错了才撤销。登记人会从这一户去掉，原来的业主恢复；登记时补上的房屋也会去掉。已经发布会议公告的表决，房屋和面积不变，换回业主要第二个人复核。',
     'Use this only if the registration was confirmed by mistake. The applicant is removed and the former owners return. A flat that it added is removed too. Announced polls keep their flats and areas, and need a second reviewer to change an owner.',

@@ -75,8 +75,8 @@ const includesPhone = computed(() => parseOwners(owners.value).some(({ phone }) 
 const warning = shallowRef<{ effects: Schema<'RollEffects'>; removed: string[] }>();
 const describeRemoved = (names: readonly string[]) =>
   bilingual(
-    `${names.join('、')}会从这一户去掉，不再是这一户的业主。还是业主的，请点“${DESK_TEXTS.cancel.zh}”，把姓名也写上。`,
-    `These owners will be removed: ${names.join(', ')}. If they still own the flat, cancel and add them.`,
+    `${names.join('、')}会从这一户去掉，不再是这一户的业主。还是业主的，请点“${DESK_TEXTS.cancel.zh}”，把姓名也写上。只是改错别字的，请把证件号码和手机号一起写上，不写就不保留。`,
+    `These owners will be removed: ${names.join(', ')}. If they still own the flat, cancel and add them. If you are only correcting a typo, enter the ID number and phone too, or they will be dropped.`,
   );
 
 /** Returns the current owners who are missing from the new list. */

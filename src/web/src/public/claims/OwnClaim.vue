@@ -20,7 +20,7 @@ import './claims.css';
 import { attachFile, attachPhotos } from './claims.ts';
 import FocusedHeading from './FocusedHeading.vue';
 import { toCardRow } from './thing.ts';
-import { REASONS, SECOND_REVIEWS, W as TEXTS } from './words.ts';
+import { LEFT_OUT, REASONS, SECOND_REVIEWS, W as TEXTS } from './words.ts';
 
 const { kept, unsent } = defineProps<{
   kept: Kept;
@@ -105,6 +105,7 @@ const withdraw = (): Promise<void> =>
         <p v-if="value.second_review" class="panel" :class="value.second_review === 'approved' ? 'good' : 'warn'">
           {{ t(SECOND_REVIEWS[value.second_review]) }}
         </p>
+        <p v-if="value.left_out" class="panel warn">{{ t(LEFT_OUT) }}</p>
         <p v-if="value.reason">{{ t(REASONS[value.reason] ?? bilingual(value.reason, value.reason)) }}</p>
         <p v-if="value.answer">
           {{ t(TEXTS.answer) }}{{ t(bilingual('：', ': ')) }}<span class="text" lang="zh-CN">{{ value.answer }}</span>

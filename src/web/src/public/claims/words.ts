@@ -79,6 +79,11 @@ export const SECOND_REVIEWS = {
   declined: said('复核没有通过，您暂时不能参加这次投票。已经替您记了一条异议；补齐证明以后，可以重新登记。', 'The second reviewer declined it, so you cannot vote in the current poll yet. An objection was raised for you, and you can register again with better documents.'),
 } satisfies Record<string, Said>;
 
+export const LEFT_OUT = said(
+  '有一次正在进行的表决，名册在发布会议公告时已经定下，这套房在那次表决里没有选票。有疑问，请打公告上的电话。',
+  'This flat has no ballot in a poll that is under way, because that poll’s roll was fixed when it was announced. If you have questions, call the number on the notice.',
+);
+
 export const REASONS: Readonly<Record<string, Said>> = {
   not_proven: said('证明不够', 'insufficient proof'),
   unreadable: said('照片看不清，请重新登记并拍清楚', 'the photos are unreadable; register again with clearer ones'),
