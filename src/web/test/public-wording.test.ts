@@ -106,6 +106,7 @@ it.each([
   const participation = { electronic: votes, assisted: votes, paper: { people: 6, area: 48_000 } };
   const result = {
     certified: { items: [], participation },
+    items: [],
     certificate_digest: '',
     annulled: [],
     rulings: [],
