@@ -106,7 +106,7 @@ fn an_annulled_item_is_not_printed_as_carried(server: &Server) {
     };
     assert_contains(&print(&old_notice), &["后来有更正"]);
     let notice = print(&freeze_notice(chair, &open.poll.path, "result"));
-    assert_contains(&notice, &["（更正）", "表决已撤销", "由“通过”改为“已撤销”"]);
+    assert_contains(&notice, &["（更正）", "表决已撤销", "第 1 项的结果已撤销。"]);
     assert!(!notice.contains("后来有更正"), "{notice}");
     assert!(!has_task(&open, "notices/write/correction"));
 
