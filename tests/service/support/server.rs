@@ -574,6 +574,14 @@ impl Server {
         self.simulate(&json!({}));
     }
 
+    /// A simulated server has no timers, so a test that waits for a job has to run it.
+    #[track_caller]
+    pub(crate) fn run_jobs_if_simulated(&self) {
+        if is_simulated(&self.extra_args) {
+            self.run_jobs();
+        }
+    }
+
     #[track_caller]
     fn simulate(&self, step: &Value) {
         assert_eq!(self.post("/api/test-simulation", step).ok(200)["failures"], json!([]));

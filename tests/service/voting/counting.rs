@@ -117,6 +117,8 @@ impl Open<'_> {
     #[track_caller]
     pub(crate) fn count_comes_to(&self, stage: &str) {
         retry(|| {
+            self.server.run_jobs_if_simulated();
+
             let count = self.count();
             if count["stage"] == stage { Ok(()) } else { Err(format!("not {stage}: {count}")) }
         });

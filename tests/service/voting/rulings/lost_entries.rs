@@ -22,7 +22,9 @@ fn needs_ruling(open: &Open<'_>) -> bool {
     let is_waiting = open.result()["awaiting"] == "ruling";
     let verified = verify_record(open);
     assert_eq!(verified["items"][0]["contested"], is_waiting);
-    assert_eq!(verified["addenda"].as_array().unwrap().len(), 1, "{verified}");
+
+    let addenda = verified["addenda"].as_array().unwrap().iter();
+    assert_eq!(addenda.filter(|one| one["kind"] == "entries_lost").count(), 1, "{verified}");
     is_waiting
 }
 
