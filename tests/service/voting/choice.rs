@@ -3,6 +3,7 @@
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
+use crate::governance::terms::step;
 use crate::stories;
 use crate::support::pictures::PAPER;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
@@ -445,6 +446,30 @@ fn an_undecided_run_off_has_no_third_round(server: &Server) {
     assert!(!is_run_off_offered(&open.poll));
 }
 
+fn the_run_off_is_offered_for_ninety_days_after_the_filing(server: &Server) {
+    let mut open = Open::ruled(server, 4, &json!([choice()]), &long_calendar());
+    vote_and_publish(&mut open, &OFFERS);
+    open.try_finalize().ok(200);
+    open.step("file").ok(200);
+
+    let is_offered = |open: &Open<'_>| open.has_own_task(&open.poll.chair, "run_off");
+    assert!(is_offered(&open));
+
+    let run_off = create_run_off(&open.poll).ok(201);
+    assert!(!is_offered(&open));
+
+    let path = open.poll.path.replace(&open.poll.poll, run_off["id"].as_str().unwrap());
+    step(&open.poll.chair, &path, "cancel", &json!({ "reason": "另行安排" })).ok(200);
+    // One request moves the clock by 49 days at most.
+    for days in [45, 44] {
+        open.poll.wait(server, days * DAY);
+    }
+    assert!(is_offered(&open));
+
+    open.poll.wait(server, 2 * DAY);
+    assert!(!is_offered(&open));
+}
+
 fn owners_who_reject_all_offers_get_no_run_off(server: &Server) {
     let mut open = Open::ruled(server, 4, &json!([choice()]), &long_calendar());
     let item = vote_and_publish(&mut open, &[NONE_OF_THESE, NONE_OF_THESE, OFFERS[0]]);
@@ -459,5 +484,6 @@ stories!(
     the_announcement_orders_options_by_a_reproducible_draw,
     a_run_off_decides_when_no_option_has_a_majority,
     an_undecided_run_off_has_no_third_round,
+    the_run_off_is_offered_for_ninety_days_after_the_filing,
     owners_who_reject_all_offers_get_no_run_off,
 );

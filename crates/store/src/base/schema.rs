@@ -1743,6 +1743,7 @@ diesel::allow_tables_to_appear_in_same_query!(poll_offices, polls);
 diesel::allow_tables_to_appear_in_same_query!(erasures, polls);
 diesel::allow_tables_to_appear_in_same_query!(term_polls, polls);
 diesel::allow_tables_to_appear_in_same_query!(rulings, polls);
+diesel::allow_tables_to_appear_in_same_query!(poll_steps, polls);
 diesel::allow_tables_to_appear_in_same_query!(poll_origins, polls);
 diesel::allow_tables_to_appear_in_same_query!(slip_origins, polls);
 diesel::allow_tables_to_appear_in_same_query!(identity_checks, erasure_holds);

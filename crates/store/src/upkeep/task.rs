@@ -135,6 +135,25 @@ pub fn filed_poll_ids_with_rulings(
     Ok(rows.order((polls::created_at, polls::id)).select(polls::id).load(conn)?)
 }
 
+/// The polls that were filed at or after `since`, except erased ones.
+pub fn poll_ids_filed_since(
+    conn: &mut Connection,
+    community: &CommunityId,
+    since: Millis,
+) -> Result<Vec<PollId>> {
+    let erased = erasures::table.filter(erasures::done_at.is_not_null()).select(erasures::subject);
+    let filings = poll_steps::table
+        .filter(poll_steps::action.eq(StepAction::File))
+        .filter(poll_steps::at.ge(since));
+
+    let rows = polls::table
+        .filter(polls::community_id.eq(community))
+        .filter(polls::state.eq(Phase::Filed))
+        .filter(polls::id.eq_any(filings.select(poll_steps::poll_id)))
+        .filter(polls::id.ne_all(erased));
+    Ok(rows.order((polls::created_at, polls::id)).select(polls::id).load(conn)?)
+}
+
 /// A poll that was cancelled.
 pub struct Cancellation {
     pub poll: PollId,

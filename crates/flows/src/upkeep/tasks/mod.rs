@@ -21,6 +21,7 @@ mod doors;
 mod duty_tasks;
 mod duty_words;
 mod failed_jobs;
+mod filed_polls;
 mod kind;
 mod lists;
 mod next_step;
@@ -127,12 +128,17 @@ pub fn load(
     for counted in &backlogs.polls {
         let is_recalled = recalls.contains(&counted.poll.row.id);
         tasks.extend(rulings::list_ruling_tasks(ctx, &counted.access, &counted.poll)?);
-        tasks.extend(polls::list_poll_tasks(ctx, counted, &open_duties, is_recalled)?);
+
+        // A ruling makes a filed poll active again, but must not bring back its old tasks.
+        let is_filed = counted.poll.phase() == Phase::Filed;
+        if !is_filed {
+            tasks.extend(polls::list_poll_tasks(ctx, counted, &open_duties, is_recalled)?);
+        }
         tasks.extend(confirmations::list_tasks(ctx, &counted.access, &counted.poll)?);
 
         // These two tasks are community-level actions, so even a candidate or a member facing
         // recall may do them.
-        if sees_all_tasks {
+        if sees_all_tasks && !is_filed {
             tasks.extend(
                 delays::find_notice_task(ctx, &counted.poll)?
                     .map(|task| task.offer_to(access.roles())),
@@ -165,7 +171,7 @@ pub fn load(
         list_tasks.extend(lists.iter().filter_map(|list| lists::find_reminder(list, today)));
         tasks.extend(list_tasks.into_iter().map(|task| task.offer_to(access.roles())));
         tasks.extend(cancellations::list_notice_tasks(ctx, access, &cancelled)?);
-        tasks.extend(polls::list_late_corrections(ctx, access, &backlogs.polls)?);
+        tasks.extend(filed_polls::list_tasks(ctx, access, term.as_ref())?);
     }
 
     let duty_facts = DutyFacts {

@@ -15,7 +15,6 @@ use yepiao_store::Millis;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::duty_tick::DutyHolder;
 use yepiao_store::ids::NoticeId;
-use yepiao_store::upkeep::task;
 use yepiao_store::voting::poll_step::StepAction;
 
 use crate::accounts::committee::{self, PollPurpose};
@@ -113,28 +112,6 @@ impl PollFacts<'_> {
         self.has_backlog(BacklogKind::Objections)
             || (self.history.is_some() && self.counted.required_notices.iter().any(is_missing))
     }
-}
-
-/// Lists the corrections to write and post for polls that an order reached after their filing.
-pub(super) fn list_late_corrections(
-    ctx: &mut Context<'_>,
-    access: &crate::CommunityAccess,
-    active: &[PollBacklogs],
-) -> Result<Vec<Task>> {
-    let mut ids = task::filed_poll_ids_with_rulings(ctx.conn, access.community())?;
-    ids.retain(|id| active.iter().all(|counted| counted.poll.row.id != *id));
-
-    let mut tasks = Vec::new();
-    for id in ids {
-        let poll = polls::load_as_system(ctx, &id)?;
-        let unwritten = notices::find_notice_without_ruling(ctx, &poll)?;
-        let unposted = notices::list_unposted_corrections(ctx, &poll)?;
-
-        let to_write = unwritten.map(|_| describe_notices(&[Kind::Correction], false));
-        let own = to_write.into_iter().chain(unposted.iter().map(describe_correction));
-        tasks.extend(own.map(|task| task.with_poll(&poll).offer_to(access.roles())));
-    }
-    Ok(tasks)
 }
 
 /// Lists a poll's tasks in the recommended order. `is_recalled` is true if the poll proposes to
@@ -364,14 +341,14 @@ fn list_notice_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec
 
 /// Builds the task to post a correction. Until it is posted, owners who read only the physical
 /// boards will rely on the old notice.
-fn describe_correction(id: &NoticeId) -> Task {
+pub(super) fn describe_correction(id: &NoticeId) -> Task {
     Task {
         screen: format!("notices/{id}"),
         ..words::POST_NOTICE.build().with_words(Kind::Correction.names()).with_subject(id)
     }
 }
 
-fn describe_notices(kinds: &[Kind], is_frozen: bool) -> Task {
+pub(super) fn describe_notices(kinds: &[Kind], is_frozen: bool) -> Task {
     let template = if is_frozen { words::POST_NOTICE } else { words::WRITE_NOTICE };
     let (zh, en): (Vec<&str>, Vec<&str>) =
         kinds.iter().map(|kind| kind.names()).map(|[zh, en]| (zh, en)).unzip();

@@ -12,9 +12,9 @@ use crate::voting::polls::{self, Poll};
 use crate::voting::repeat::{self, Repeat};
 use crate::{Context, Result};
 
-/// How many days after a failed election the committee is prompted to repeat it. After that, the
-/// seats and nominations will have changed.
-const FOLLOW_UP_DAYS: i64 = 90;
+/// For how many days staff are prompted to vote again on an undecided item. After that, the seats,
+/// nominations and offers will have changed.
+pub(super) const FOLLOW_UP_DAYS: i64 = 90;
 
 pub(super) const ELECT_AGAIN: Template = Template {
     kind: TaskKind::Todo(Todo::ElectAgain),
