@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::governance::terms::{Community, current, names};
+use crate::governance::terms::{Community, current, member, names};
 use crate::owners::namesakes::import_without_ids;
 use crate::stories;
 use crate::support::server::{Person, Server};
@@ -10,8 +10,7 @@ use crate::upkeep::tasks::{find_task, list_kinds, read_list};
 
 const MEMBERS: [&str; 6] = ["张三", "李四", "王五", "赵六", "孙七", "周八"];
 
-/// Enters the wrong owner for 李四's flat, which ends her membership.
-fn unseat_by_mistake(server: &Server) -> (Community<'_>, Person<'_>) {
+fn set_up(server: &Server) -> (Community<'_>, Person<'_>) {
     let operator = server.operator();
     let id = operator.create_community("湖光小区");
     let chair = operator.add_staff(&id, "chair");
@@ -23,9 +22,15 @@ fn unseat_by_mistake(server: &Server) -> (Community<'_>, Person<'_>) {
     import_without_ids(&chair, &id, file.as_bytes());
 
     let community = Community::new(server, &chair, &id, &MEMBERS, &["冯十"], 700);
+    (community, chair)
+}
+
+/// Enters the wrong owner for 李四's flat, which ends her membership.
+fn unseat_by_mistake(server: &Server) -> (Community<'_>, Person<'_>) {
+    let (community, chair) = set_up(server);
     community.correct_owner(&chair, "102", &json!({ "name": "吴兰" }));
-    assert_eq!(names(&current(&chair, &id), "left"), ["李四"]);
-    assert!(!list_kinds(&read_list(&chair, &id)).contains(&"reinstate_member"));
+    assert_eq!(names(&current(&chair, &community.id), "left"), ["李四"]);
+    assert!(!list_kinds(&read_list(&chair, &community.id)).contains(&"reinstate_member"));
     (community, chair)
 }
 
@@ -59,7 +64,26 @@ fn an_alternate_gives_the_seat_back_first(server: &Server) {
     assert_eq!(names(&follow_task(&community, &chair), "sitting"), MEMBERS);
 }
 
+fn a_typo_in_ones_own_flat_can_be_corrected(server: &Server) {
+    let (community, chair) = set_up(server);
+    let links = ["张三", "李四"].map(|name| community.invite(&chair, name));
+    let people = links.map(|link| server.accept_invitation(&link));
+    community.hand_over(&chair).ok(204);
+
+    for (person, (room, name)) in people.iter().zip([("101", "张三"), ("102", "李四")]) {
+        let read_seat = || member(&current(person, &community.id), name);
+
+        community.correct_owner(person, room, &json!({ "name": "吴兰" }));
+        assert_eq!(read_seat()["standing"], "sitting");
+        assert_eq!(read_seat()["in_doubt"], true);
+
+        community.correct_owner(person, room, &json!({ "name": name }));
+        assert_eq!(read_seat()["in_doubt"], false);
+    }
+}
+
 stories!(
+    a_typo_in_ones_own_flat_can_be_corrected,
     correcting_the_roll_offers_to_reinstate_the_member,
     an_alternate_gives_the_seat_back_first
 );

@@ -157,7 +157,8 @@ fn may_remove_automatically(
 
     match &member.account.as_ref().map(AccountId::new) {
         Some(account) => {
-            Ok(account == actor || !roles::is_chair(ctx, &stored_term.community, account)?)
+            // Whoever lost their own access through a typo could not correct it.
+            Ok(account != actor && !roles::is_chair(ctx, &stored_term.community, account)?)
         }
         None if member.office == Office::Director => {
             Ok(!term.is_caretaker(actor) && roles::is_chair(ctx, &stored_term.community, actor)?)
