@@ -307,9 +307,12 @@ impl Server {
 
     /// Runs the binary with extra arguments.
     pub(crate) fn spawn_with(postgres: Option<Database>, extra_args: &[&str]) -> Self {
+        Self::spawn_in(tempfile::tempdir().unwrap(), postgres, extra_args)
+    }
+
+    fn spawn_in(folder: TempDir, postgres: Option<Database>, extra_args: &[&str]) -> Self {
         let extra_args: Vec<String> =
             extra_args.iter().map(|&argument| argument.to_owned()).collect();
-        let folder = tempfile::tempdir().unwrap();
         let secrets = folder.path().join("secrets.toml");
         program(&["secrets", "--test", "--out", secrets.to_str().unwrap()]).ok();
         let database = match &postgres {
@@ -536,7 +539,16 @@ impl Server {
     /// Runs the binary with a watched clock that stands still. Jobs run only when the clock is moved
     /// or [`Self::run_jobs`] is called.
     pub(crate) fn simulated(extra_args: &[&str]) -> Self {
-        Self::spawn_with(None, extra_args).restarted_at(START_TIME.parse().unwrap())
+        let folder = tempfile::tempdir().unwrap();
+        let clock = folder.path().join("clock");
+        let start: jiff::Timestamp = START_TIME.parse().unwrap();
+        std::fs::write(&clock, start.as_millisecond().to_string()).unwrap();
+
+        // Even a brief start with timers would leave the database in an unpredictable state.
+        let arguments = [extra_args, &["--test-simulation", clock.to_str().unwrap()]].concat();
+        let server = Self::spawn_in(folder, None, &arguments);
+        server.run_jobs();
+        server
     }
 
     /// Restarts the process as a [simulated](Self::simulated) one, with its clock at this time.
