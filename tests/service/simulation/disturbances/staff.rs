@@ -33,7 +33,7 @@ pub(super) const ALL: &[Disturbance] = &[
         run.adopt(Quirk::HandOutUnrecorded)
     })
     .only_if(Setting::has_paper)
-    .may_end_within(Step::Open..=Step::Close, |run, _| run.record_hand_out()),
+    .may_end_within(Step::Open..=Step::Close, catch_up_on_hand_out),
     Disturbance::new("extension", Ordinary, &[Step::MidVote..=Step::LateVotes], extend),
     Disturbance::new("forgotten-password", Ordinary, OFTEN_IN_DISPUTES, |run, number| {
         run.help_with_password(TEAM[number - 1])
@@ -42,6 +42,13 @@ pub(super) const ALL: &[Disturbance] = &[
     Disturbance::new("dismissal", Ordinary, OFTEN_IN_DISPUTES, replace_colleague)
         .with_values(COLLEAGUES),
 ];
+
+/// A list that is entered after voting has ended no longer undoes the omission.
+fn catch_up_on_hand_out(run: &mut Run<'_>, _: usize) -> Option<()> {
+    run.record_hand_out()?;
+
+    (!run.round().has_ended(run.world.now)).then_some(())
+}
 
 fn delay(run: &mut Run<'_>, hours: usize) -> Option<()> {
     run.pass(HOUR * i32::try_from(hours).unwrap());
