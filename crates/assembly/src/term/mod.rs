@@ -22,6 +22,7 @@ use jiff::Span;
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
+use crate::role::Role;
 use crate::term::ownership::Holding;
 use crate::term::proposal::{Proposal, Side, Typist};
 use crate::term::recall::RecallDraft;
@@ -264,6 +265,9 @@ pub struct Term {
     /// The roles that were taken away because the election is annulled. `None` until that is done.
     #[serde(default)]
     pub suspended_roles: Option<Vec<SuspendedRole>>,
+    /// The roles that the suspension left in place, each with the id of its account or invitation.
+    #[serde(default)]
+    pub spared_roles: Vec<(String, Role)>,
     /// The id of the notice that announced an election's annulment, by the id of its poll.
     #[serde(default)]
     pub annulment_notices: BTreeMap<String, String>,
@@ -305,6 +309,7 @@ impl Term {
             end_before_annulment: None,
             unseated: Vec::new(),
             suspended_roles: None,
+            spared_roles: Vec::new(),
             annulment_notices: BTreeMap::new(),
             min_members: None,
             added_seats: Vec::new(),

@@ -11,7 +11,7 @@ use super::{BACKERS_OF_TIED, DAY, OTHERS_CHOICE, TIED, choice, owner, voter_of, 
 use crate::governance::terms::{current, day, names, step};
 use crate::stories;
 use crate::support::server::{PASSWORD, Person, Server, secret};
-use crate::upkeep::tasks::{find_task, read_list};
+use crate::upkeep::tasks::{find_task, list_kinds, read_list};
 use crate::voting::casting::world::Open;
 use crate::voting::disclosure::verify_record;
 use crate::voting::opening::Announced;
@@ -149,6 +149,7 @@ fn an_order_suspends_the_roles_of_the_committee_until_it_is_revoked(server: &Ser
     open.rule([&operator, &supervisor], &revoke(number));
     assert_eq!(accounts.map(read_roll), [200; 5]);
     assert_eq!(stand_ins.map(read_roll), [404; 3]);
+    assert_eq!(read_roll(&independent), 200, "this teller joined just before the annulment");
     assert_eq!(read_link(&unused_link), "withdrawn");
     assert!(read_annulments(chair).is_null());
     assert_eq!(canvasser.get("/api/v1/me").ok(200)["roles"][0]["buildings"], offer["buildings"]);
@@ -187,6 +188,34 @@ fn revoking_an_order_from_the_objection_period_starts_the_term(server: &Server) 
     open.rule(panel, &revoke(number));
     assert_eq!(count_seats_and_members(&open), (5, 5));
     verify_record(&open);
+}
+
+fn a_failed_first_election_can_be_repeated_after_its_filing(server: &Server) {
+    let open =
+        elect(server, announce_election(server, Community::new(server), &[]), &NOMINEES[..2]);
+    open.try_finalize().ok(200);
+    open.step("file").ok(200);
+
+    let chair = &open.poll.chair;
+    assert!(open.has_own_task(chair, "elect_again"));
+    chair.request("POST", &format!("{}/begin-again", open.poll.path)).send().ok(201);
+    assert!(!open.has_own_task(chair, "elect_again"));
+}
+
+fn an_order_on_a_filed_poll_does_not_bring_back_its_old_tasks(server: &Server) {
+    let open =
+        elect(server, announce_election(server, Community::new(server), &[]), &NOMINEES[..5]);
+    open.try_finalize().ok(200);
+    open.step("file").ok(200);
+
+    let Announced { chair, community, .. } = &open.poll;
+    let before = read_list(chair, community);
+    open.scan_order(chair, open.propose(chair, &order(0))).ok(200);
+    let during = read_list(chair, community);
+
+    let mut kinds = list_kinds(&during);
+    kinds.retain(|kind| !["confirm_ruling", "ask_for_confirmation"].contains(kind));
+    assert_eq!(kinds, list_kinds(&before));
 }
 
 fn a_by_election_enlarges_the_committee_within_the_legal_range(server: &Server) {
@@ -332,6 +361,8 @@ stories!(
     a_revote_seats_nobody_if_a_recount_changes_who_is_tied,
     an_order_suspends_the_roles_of_the_committee_until_it_is_revoked,
     revoking_an_order_from_the_objection_period_starts_the_term,
+    a_failed_first_election_can_be_repeated_after_its_filing,
+    an_order_on_a_filed_poll_does_not_bring_back_its_old_tasks,
     a_by_election_enlarges_the_committee_within_the_legal_range,
     a_committee_of_four_has_too_few_members_before_and_after_a_failed_revote,
     a_revote_that_became_final_during_an_annulment_counts_after_its_revocation,

@@ -5,14 +5,14 @@
 
 use std::collections::BTreeSet;
 
-use jiff::civil::Date;
+use yepiao_assembly::role::Role as Office;
 use yepiao_assembly::term::SuspendedRole;
+use yepiao_store::TextEnum as _;
 use yepiao_store::accounts::event::EventKind;
 use yepiao_store::accounts::invitation::{self, Grant};
 use yepiao_store::accounts::membership::{self, Membership};
 use yepiao_store::base::cursor::StaffCursor;
-use yepiao_store::ids::AccountId;
-use yepiao_store::{Millis, TextEnum as _};
+use yepiao_store::ids::{AccountId, CommunityId};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::committee::roles::{self, COMMITTEE_ROLES};
@@ -109,27 +109,43 @@ pub(crate) fn suspend_roles(
     for member in &mut stored_term.term.members {
         roles::withdraw_invitation(ctx, &stored_term.community, member)?;
     }
+
+    stored_term.term.spared_roles = list_all_roles(ctx, &stored_term.community)?;
     Ok(())
 }
 
-/// Ends the roles and invitations that were given after the committee's `last_day` in office. Like
-/// the suspension, this spares only supervisors.
+/// Lists the community's roles, each with the id of the account or invitation that has it.
+fn list_all_roles(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Vec<(String, Office)>> {
+    let mut listed = Vec::new();
+    for link in invitation::page(ctx.conn, community, "", i64::MAX)? {
+        if let Grant::Role(role) = link.role {
+            listed.push((link.id.into(), role.office()));
+        }
+    }
+
+    for row in membership::page(ctx.conn, community, StaffCursor::START, i64::MAX)? {
+        listed.push((row.membership.account_id.into(), row.membership.role.office()));
+    }
+    Ok(listed)
+}
+
+/// Ends the roles and invitations that were given during the suspension. Like the suspension, this
+/// spares supervisors.
 fn dismiss_stand_ins(
     ctx: &mut Context<'_>,
     stored_term: &mut StoredTerm,
     actor: Option<&AccountId>,
-    last_day: Date,
+    spared_roles: &[(String, Office)],
 ) -> Result<()> {
     let community = &stored_term.community;
     let caretaker = &mut stored_term.term.caretaker;
-    let is_stand_in = |ctx: &mut Context<'_>, role: Role, since: Millis| -> Result<bool> {
-        let (_, first_day) = load_law_and_day(ctx, community, since)?;
-        Ok(role != Role::Supervisor && first_day > last_day)
+    let is_stand_in = |id: &str, role: Role| {
+        role != Role::Supervisor && !spared_roles.contains(&(id.to_owned(), role.office()))
     };
 
     for link in invitation::page(ctx.conn, community, "", i64::MAX)? {
         if let Grant::Role(role) = link.role
-            && is_stand_in(ctx, role, link.created_at)?
+            && is_stand_in(&link.id, role)
         {
             invitation::withdraw(ctx.conn, community, &link.id)?;
             caretaker.take_if(|caretaker| caretaker.invitation == link.id.as_str());
@@ -137,7 +153,7 @@ fn dismiss_stand_ins(
     }
 
     for row in membership::page(ctx.conn, community, StaffCursor::START, i64::MAX)? {
-        if is_stand_in(ctx, row.membership.role, row.membership.granted_at)? {
+        if is_stand_in(&row.membership.account_id, row.membership.role) {
             roles::remove_role(ctx, actor, &row.membership)?;
         }
     }
@@ -151,10 +167,10 @@ pub(crate) fn reinstate(
     stored_term: &mut StoredTerm,
     actor: Option<&AccountId>,
 ) -> Result<()> {
-    let last_day = stored_term.term.ends_on;
     stored_term.term.reinstate();
 
     let suspended_roles = stored_term.term.suspended_roles.take().unwrap_or_default();
+    let spared_roles = std::mem::take(&mut stored_term.term.spared_roles);
     let (_, today) = load_law_and_today(ctx, &stored_term.community)?;
     if stored_term.term.has_ended(today) {
         return Ok(());
@@ -163,7 +179,7 @@ pub(crate) fn reinstate(
     // Otherwise the stand-ins leave at the hand-over, or are the only ones who can run the console.
     let has_chair = suspended_roles.iter().any(|suspended| suspended.role == Role::Chair.office());
     if has_chair && stored_term.term.handed_over_on.is_some() {
-        dismiss_stand_ins(ctx, stored_term, actor, last_day)?;
+        dismiss_stand_ins(ctx, stored_term, actor, &spared_roles)?;
     }
 
     let community = &stored_term.community;
