@@ -104,14 +104,15 @@ fn hand_over(call: Call, path: PathParams<TermPath>) -> PendingAnswer {
 )]
 fn list_own_hand_overs(call: Call) -> PendingAnswer {
     call.query_signed_in(|ctx, caller| {
+        let former = terms::list_former_communities(ctx, caller)?;
         let hand_overs =
-            terms::list_own_hand_overs(ctx, caller)?.into_iter().map(|own| OwnHandOver {
+            terms::list_own_hand_overs(ctx, caller, &former)?.into_iter().map(|own| OwnHandOver {
                 community: own.community.id.into(),
                 community_name: own.community.name,
                 day: own.day.to_string(),
                 taken_by: own.taker,
             });
-        let annulments = terms::list_own_annulments(ctx, caller)?
+        let annulments = terms::list_annulled(ctx, &former)?
             .into_iter()
             .map(|row| OwnAnnulment { community: row.id.into(), community_name: row.name })
             .collect();

@@ -115,7 +115,7 @@ fn find_successor_name(
 }
 
 /// Lists the communities in which the caller no longer has a role.
-fn list_former_communities(ctx: &mut Context<'_>, caller: &Caller) -> Result<Vec<CommunityId>> {
+pub fn list_former_communities(ctx: &mut Context<'_>, caller: &Caller) -> Result<Vec<CommunityId>> {
     let memberships = membership::list_by_account(ctx.conn, &caller.account)?;
     // Joining a community adds an entry to its audit log.
     let chains = audit::chains_by_account(ctx.conn, &caller.account)?;
@@ -126,13 +126,13 @@ fn list_former_communities(ctx: &mut Context<'_>, caller: &Caller) -> Result<Vec
     Ok(community_ids)
 }
 
-/// Lists the caller's former communities whose committee's election is annulled.
-pub fn list_own_annulments(
+/// Lists those of the communities whose committee's election is annulled.
+pub fn list_annulled(
     ctx: &mut Context<'_>,
-    caller: &Caller,
+    communities: &[CommunityId],
 ) -> Result<Vec<community::Community>> {
     let mut found = Vec::new();
-    for id in &list_former_communities(ctx, caller)? {
+    for id in communities {
         if committee::find_current(ctx, id)?.is_some_and(|stored| stored.term.is_annulled()) {
             found.extend(community::by_id(ctx.conn, id)?);
         }
@@ -140,10 +140,14 @@ pub fn list_own_annulments(
     Ok(found)
 }
 
-/// The caller's last hand-over in each community in which they no longer have a role.
-pub fn list_own_hand_overs(ctx: &mut Context<'_>, caller: &Caller) -> Result<Vec<OwnHandOver>> {
+/// The caller's last hand-over in each of these communities.
+pub fn list_own_hand_overs(
+    ctx: &mut Context<'_>,
+    caller: &Caller,
+    communities: &[CommunityId],
+) -> Result<Vec<OwnHandOver>> {
     let mut found = Vec::new();
-    for id in &list_former_communities(ctx, caller)? {
+    for id in communities {
         let terms = committee::list_terms(ctx, id, i64::MAX, 2)?;
         let newest = terms.iter().find_map(|stored_term| {
             let own = stored_term.term.hand_overs.iter().rfind(|hand_over| {

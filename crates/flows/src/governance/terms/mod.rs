@@ -20,7 +20,8 @@ pub(crate) use elections::apply_tie_draw;
 pub use entry::{NewMember, NewTerm, add_member, create_term, update_member, update_term};
 pub use events::{record_event, withdraw_event};
 pub use hand_over::{
-    HandOverParties, list_own_annulments, list_own_hand_overs, load_hand_over_parties,
+    HandOverParties, list_annulled, list_former_communities, list_own_hand_overs,
+    load_hand_over_parties,
 };
 pub use next_polls::{CommitteePollRequest, Recall, create_poll_draft};
 pub use proposals::{

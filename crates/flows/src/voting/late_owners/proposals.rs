@@ -60,12 +60,17 @@ pub fn is_left_out(ctx: &mut Context<'_>, claim: &Claim) -> Result<bool> {
         return Ok(false);
     }
 
+    let polls = list_frozen_polls(ctx, &claim.community_id)?;
+    if polls.is_empty() {
+        return Ok(false);
+    }
+
     let address = claims::address(claim);
     let Some(newest) = rolls::latest(ctx, &claim.community_id)? else { return Ok(false) };
     let addresses = std::slice::from_ref(&address);
     let units = voting_names::load_units(ctx, &claim.community_id, &newest.id, addresses)?;
 
-    for poll in list_frozen_polls(ctx, &claim.community_id)? {
+    for poll in polls {
         let is_entitled = units.iter().any(|unit| has_vote(&poll, unit));
         if is_entitled && list_voting_units(ctx, &poll, addresses)?.is_empty() {
             return Ok(true);

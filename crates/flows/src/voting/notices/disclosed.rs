@@ -3,8 +3,6 @@
 //! Staff can reword any draft, and facts can change while it waits. The disclosure is therefore
 //! written again when the notice is frozen.
 
-use std::collections::BTreeMap;
-
 use yepiao_assembly::notice::draft::GAP;
 use yepiao_assembly::notice::{self, Kind, Part};
 use yepiao_assembly::pasted::clean_line;
@@ -96,15 +94,17 @@ pub(crate) fn find_notice_without_ruling(
     let last_ruling = rulings.iter().filter_map(|ruling| confirmations.get(&ruling.number)).max();
     let Some(&last_ruling) = last_ruling else { return Ok(None) };
 
-    let mut frozen_notices = BTreeMap::new();
+    let mut newest = None;
     for notice in page(ctx, poll, "", i64::MAX)?.into_iter().filter(has_disclosure) {
         let Some(frozen) = chronology::find_freezing(ctx, poll, &notice.row.id)? else { continue };
         if frozen > last_ruling {
             return Ok(None);
         }
-        frozen_notices.insert(frozen, notice);
+        if newest.as_ref().is_none_or(|(latest, _)| *latest < frozen) {
+            newest = Some((frozen, notice));
+        }
     }
-    frozen_notices.values().next_back().map_or(Ok(None), Notice::digest)
+    newest.map_or(Ok(None), |(_, notice)| notice.digest())
 }
 
 fn has_disclosure(notice: &Notice) -> bool {
