@@ -470,6 +470,16 @@ fn the_run_off_is_offered_for_ninety_days_after_the_filing(server: &Server) {
     assert!(!is_offered(&open));
 }
 
+fn a_fresh_poll_on_the_same_question_replaces_the_run_off(server: &Server) {
+    let mut open = Open::ruled(server, 4, &json!([choice()]), &long_calendar());
+    vote_and_publish(&mut open, &OFFERS);
+    assert!(is_run_off_offered(&open.poll));
+
+    let polls = format!("/api/v1/communities/{}/polls", open.poll.community);
+    open.poll.chair.post(&polls, &json!({ "title": "重新选聘", "items": [choice()] })).ok(201);
+    assert!(!is_run_off_offered(&open.poll));
+}
+
 fn owners_who_reject_all_offers_get_no_run_off(server: &Server) {
     let mut open = Open::ruled(server, 4, &json!([choice()]), &long_calendar());
     let item = vote_and_publish(&mut open, &[NONE_OF_THESE, NONE_OF_THESE, OFFERS[0]]);
@@ -485,5 +495,6 @@ stories!(
     a_run_off_decides_when_no_option_has_a_majority,
     an_undecided_run_off_has_no_third_round,
     the_run_off_is_offered_for_ninety_days_after_the_filing,
+    a_fresh_poll_on_the_same_question_replaces_the_run_off,
     owners_who_reject_all_offers_get_no_run_off,
 );

@@ -4,25 +4,28 @@
 //! A run-off is a [second round](super::second_round). The certificate says which options take
 //! part. There is no third round.
 
+use std::collections::BTreeMap;
+
 use yepiao_assembly::meaning::ItemMeaning;
 use yepiao_election::package::{AgendaItem, ChoiceItem};
 
-use crate::voting::counting;
 use crate::voting::polls::Poll;
 use crate::voting::ties::second_round::{SecondRound, check_result_published};
+use crate::voting::{counting, repeat};
 use crate::{CommunityAccess, Context, Refusal, Result};
 
-/// The undecided choices of a counted poll, each with only the options that go into the run-off.
+/// The undecided choices of a counted poll by position, each with only the options that go into the
+/// run-off.
 fn list_run_off_items(
     ctx: &mut Context<'_>,
     first_round: &Poll,
-) -> Result<Vec<(AgendaItem, ItemMeaning)>> {
+) -> Result<BTreeMap<usize, (AgendaItem, ItemMeaning)>> {
     if !first_round.has_choice() {
-        return Ok(Vec::new());
+        return Ok(BTreeMap::new());
     }
     let results = counting::certified_result(ctx, &first_round.row.id)?.result.items;
 
-    let mut items = Vec::new();
+    let mut items = BTreeMap::new();
     for (position, (item, result)) in first_round.items.iter().zip(results).enumerate() {
         let leaders = result.readings.by_rule.run_off;
         if let AgendaItem::Choice(choice) = item
@@ -32,17 +35,25 @@ fn list_run_off_items(
                 leaders.iter().filter_map(|offer| choice.offers.get(*offer).cloned()).collect();
             let title = SecondRound::RunOff.mark_title(&choice.title);
             let run_off = AgendaItem::Choice(ChoiceItem { title, offers, ..choice.clone() });
-            items.push((run_off, first_round.meaning.of_item(position).clone()));
+            items.insert(position, (run_off, first_round.meaning.of_item(position).clone()));
         }
     }
     Ok(items)
 }
 
-/// Whether the poll's published result calls for a run-off that has not been created.
+/// Whether the poll's published result calls for a run-off that has not been created. Staff may
+/// instead have put the question to a fresh poll, for example with new offers.
 pub(crate) fn awaits_run_off(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
-    Ok(check_result_published(poll).is_ok()
-        && poll.run_off.is_none()
-        && !list_run_off_items(ctx, poll)?.is_empty())
+    if check_result_published(poll).is_err() || poll.run_off.is_some() {
+        return Ok(false);
+    }
+
+    for position in list_run_off_items(ctx, poll)?.into_keys() {
+        if repeat::find_repeat_of_item(ctx, poll, position)?.is_none() {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// Creates the run-off for all undecided choices of `first_round`, which the caller has locked.
@@ -60,5 +71,5 @@ pub fn create_run_off(
     if items.is_empty() {
         return Err(Refusal::NoRunOff.into());
     }
-    SecondRound::RunOff.create(ctx, access, first_round, items)
+    SecondRound::RunOff.create(ctx, access, first_round, items.into_values().collect())
 }
