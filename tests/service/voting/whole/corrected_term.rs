@@ -90,7 +90,8 @@ fn an_order_suspends_the_roles_of_the_committee_until_it_is_revoked(server: &Ser
         secret(answer.ok(201)["link"].as_str().unwrap())
     };
 
-    let [independent, taken_over] = ["teller"; 2].map(|role| chair.add_staff(community, role));
+    let [independent, taken_over, borrowed] =
+        ["teller"; 3].map(|role| chair.add_staff(community, role));
     let offices = json!({
         "starts_on": term["starts_on"],
         "ends_on": term["ends_on"],
@@ -103,11 +104,16 @@ fn an_order_suspends_the_roles_of_the_committee_until_it_is_revoked(server: &Ser
     let clerk = director.add_staff(community, "member");
     let teller = director.add_staff(community, "teller");
 
-    let reset_path = format!("{community_path}/staff/{}/reset", taken_over.id);
-    let reset = director.request("POST", &reset_path).send().ok(201);
-    let body = json!({ "secret": secret(reset["link"].as_str().unwrap()), "password": PASSWORD });
-    server.post("/api/v1/invitations/reset", &body).ok(204);
-    let taken_over = server.sign_in(&taken_over.login, PASSWORD);
+    let take_over = |chair: &Person<'_>, colleague: &Person<'_>| {
+        let reset_path = format!("{community_path}/staff/{}/reset", colleague.id);
+        let reset = chair.request("POST", &reset_path).send().ok(201);
+        let link = reset["link"].as_str().unwrap();
+        let body = json!({ "secret": secret(link), "password": PASSWORD });
+
+        server.post("/api/v1/invitations/reset", &body).ok(204);
+        server.sign_in(&colleague.login, PASSWORD)
+    };
+    let taken_over = take_over(&director, &taken_over);
 
     let offer = json!({ "role": "canvasser", "buildings": ["1"] });
     let invitation = director.post(&format!("{community_path}/invitations"), &offer).ok(201);
@@ -143,12 +149,13 @@ fn an_order_suspends_the_roles_of_the_committee_until_it_is_revoked(server: &Ser
     let caretaker = server.accept_invitation(&invite(&supervisor, &Value::Null));
     let assistant = caretaker.add_staff(community, "teller");
     let unused_link = operator.invite(community, "chair");
-    let stand_ins = [&caretaker, &assistant, &operator.add_staff(community, "chair")];
-    assert_eq!(stand_ins.map(read_roll), [200; 3]);
+    let borrowed = take_over(&caretaker, &borrowed);
+    let stand_ins = [&caretaker, &assistant, &borrowed, &operator.add_staff(community, "chair")];
+    assert_eq!(stand_ins.map(read_roll), [200; 4]);
 
     open.rule([&operator, &supervisor], &revoke(number));
     assert_eq!(accounts.map(read_roll), [200; 5]);
-    assert_eq!(stand_ins.map(read_roll), [404; 3]);
+    assert_eq!(stand_ins.map(read_roll), [404; 4]);
     assert_eq!(read_roll(&independent), 200, "this teller joined just before the annulment");
     assert_eq!(read_link(&unused_link), "withdrawn");
     assert!(read_annulments(chair).is_null());

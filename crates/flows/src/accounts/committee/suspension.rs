@@ -12,7 +12,7 @@ use yepiao_store::accounts::event::EventKind;
 use yepiao_store::accounts::invitation::{self, Grant};
 use yepiao_store::accounts::membership::{self, Membership};
 use yepiao_store::base::cursor::StaffCursor;
-use yepiao_store::ids::{AccountId, CommunityId};
+use yepiao_store::ids::AccountId;
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::committee::roles::{self, COMMITTEE_ROLES};
@@ -22,6 +22,14 @@ use crate::accounts::roles::{Role, may_grant};
 use crate::accounts::staff::parse_buildings;
 use crate::base::column;
 use crate::{Context, Result};
+
+/// When the election was annulled.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Annulment {
+    Now,
+    /// Version 0.6.0 suspended nobody, so stand-ins may have joined since the term's last day.
+    BeforeUpgrade,
+}
 
 /// Lists the committee roles of the members, and the roles through which they could keep access.
 /// Even a teller or canvasser can look up owners. Supervisors stay, because they appoint whoever
@@ -53,19 +61,19 @@ fn list_roles_from_term(
     let mut listed = Vec::new();
     for held in staff {
         let is_own = COMMITTEE_ROLES.contains(&held.role) && members.contains(&held.account_id);
-        if is_own || is_open_to_members(ctx, stored_term, &members, &held)? {
+        if is_own || is_open_to(ctx, stored_term, &members, &held)? {
             listed.push(held);
         }
     }
     Ok(listed)
 }
 
-/// Whether a member could be using this role, because they created its invitation or the account's
-/// last password reset link during the term.
-fn is_open_to_members(
+/// Whether one of `people` could be using this role, because they created its invitation or the
+/// account's last password reset link during the term.
+fn is_open_to(
     ctx: &mut Context<'_>,
     stored_term: &StoredTerm,
-    members: &BTreeSet<AccountId>,
+    people: &BTreeSet<AccountId>,
     held: &Membership,
 ) -> Result<bool> {
     let history = History::load(ctx, &held.account_id)?;
@@ -76,7 +84,7 @@ fn is_open_to_members(
     }
 
     for (creator, used_at) in links {
-        if creator.as_ref().is_some_and(|creator| members.contains(creator)) {
+        if creator.as_ref().is_some_and(|creator| people.contains(creator)) {
             let (_, used_on) = load_law_and_day(ctx, &stored_term.community, used_at)?;
             if used_on >= stored_term.term.starts_on {
                 return Ok(true);
@@ -91,6 +99,7 @@ pub(crate) fn suspend_roles(
     ctx: &mut Context<'_>,
     stored_term: &mut StoredTerm,
     actor: Option<&AccountId>,
+    annulment: Annulment,
 ) -> Result<()> {
     let mut suspended = Vec::new();
     for held in list_roles_from_term(ctx, stored_term)? {
@@ -110,27 +119,40 @@ pub(crate) fn suspend_roles(
         roles::withdraw_invitation(ctx, &stored_term.community, member)?;
     }
 
-    stored_term.term.spared_roles = list_all_roles(ctx, &stored_term.community)?;
+    spare_roles(ctx, stored_term, annulment)
+}
+
+/// Notes the roles and invitations that are older than the annulment, so that its revocation can
+/// tell them from those of the stand-ins.
+fn spare_roles(
+    ctx: &mut Context<'_>,
+    stored_term: &mut StoredTerm,
+    annulment: Annulment,
+) -> Result<()> {
+    let community = &stored_term.community;
+
+    let mut grants = Vec::new();
+    for link in invitation::page(ctx.conn, community, "", i64::MAX)? {
+        if let Grant::Role(role) = link.role {
+            grants.push((String::from(link.id), role, link.created_at));
+        }
+    }
+    for row in membership::page(ctx.conn, community, StaffCursor::START, i64::MAX)? {
+        let held = row.membership;
+        grants.push((held.account_id.into(), held.role, held.granted_at));
+    }
+
+    for (id, role, since) in grants {
+        let (_, first_day) = load_law_and_day(ctx, community, since)?;
+        if annulment == Annulment::Now || first_day <= stored_term.term.ends_on {
+            stored_term.term.spared_roles.push((id, role.office()));
+        }
+    }
     Ok(())
 }
 
-/// Lists the community's roles, each with the id of the account or invitation that has it.
-fn list_all_roles(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Vec<(String, Office)>> {
-    let mut listed = Vec::new();
-    for link in invitation::page(ctx.conn, community, "", i64::MAX)? {
-        if let Grant::Role(role) = link.role {
-            listed.push((link.id.into(), role.office()));
-        }
-    }
-
-    for row in membership::page(ctx.conn, community, StaffCursor::START, i64::MAX)? {
-        listed.push((row.membership.account_id.into(), row.membership.role.office()));
-    }
-    Ok(listed)
-}
-
-/// Ends the roles and invitations that were given during the suspension. Like the suspension, this
-/// spares supervisors.
+/// Ends the roles and invitations that were given during the annulment, and the roles through which
+/// their holders could keep access. Like the suspension, this spares supervisors.
 fn dismiss_stand_ins(
     ctx: &mut Context<'_>,
     stored_term: &mut StoredTerm,
@@ -138,25 +160,41 @@ fn dismiss_stand_ins(
     spared_roles: &[(String, Office)],
 ) -> Result<()> {
     let community = &stored_term.community;
-    let caretaker = &mut stored_term.term.caretaker;
-    let is_stand_in = |id: &str, role: Role| {
-        role != Role::Supervisor && !spared_roles.contains(&(id.to_owned(), role.office()))
-    };
+    let is_new = |id: &str, role: Role| !spared_roles.contains(&(id.to_owned(), role.office()));
 
+    let mut dismissed_links = Vec::new();
     for link in invitation::page(ctx.conn, community, "", i64::MAX)? {
         if let Grant::Role(role) = link.role
-            && is_stand_in(&link.id, role)
+            && role != Role::Supervisor
+            && is_new(&link.id, role)
         {
             invitation::withdraw(ctx.conn, community, &link.id)?;
-            caretaker.take_if(|caretaker| caretaker.invitation == link.id.as_str());
+            dismissed_links.push(String::from(link.id));
         }
     }
 
-    for row in membership::page(ctx.conn, community, StaffCursor::START, i64::MAX)? {
-        if is_stand_in(&row.membership.account_id, row.membership.role) {
-            roles::remove_role(ctx, actor, &row.membership)?;
+    let (new_roles, old_roles): (Vec<_>, Vec<_>) =
+        membership::page(ctx.conn, community, StaffCursor::START, i64::MAX)?
+            .into_iter()
+            .map(|row| row.membership)
+            .filter(|held| held.role != Role::Supervisor)
+            .partition(|held| is_new(&held.account_id, held.role));
+    let stand_ins = new_roles.iter().map(|held| held.account_id.clone()).collect();
+
+    for held in &new_roles {
+        roles::remove_role(ctx, actor, held)?;
+    }
+    for held in &old_roles {
+        if is_open_to(ctx, stored_term, &stand_ins, held)? {
+            roles::remove_role(ctx, actor, held)?;
         }
     }
+
+    stored_term.term.caretaker.take_if(|caretaker| {
+        let account = caretaker.account.as_ref().map(AccountId::new);
+        dismissed_links.contains(&caretaker.invitation)
+            || account.is_some_and(|account| stand_ins.contains(&account))
+    });
     Ok(())
 }
 

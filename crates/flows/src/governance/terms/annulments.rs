@@ -124,7 +124,7 @@ fn annul_election(
 ) -> Result<Option<String>> {
     if stored_term.term.poll.as_deref() == Some(&poll.row.id) {
         stored_term.term.annul(today);
-        suspension::suspend_roles(ctx, stored_term, actor)?;
+        suspension::suspend_roles(ctx, stored_term, actor, suspension::Annulment::Now)?;
         return Ok(Some(TERM_ANNULLED.to_owned()));
     }
 

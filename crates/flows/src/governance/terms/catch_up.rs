@@ -33,7 +33,12 @@ pub fn catch_up(ctx: &mut Context<'_>, community: &CommunityId) -> Result<()> {
     if let Some(mut stored_term) = lock_current(ctx, community)?
         && stored_term.term.awaits_suspension()
     {
-        suspension::suspend_roles(ctx, &mut stored_term, None)?;
+        suspension::suspend_roles(
+            ctx,
+            &mut stored_term,
+            None,
+            suspension::Annulment::BeforeUpgrade,
+        )?;
         stored_term.save(ctx)?;
     }
     Ok(())
