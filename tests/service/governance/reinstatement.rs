@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use crate::governance::terms::{Community, current, member, names};
 use crate::owners::namesakes::import_without_ids;
 use crate::stories;
-use crate::support::server::{Person, Server};
+use crate::support::server::{PASSWORD, Person, Server};
 use crate::upkeep::tasks::{find_task, list_kinds, read_list};
 
 const MEMBERS: [&str; 6] = ["张三", "李四", "王五", "赵六", "孙七", "周八"];
@@ -82,7 +82,22 @@ fn a_typo_in_ones_own_flat_can_be_corrected(server: &Server) {
     }
 }
 
+fn a_director_cannot_pass_the_seat_to_the_buyer_alone(server: &Server) {
+    let (community, chair) = set_up(server);
+    server.sign_in("person-0", PASSWORD).add_staff(&community.id, "supervisor");
+    let director = server.accept_invitation(&community.invite(&chair, "张三"));
+    community.hand_over(&chair).ok(204);
+    community.correct_owner(&director, "101", &json!({ "name": "吴兰" }));
+
+    let id = community.member_id("张三");
+    let seat = format!("{}/members/{}", community.term, id.as_str().unwrap());
+    let buyer = json!({ "name": "吴兰", "unit": { "building": "1", "stair": "1", "room": "101" } });
+    director.request("PUT", &seat).json(&buyer).send().ok(202);
+    assert_eq!(names(&current(&director, &community.id), "sitting"), MEMBERS);
+}
+
 stories!(
+    a_director_cannot_pass_the_seat_to_the_buyer_alone,
     a_typo_in_ones_own_flat_can_be_corrected,
     correcting_the_roll_offers_to_reinstate_the_member,
     an_alternate_gives_the_seat_back_first

@@ -116,7 +116,10 @@ impl Member {
     pub fn may_be_same_person(&self, renamed: &Self) -> bool {
         match (&self.holding, &renamed.holding) {
             (Some(old), Some(new)) => {
-                old.holder.resembles(&new.holder) || (old.is_in_doubt && old.unit == new.unit)
+                let is_respelled = old.is_in_doubt
+                    && old.unit == new.unit
+                    && old.holder.may_be_respelled_as(&new.holder);
+                old.holder.resembles(&new.holder) || is_respelled
             }
             (Some(_), None) => false,
             (None, _) => self.name.chars().any(|character| renamed.name.contains(character)),
@@ -265,7 +268,8 @@ pub struct Term {
     /// The roles that were taken away because the election is annulled. `None` until that is done.
     #[serde(default)]
     pub suspended_roles: Option<Vec<SuspendedRole>>,
-    /// The roles that the suspension left in place, each with the id of its account or invitation.
+    /// The roles and invitations that are older than the annulment, and were not suspended. Each has
+    /// the id of its account or invitation.
     #[serde(default)]
     pub spared_roles: Vec<(String, Role)>,
     /// The id of the notice that announced an election's annulment, by the id of its poll.

@@ -62,7 +62,7 @@ impl Holder {
     }
 
     /// Whether `other` could be this entry with its spelling corrected.
-    fn may_be_respelled_as(&self, other: &Self) -> bool {
+    pub(super) fn may_be_respelled_as(&self, other: &Self) -> bool {
         if self.identity.is_some() && other.identity.is_some() {
             return false;
         }

@@ -80,7 +80,7 @@ pub fn newest_terms(conn: &mut Connection, communities: &[&CommunityId]) -> Resu
     Ok(rows.select(TermRow::as_select()).load(conn)?)
 }
 
-/// The same polls as [`super::task::active_poll_ids`], for several communities, unordered.
+/// The polls of several communities that are not filed, cancelled or erased, unordered.
 pub fn active_polls(conn: &mut Connection, communities: &[&CommunityId]) -> Result<Vec<Poll>> {
     let erasure_query = erasures::table
         .filter(erasures::community_id.eq_any(communities))

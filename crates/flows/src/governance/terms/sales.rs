@@ -111,8 +111,7 @@ fn remove_members_who_sold(
         };
         match ownership {
             Ownership::Kept(renewed_holding) => *holding = renewed_holding,
-            // Only a person can clear the flag, so a member who is already flagged is not removed
-            // automatically.
+            // A member who is already flagged is waiting for a person's decision.
             Ownership::Sold if !holding.is_in_doubt => {
                 holding.is_in_doubt = true;
                 sellers.push(id);
@@ -146,6 +145,12 @@ fn may_remove_automatically(
         return Ok(false);
     }
 
+    // Whoever lost their own access through a typo could not correct it.
+    let own_seats = guards::list_own_seats(ctx, stored_term, actor)?;
+    if own_seats.iter().any(|seat| seat.id == seller) {
+        return Ok(false);
+    }
+
     let term = &stored_term.term;
     let (law, _) = load_law_and_today(ctx, &stored_term.community)?;
     let Some(member) = term.sitting().find(|member| member.id == seller) else { return Ok(true) };
@@ -156,10 +161,7 @@ fn may_remove_automatically(
     }
 
     match &member.account.as_ref().map(AccountId::new) {
-        Some(account) => {
-            // Whoever lost their own access through a typo could not correct it.
-            Ok(account != actor && !roles::is_chair(ctx, &stored_term.community, account)?)
-        }
+        Some(account) => Ok(!roles::is_chair(ctx, &stored_term.community, account)?),
         None if member.office == Office::Director => {
             Ok(!term.is_caretaker(actor) && roles::is_chair(ctx, &stored_term.community, actor)?)
         }

@@ -149,7 +149,7 @@ pub fn load(
             tasks.extend(repeat_task.map(|task| task.offer_to(access.roles())));
         }
 
-        // A poll that reached no decision is not filed, so it ends when its objection period does.
+        // A poll that reached no decision needs no filing, so it ends with its objection period.
         let has_ended = counted.poll.has_ended() && counted.poll.has_decided_nothing();
         if !has_ended || tasks.iter().any(|task| task.poll.as_ref() == Some(&counted.poll.row.id)) {
             running_polls.push(running::describe_poll(ctx, counted, today)?);
