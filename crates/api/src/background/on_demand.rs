@@ -8,7 +8,7 @@ use yepiao_flows::{Error, ResultExt as _};
 use yepiao_store::Millis;
 
 use crate::background::schedule::{self, Backlog};
-use crate::background::{backups, counting, time_stamps};
+use crate::background::{backups, ballot_queue, counting, time_stamps};
 use crate::outside::gateway;
 use crate::state::service::Service;
 use crate::state::transaction;
@@ -63,6 +63,7 @@ pub fn run_due_jobs(service: &Service) -> BTreeSet<String> {
         jobs.note_failure("the jobs never run out of work".to_owned());
     }
 
+    ballot_queue::notify_pending_voters(service);
     gateway::send_due_messages(service);
 
     let mut saved_heads = jobs.saved_heads.lock().unwrap_or_else(PoisonError::into_inner);

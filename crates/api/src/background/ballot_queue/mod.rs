@@ -26,6 +26,7 @@ use in_flight::{InFlightGuard, InFlightSet};
 use limiter::CastLimiter;
 use queue::Queue;
 use tokio::sync::oneshot;
+pub(super) use workers::notify_pending_voters;
 use yepiao_election::ballot::Ballot;
 use yepiao_election::ballot::hints::{HintedBallot, Submission};
 use yepiao_flows::voting::casting::cast::IncomingBallot;
@@ -137,7 +138,10 @@ impl BallotQueue {
         for _ in 0..checker_count {
             queue.threads.push(spawn("check", workers::run_checker)?);
         }
-        queue.threads.push(spawn("tell", workers::run_notifier)?);
+        // The notifier has a timer, so a simulation runs it on demand instead.
+        if shared.service.on_demand_jobs().is_none() {
+            queue.threads.push(spawn("tell", workers::run_notifier)?);
+        }
         queue.shared_writer = Some(spawn("write", workers::run_shared_writer)?);
         for _ in 0..poll_writer_count {
             queue.poll_writers.push(spawn("write-poll", workers::run_poll_writer)?);

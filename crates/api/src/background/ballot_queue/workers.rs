@@ -19,6 +19,7 @@ use crate::background::ballot_queue::queue::Batching;
 use crate::background::ballot_queue::{BallotJob, SharedState};
 use crate::http::handler_error::HandlerError;
 use crate::http::problem::Code;
+use crate::state::service::Service;
 use crate::state::transaction;
 
 /// Larger batches gain little and delay the first ballot. Waiting helps because each batch, however
@@ -339,7 +340,7 @@ pub(super) fn run_notifier(shared: &SharedState) {
             defer_notifications(deferred_since, shared.in_flight.count(), Instant::now());
         match deferred_since {
             Some(_) => wake_notifier(shared),
-            None => notify_pending_voters(shared),
+            None => notify_pending_voters(&shared.service),
         }
     }
 }
@@ -355,9 +356,9 @@ fn defer_notifications(
         .then_some(since)
 }
 
-fn notify_pending_voters(shared: &SharedState) {
+pub(in crate::background) fn notify_pending_voters(service: &Service) {
     loop {
-        match transaction::write(&shared.service, |ctx| {
+        match transaction::write(service, |ctx| {
             cast::send_cast_notifications(ctx, NOTIFY_BATCH_SIZE)
         }) {
             Ok(true) => {}
