@@ -27,7 +27,11 @@ impl History {
     pub(crate) fn load(ctx: &mut Context<'_>, id: &AccountId) -> Result<Self> {
         let account = account::by_id(ctx.conn, id)?
             .ok_or(InternalError::Impossible("an act of an unknown account"))?;
-        Ok(Self { account, events: event::list(ctx.conn, id)? })
+
+        // Ids do not order the events of one millisecond, and an answer must follow its subject.
+        let mut events = event::list(ctx.conn, id)?;
+        events.sort_by_key(|event| (event.at, event.subject.is_some()));
+        Ok(Self { account, events })
     }
 
     pub(crate) fn list(&self, kind: EventKind) -> impl DoubleEndedIterator<Item = &Event> {

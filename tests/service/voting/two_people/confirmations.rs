@@ -1,10 +1,12 @@
 //! How honest staff end a link between two accounts.
 
+use std::time::Duration;
+
 use serde_json::{Value, json};
 
 use super::{
     TELLERS, announce_resets, answer, confirm, find_question, hand_out, invite_teller,
-    list_questions, make_chair_a_teller, open_proposal, publish, receive, request_reset,
+    list_questions, make_chair_a_teller, open_proposal, publish, receive, request_reset, reset,
     reset_teller, warns_about,
 };
 use crate::accounts::api_tokens::create_client;
@@ -291,6 +293,23 @@ fn a_namesake_with_another_phone_number_only_cannot_review_that_nomination(serve
     find_task(&read_list(&election.chair, &election.community), "confirm_colleague");
     confirm(&election.chair, &election.path(), "namesake", &namesake).ok(200);
     election.does(&namesake, &own, "reviews", &review).ok(200);
+}
+
+#[test]
+fn a_confirmation_holds_if_the_clock_stands_still_or_was_put_back() {
+    let server = Server::simulated(&[]);
+    let election = Election::nominating(&server);
+    let [colleague, witness] = &election.members;
+
+    // The events of one millisecond have ids in random order, so one attempt could pass by luck.
+    for seconds_back in [0, 0, 0, 0, 0, 0, 20] {
+        server.wait(30);
+        reset(&server, &election.community, &election.chair, colleague);
+        server.set_clock(server.now() - Duration::from_secs(seconds_back));
+
+        confirm(witness, &election.path(), "reset", colleague).ok(200);
+        assert_eq!(list_questions(witness, &election.path()), [] as [Value; 0]);
+    }
 }
 
 stories!(

@@ -230,6 +230,8 @@ pub fn confirm_question(
         StaffQuestionKind::AllowRemoval => EventKind::RemovalAllowed,
     };
     let event = Event {
+        // If the clock was put back, an answer dated before its question would have no effect.
+        at: question.since.map_or(ctx.now, |since| since.max(ctx.now)),
         community_id: Some(poll.row.community_id.clone()),
         by_id: Some(people.second().account().to_owned()),
         as_of: poll.meeting().notice_at.min(ctx.now),
