@@ -11,6 +11,7 @@ use crate::upkeep::tasks::{freeze_notice, read_list, record_posting};
 use crate::voting::casting::world::Open;
 use crate::voting::notices::{begun, filled, request_freeze};
 use crate::voting::opening::{Announced, DAY, later};
+use crate::voting::rulings::{order, revoke};
 
 /// The logins and names of the two members who rule.
 const MEMBERS: [(&str, &str); 2] = [("du-qiang", "杜强"), ("dong-lihua", "董丽华")];
@@ -84,6 +85,32 @@ fn a_ruling_that_the_result_stands_is_posted_as_a_correction(server: &Server) {
     assert!(!has_task(&open, &screen));
 }
 
+fn a_correction_is_not_posted_once_a_later_ruling_has_outdated_it(server: &Server) {
+    let (open, _) = post_doubtful_result(server);
+    let chair = &open.poll.chair;
+    rule(&open, &json!({ "kind": "stands", "reason": "本人确认没有投过" }));
+    open.try_finalize().ok(200);
+
+    let people = [chair, &open.sign_in_operator()];
+    let freeze_correction = || {
+        let (path, _) = begun(chair, &open.poll.path, &json!({ "kind": "correction" }));
+        request_freeze(chair, &path, "\"1\"").ok(200)
+    };
+    let is_due =
+        |notice: &Value| has_task(&open, &format!("notices/{}", notice["id"].as_str().unwrap()));
+
+    let number = open.rule(people, &order(0));
+    let annulment = freeze_correction();
+    assert!(is_due(&annulment));
+
+    open.rule(people, &revoke(number));
+    assert!(!is_due(&annulment));
+
+    let revocation = freeze_correction();
+    assert!(is_due(&revocation));
+    assert_contains(&revocation.to_string(), &["其余内容不变：\\n此前更正结果的一项决定已经收回"]);
+}
+
 fn an_annulled_item_is_not_printed_as_carried(server: &Server) {
     let (mut open, old_notice) = post_doubtful_result(server);
     open.poll.wait(server, 5 * DAY);
@@ -117,5 +144,6 @@ fn an_annulled_item_is_not_printed_as_carried(server: &Server) {
 
 stories!(
     a_ruling_that_the_result_stands_is_posted_as_a_correction,
+    a_correction_is_not_posted_once_a_later_ruling_has_outdated_it,
     an_annulled_item_is_not_printed_as_carried,
 );

@@ -85,14 +85,10 @@ pub(crate) fn find_notice_without_ruling(
         return Ok(None);
     }
 
-    let rulings = rulings::list_public(ctx, poll)?;
-    if rulings.is_empty() || rulings::find_awaited(ctx, poll)? == Some(rulings::Awaited::Recount) {
+    let Some(last_ruling) = find_last_ruling(ctx, poll)? else { return Ok(None) };
+    if rulings::find_awaited(ctx, poll)? == Some(rulings::Awaited::Recount) {
         return Ok(None);
     }
-
-    let confirmations = chronology::list_confirmations(ctx, poll)?;
-    let last_ruling = rulings.iter().filter_map(|ruling| confirmations.get(&ruling.number)).max();
-    let Some(&last_ruling) = last_ruling else { return Ok(None) };
 
     let mut newest = None;
     for notice in page(ctx, poll, "", i64::MAX)?.into_iter().filter(has_disclosure) {
@@ -105,6 +101,23 @@ pub(crate) fn find_notice_without_ruling(
         }
     }
     newest.map_or(Ok(None), |(_, notice)| notice.digest())
+}
+
+/// Whether a ruling was made after the notice was frozen, so that posting it now would mislead.
+pub(super) fn predates_ruling(ctx: &mut Context<'_>, poll: &Poll, notice: &Notice) -> Result<bool> {
+    let Some(last_ruling) = find_last_ruling(ctx, poll)? else { return Ok(false) };
+    let frozen = chronology::find_freezing(ctx, poll, &notice.row.id)?;
+    Ok(frozen.is_some_and(|frozen| frozen < last_ruling))
+}
+
+fn find_last_ruling(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<chronology::Position>> {
+    let rulings = rulings::list_public(ctx, poll)?;
+    if rulings.is_empty() {
+        return Ok(None);
+    }
+
+    let confirmations = chronology::list_confirmations(ctx, poll)?;
+    Ok(rulings.iter().filter_map(|ruling| confirmations.get(&ruling.number)).max().copied())
 }
 
 fn has_disclosure(notice: &Notice) -> bool {
@@ -120,16 +133,16 @@ fn write_lines(
 ) -> Result<Vec<String>> {
     // A quoted reason must not look like a placeholder, or the notice could never be frozen.
     let to_plain = |line: &String| clean_line(line).replace('【', "（").replace('】', "）");
-    let mut changes = result_changes::describe(ctx, poll)?;
-    // The notice on the boards may say only that the result was annulled.
-    if text.kind != Kind::Result && is_reinstated(ctx, poll)? {
-        changes.extend(prefill::write_result(ctx, poll)?.lines().map(str::to_owned));
-    }
-
     let printed = disclosure::load_printed(ctx, poll)?;
     let remarks = list_remarks(&printed);
-    let lines: Vec<String> =
-        printed.figures.iter().chain(&changes).chain(&remarks).map(to_plain).collect();
+
+    // A correction starts with its news, while a result notice continues its figures.
+    let parts = if text.kind == Kind::Result {
+        [printed.figures, result_changes::describe(ctx, poll)?, remarks]
+    } else {
+        [describe_correction(ctx, poll)?, printed.figures, remarks]
+    };
+    let lines: Vec<String> = parts.iter().flatten().map(to_plain).collect();
 
     if let Some(matter) = find_part(text, Part::Matter) {
         let is_own = |line: &&str| !outdated.iter().chain(&lines).any(|added| added == line);
@@ -140,9 +153,22 @@ fn write_lines(
     Ok(lines)
 }
 
-fn is_reinstated(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+fn describe_correction(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<String>> {
     let corrections = counting::list_corrections(ctx, &poll.row.id)?;
-    Ok(corrections.iter().any(|correction| matches!(correction.remedy, Remedy::Revoke { .. })))
+    let mut revocations =
+        corrections.iter().map(|correction| matches!(correction.remedy, Remedy::Revoke { .. }));
+
+    let mut lines = Vec::new();
+    if revocations.clone().next_back() == Some(true) {
+        lines.push("此前更正结果的一项决定已经收回，以下面的结果为准。".to_owned());
+    }
+    lines.extend(result_changes::describe(ctx, poll)?);
+
+    // The notice on the boards may say only that the result was annulled.
+    if revocations.any(|is_revocation| is_revocation) {
+        lines.extend(prefill::write_result(ctx, poll)?.lines().map(str::to_owned));
+    }
+    Ok(lines)
 }
 
 fn find_part(text: &mut notice::Notice, part: Part) -> Option<&mut String> {

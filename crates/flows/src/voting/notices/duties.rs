@@ -13,6 +13,7 @@ use yepiao_store::ids::NoticeId;
 use crate::Result;
 use crate::accounts::rehearsal;
 use crate::voting::notices::current::current_publication;
+use crate::voting::notices::disclosed::predates_ruling;
 use crate::voting::notices::posting::{load_postings, summarize_postings};
 use crate::voting::notices::{Context, Notice, Poll, page, posting_summary, rows};
 
@@ -110,7 +111,7 @@ pub(crate) fn list_required_notices(
 }
 
 /// The ids of the corrections that are final, but not posted in all their places. After voting,
-/// only those that announce a ruling still matter.
+/// only those that announce the latest ruling still matter.
 pub(crate) fn list_unposted_corrections(
     ctx: &mut Context<'_>,
     poll: &Poll,
@@ -121,7 +122,10 @@ pub(crate) fn list_unposted_corrections(
         .filter(|notice| notice.text.kind == Kind::Correction)
         .filter(|notice| poll.phase() <= Phase::Open || !notice.meaning.disclosure.is_empty())
     {
-        if posting_summary(ctx, &notice, ctx.now)?.is_some_and(|summary| summary.since.is_none()) {
+        let summary = posting_summary(ctx, &notice, ctx.now)?;
+        if summary.is_some_and(|summary| summary.since.is_none())
+            && !predates_ruling(ctx, poll, &notice)?
+        {
             ids.push(notice.row.id);
         }
     }
