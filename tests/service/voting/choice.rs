@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
-use crate::governance::terms::step;
+use crate::governance::terms::{day, step};
 use crate::stories;
 use crate::support::pictures::PAPER;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
@@ -476,8 +476,32 @@ fn a_fresh_poll_on_the_same_question_replaces_the_run_off(server: &Server) {
     assert!(is_run_off_offered(&open.poll));
 
     let polls = format!("/api/v1/communities/{}/polls", open.poll.community);
-    open.poll.chair.post(&polls, &json!({ "title": "重新选聘", "items": [choice()] })).ok(201);
+    let chair = &open.poll.chair;
+    let draft = chair.post(&polls, &json!({ "title": "重新选聘", "items": [choice()] })).ok(201);
+    assert!(is_run_off_offered(&open.poll), "a draft may be abandoned");
+
+    let path = format!("{polls}/{}", draft["id"].as_str().unwrap());
+    let version = &chair.get(&format!("{path}/road")).ok(200)["next"]["roll_version"];
+    step(chair, &path, "publish-roll", &json!({ "roll_version": version })).ok(200);
     assert!(!is_run_off_offered(&open.poll));
+}
+
+fn the_committee_convenes_the_run_off_once_it_is_in_office(server: &Server) {
+    let mut open = Open::ruled(server, 4, &json!([choice()]), &long_calendar());
+    vote_and_publish(&mut open, &OFFERS);
+    let chair = &open.poll.chair;
+    assert_eq!(chair.get(&open.poll.path).ok(200)["convener"], "preparatory_group");
+
+    let members = ["甲一", "乙二", "丙三", "丁四", "戊五"].map(|name| json!({ "name": name }));
+    let term = json!({
+        "starts_on": day(server, 0),
+        "ends_on": day(server, 900),
+        "seats": 5,
+        "members": members
+    });
+    chair.post(&format!("/api/v1/communities/{}/terms", open.poll.community), &term).ok(201);
+
+    assert_eq!(create_run_off(&open.poll).ok(201)["convener"], "owners_committee");
 }
 
 fn owners_who_reject_all_offers_get_no_run_off(server: &Server) {
@@ -496,5 +520,6 @@ stories!(
     an_undecided_run_off_has_no_third_round,
     the_run_off_is_offered_for_ninety_days_after_the_filing,
     a_fresh_poll_on_the_same_question_replaces_the_run_off,
+    the_committee_convenes_the_run_off_once_it_is_in_office,
     owners_who_reject_all_offers_get_no_run_off,
 );

@@ -98,7 +98,7 @@ pub fn begin(
 
 /// Suggests a convener. This is the owners' committee during its term and the residents' committee
 /// after the term ends. If no committee has been elected, the previous convener is kept.
-fn propose_convener(ctx: &mut Context<'_>, last: &Poll) -> Result<Convener> {
+pub(super) fn propose_convener(ctx: &mut Context<'_>, last: &Poll) -> Result<Convener> {
     match committee::require_current(ctx, &last.row.community_id) {
         Ok(_) => return Ok(Convener::OwnersCommittee),
         Err(Error::Refused(Refusal::TermEnded)) => return Ok(Convener::ResidentsCommittee),

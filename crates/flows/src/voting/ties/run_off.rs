@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use yepiao_assembly::meaning::ItemMeaning;
 use yepiao_election::package::{AgendaItem, ChoiceItem};
 
-use crate::voting::polls::Poll;
+use crate::voting::polls::{self, Poll};
 use crate::voting::ties::second_round::{SecondRound, check_result_published};
 use crate::voting::{counting, repeat};
 use crate::{CommunityAccess, Context, Refusal, Result};
@@ -49,11 +49,19 @@ pub(crate) fn awaits_run_off(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool>
     }
 
     for position in list_run_off_items(ctx, poll)?.into_keys() {
-        if repeat::find_repeat_of_item(ctx, poll, position)?.is_none() {
+        if !is_asked_afresh(ctx, poll, position)? {
             return Ok(true);
         }
     }
     Ok(false)
+}
+
+/// A draft may be abandoned, and another building may vote on a question with the same title.
+fn is_asked_afresh(ctx: &mut Context<'_>, poll: &Poll, position: usize) -> Result<bool> {
+    let Some(id) = repeat::find_repeat_of_item(ctx, poll, position)? else { return Ok(false) };
+
+    let later = polls::load_as_system(ctx, &id)?;
+    Ok(later.row.public_since.is_some() && later.scope == poll.scope)
 }
 
 /// Creates the run-off for all undecided choices of `first_round`, which the caller has locked.

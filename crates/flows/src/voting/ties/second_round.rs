@@ -1,10 +1,11 @@
 //! Logic shared by re-votes and run-offs.
 //!
 //! A second round is a separate poll, because a poll's question, keys, roll and ballots belong to
-//! exactly one count. It copies the first round's rules, scope, attachments, convener and contact.
+//! exactly one count. It copies the first round's rules, scope, attachments and contact.
 //! It follows the normal steps: roll and notice are published for their full periods, so that
 //! everybody knows them, and it needs its own quorum.
 
+use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::meaning::{ItemMeaning, PollMeaning};
 use yepiao_election::package::AgendaItem;
@@ -14,7 +15,7 @@ use yepiao_store::voting::revote as revotes;
 use crate::accounts::audit::{self, Action as Entry};
 use crate::base::column;
 use crate::voting::polls::{self, Poll};
-use crate::voting::team;
+use crate::voting::{next_vote, team};
 use crate::{CommunityAccess, Context, Refusal, Result};
 
 /// Refuses until the first round's result is public.
@@ -69,7 +70,14 @@ impl SecondRound {
             &row.id,
             (self == Self::RunOff).then(|| first_id.clone()),
         )?;
-        polls::record_origin(ctx, first_round, &row.id, first_round.origin.convener)?;
+        let convener = match (self, first_round.origin.convener) {
+            // The group is dissolved once its committee is formed. A re-vote only completes that.
+            (Self::RunOff, Convener::PreparatoryGroup) => {
+                next_vote::propose_convener(ctx, first_round)?
+            }
+            (_, convener) => convener,
+        };
+        polls::record_origin(ctx, first_round, &row.id, convener)?;
         polls::copy_contact(ctx, first_id, &row.id)?;
         let link = match self {
             Self::Revote => {

@@ -69,8 +69,8 @@ export const RUN_OFF = {
   chairOnly: withTitles(({ chair }) => bilingual(`由${chair.zh}发起。`, `The ${chair.en} can start the run-off.`)),
   begin: bilingual('发起第二轮表决', 'Start the run-off'),
   note: bilingual(
-    '会新建一次表决，只有领先的方案，内容不能修改。名册和会议公告要重新公示，通知单要重新发，仍要三分之二以上参加。第二轮是最后一轮。',
-    'This creates a second and final round between the leading options. You cannot edit those options. You will need to publish the roll and meeting notice again and issue new slips. Two-thirds turnout is still required.',
+    '会新建一次表决，只有领先的方案，内容不能修改。名册和会议公告要重新公示，选票或通知单要重新发，仍要三分之二以上参加。第二轮是最后一轮。',
+    'This creates a second and final round between the leading options. You cannot edit those options. You will need to publish the roll and meeting notice again and issue new ballots or slips. Two-thirds turnout is still required.',
   ),
   begun: bilingual('第二轮表决已经建好。', 'The run-off has been created.'),
   exists: bilingual('第二轮表决已经发起。', 'The run-off has been started.'),
