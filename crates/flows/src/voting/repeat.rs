@@ -169,6 +169,16 @@ pub(super) fn repeats_by_link(later: &Poll, original: &Poll, item: &AgendaItem) 
         && later.items.iter().any(|own| settles(own, item) || is_reworded(own))
 }
 
+/// Whether the poll only repeats items that a correction of the original has since decided.
+pub(super) fn is_needless(ctx: &mut Context<'_>, repeat: &Poll) -> Result<bool> {
+    let Some(id) = &repeat.origin.repeat_of else { return Ok(false) };
+    let original = polls::load_as_system(ctx, id)?;
+
+    let is_repeated = |item: &AgendaItem| repeats_by_link(repeat, &original, item);
+    let repeated_count = original.items.iter().filter(|item| is_repeated(item)).count();
+    Ok(repeated_count >= repeat.items.len().max(1) && !original.list_undecided().any(is_repeated))
+}
+
 /// Records that a poll repeats items of `original`. The caller must have locked or just created it.
 pub(super) fn link(ctx: &mut Context<'_>, repeat: &mut Poll, original: &PollId) -> Result<()> {
     repeat.origin.repeat_of = Some(original.clone());

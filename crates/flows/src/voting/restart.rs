@@ -37,6 +37,10 @@ pub fn restart(
         return ties::create_run_off(ctx, access, &first_round);
     }
 
+    if repeat::is_needless(ctx, last)? {
+        return Err(Refusal::RepeatNeedless.into());
+    }
+
     let mut row = polls::copy_poll_row(ctx, last)?;
     if wants_new_title {
         let (title, title_number) =

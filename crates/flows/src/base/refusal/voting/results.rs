@@ -53,6 +53,16 @@ refusal_table! {
              won a majority. To ask the owners again, create a new poll"
         ]
     ),
+    /// The cancelled poll was to repeat items that have since been decided.
+    RepeatNeedless => (
+        409,
+        "repeat_needless",
+        [
+            "原来的结果已经更正，这些事项已有决定，不用重新表决。要另行表决，请新建一次表决",
+            "The original result has been corrected and now decides these items, so no repeat is \
+             needed. To ask the owners again, create a new poll"
+        ]
+    ),
     /// The run-off exists already.
     RunOffBegun => (
         409,
