@@ -42,8 +42,8 @@ fn register_omitted_flat(open: &Open<'_>, number: usize) {
     let confirmation = chair.request("POST", &format!("{path}/confirm"));
     confirmation.header("If-Match", &details.etag()).json(&body).send().ok(200);
 
-    let is_voting = chair.get(&open.poll.path).ok(200)["state"] == "open";
-    assert_eq!(is_left_out(), is_voting, "the owner is told not to expect a ballot");
+    let is_final = chair.get(&open.poll.path).ok(200)["state"] == "final";
+    assert_eq!(is_left_out(), !is_final, "the owner is told while they can still object");
 }
 
 /// Counts a poll in which nine of the twelve listed owners vote in favour.

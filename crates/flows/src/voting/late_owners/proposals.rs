@@ -3,6 +3,7 @@
 
 use std::collections::HashMap;
 
+use yepiao_assembly::course::Phase;
 use yepiao_election::package::extent_covers;
 use yepiao_election::roll::{Counting, UnitAddress};
 use yepiao_store::base::cursor::TimeCursor;
@@ -49,8 +50,16 @@ pub(crate) fn follow_roll(
 
 /// Lists the polls whose roll is frozen and whose voting has not ended.
 fn list_frozen_polls(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Vec<Poll>> {
+    list_polls_in(ctx, community, can_still_vote)
+}
+
+fn list_polls_in(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    is_wanted: fn(Phase) -> bool,
+) -> Result<Vec<Poll>> {
     let mut rows = poll::page(ctx.conn, community, true, TimeCursor::START, i64::MAX)?;
-    rows.retain(|row| can_still_vote(row.state));
+    rows.retain(|row| is_wanted(row.state));
     rows.into_iter().map(|row| Poll::read(ctx, row)).collect()
 }
 
@@ -60,7 +69,9 @@ pub fn is_left_out(ctx: &mut Context<'_>, claim: &Claim) -> Result<bool> {
         return Ok(false);
     }
 
-    let polls = list_frozen_polls(ctx, &claim.community_id)?;
+    // The owner needs to know for as long as they can object.
+    let is_running = |phase| (Phase::Announced..=Phase::Published).contains(&phase);
+    let polls = list_polls_in(ctx, &claim.community_id, is_running)?;
     if polls.is_empty() {
         return Ok(false);
     }

@@ -117,7 +117,10 @@ export const FINDINGS: Readonly<Record<Finding, Bilingual>> = {
   unchanged: bilingual('和上次答复的一样', 'As in the previous answer'),
   miscount: bilingual('纸质选票数错了，或者录错了', 'The paper ballots were miscounted'),
   voters: bilingual('某几户的票不该算，或者该算没算', 'Some flats’ votes were wrongly counted or left out'),
-  none: bilingual('不影响票数', 'It affects no votes'),
+  none: bilingual(
+    '不影响票数，或者是名册漏了这户（系统会另算）',
+    'It affects no votes, or the flat is missing from the roll (Yepiao weighs that separately)',
+  ),
 };
 
 /** The field labels for an objection that was handed in on paper. */
