@@ -15,6 +15,8 @@ import { loadReport, reportRevision } from './findings.ts';
 
 /** A running service asks for confirmation only after a gap of an hour, so shorter pauses need no check. */
 const LONG_PAUSE_MS = 50 * 60_000;
+/** The service opens and closes overdue polls within about a second of the confirmation. */
+const CATCH_UP_MS = 3000;
 
 const TEXTS = {
   paused: bilingual(
@@ -85,6 +87,7 @@ const confirmTime = (now: string): Promise<void> =>
     await api.POST('/api/v1/system/clock/confirm', { body: { now } });
     await Promise.all([check(), loadWork()]);
     tell(TEXTS.confirmed);
+    setTimeout(() => void loadWork().catch(() => undefined), CATCH_UP_MS);
 
     // The cached system report would go on complaining about the clock.
     if (session.me?.operator) {
