@@ -6,7 +6,7 @@ use jiff::SignedDuration;
 use serde_json::Value;
 
 use super::client::{Actor, Client, Reply, Stage, fragment, text};
-use super::disturbances::{Backup, Quirk};
+use super::disturbances::{Backup, Disturbance, Quirk};
 use super::failure::Invariant;
 use super::invariants::Verified;
 use super::ledger::{Ledger, PollLedger};
@@ -27,8 +27,10 @@ const MOST_WAITS: usize = 10;
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Progress {
     Waiting,
-    /// It was refused or physically impossible, so it did not happen.
+    /// It was refused, or the service showed that it was impossible.
     Skipped,
+    /// The world ruled it out before any request was made, for example because of another entry.
+    Impossible,
     Begun,
     Ended,
     /// The attempt to end or correct it came to nothing.
@@ -161,7 +163,9 @@ impl<'p> Run<'p> {
                 Progress::Begun => {
                     entry.until.is_some_and(|until| until.is_due_before(step) || step == Step::Rest)
                 }
-                Progress::Skipped | Progress::Ended | Progress::Lasting => false,
+                Progress::Skipped | Progress::Impossible | Progress::Ended | Progress::Lasting => {
+                    false
+                }
             }
         };
         let Some(position) = (0..self.progress.len()).find(is_due) else { return Some(()) };
@@ -176,10 +180,11 @@ impl<'p> Run<'p> {
         None
     }
 
-    /// Brings forward the end of every disturbance that has one.
-    pub(super) fn end_disturbances(&mut self) {
+    /// Brings forward the end of every chosen disturbance that has one.
+    pub(super) fn end_disturbances(&mut self, is_chosen: fn(&Disturbance) -> bool) {
         for (position, entry) in self.plan.entries.iter().enumerate() {
-            if self.progress[position] == Progress::Begun && entry.until.is_some() {
+            let is_running = self.progress[position] == Progress::Begun && entry.until.is_some();
+            if is_running && is_chosen(entry.disturbance) {
                 self.advance_entry(position);
             }
         }
@@ -190,8 +195,12 @@ impl<'p> Run<'p> {
 
         self.progress[position] = if self.progress[position] == Progress::Waiting {
             trace(format_args!("BEGIN {entry}"));
-            let begun = (entry.disturbance.begin)(self, entry.value);
-            begun.map_or(Progress::Skipped, |()| Progress::Begun)
+            let call_count = self.client.calls.borrow().len();
+            match (entry.disturbance.begin)(self, entry.value) {
+                Some(()) => Progress::Begun,
+                None if self.client.calls.borrow().len() == call_count => Progress::Impossible,
+                None => Progress::Skipped,
+            }
         } else {
             trace(format_args!("END {entry}"));
             let ending = entry.disturbance.ending.as_ref().expect("this disturbance has no end");

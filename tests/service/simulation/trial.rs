@@ -27,7 +27,9 @@ pub(super) fn try_plan(plan: &Plan, engine: Engine) -> Trial {
 
     let entries = plan.entries.iter().zip(&run.progress);
     let happened = entries
-        .filter(|(_, progress)| !matches!(progress, Progress::Waiting | Progress::Skipped))
+        .filter(|(_, progress)| {
+            !matches!(progress, Progress::Waiting | Progress::Skipped | Progress::Impossible)
+        })
         .map(|(entry, _)| entry.disturbance.name);
     Trial { verdict, calls: run.client.calls.take(), happened: happened.collect() }
 }
@@ -44,7 +46,7 @@ fn remove_corrected_slips(run: &Run<'_>) -> Option<Plan> {
 
     for (entry, progress) in run.plan.entries.iter().zip(&run.progress) {
         let is_over = match progress {
-            Progress::Waiting => continue,
+            Progress::Waiting | Progress::Impossible => continue,
             Progress::Skipped if entry.disturbance.nature == Nature::Slip => continue,
             Progress::Begun => entry.disturbance.ending.is_none(),
             Progress::Ended => true,

@@ -63,7 +63,7 @@ fn start_over(run: &mut Run<'_>, _: usize) -> Option<()> {
         return None;
     }
 
-    run.end_disturbances();
+    run.end_disturbances(|_| true);
     run.conduct("/cancel", &json!({ "reason": "选票印错了" })).done()?;
     let draft = run.client.press(Actor::Chair, &run.poll_path("/begin-again")).accepted()?;
 

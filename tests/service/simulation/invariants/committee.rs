@@ -76,7 +76,8 @@ impl Run<'_> {
             return self.check_annulled_committee();
         }
 
-        if self.world.news.contains(&News::Appeal) {
+        // Only the annulment of a whole committee calls for a stand-in.
+        if self.setting.occasion == Occasion::First && self.world.news.contains(&News::Appeal) {
             self.check_chairs();
         }
 

@@ -57,6 +57,8 @@ impl Run<'_> {
 
     pub(super) fn announce(&mut self) -> Option<()> {
         self.before(Step::Announce)?;
+        // The roll has been on display, so its owner has pointed out any mistyped flat.
+        self.end_disturbances(|disturbance| disturbance.name == "wrong-owner");
         self.answer_namesakes();
 
         let mut body = self.read(Actor::Chair, "/road")["proposed_voting"].take();
