@@ -24,3 +24,16 @@ it('shows a filing as submitted even without uploaded copies, until the office r
   ]);
   expect(judge('handed_in').advice.zh).toContain('还有 1 份没有上传');
 });
+
+it('says that a filed result has changed until the office has heard of it', () => {
+  const judgeFiled = (...dealings: object[]) =>
+    judgeFiling('filed', { checklist: [], gaps: [], dealings } as unknown as Schema<'Filing'>, undefined).heading.zh;
+  const accepted = { event: 'accepted' };
+  const outdated = { ...accepted, outdated: true };
+
+  expect([judgeFiled(accepted), judgeFiled(outdated), judgeFiled(outdated, accepted)]).toEqual([
+    '已经备案',
+    '备案以后，结果变了',
+    '已经备案',
+  ]);
+});

@@ -368,8 +368,12 @@ pub fn create_reset(
         let in_scope = community == access.community() || access.caller().is_operator;
         in_scope && access.may_grant(*role)
     });
+    // A revoked annulment would give the chair's role back to whoever has the password.
+    let would_outrank = !access.may_grant(Role::Chair)
+        && committee::suspension::is_suspended_chair(ctx, access.community(), account_id)?;
     if account.operator
         || !may_grant_all
+        || would_outrank
         || (!access.caller().is_operator && works_for_office(ctx, account_id)?)
     {
         return Err(Refusal::NotSuperior.into());

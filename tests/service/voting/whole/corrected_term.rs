@@ -140,6 +140,8 @@ fn an_order_suspends_the_roles_of_the_committee_until_it_is_revoked(server: &Ser
     assert!(find_task(&tasks, "term_ended").to_string().contains("选举已被撤销"));
     assert!(!tasks.to_string().contains("任期已满"), "{tasks}");
     assert!(open.has_own_task(&operator, "chair_missing"));
+    let tasks = read_list(&operator, community);
+    assert!(find_task(&tasks, "chair_missing")["details"].to_string().contains("依法撤销"));
 
     let read_annulments = |person: &Person<'_>| {
         person.get("/api/v1/me/hand-overs").ok(200)["annulments"][0]["community"].clone()
@@ -171,7 +173,14 @@ fn an_order_suspends_the_roles_of_the_committee_until_it_is_revoked(server: &Ser
     teller.post("/api/v1/invitations/join", &invitation);
     assert_eq!(read_roll(&teller), 200, "an honest teller can be invited again");
 
+    let invitation = json!({ "secret": caretaker.invite(community, "member") });
+    director.post("/api/v1/invitations/join", &invitation);
+    let reset_path = format!("{community_path}/staff/{}/reset", director.id);
+    caretaker.request("POST", &reset_path).send().problem(403, "not_superior");
+
     for chair in [caretaker, operator.add_staff(community, "chair")] {
+        let work = chair.get("/api/v1/work").ok(200);
+        assert_ne!(work["communities"][0]["has_committee"], true, "a stand-in is no director");
         assert_eq!(find_task(&read_list(&chair, community), "elect_again")["poll"], open.poll.poll);
 
         let repeat =

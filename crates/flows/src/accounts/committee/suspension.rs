@@ -5,6 +5,7 @@
 
 use std::collections::BTreeSet;
 
+use jiff::civil::Date;
 use yepiao_assembly::role::Role as Office;
 use yepiao_assembly::term::SuspendedRole;
 use yepiao_store::TextEnum as _;
@@ -12,11 +13,13 @@ use yepiao_store::accounts::event::EventKind;
 use yepiao_store::accounts::invitation::{self, Grant};
 use yepiao_store::accounts::membership::{self, Membership};
 use yepiao_store::base::cursor::StaffCursor;
-use yepiao_store::ids::AccountId;
+use yepiao_store::ids::{AccountId, CommunityId};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::committee::roles::{self, COMMITTEE_ROLES};
-use crate::accounts::committee::{StoredTerm, guards, load_law_and_day, load_law_and_today};
+use crate::accounts::committee::{
+    StoredTerm, find_current, guards, load_law_and_day, load_law_and_today,
+};
 use crate::accounts::history::History;
 use crate::accounts::roles::{Role, may_grant};
 use crate::accounts::staff::parse_buildings;
@@ -61,37 +64,60 @@ fn list_roles_from_term(
     let mut listed = Vec::new();
     for held in staff {
         let is_own = COMMITTEE_ROLES.contains(&held.role) && members.contains(&held.account_id);
-        if is_own || is_open_to(ctx, stored_term, &members, &held)? {
+        if is_own || is_open_to_members(ctx, stored_term, &members, &held)? {
             listed.push(held);
         }
     }
     Ok(listed)
 }
 
-/// Whether one of `people` could be using this role, because they created its invitation or the
-/// account's last password reset link during the term.
-fn is_open_to(
+/// Whether a member could be using this role, because they created its invitation or the account's
+/// last password reset link during the term.
+fn is_open_to_members(
     ctx: &mut Context<'_>,
     stored_term: &StoredTerm,
-    people: &BTreeSet<AccountId>,
+    members: &BTreeSet<AccountId>,
     held: &Membership,
 ) -> Result<bool> {
-    let history = History::load(ctx, &held.account_id)?;
-    let mut links = vec![(&held.granted_by, held.granted_at)];
-    if may_grant(Role::Chair, held.role) {
-        let last_reset = history.list(EventKind::Reset).next_back();
-        links.extend(last_reset.map(|reset| (&reset.by_id, reset.at)));
-    }
-
-    for (creator, used_at) in links {
-        if creator.as_ref().is_some_and(|creator| people.contains(creator)) {
-            let (_, used_on) = load_law_and_day(ctx, &stored_term.community, used_at)?;
-            if used_on >= stored_term.term.starts_on {
-                return Ok(true);
-            }
+    let starts_on = stored_term.term.starts_on;
+    if held.granted_by.as_ref().is_some_and(|inviter| members.contains(inviter)) {
+        let (_, joined_on) = load_law_and_day(ctx, &held.community_id, held.granted_at)?;
+        if joined_on >= starts_on {
+            return Ok(true);
         }
     }
-    Ok(false)
+
+    Ok(find_reset_day(ctx, members, held)?.is_some_and(|day| day >= starts_on))
+}
+
+/// Returns the day of the account's last password reset, if one of `people` created its link.
+fn find_reset_day(
+    ctx: &mut Context<'_>,
+    people: &BTreeSet<AccountId>,
+    held: &Membership,
+) -> Result<Option<Date>> {
+    let history = History::load(ctx, &held.account_id)?;
+    let Some(reset) = history.list(EventKind::Reset).next_back() else { return Ok(None) };
+
+    let is_theirs = reset.by_id.as_ref().is_some_and(|creator| people.contains(creator));
+    if !is_theirs || !may_grant(Role::Chair, held.role) {
+        return Ok(None);
+    }
+
+    let (_, day) = load_law_and_day(ctx, &held.community_id, reset.at)?;
+    Ok(Some(day))
+}
+
+/// Whether the account would be a chair again if the annulment were revoked.
+pub(crate) fn is_suspended_chair(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    account: &AccountId,
+) -> Result<bool> {
+    let Some(stored_term) = find_current(ctx, community)? else { return Ok(false) };
+
+    let mut suspended = stored_term.term.suspended_roles.iter().flatten();
+    Ok(suspended.any(|held| held.account == account.as_str() && held.role == Role::Chair.office()))
 }
 
 /// Takes away the roles and invitations of an annulled committee. The caller saves the term.
@@ -151,13 +177,14 @@ fn spare_roles(
     Ok(())
 }
 
-/// Ends the roles and invitations that were given during the annulment, and the roles through which
-/// their holders could keep access. Like the suspension, this spares supervisors.
+/// Ends the roles and invitations that were given during the annulment, and the roles of accounts
+/// whose password a stand-in reset after the committee's `last_day`. Supervisors are spared.
 fn dismiss_stand_ins(
     ctx: &mut Context<'_>,
     stored_term: &mut StoredTerm,
     actor: Option<&AccountId>,
     spared_roles: &[(String, Office)],
+    last_day: Date,
 ) -> Result<()> {
     let community = &stored_term.community;
     let is_new = |id: &str, role: Role| !spared_roles.contains(&(id.to_owned(), role.office()));
@@ -185,7 +212,7 @@ fn dismiss_stand_ins(
         roles::remove_role(ctx, actor, held)?;
     }
     for held in &old_roles {
-        if is_open_to(ctx, stored_term, &stand_ins, held)? {
+        if find_reset_day(ctx, &stand_ins, held)?.is_some_and(|day| day > last_day) {
             roles::remove_role(ctx, actor, held)?;
         }
     }
@@ -205,6 +232,7 @@ pub(crate) fn reinstate(
     stored_term: &mut StoredTerm,
     actor: Option<&AccountId>,
 ) -> Result<()> {
+    let last_day = stored_term.term.ends_on;
     stored_term.term.reinstate();
 
     let suspended_roles = stored_term.term.suspended_roles.take().unwrap_or_default();
@@ -217,7 +245,7 @@ pub(crate) fn reinstate(
     // Otherwise the stand-ins leave at the hand-over, or are the only ones who can run the console.
     let has_chair = suspended_roles.iter().any(|suspended| suspended.role == Role::Chair.office());
     if has_chair && stored_term.term.handed_over_on.is_some() {
-        dismiss_stand_ins(ctx, stored_term, actor, &spared_roles)?;
+        dismiss_stand_ins(ctx, stored_term, actor, &spared_roles, last_day)?;
     }
 
     let community = &stored_term.community;

@@ -21,6 +21,9 @@ pub struct Titles {
 /// until the hand-over, and a caretaker is once the term has ended.
 fn is_committee_in_charge(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<bool> {
     let term = &stored_term.term;
+    if term.is_annulled() {
+        return Ok(false);
+    }
     if term.caretaker.as_ref().is_some_and(|caretaker| caretaker.account.is_some())
         && term.has_ended(load_law_and_today(ctx, &stored_term.community)?.1)
     {
@@ -40,7 +43,8 @@ fn is_committee_in_charge(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Re
 }
 
 pub(crate) fn load_titles(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Titles> {
-    let Some(stored_term) = find_current(ctx, access.community())? else {
+    let current = find_current(ctx, access.community())?;
+    let Some(stored_term) = current.filter(|stored| !stored.term.is_annulled()) else {
         return Ok(Titles::default());
     };
 

@@ -3,14 +3,15 @@
 
 use jiff::civil::Date;
 use yepiao_assembly::course::Phase;
+use yepiao_election::language::Text;
 use yepiao_store::TextEnum as _;
 use yepiao_store::accounts::community::Community;
 use yepiao_store::governance::issue::IssueState;
 use yepiao_store::upkeep::overview::{self, IssueBacklog};
 use yepiao_store::upkeep::task::Cancellation;
 
-use crate::accounts::communities;
 use crate::accounts::roles::Role;
+use crate::accounts::{committee, communities};
 use crate::owners::claims;
 use crate::upkeep::tasks::backlog_words::{UNDONE_BY_RESTORE, describe_backlog};
 use crate::upkeep::tasks::backlogs::{Backlog, BacklogKind, CommunityBacklogs};
@@ -34,6 +35,11 @@ const REHEARSE: Template = Template {
         screen: Screen::Community("rehearsal"),
     },
 };
+
+const AFTER_ANNULMENT: Text = [
+    "业委会的选举已被依法撤销，委员不再任职。请和街道商量，由谁临时负责重新选举。",
+    "The committee's election was annulled, and its members have left office. Agree with the subdistrict office who will run the new election.",
+];
 
 pub(super) fn list_community_tasks(
     ctx: &mut Context<'_>,
@@ -110,6 +116,11 @@ fn build_backlog_task(
                 .is_empty()
             {
                 task = to_invitation_reminder(task);
+            }
+
+            let term = committee::find_current(ctx, &community.id)?;
+            if role == Role::Chair && term.is_some_and(|stored| stored.term.is_annulled()) {
+                task.details.push(AFTER_ANNULMENT.map(str::to_owned));
             }
         }
         (BacklogKind::Restored, Some((at, day))) => {

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Links from the community's home screen to its committee, if it has one. */
 import { ChevronRight, Users } from 'lucide';
-import { TERM_ENDED, UNCONFIRMED } from '../../base/committee.ts';
+import { describeEnded, UNCONFIRMED } from '../../base/committee.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { useQuery } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
@@ -17,7 +17,7 @@ const NAME = bilingual('业委会', 'Committee');
     <AppIcon :icon="Users" />
     <span class="grow">
       {{ t(NAME) }}
-      <span v-if="termQuery.value.has_ended" class="tag warn">{{ t(TERM_ENDED) }}</span>
+      <span v-if="termQuery.value.has_ended" class="tag warn">{{ t(describeEnded(termQuery.value)) }}</span>
       <span v-else-if="termQuery.value.unconfirmed" class="tag warn">{{ t(UNCONFIRMED) }}</span>
     </span>
     <AppIcon :icon="ChevronRight" />

@@ -13,12 +13,15 @@ export interface Verdict {
   readonly isDue: boolean;
 }
 
-/**
- * Returns the latest submission or decision, ignoring document requests and entries dated before the count. There is
- * none if the result has been corrected since.
- */
-export function findLastStep(dealings: readonly Schema<'DealingShown'>[]): Schema<'DealingShown'> | undefined {
-  const last = dealings.filter(({ event, before_count: isMisdated }) => event !== 'asked' && !isMisdated).pop();
+type Dealing = Schema<'DealingShown'>;
+
+/** Lists the submissions and decisions, without document requests and entries dated before the count. */
+const listSteps = (dealings: readonly Dealing[]): Dealing[] =>
+  dealings.filter(({ event, before_count: isMisdated }) => event !== 'asked' && !isMisdated);
+
+/** Returns the latest submission or decision, unless the result has been corrected since. */
+export function findLastStep(dealings: readonly Dealing[]): Dealing | undefined {
+  const last = listSteps(dealings).pop();
   return last?.outdated ? undefined : last;
 }
 
@@ -37,6 +40,11 @@ export function judgeFiling(
 ): Verdict {
   const withoutDeadline = (heading: Bilingual, advice: Bilingual): Verdict => ({ heading, advice, isDue: false });
 
+  if (state === 'filed' && listSteps(dealings).pop()?.outdated)
+    return withoutDeadline(
+      bilingual('备案以后，结果变了', 'The result has changed since it was filed'),
+      bilingual('请告诉街道，并问清要补交什么。', 'Tell the office, and ask what it needs from you.'),
+    );
   if (state === 'filed')
     return withoutDeadline(
       bilingual('已经备案', 'Filed'),

@@ -271,8 +271,8 @@ export const SEALS = {
   lateMark: bilingual('（封晚了，不计入）', ' (sealed late, so not counted)'),
   admitted: (count: number): Bilingual =>
     bilingual(
-      `票箱更正以后，扫过的信封有 ${count} 个有效，不用再扫，请和有效的放在一起。`,
-      `Scanned envelopes that are valid after the correction: ${count}. Put them with the valid ones without scanning them again.`,
+      `这个票箱更正过。扫过的信封里有 ${count} 个有效，不用再扫，请和有效的放在一起。`,
+      `This box was corrected. Scanned envelopes that are valid: ${count}. Put them with the valid ones without scanning them again.`,
     ),
   stillCounted: (count: number): Bilingual =>
     bilingual(

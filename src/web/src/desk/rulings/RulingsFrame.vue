@@ -34,6 +34,8 @@ const problem = computed(() =>
 
 const hasProposals = computed(() => Boolean(rulings.value?.proposals.length));
 const orders = computed(() => rulings.value?.rulings.filter(({ kind }) => kind === 'order') ?? []);
+/** A final result can always be annulled by an order, so only the people who may not rule have no option. */
+const isExcluded = computed(() => (state === 'final' || state === 'filed') && rulings.value?.options.length === 0);
 const heading = computed((): Bilingual | undefined => {
   if (hasProposals.value) return TEXTS.needsConfirmation;
   if (rulings.value?.awaiting === 'recount') return TEXTS.needsRecount;
@@ -93,6 +95,9 @@ watch(
     <p>{{ t(TEXTS.how) }}</p>
     <button type="button" class="button" @click="isProposing = true">{{ t(TEXTS.propose) }}</button>
     <OrderScanButton v-for="order in orders" :key="order.number" :community="community" :poll="poll" :ruling="order" />
+  </FoldPart>
+  <FoldPart v-else-if="rulings && !heading && isExcluded" :icon="Gavel" :title="t(TEXTS.folded)">
+    <p>{{ t(TEXTS.askAnother) }}</p>
   </FoldPart>
   <ProposeDialog
     v-if="rulings && isProposing"

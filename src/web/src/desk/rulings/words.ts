@@ -26,8 +26,8 @@ export const EFFECTS: Readonly<Record<Ruling['kind'], Bilingual>> = {
     'You need a photo or PDF of the order. Once it is confirmed, these items no longer count, and anyone they elected leaves office.',
   ),
   revoke: bilingual(
-    '那个决定不再算数，但仍然留在公开页上。',
-    'The earlier ruling no longer applies, but stays on the public page.',
+    '那个决定不再算数，但仍然留在公开页上。它撤销过结果的，还没有计票的重新表决随之取消；因此离任的委员，任期没有结束的就复职。',
+    'The earlier ruling no longer applies, but stays on the public page. If it annulled a result, any repeat that has not been counted is cancelled. Any members whom it unseated return, unless their term is over.',
   ),
 };
 
@@ -47,6 +47,10 @@ export const TEXTS = {
   toRecount: bilingual('去重新计票', 'Go to the recount'),
   propose: bilingual('提出处理决定', 'Propose a ruling'),
   proposeOther: bilingual('提出别的处理决定', 'Propose a different ruling'),
+  askAnother: bilingual(
+    '您不能处理这次表决的结果，比如因为您是候选人。法院或政府部门撤销了结果的，请没有参选的同事或监督人在这一页登记。',
+    'You cannot rule on this result, for example because you were a candidate. If a court or an authority has annulled it, ask a supervisor or a colleague who did not stand to record that on this screen.',
+  ),
   nothingToPropose: bilingual('现在没有您可以提出的处理决定。', 'There is no ruling that you can propose now.'),
   kind: bilingual('怎么处理', 'What should happen?'),
   miscountRemains: bilingual(

@@ -2,7 +2,7 @@
 /** Shows a card for each seat with its holder, or with the reason for the vacancy and how to fill it. */
 import { Check, CircleAlert, UserRoundPlus } from 'lucide';
 import { computed } from 'vue';
-import { OFFICES, TERM_ENDED } from '../../base/committee.ts';
+import { OFFICES, describeEnded } from '../../base/committee.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { t, type Bilingual } from '../../i18n/index.ts';
 import { dayNamed } from '../calendar.ts';
@@ -46,7 +46,7 @@ const vacancies = computed(() => {
 const findRecall = ({ id }: Member): string | undefined => outlook.polls.find(({ bound }) => bound.includes(id))?.id;
 
 function findWarning(member: Member): Bilingual | undefined {
-  if (term.has_ended) return TERM_ENDED;
+  if (term.has_ended) return describeEnded(term);
   if (member.in_doubt) return TEXTS.sittingInDoubt;
   return findRecall(member) ? TEXTS.underRecall : undefined;
 }
