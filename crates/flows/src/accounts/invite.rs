@@ -368,12 +368,17 @@ pub fn create_reset(
         let in_scope = community == access.community() || access.caller().is_operator;
         in_scope && access.may_grant(*role)
     });
-    // A revoked annulment would give the chair's role back to whoever has the password.
-    let would_outrank = !access.may_grant(Role::Chair)
-        && committee::suspension::is_suspended_chair(ctx, access.community(), account_id)?;
+
+    // Revoking an annulment gives the suspended roles back to whoever has the password, so only
+    // those who outrank a stand-in chair may reset it.
+    let suspending = committee::suspension::list_suspending_communities(ctx, account_id)?;
+    let outranks_stand_in = suspending.iter().all(|community| {
+        let in_scope = community == access.community() || access.caller().is_operator;
+        in_scope && access.may_grant(Role::Chair)
+    });
     if account.operator
         || !may_grant_all
-        || would_outrank
+        || !outranks_stand_in
         || (!access.caller().is_operator && works_for_office(ctx, account_id)?)
     {
         return Err(Refusal::NotSuperior.into());

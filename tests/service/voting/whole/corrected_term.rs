@@ -175,8 +175,11 @@ fn an_order_suspends_the_roles_of_the_committee_until_it_is_revoked(server: &Ser
 
     let invitation = json!({ "secret": caretaker.invite(community, "member") });
     director.post("/api/v1/invitations/join", &invitation);
-    let reset_path = format!("{community_path}/staff/{}/reset", director.id);
-    caretaker.request("POST", &reset_path).send().problem(403, "not_superior");
+    for suspended in [&director, &teller] {
+        let reset_path = format!("{community_path}/staff/{}/reset", suspended.id);
+        caretaker.request("POST", &reset_path).send().problem(403, "not_superior");
+        supervisor.request("POST", &reset_path).send().ok(201);
+    }
 
     for chair in [caretaker, operator.add_staff(community, "chair")] {
         let work = chair.get("/api/v1/work").ok(200);

@@ -9,6 +9,7 @@ use jiff::civil::Date;
 use yepiao_assembly::role::Role as Office;
 use yepiao_assembly::term::SuspendedRole;
 use yepiao_store::TextEnum as _;
+use yepiao_store::accounts::audit as audit_rows;
 use yepiao_store::accounts::event::EventKind;
 use yepiao_store::accounts::invitation::{self, Grant};
 use yepiao_store::accounts::membership::{self, Membership};
@@ -108,16 +109,22 @@ fn find_reset_day(
     Ok(Some(day))
 }
 
-/// Whether the account would be a chair again if the annulment were revoked.
-pub(crate) fn is_suspended_chair(
+/// Lists the communities in which the account would get a role back if an annulment were revoked.
+pub(crate) fn list_suspending_communities(
     ctx: &mut Context<'_>,
-    community: &CommunityId,
     account: &AccountId,
-) -> Result<bool> {
-    let Some(stored_term) = find_current(ctx, community)? else { return Ok(false) };
+) -> Result<Vec<CommunityId>> {
+    let mut communities = Vec::new();
+    // Joining a community adds an entry to its audit log.
+    for chain in audit_rows::chains_by_account(ctx.conn, account)? {
+        let Some(stored_term) = find_current(ctx, &CommunityId::new(chain))? else { continue };
 
-    let mut suspended = stored_term.term.suspended_roles.iter().flatten();
-    Ok(suspended.any(|held| held.account == account.as_str() && held.role == Role::Chair.office()))
+        let mut suspended = stored_term.term.suspended_roles.iter().flatten();
+        if suspended.any(|held| held.account == account.as_str()) {
+            communities.push(stored_term.community);
+        }
+    }
+    Ok(communities)
 }
 
 /// Takes away the roles and invitations of an annulled committee. The caller saves the term.
@@ -178,7 +185,7 @@ fn spare_roles(
 }
 
 /// Ends the roles and invitations that were given during the annulment, and the roles of accounts
-/// whose password a stand-in reset after the committee's `last_day`. Supervisors are spared.
+/// whose password a current stand-in reset after the committee's `last_day`. Supervisors are spared.
 fn dismiss_stand_ins(
     ctx: &mut Context<'_>,
     stored_term: &mut StoredTerm,
