@@ -296,7 +296,7 @@ test('an envelope counts although voting never opened and its box was sealed lat
   await story.confirmStep(chair, '确认投过票，准备计票');
 
   await confirmLateBox(election, closesAt, paper?.serial ?? '');
-  await second.getByText('扫过的信封有 1 个有效').waitFor();
+  await second.getByText('扫过的信封里有 1 个有效').waitFor();
   await second.getByRole('button', { name: '登记开箱' }).waitFor();
   await story.finish();
 });

@@ -308,7 +308,7 @@ fn a_confirmation_holds_if_the_clock_stands_still_or_was_put_back() {
         server.set_clock(server.now() - Duration::from_secs(seconds_back));
 
         confirm(witness, &election.path(), "reset", colleague).ok(200);
-        assert_eq!(list_questions(witness, &election.path()), [] as [Value; 0]);
+        assert_eq!(list_questions(witness, &election.path()), Vec::<Value>::new());
     }
 }
 

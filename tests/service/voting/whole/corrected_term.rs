@@ -178,7 +178,7 @@ fn an_order_suspends_the_roles_of_the_committee_until_it_is_revoked(server: &Ser
     for suspended in [&director, &teller] {
         let reset_path = format!("{community_path}/staff/{}/reset", suspended.id);
         caretaker.request("POST", &reset_path).send().problem(403, "not_superior");
-        supervisor.request("POST", &reset_path).send().ok(201);
+        operator.request("POST", &reset_path).send().ok(201);
     }
 
     for chair in [caretaker, operator.add_staff(community, "chair")] {
