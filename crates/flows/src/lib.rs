@@ -37,7 +37,7 @@ pub use accounts::access::CommunityAccess;
 pub use accounts::roles::Permission;
 use base::cache::Cache;
 pub(crate) use base::internal_error::Faults;
-pub use base::internal_error::{InternalError, ResultExt, write_error};
+pub use base::internal_error::{InternalError, OptionExt, ResultExt, inconsistent, write_error};
 pub use base::refusal::{Description, Explanation, FieldError, InvalidField, Refusal, Samples};
 pub(crate) use base::vault::StorageLocation;
 use base::vault::{Vault, VaultError};

@@ -37,8 +37,38 @@ pub trait Id {
     fn from_text(text: String) -> Self;
 }
 
+/// What an internal error is about, such as `poll 0195…` or `voter 12 of poll 0195…`. It is written
+/// to the server's log, so it must not contain personal data.
+#[derive(Debug, Clone, Copy)]
+pub struct Entity<'a> {
+    kind: &'static str,
+    id: &'a str,
+    part: Option<(&'static str, i64)>,
+}
+
+impl<'a> Entity<'a> {
+    /// An entity that has no id type. The others convert from their id.
+    pub const fn new(kind: &'static str, id: &'a str) -> Self {
+        Self { kind, id, part: None }
+    }
+
+    /// An entity that is numbered within another.
+    pub fn part(whole: impl Into<Self>, kind: &'static str, number: i64) -> Self {
+        Self { part: Some((kind, number)), ..whole.into() }
+    }
+}
+
+impl fmt::Display for Entity<'_> {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if let Some((kind, number)) = self.part {
+            write!(formatter, "{kind} {number} of ")?;
+        }
+        write!(formatter, "{} {}", self.kind, self.id)
+    }
+}
+
 macro_rules! ids {
-    ($($(#[$doc:meta])* $name:ident,)+) => {$(
+    ($($(#[$doc:meta])* $name:ident: $kind:literal,)+) => {$(
         $(#[$doc])*
         #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
         #[derive(Serialize, Deserialize, AsExpression, FromSqlRow)]
@@ -60,6 +90,12 @@ macro_rules! ids {
         impl Id for $name {
             fn from_text(text: String) -> Self {
                 Self(text)
+            }
+        }
+
+        impl<'a> From<&'a $name> for Entity<'a> {
+            fn from(id: &'a $name) -> Self {
+                Self::new($kind, id)
             }
         }
 
@@ -110,44 +146,44 @@ macro_rules! ids {
 }
 
 ids! {
-    AccountId,
-    BoardEntryId,
-    CastSessionId,
-    ClaimId,
-    CommunityId,
-    DeliveryId,
-    FileId,
-    IdentityCheckId,
-    ImportId,
-    InvitationId,
-    IssueId,
-    LateOwnerId,
-    ListLineId,
-    MandateId,
-    MeetingId,
-    MemoId,
-    MessageId,
+    AccountId: "account",
+    BoardEntryId: "board entry",
+    CastSessionId: "cast session",
+    ClaimId: "owner registration",
+    CommunityId: "community",
+    DeliveryId: "delivery",
+    FileId: "file",
+    IdentityCheckId: "identity check",
+    ImportId: "import",
+    InvitationId: "invitation",
+    IssueId: "issue",
+    LateOwnerId: "late owner",
+    ListLineId: "list response",
+    MandateId: "mandate",
+    MeetingId: "meeting",
+    MemoId: "memo",
+    MessageId: "message",
     /// Identifies a consultation or a petition.
-    NamedListId,
-    NominationId,
-    NoticeId,
-    ObjectionId,
-    OfficeId,
+    NamedListId: "list",
+    NominationId: "nomination",
+    NoticeId: "notice",
+    ObjectionId: "objection",
+    OfficeId: "office",
     /// The lookup key that identifies an owner on the roll.
-    OwnerId,
-    PaperId,
-    PollId,
-    PostingId,
-    ProgramTokenId,
+    OwnerId: "owner",
+    PaperId: "paper ballot",
+    PollId: "poll",
+    PostingId: "posting",
+    ProgramTokenId: "program token",
     /// Identifies one version of a community's roll.
-    RollId,
+    RollId: "roll version",
     /// Identifies a staff member's session.
-    SessionId,
-    SlipId,
-    TakeDownId,
-    TermId,
-    UnitId,
-    VisitId,
-    VoterId,
-    VoterRequestId,
+    SessionId: "staff session",
+    SlipId: "slip",
+    TakeDownId: "take down",
+    TermId: "term",
+    UnitId: "unit",
+    VisitId: "visit",
+    VoterId: "voter",
+    VoterRequestId: "voter request",
 }

@@ -103,7 +103,7 @@ where
     let mut value = None;
     run_with_retries(service, is_write, &mut |ctx| job(ctx).map(|output| value = Some(output)))?;
     value.ok_or_else(|| {
-        Error::from(InternalError::Impossible("a transaction without a result")).into()
+        Error::from(InternalError::Bug("a transaction ended without a result")).into()
     })
 }
 

@@ -12,7 +12,7 @@ use crate::accounts::audit::{self, Action};
 use crate::accounts::place_news;
 use crate::accounts::{community_search, offices, rehearsal};
 use crate::base::fields;
-use crate::{Context, Error, FieldError, InternalError, Refusal, Result, reactions};
+use crate::{Context, Error, FieldError, InternalError, OptionExt, Refusal, Result, reactions};
 
 /// The community details entered by an operator, an office's staff or the community's chair.
 #[derive(Debug)]
@@ -77,7 +77,7 @@ pub fn find_unsupported_place(
 fn rules(community: &Community) -> Result<RuleSet> {
     let rule_set =
         find_place(&community.rules).and_then(|text| RuleSet::parse(text.as_bytes()).ok());
-    Ok(rule_set.ok_or(InternalError::Impossible("a community with an unknown rule set"))?)
+    rule_set.or_inconsistent(&community.id, "has an unknown rule set")
 }
 
 /// The last day on which the preparatory group can hold the first assembly (筹备期限). `None` if

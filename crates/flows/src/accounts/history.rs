@@ -12,7 +12,7 @@ use yepiao_store::accounts::{audit, membership};
 use yepiao_store::ids::{AccountId, CommunityId, PollId};
 
 use crate::accounts::roles::Role;
-use crate::{Context, InternalError, Result};
+use crate::{Context, OptionExt, Result};
 
 /// Marks somebody who joins after the meeting notice with the name of an earlier staff member.
 const NEWCOMER_SUFFIX: &str = "（增补）";
@@ -25,8 +25,7 @@ pub(crate) struct History {
 
 impl History {
     pub(crate) fn load(ctx: &mut Context<'_>, id: &AccountId) -> Result<Self> {
-        let account = account::by_id(ctx.conn, id)?
-            .ok_or(InternalError::Impossible("an act of an unknown account"))?;
+        let account = account::by_id(ctx.conn, id)?.or_inconsistent(id, "does not exist")?;
 
         // Ids do not order the events of one millisecond, and an answer must follow its subject.
         let mut events = event::list(ctx.conn, id)?;

@@ -8,9 +8,10 @@ use std::panic::Location;
 
 use yepiao_election::json::JsonFault;
 use yepiao_store::StoreError;
+use yepiao_store::ids::Entity;
 
-use crate::Error;
 use crate::base::vault::VaultError;
+use crate::{Error, Result};
 
 /// An internal error, caused by the program or the machine.
 #[derive(Debug, thiserror::Error)]
@@ -31,9 +32,31 @@ pub enum InternalError {
     /// An integer conversion overflowed at this source location.
     #[error("an integer is out of range at {0}")]
     OutOfRange(&'static Location<'static>),
-    /// An inconsistency that only a bug or a damaged database can cause.
+    /// A bug that concerns no particular row. For anything that does, use [`inconsistent`].
     #[error("{0}")]
-    Impossible(&'static str),
+    Bug(&'static str),
+}
+
+/// Reports data that only a bug or a damaged database can cause. `problem` completes a sentence
+/// about the entity, such as "has no log".
+pub fn inconsistent<'a>(entity: impl Into<Entity<'a>>, problem: &'static str) -> Error {
+    StoreError::inconsistent(entity, problem).into()
+}
+
+/// Turns a missing value into an [`inconsistent`] error.
+pub trait OptionExt<T> {
+    fn or_inconsistent<'a>(self, entity: impl Into<Entity<'a>>, problem: &'static str)
+    -> Result<T>;
+}
+
+impl<T> OptionExt<T> for Option<T> {
+    fn or_inconsistent<'a>(
+        self,
+        entity: impl Into<Entity<'a>>,
+        problem: &'static str,
+    ) -> Result<T> {
+        self.ok_or_else(|| inconsistent(entity, problem))
+    }
 }
 
 /// Builds the error that is returned when a file for a record or a filing cannot be written.
@@ -160,6 +183,17 @@ mod tests {
             assert_eq!(fault.to_string(), format!("t.c is corrupt: {cause}"));
             assert!(!format!("{fault:?}").contains("Wang"));
         }
+    }
+
+    #[test]
+    fn an_inconsistency_names_the_entity_and_its_id() {
+        let poll = yepiao_store::ids::PollId::new("0195");
+
+        let no_log = None::<()>.or_inconsistent(&poll, "has no log").unwrap_err();
+        let no_voter = inconsistent(Entity::part(&poll, "voter", 12), "does not exist");
+
+        assert_eq!(no_log.to_string(), "poll 0195 has no log");
+        assert_eq!(no_voter.to_string(), "voter 12 of poll 0195 does not exist");
     }
 
     #[test]

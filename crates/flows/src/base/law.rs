@@ -3,9 +3,9 @@
 use yepiao_assembly::duties::{Law, find_law};
 use yepiao_store::accounts::community::Community;
 
-use crate::{InternalError, Result};
+use crate::{OptionExt, Result};
 
 pub fn of_community(community: &Community) -> Result<&'static Law> {
-    Ok(find_law(&community.rules)
-        .ok_or(InternalError::Impossible("a place without its table of duties"))?)
+    find_law(&community.rules)
+        .or_inconsistent(&community.id, "has a rule set without a table of duties")
 }

@@ -36,7 +36,9 @@ use crate::accounts::communities;
 use crate::accounts::join::PHONE_COLUMN as ACCOUNT_PHONE;
 use crate::base::fields;
 use crate::owners::sms_budget::{self, Share};
-use crate::{CommunityAccess, Context, Error, InternalError, Refusal, Result, StorageLocation};
+use crate::{
+    CommunityAccess, Context, Error, InternalError, OptionExt, Refusal, Result, StorageLocation,
+};
 
 pub(crate) const PHONE_COLUMN: &str = "messages.phone";
 /// The column that stores a message's encrypted template values.
@@ -258,8 +260,7 @@ pub(crate) fn earliest_send_time(
 /// running or failed attempt may still have delivered it.)
 pub fn cancel(ctx: &mut Context<'_>, id: &MessageId) -> Result<bool> {
     message::cancel(ctx.conn, &[id], ctx.now)?;
-    let row = message::by_id(ctx.conn, id)?
-        .ok_or(InternalError::Impossible("a message that was forgotten"))?;
+    let row = message::by_id(ctx.conn, id)?.or_inconsistent(id, "does not exist")?;
     Ok(match (row.state, row.because) {
         (_, Some(Failure::Refused | Failure::Undeliverable)) => true,
         (MessageStatus::Waiting, _) | (_, Some(Failure::Expired)) => row.failures == 0,
@@ -383,8 +384,7 @@ pub fn send_test_message(
     };
     let id = queue(ctx, access.community(), &new)?;
     audit::record_in_community(ctx, access, Action::MessageTried, &id, &[])?;
-    message::by_id(ctx.conn, &id)?
-        .ok_or_else(|| InternalError::Impossible("a message that was just queued").into())
+    message::by_id(ctx.conn, &id)?.or_inconsistent(&id, "does not exist")
 }
 
 /// Returns a page of the community's messages, ordered by id. It shows their states, but no phone

@@ -24,7 +24,7 @@ use crate::owners::messages::{
 };
 use crate::owners::sms_holds::{self, HoldCause};
 use crate::owners::{message_spacing, sms_budget, sms_health, sms_reports};
-use crate::{Context, Error, InternalError, Result, StorageLocation};
+use crate::{Context, Error, InternalError, Result, StorageLocation, inconsistent};
 
 /// Maximum duration of a send attempt, in milliseconds. It is longer than every gateway's timeout.
 pub(crate) const LEASE_MS: Millis = 60_000;
@@ -211,7 +211,7 @@ fn decrypt_message(
 ) -> Result<OutgoingMessage, InternalError> {
     let sealed = row.phone.as_deref().zip(row.parameters.as_deref());
     let (phone, parameters) =
-        sealed.ok_or(InternalError::Impossible("a message that waits without a phone"))?;
+        sealed.ok_or_else(|| StoreError::inconsistent(&row.id, "has no phone number"))?;
     let phone = ctx.vault.open_text(StorageLocation(PHONE_COLUMN, &row.id), phone)?;
     let values = ctx.vault.open_json(StorageLocation(PARAMETERS_COLUMN, &row.id), parameters)?;
 
@@ -405,6 +405,6 @@ fn delivery_state(row: &Message) -> Result<Delivery> {
         (MessageStatus::Accepted, _) => Delivery::Accepted { at: row.at },
         (MessageStatus::Delivered, _) => Delivery::Delivered { at: row.at },
         (MessageStatus::Failed, Some(because)) => Delivery::Failed { at: row.at, because },
-        _ => return Err(InternalError::Impossible("a message in no known state").into()),
+        _ => return Err(inconsistent(&row.id, "has an unknown state")),
     })
 }

@@ -32,7 +32,7 @@ use crate::voting::findings;
 use crate::voting::polls::{self, Poll};
 use crate::voting::rulings::oversight;
 use crate::{
-    CommunityAccess, Context, Error, FieldError, InternalError, Refusal, Result, StorageLocation,
+    CommunityAccess, Context, Error, FieldError, OptionExt, Refusal, Result, StorageLocation,
 };
 
 /// The column that stores the objector's encrypted name and contact data.
@@ -405,11 +405,8 @@ fn disputed_columns(
     disputed: Weight,
 ) -> Result<(Option<i64>, Option<i64>)> {
     let fault = Refusal::Field { field: "disputed", reason: FieldError::Large };
-    let version = poll
-        .row
-        .roll_version_id
-        .as_ref()
-        .ok_or(InternalError::Impossible("an announced poll without a roll"))?;
+    let version =
+        poll.row.roll_version_id.as_ref().or_inconsistent(poll, "is announced but has no roll")?;
     if !disputed.within(polls::load_voter_list(ctx, poll, version)?.entitled()) {
         return Err(fault.into());
     }

@@ -2,6 +2,7 @@
 
 use yepiao_assembly::unsupported_place::UnsupportedPlace;
 
+use crate::StoreError;
 use crate::base::connection::MultiBackend;
 use crate::base::prelude::*;
 use crate::base::schema::{communities, memberships};
@@ -58,6 +59,11 @@ pub fn add(conn: &mut Connection, community: &Community) -> Result<()> {
 
 pub fn by_id(conn: &mut Connection, id: &CommunityId) -> Result<Option<Community>> {
     Ok(communities::table.find(id).select(Community::as_select()).first(conn).optional()?)
+}
+
+/// Like [`by_id`], for an id that another row refers to.
+pub fn get(conn: &mut Connection, id: &CommunityId) -> Result<Community> {
+    by_id(conn, id)?.ok_or_else(|| StoreError::inconsistent(id, "does not exist"))
 }
 
 pub fn rehearsal(conn: &mut Connection, id: &CommunityId) -> Result<Option<Community>> {

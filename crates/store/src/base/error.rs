@@ -3,6 +3,8 @@
 use diesel::result::{DatabaseErrorKind, Error};
 use yepiao_election::language::Text;
 
+use crate::ids::Entity;
+
 /// Why a database operation failed.
 #[derive(Debug, thiserror::Error)]
 pub enum StoreError {
@@ -30,6 +32,9 @@ pub enum StoreError {
     /// The PostgreSQL role lacks a privilege. This holds the server's message.
     #[error("{0}")]
     Forbidden(String),
+    /// Rows contradict each other, which only a bug or a damaged database can cause.
+    #[error("{entity} {problem}")]
+    Inconsistent { entity: String, problem: &'static str },
     /// Any other error. It holds the engine's message, but not the details, because they can
     /// contain row values.
     #[error("the database failed: {0}")]
@@ -43,6 +48,11 @@ impl StoreError {
         "connect as the role that owns the tables. In a new database, ask its administrator to run \
          GRANT ALL ON SCHEMA public TO your_role",
     ];
+
+    /// `problem` completes a sentence about the entity, such as "has no log".
+    pub fn inconsistent<'a>(entity: impl Into<Entity<'a>>, problem: &'static str) -> Self {
+        Self::Inconsistent { entity: entity.into().to_string(), problem }
+    }
 }
 
 /// Recognises PostgreSQL's errors 42501 (insufficient_privilege) and 3F000, which a role gets if it

@@ -9,6 +9,7 @@ use diesel::sql_types::{Array, BigInt, Text};
 use yepiao_election::log::leaf::State as LogState;
 use yepiao_election::log::rules::{ConflictRule, RevoteRule};
 
+use crate::StoreError;
 use crate::base::clock::Watch;
 use crate::base::connection::MultiBackend;
 use crate::base::prelude::*;
@@ -215,6 +216,11 @@ fn save_growths(conn: &mut Connection, growths: &[Growth]) -> Result<()> {
 
 pub fn by_poll(conn: &mut Connection, poll: &PollId) -> Result<Option<Log>> {
     Ok(logs::table.find(poll).select(Log::as_select()).first(conn).optional()?)
+}
+
+/// Like [`by_poll`], for a poll that has opened.
+pub fn get(conn: &mut Connection, poll: &PollId) -> Result<Log> {
+    by_poll(conn, poll)?.ok_or_else(|| StoreError::inconsistent(poll, "has no log"))
 }
 
 /// Returns the logs that these polls have, in no particular order.

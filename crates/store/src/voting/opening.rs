@@ -1,6 +1,7 @@
 //! Openings: the files that are fixed before voting starts, exactly as they appear in the poll's
 //! record.
 
+use crate::StoreError;
 use crate::base::prelude::*;
 use crate::base::schema::{announced_packages, openings};
 use crate::ids::{AccountId, PollId};
@@ -45,6 +46,11 @@ pub fn find(conn: &mut Connection, poll: &PollId) -> Result<Option<Opening>> {
     Ok(openings::table.find(poll).select(Opening::as_select()).first(conn).optional()?)
 }
 
+/// Like [`find`], for a poll that must have an opening.
+pub fn get(conn: &mut Connection, poll: &PollId) -> Result<Opening> {
+    find(conn, poll)?.ok_or_else(|| StoreError::inconsistent(poll, "has no opening"))
+}
+
 /// Returns one file of a poll's opening. `name` is the file name in the poll's record, such as
 /// `election.json`.
 pub fn file(conn: &mut Connection, poll: &PollId, name: &str) -> Result<Option<String>> {
@@ -71,4 +77,9 @@ pub fn package(conn: &mut Connection, poll: &PollId) -> Result<Option<String>> {
         .select(announced_packages::package)
         .first(conn)
         .optional()?)
+}
+
+/// Like [`package`], for an announced poll.
+pub fn get_package(conn: &mut Connection, poll: &PollId) -> Result<String> {
+    package(conn, poll)?.ok_or_else(|| StoreError::inconsistent(poll, "has no package"))
 }

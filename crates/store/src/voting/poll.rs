@@ -2,6 +2,7 @@
 
 use yepiao_assembly::course::Phase;
 
+use crate::StoreError;
 use crate::accounts::community;
 use crate::base::cursor::TimeCursor;
 use crate::base::prelude::*;
@@ -52,6 +53,11 @@ pub fn add(conn: &mut Connection, poll: &Poll) -> Result<()> {
 
 pub fn by_id(conn: &mut Connection, id: &PollId) -> Result<Option<Poll>> {
     Ok(polls::table.find(id).select(Poll::as_select()).first(conn).optional()?)
+}
+
+/// Like [`by_id`], for an id that another row refers to.
+pub fn get(conn: &mut Connection, id: &PollId) -> Result<Poll> {
+    by_id(conn, id)?.ok_or_else(|| StoreError::inconsistent(id, "does not exist"))
 }
 
 /// Locks a poll and its community until the transaction ends. Returns whether the poll exists.

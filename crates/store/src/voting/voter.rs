@@ -6,9 +6,10 @@ use std::collections::{BTreeSet, HashMap};
 use yepiao_election::log::opening::Maker;
 use yepiao_election::roll::UnitAddress;
 
+use crate::StoreError;
 use crate::base::prelude::*;
 use crate::base::schema::{poll_voters, slips, voter_lists};
-use crate::ids::{AccountId, PollId, RollId, VoterId};
+use crate::ids::{AccountId, Entity, PollId, RollId, VoterId};
 use crate::{BATCH_SIZE, Connection, Millis, Result, insert_many, load_where_in};
 
 /// The frozen voter list of a poll.
@@ -108,6 +109,11 @@ pub fn freeze(conn: &mut Connection, list: &VoterList) -> Result<()> {
 pub fn find_voter_list(conn: &mut Connection, poll: &PollId) -> Result<Option<VoterList>> {
     let row = voter_lists::table.find(poll).filter(voter_lists::complete);
     Ok(row.select(VoterList::as_select()).first(conn).optional()?)
+}
+
+/// Like [`find_voter_list`], for a poll that must have a list.
+pub fn get_voter_list(conn: &mut Connection, poll: &PollId) -> Result<VoterList> {
+    find_voter_list(conn, poll)?.ok_or_else(|| StoreError::inconsistent(poll, "has no voter list"))
 }
 
 /// Whether the voters of a poll are being written.
@@ -233,6 +239,12 @@ pub fn by_number(conn: &mut Connection, poll: &PollId, number: i64) -> Result<Op
         .filter(poll_voters::poll_id.eq(poll))
         .filter(poll_voters::number.eq(number));
     Ok(row.select(Voter::as_select()).first(conn).optional()?)
+}
+
+/// Like [`by_number`], for a number that another row refers to.
+pub fn get(conn: &mut Connection, poll: &PollId, number: i64) -> Result<Voter> {
+    let voter = Entity::part(poll, "voter", number);
+    by_number(conn, poll, number)?.ok_or_else(|| StoreError::inconsistent(voter, "does not exist"))
 }
 
 /// Voters with these public credentials.

@@ -218,7 +218,8 @@ fn render_sample_ballot(
         &ballots::Header::new(&source.frame, source.poll),
         &polls::package(ctx, source.poll)?,
     );
-    Ok(page.ok_or(InternalError::Impossible("a serial too long for a code"))?)
+    Ok(page
+        .ok_or(InternalError::Bug("the sample ballot's serial number does not fit in a QR code"))?)
 }
 
 /// Returns the timestamp for zip entries. Zip uses local time without a zone and cannot store dates

@@ -125,7 +125,7 @@ struct EffectiveRules {
 impl CommunityRules {
     pub(super) fn new(rules: community_rules::StartingRules) -> Result<Self> {
         let rule_set = RuleSet::parse_any(rules.text.as_bytes())
-            .map_err(|_| InternalError::Impossible("a community without a sound rule set"))?;
+            .map_err(|_| InternalError::Bug("a community's rule set cannot be parsed"))?;
         let effective =
             EffectiveRules { id: rule_set.rules().id.clone(), rules: list_rules(&rules.text)? };
 
@@ -143,7 +143,7 @@ impl CommunityRules {
 
 fn list_rules(text: &str) -> Result<Vec<Rule>> {
     let cited_rules = cited(&widen_rules(text))
-        .ok_or(Error::Internal(InternalError::Impossible("a poll without a sound rule set")))?;
+        .ok_or(Error::Internal(InternalError::Bug("a poll's rule set cannot be parsed")))?;
 
     let to_rule = |cited: Cited| Rule {
         key: cited.key,

@@ -63,7 +63,8 @@ impl Target {
 }
 
 fn require<T>(parameter: Option<T>) -> Result<T> {
-    Ok(parameter.ok_or(InternalError::Impossible("a route whose path does not fit its access"))?)
+    Ok(parameter
+        .ok_or(InternalError::Bug("a route's path lacks the parameter that its access needs"))?)
 }
 
 impl Access<Caller> {

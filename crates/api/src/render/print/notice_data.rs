@@ -202,7 +202,11 @@ fn render_annexes(
                 let package = polls::package(ctx, poll)?;
                 let sample_ballot =
                     ballots::render_sample_ballot(&ballots::Header::new(frame, poll), &package);
-                sample_ballot.ok_or(InternalError::Impossible("a serial too long for a code"))?.body
+                sample_ballot
+                    .ok_or(InternalError::Bug(
+                        "the sample ballot's serial number does not fit in a QR code",
+                    ))?
+                    .body
             }
             Annex::Result(result) => {
                 let photos = &load_photos(ctx, poll, reader)?;

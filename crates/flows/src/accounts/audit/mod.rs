@@ -17,10 +17,11 @@ pub use actions::Action;
 use ring::digest::{SHA256, digest};
 use serde_json::{Map, Value};
 use yepiao_store::accounts::audit::{self, Entry};
+use yepiao_store::ids::Entity;
 use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_store::{self as store, Connection, StoreError, text_enum};
 
-use crate::{CommunityAccess, Context, InternalError, Result};
+use crate::{CommunityAccess, Context, OptionExt, Result};
 
 /// The audit log chain for actions that belong to no community.
 pub const SERVICE_CHAIN: &str = "service";
@@ -91,7 +92,7 @@ pub(super) fn append(
 
     let chain = community.map_or(SERVICE_CHAIN, CommunityId::as_str);
     let (seq, previous) = audit::reserve_next_number(ctx.conn, chain)?
-        .ok_or(InternalError::Impossible("a community without an audit chain"))?;
+        .or_inconsistent(Entity::new("audit chain", chain), "does not exist")?;
 
     let mut details: Map<String, Value> =
         details.iter().map(|(name, value)| ((*name).to_owned(), value.clone())).collect();

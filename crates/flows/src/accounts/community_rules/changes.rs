@@ -62,7 +62,7 @@ fn adjustment_error(fault: &AdjustFault, base_rules: &str, changes: &[Adjustment
             "malformed",
             messages("规则里没有这样的值"),
         ),
-        AdjustFault::Profile => InternalError::Impossible("a rule set of ours that is none").into(),
+        AdjustFault::Profile => InternalError::Bug("a built-in rule set cannot be parsed").into(),
     }
 }
 

@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use yepiao_assembly::english::english_date;
 use yepiao_election::rules::{Calendar, Holiday, HolidayTable, RuleSet};
 use yepiao_store::accounts::holiday_year;
+use yepiao_store::ids::Entity;
 use yepiao_store::{Connection, Millis};
 
 use crate::accounts::access::{self, Caller};
@@ -16,7 +17,7 @@ use crate::accounts::audit::{self, Action};
 use crate::accounts::community_rules::region::add_holiday_file;
 use crate::accounts::community_rules::{holiday_table_error, load_region_rules, parse_rules};
 use crate::base::{column, fields};
-use crate::{Context, Error, InternalError, Result};
+use crate::{Context, Error, OptionExt, Result};
 
 const DAYS_COLUMN: &str = "holiday_years.days";
 /// The suffix of the holiday table's source in a rule set. It distinguishes years that an operator
@@ -120,9 +121,7 @@ pub(super) fn load_entered_table(
     let mut holidays = Vec::new();
     let mut working_weekends = Vec::new();
     let parse = |text: &str| {
-        text.parse::<Date>()
-            .ok()
-            .ok_or(InternalError::Impossible("a holiday on a day that is none"))
+        text.parse::<Date>().ok().or_inconsistent(Entity::new("holiday", text), "is not a date")
     };
     for (_, days) in entered {
         for DaysOff { name, from, to } in days.holidays {

@@ -156,7 +156,7 @@ fn find_saved(ctx: &mut Context<'_>, community: &Community) -> Result<Option<Vec
 /// Drops changes that merely repeat the jurisdiction's rules, so that later corrections to those
 /// rules apply to the community.
 fn keep_differences(base: &str, mut changes: Vec<Adjustment>) -> Result<Vec<Adjustment>> {
-    let rules = cited(base).ok_or(InternalError::Impossible("a rule set of ours that is none"))?;
+    let rules = cited(base).ok_or(InternalError::Bug("a built-in rule set cannot be parsed"))?;
     changes.retain(|change| {
         let mut same_values =
             rules.iter().filter(|rule| rule.key == change.key && rule.value == change.value);

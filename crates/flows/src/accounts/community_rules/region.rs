@@ -2,17 +2,18 @@
 
 use yepiao_election::rules::{HolidayTable, find_place, widen_rules};
 use yepiao_store::Connection;
+use yepiao_store::ids::Entity;
 
 use crate::accounts::community_rules::holidays;
-use crate::{Context, Error, InternalError, Result};
+use crate::{Context, Error, InternalError, OptionExt, Result};
 
 /// The text of a built-in rule set.
 pub(crate) fn built_in_rules(id: &str) -> Result<&'static str> {
-    Ok(find_place(id).ok_or(InternalError::Impossible("a community without a rule set"))?)
+    find_place(id).or_inconsistent(Entity::new("rule set", id), "does not exist")
 }
 
 pub(crate) fn holiday_table_error<F>(_: F) -> Error {
-    InternalError::Impossible("a table of holidays that no rule set takes").into()
+    InternalError::Bug("the table of holidays does not fit the rule set").into()
 }
 
 /// Returns a region's built-in rule set, extended with the years in the operator's holiday file.

@@ -18,7 +18,7 @@ use zeroize::Zeroizing;
 
 use crate::base::files::room::Allowance;
 use crate::base::limits::{MAX_ANNEXES, MAX_LIST_SCANS};
-use crate::{Context, Error, InternalError, Refusal, Result, StorageLocation};
+use crate::{Context, Error, Refusal, Result, StorageLocation, inconsistent};
 
 /// Maximum upload size in bytes. It is enough for a phone photo or a scan of a few pages.
 pub const MAX_UPLOAD_BYTES: usize = 10 * 1024 * 1024;
@@ -203,7 +203,10 @@ pub fn save(
     expires_at: Option<Millis>,
 ) -> Result<File> {
     if upload.kind != kind {
-        return Err(InternalError::Impossible("a file cleaned for another kind").into());
+        return Err(inconsistent(
+            community,
+            "has an upload that was sanitised for another kind of file",
+        ));
     }
 
     let existing_files = file::list(ctx.conn, kind.owner_kind(), owner)?;
@@ -246,11 +249,7 @@ pub fn open(
     let Some(sealed) = file::content(ctx.conn, id)? else {
         // Either the file was deleted between the two queries, or the database is damaged.
         let is_deleted = list(ctx, owner)?.iter().all(|row| row.id != *id);
-        return Err(if is_deleted {
-            Error::NotFound
-        } else {
-            InternalError::Impossible("a file without its content").into()
-        });
+        return Err(if is_deleted { Error::NotFound } else { inconsistent(id, "has no content") });
     };
 
     let bytes = ctx.vault.open(StorageLocation(CONTENT_COLUMN, id), &sealed)?;

@@ -15,7 +15,7 @@ use yepiao_store::{Millis, TextEnum as _};
 use zeroize::Zeroizing;
 
 use crate::base::vault::Vault;
-use crate::{Context, Error, InternalError, Result, ResultExt as _};
+use crate::{Context, Error, OptionExt, Result, ResultExt as _};
 
 /// All leaves of a board's log, beginning with the start leaf.
 pub struct BoardLog {
@@ -43,7 +43,7 @@ pub fn derive_signer(vault: &Vault, community: &CommunityId) -> Result<NoteSigne
     let mut seed = Zeroizing::new([0; 32]);
     hex::decode_to_slice(digest.as_bytes(), seed.as_mut_slice())
         .ok()
-        .ok_or(InternalError::Impossible("a seed of another length"))?;
+        .or_inconsistent(community, "has a board key of the wrong length")?;
 
     let key = SigningKey::from_seed(&seed).or_internal("a seed that gives no key")?;
     Ok(NoteSigner::new(&format!("yepiao/{community}"), KeyKind::Note, key)
@@ -63,7 +63,7 @@ pub fn load_log_until(
     let marks = board_mark::list(ctx.conn, community)?;
     let (proved_from, next) = match marks.iter().find(|mark| !mark.is_restore) {
         Some(start) => (
-            start.at.ok_or(InternalError::Impossible("a board that has not started"))?,
+            start.at.or_inconsistent(community, "has a board log without a start time")?,
             start.next_number,
         ),
         None => (community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?.created_at, 1),

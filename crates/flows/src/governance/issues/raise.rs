@@ -18,7 +18,7 @@ use crate::governance::issues::{
     HandlingRecord, ReporterDetail, decrypt_statement, find_public_issue, links, storage_locations,
 };
 use crate::owners::raisers;
-use crate::{Context, Error, InternalError, Refusal, Result};
+use crate::{Context, Error, OptionExt, Refusal, Result};
 
 /// Maximum total size of the photos of a community's issues that are not accepted yet. It is enough
 /// for several hundred photos.
@@ -86,7 +86,7 @@ pub fn submit_issue(
     let today = communities::local_date(&community, ctx.now)?;
     let due_day = law::of_community(&community)?
         .due(Duty::AnswerIssue, today)
-        .ok_or(InternalError::Impossible("no period for issues"))?;
+        .or_inconsistent(community_id, "has no legal period for answering issues")?;
 
     let id: IssueId = ctx.new_id();
     let [person, text] = statement.seal(ctx, storage_locations(&id))?;

@@ -20,7 +20,7 @@ use crate::governance::lists::checked::CheckedResponses;
 use crate::governance::lists::disclosure::Tally;
 use crate::governance::lists::{self, NamedList, lines, signed_end, steps, trace};
 use crate::governance::take_downs;
-use crate::{CommunityAccess, Context, Error, InternalError, Refusal, Result};
+use crate::{CommunityAccess, Context, Error, Refusal, Result, inconsistent};
 
 const MAX_REASON_LEN: usize = 500;
 /// How long after the deadline staff can enter responses that were signed in time. A poll's
@@ -159,7 +159,7 @@ pub(crate) fn write_entry(ctx: &mut Context<'_>, list: &NamedList) -> Result<(St
         (None, Some(head_count), Some(disclosure)) => {
             write_cancellation(&content.title, head_count, disclosure)
         }
-        _ => return Err(InternalError::Impossible("an entry for a list without figures").into()),
+        _ => return Err(inconsistent(&list.row.id, "has no totals to post")),
     };
 
     let lines: Vec<String> =

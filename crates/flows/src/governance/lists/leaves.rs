@@ -15,7 +15,7 @@ use yepiao_store::ids::{FileId, ListLineId};
 
 use crate::governance::lists::lines::{Evidence, LineContent, OwnerComment, PetitionNote, Sender};
 use crate::governance::lists::{NamedList, scans};
-use crate::{Context, InternalError, Result, ResultExt as _};
+use crate::{Context, OptionExt, Result, ResultExt as _};
 
 pub(super) fn generate_salt(ctx: &mut Context<'_>) -> String {
     let mut salt = [0_u8; 16];
@@ -45,7 +45,7 @@ pub(super) fn build_opening(NamedList { row, content, figures }: &NamedList) -> 
     let (opens_at, closes_at) = row
         .opens_at
         .zip(row.closes_at)
-        .ok_or(InternalError::Impossible("the opening of a draft"))?;
+        .or_inconsistent(&row.id, "has no opening and closing times")?;
     let to_shape = |question: &Question| QuestionShape {
         options: question.options.len(),
         allows_several: question.allows_several,

@@ -25,7 +25,7 @@ use crate::governance::lists::lines::{self, LineContent, RankedLine};
 use crate::governance::lists::voters::Electorate;
 use crate::governance::lists::{NamedList, leaves};
 use crate::voting::time_stamps::{self, Subject};
-use crate::{Context, Error, InternalError, Result, ResultExt as _};
+use crate::{Context, Error, OptionExt, Result, ResultExt as _};
 
 const OPENING_COLUMN: &str = "list_ends.opening";
 const HASHES_COLUMN: &str = "list_ends.hashes";
@@ -55,8 +55,7 @@ pub(super) struct SignedCount {
     totals: Totals,
 }
 
-const WEIGHT_OVERFLOW: InternalError =
-    InternalError::Impossible("a list's voters beyond the greatest weight");
+const TOO_HEAVY: &str = "has voters who exceed the maximum weight";
 
 impl SignedCount {
     /// For a petition, only voters who responded are listed, because the initiator may not read the
@@ -83,8 +82,9 @@ impl SignedCount {
                     holders,
                     area: voter.area,
                 });
-                listed =
-                    listed.plus(Weight { people: 1, area: voter.area }).ok_or(WEIGHT_OVERFLOW)?;
+                listed = listed
+                    .plus(Weight { people: 1, area: voter.area })
+                    .or_inconsistent(&list.row.id, TOO_HEAVY)?;
             }
         }
 
@@ -100,7 +100,7 @@ impl SignedCount {
         // Without a roll, the electorate has only the signers, and its total is what the initiator
         // declared.
         let others = electorate.total.less(listed);
-        let entitled = listed.plus(others).ok_or(WEIGHT_OVERFLOW)?;
+        let entitled = listed.plus(others).or_inconsistent(&list.row.id, TOO_HEAVY)?;
         let voters = Voters {
             salt: leaves::generate_salt(ctx),
             voters,

@@ -50,7 +50,7 @@ fn sum_voters<'v>(voters: impl IntoIterator<Item = &'v ListVoter>) -> Result<Wei
     let sum = voters
         .into_iter()
         .try_fold(Weight::ZERO, |sum, voter| sum.plus(Weight { people: 1, area: voter.area }));
-    Ok(sum.ok_or(InternalError::Impossible("a roll that is too large to count"))?)
+    Ok(sum.ok_or(InternalError::Bug("a consultation's voters exceed the maximum weight"))?)
 }
 
 /// The roll version that applies to a consultation now. An open consultation uses the newest roll,

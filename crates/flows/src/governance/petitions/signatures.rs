@@ -166,7 +166,7 @@ pub fn list_doubtful_withdrawals(
 pub(crate) fn sum_people_and_area(areas: impl IntoIterator<Item = u64>) -> Result<Weight> {
     let sum =
         areas.into_iter().try_fold(Weight::ZERO, |sum, area| sum.plus(Weight { people: 1, area }));
-    Ok(sum.ok_or(InternalError::Impossible("a petition that is too large to count"))?)
+    Ok(sum.ok_or(InternalError::Bug("a petition's signers exceed the maximum weight"))?)
 }
 
 /// The number of signers and their total area.

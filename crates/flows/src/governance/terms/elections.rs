@@ -24,7 +24,7 @@ use crate::governance::terms::events::{apply_event, new_event};
 use crate::voting::polls::signed_result::{ItemOutcome, Tie, Verdict};
 use crate::voting::polls::{self, Poll};
 use crate::voting::{counting, nominations, ties};
-use crate::{Context, Error, InternalError, Result};
+use crate::{Context, Error, OptionExt, Result};
 
 /// An election's result, as counted under the poll's rule set. Candidates are indexes into the
 /// published list.
@@ -92,7 +92,7 @@ pub(crate) fn apply_tie_draw(ctx: &mut Context<'_>, poll: &PollId) -> Result<()>
 
 pub(super) fn find_final_time(ctx: &mut Context<'_>, poll: &Poll) -> Result<Millis> {
     let final_at = poll_step::ended_at(ctx.conn, &poll.row.id)?;
-    Ok(final_at.ok_or(InternalError::Impossible("a final poll without its step"))?)
+    final_at.or_inconsistent(poll, "is final but has no final step")
 }
 
 pub(super) fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
@@ -125,8 +125,8 @@ pub(super) fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
         let legal_range = &law.term_years.value;
         let adopted = duties::find_term_years(ctx, community, final_at)?;
         let years = adopted.unwrap_or(legal_range.max).max(legal_range.min).min(legal_range.max);
-        let ends_on =
-            add_years(day, years).ok_or(InternalError::Impossible("a term beyond the calendar"))?;
+        let ends_on = add_years(day, years)
+            .or_inconsistent(poll, "elects a term that ends beyond the calendar")?;
 
         let mut term = Term::new(day, ends_on, election.seats, Some(id.to_string()));
         // A local rule may need more winners to form a committee, but not to keep it in office.
@@ -168,7 +168,7 @@ pub(super) fn apply_recalls(
         let item = result
             .items
             .get(recall.position)
-            .ok_or(InternalError::Impossible("a certificate without one of its items"))?;
+            .or_inconsistent(poll, "has a certificate that lacks a recall item")?;
         let member = recall.find_sitting(&stored_term.term).map(|member| member.id.clone());
         if let Some(member) = member.filter(|_| item.readings.by_rule.verdict == Verdict::Carried) {
             let event = Event {
@@ -192,7 +192,7 @@ fn load_ranking(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<(Ranking, V
     let result = counting::certified_result(ctx, &poll.row.id)?.result;
     let election = result
         .into_election()
-        .ok_or(InternalError::Impossible("a certificate without its election"))?;
+        .or_inconsistent(poll, "has a certificate that lacks its election")?;
     let ItemOutcome { verdict, elected, alternates, ties, .. } = election.readings.by_rule;
     let mut ranking = Ranking { verdict, elected, alternates, ties };
     let names: Vec<String> = election.options.into_iter().map(|option| option.name).collect();
@@ -257,9 +257,8 @@ fn seat_winners(
 
     let mut ranked_members = Vec::new();
     for position in ranking.elected.iter().chain(&ranking.alternates) {
-        let name = names
-            .get(*position)
-            .ok_or(InternalError::Impossible("a winner who was no candidate"))?;
+        let name =
+            names.get(*position).or_inconsistent(poll, "has a winner who is not a candidate")?;
         ranked_members.push(take_or_build_member(ctx, stored_term, poll, *position, name)?);
     }
     let winners: Vec<String> =

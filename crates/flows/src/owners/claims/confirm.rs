@@ -226,7 +226,10 @@ fn build_unit_content(
         }
         RollChange::AddOwner(document) | RollChange::IdentifyOwner(document) => document,
         RollChange::NewUnit { .. } => {
-            return Err(InternalError::Impossible("a new unit, handled above").into());
+            return Err(InternalError::Bug(
+                "a new unit was treated as a change to an existing one",
+            )
+            .into());
         }
     };
 

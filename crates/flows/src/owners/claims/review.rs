@@ -14,7 +14,7 @@ use crate::base::files::{self, Kind, Owner};
 use crate::owners::claims::{PersonalData, RETENTION_MS};
 use crate::owners::messages;
 use crate::owners::rolls::{self, UnitContent, amend};
-use crate::{CommunityAccess, Context, Error, InternalError, Refusal, Result};
+use crate::{CommunityAccess, Context, Error, OptionExt, Refusal, Result};
 
 /// Returns a page of the community's claims, oldest first. Personal data is not included.
 pub fn page(
@@ -110,7 +110,7 @@ pub(super) fn load_undecided_claim(
     super::check_undecided(&claim)?;
 
     let person = PersonalData::unseal(ctx, &claim)?
-        .ok_or(InternalError::Impossible("an open claim without its claimant"))?;
+        .or_inconsistent(id, "is undecided but has no claimant")?;
     Ok((claim, person))
 }
 

@@ -23,7 +23,8 @@ use crate::owners::rolls::content::{Owner, Unit};
 use crate::owners::rolls::create::VersionTotals;
 use crate::owners::rolls::unknown;
 use crate::{
-    CommunityAccess, Context, Error, Faults, InternalError, Result, ResultExt as _, StorageLocation,
+    CommunityAccess, Context, Error, Faults, OptionExt, Result, ResultExt as _, StorageLocation,
+    inconsistent,
 };
 
 pub(super) const SALT_COLUMN: &str = "rolls.salt";
@@ -161,7 +162,7 @@ pub(crate) fn get_unit(
     address: &UnitAddress,
 ) -> Result<Unit> {
     let unit = find_unit(ctx, community, version, address)?;
-    Ok(unit.ok_or(InternalError::Impossible("a unit that its version of the roll has not"))?)
+    unit.or_inconsistent(version, "lacks a unit that it lists")
 }
 
 /// Loads the masked roll of a version. It is cached, because staff often open many list pages or
@@ -197,8 +198,7 @@ pub(crate) fn load_masked_part(
     })
 }
 
-const DIGEST_MISMATCH: InternalError =
-    InternalError::Impossible("a version of a roll is not what it was when it was made");
+const DIGEST_MISMATCH: &str = "does not match its stored digest";
 
 /// Decrypts a version and builds its masked roll. Fails unless both match the digests stored when
 /// it was created.
@@ -225,7 +225,7 @@ pub(crate) fn open_part(
     let masked = roll.masked();
     let masked_digest = masked.digest().or_corrupt("rolls.masked_digest")?;
     if scope.is_empty() && masked_digest.to_string() != version.masked_digest {
-        return Err(DIGEST_MISMATCH.into());
+        return Err(inconsistent(&version.id, DIGEST_MISMATCH));
     }
 
     let holder_keys = compute_holder_keys(ctx, community, &roll);
@@ -282,7 +282,7 @@ fn load_with_digest(
         Zeroizing::new(<[u8; SALT_BYTES]>::try_from(plain.as_slice()).or_corrupt(SALT_COLUMN)?);
     let digest = whole.digest(&salt).or_corrupt("rolls.digest")?;
     if digest.to_string() != version.digest {
-        return Err(DIGEST_MISMATCH.into());
+        return Err(inconsistent(&version.id, DIGEST_MISMATCH));
     }
 
     let Some(part) = part else { return Ok((version, whole, digest)) };

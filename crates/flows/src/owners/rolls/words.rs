@@ -6,7 +6,7 @@ use yepiao_store::ids::ImportId;
 use yepiao_store::owners::roll_word::{self, WordReplacement};
 
 use crate::accounts::audit::{self, Action};
-use crate::{CommunityAccess, Context, InternalError, Result};
+use crate::{CommunityAccess, Context, OptionExt, Result};
 
 /// Maximum number of saved word replacements per community. Further replacements apply only to the
 /// current file.
@@ -60,7 +60,7 @@ pub(super) fn load_import_hints(
 ) -> Result<Estate> {
     let parse_row = |row: WordReplacement| {
         let column = Field::named(&row.field)
-            .ok_or(InternalError::Impossible("a remembered word of an unknown column"))?;
+            .or_inconsistent(access.community(), "has a remembered word for an unknown column")?;
         Ok(WordMeaning { column, word: row.word, meaning: row.meaning })
     };
 

@@ -20,7 +20,7 @@ use crate::base::column;
 use crate::voting::casting::{CastingPoll, notify_voters};
 use crate::voting::log::continuity::WrittenHead;
 use crate::voting::{log, mandates};
-use crate::{Context, Error, InternalError, Refusal, Result, ResultExt as _};
+use crate::{Context, Error, OptionExt, Refusal, Result, ResultExt as _};
 
 /// A ballot that was submitted with a voting session's token.
 pub struct IncomingBallot {
@@ -187,9 +187,10 @@ fn settle_ballots(
     for (incoming, admission) in batch.ballots.iter().zip(admissions) {
         results.push(match admission {
             Ok(help_mandate) => {
-                let leaf = appended
-                    .next()
-                    .ok_or(InternalError::Impossible("a ballot without an answer"))?;
+                let leaf = appended.next().or_inconsistent(
+                    batch.poll.poll_id(),
+                    "has a queued ballot without an outcome",
+                )?;
                 if let (Ok(_), Some(id)) = (&leaf, help_mandate) {
                     mandate::mark_used(ctx.conn, &id, ctx.now)?;
                 }
@@ -211,7 +212,7 @@ fn to_checked_ballot<'i>(
     let (_, listed) = poll
         .area_credentials
         .find(&incoming.credential)
-        .ok_or(InternalError::Impossible("a ballot of nobody"))?;
+        .or_inconsistent(poll.poll_id(), "has a ballot whose credential is not listed")?;
     let level = session.level.ok_or(Refusal::NotRecognised)?;
     Ok(log::CheckedBallot {
         credential: incoming.credential,
@@ -245,9 +246,7 @@ pub fn send_cast_notifications(ctx: &mut Context<'_>, limit: i64) -> Result<bool
             continue;
         }
 
-        let community = poll::by_id(ctx.conn, &poll_id)?
-            .ok_or(InternalError::Impossible("a ballot in no poll"))?
-            .community_id;
+        let community = poll::get(ctx.conn, &poll_id)?.community_id;
         let voters = voter::by_credentials(ctx.conn, &poll_id, &credentials)?;
         let voters_by_credential: HashMap<Option<&str>, &Voter> =
             voters.iter().map(|voter| (voter.point.as_deref(), voter)).collect();

@@ -15,7 +15,7 @@ use crate::base::column;
 use crate::voting::casting::participants;
 use crate::voting::log;
 use crate::voting::polls::{self, Poll};
-use crate::{Context, InternalError, Result};
+use crate::{Context, Result};
 
 /// One of the flat's voters, with every ballot logged in their name.
 pub struct VoterCasts {
@@ -45,8 +45,7 @@ pub(crate) fn load_by_flat(
     poll: &Poll,
     flat: &UnitAddress,
 ) -> Result<Vec<VoterCasts>> {
-    let list = voter::find_voter_list(ctx.conn, &poll.row.id)?
-        .ok_or(InternalError::Impossible("an open poll without voters"))?;
+    let list = voter::get_voter_list(ctx.conn, &poll.row.id)?;
     let voters =
         polls::load_voter_list(ctx, poll, &list.roll_version_id)?.page(Some(flat), 0, usize::MAX);
 

@@ -14,7 +14,7 @@ use crate::voting::casting::session::{
 };
 use crate::voting::casting::{CastingPoll, holders, id_digits};
 use crate::voting::opening;
-use crate::{Context, InternalError, Refusal, Result};
+use crate::{Context, Refusal, Result};
 
 /// Maximum number of times that wrong pairing digits or ID digits can be entered in one session.
 pub(super) const MAX_ATTEMPTS: i64 = 5;
@@ -38,8 +38,7 @@ pub(super) fn load_voter(
     poll: &CastingPoll,
     session: &CastSession,
 ) -> Result<Voter> {
-    let row = voter::by_number(ctx.conn, poll.poll_id(), session.number)?;
-    Ok(row.ok_or(InternalError::Impossible("a session of nobody"))?)
+    Ok(voter::get(ctx.conn, poll.poll_id(), session.number)?)
 }
 
 /// Sends a code to the phone number on the frozen voter list and returns the masked number:

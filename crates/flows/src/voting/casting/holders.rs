@@ -24,7 +24,7 @@ use crate::owners::rolls::{self, Owner, Unit, UnitContent, unknown, voting_names
 use crate::voting::late_owners::{self, OwnerChange, has_name};
 use crate::voting::polls::Poll;
 use crate::voting::{log, opening};
-use crate::{Context, InternalError, Refusal, Result};
+use crate::{Context, OptionExt, Refusal, Result};
 
 pub(crate) fn parse_holder_keys(voter: &Voter) -> Result<Vec<OwnerId>> {
     Ok(column::from_json("poll_voters.holders", &voter.holders)?)
@@ -47,8 +47,7 @@ impl Household {
         community: &CommunityId,
         voter: &Voter,
     ) -> Result<Self> {
-        let list = voter::find_voter_list(ctx.conn, &voter.poll_id)?
-            .ok_or(InternalError::Impossible("a voter of no list"))?;
+        let list = voter::get_voter_list(ctx.conn, &voter.poll_id)?;
         let mut units: Vec<UnitAddress> =
             column::from_json("poll_voters.other_units", &voter.other_units)?;
         units.insert(0, opening::to_address(voter));
@@ -141,7 +140,7 @@ impl Household {
     }
 
     fn home(&self) -> Result<&UnitAddress> {
-        Ok(self.units.first().ok_or(InternalError::Impossible("a voter without a unit"))?)
+        self.units.first().or_inconsistent(&self.poll_id, "has a voter without a unit")
     }
 
     pub(crate) const fn number(&self) -> Option<i64> {
@@ -184,7 +183,7 @@ impl Household {
         let mut expected = Vec::new();
         for household in households {
             let frozen = contents.remove(household.home()?);
-            let frozen = frozen.ok_or(InternalError::Impossible("a voter without a unit"))?;
+            let frozen = frozen.or_inconsistent(&first.version, "lacks a voter's unit")?;
             let own = household.units.iter().filter_map(|unit| changes.remove(unit)).flatten();
             expected.push(household.decide(ctx, frozen, own.collect())?);
         }

@@ -11,11 +11,10 @@ use zeroize::Zeroizing;
 
 use crate::owners::rolls::{self, Owner, Unit};
 use crate::voting::casting::holders::parse_holder_keys;
-use crate::{Context, InternalError, Result};
+use crate::{Context, Result};
 
 fn load_home_unit(ctx: &mut Context<'_>, community: &CommunityId, voter: &Voter) -> Result<Unit> {
-    let list = voter::find_voter_list(ctx.conn, &voter.poll_id)?
-        .ok_or(InternalError::Impossible("a voter of no list"))?;
+    let list = voter::get_voter_list(ctx.conn, &voter.poll_id)?;
     let Voter { building, stair, room, .. } = voter;
     let address =
         UnitAddress { building: building.clone(), stair: stair.clone(), room: room.clone() };

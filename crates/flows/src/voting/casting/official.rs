@@ -24,7 +24,7 @@ use crate::voting::casting::factor::{
 use crate::voting::casting::session::load_active_session;
 use crate::voting::casting::{CastingPoll, holders, id_digits};
 use crate::voting::polls;
-use crate::{Context, Error, InternalError, Refusal, Result};
+use crate::{Context, Error, Refusal, Result};
 
 /// Limits how many references one voter can request, across all sessions.
 const REFERENCE_LIMIT: RateLimit = RateLimit { max: 20, period: DAY_MS, min_interval: 0 };
@@ -92,8 +92,7 @@ pub fn handle_report(ctx: &mut Context<'_>, person: &IdentifiedPerson<'_>) -> Re
     let (poll, community) = polls::load_public(ctx, &session.poll_id)?;
     check_level_allowed(&poll.rules, Identification::Official)?;
 
-    let row = voter::by_number(ctx.conn, &session.poll_id, session.number)?;
-    let voter = row.ok_or(InternalError::Impossible("a session of nobody"))?;
+    let voter = voter::get(ctx.conn, &session.poll_id, session.number)?;
     let matches_voter =
         id_digits::matches_any_holder(ctx, &community.id, &voter, person.name, person.last_four)?;
     let details = [

@@ -25,7 +25,7 @@ use crate::voting::casting::turnout::{self, voted_credentials};
 use crate::voting::late_owners;
 use crate::voting::log::{Purpose, check_may_sign, note_signer};
 use crate::voting::polls::{self, Poll};
-use crate::{Context, Error, InternalError, Refusal, Result, ResultExt as _};
+use crate::{Context, Error, Refusal, Result, ResultExt as _};
 
 pub struct Participants {
     /// When the result was published.
@@ -44,8 +44,7 @@ pub fn load_participation_list(ctx: &mut Context<'_>, id: &PollId) -> Result<Par
     let (poll, _) = polls::load_public(ctx, id)?;
     match (poll.phase(), poll.course.result()) {
         (Phase::Published, Some(result)) => {
-            let log_row = log::by_poll(ctx.conn, id)?
-                .ok_or(InternalError::Impossible("a counted poll without a log"))?;
+            let log_row = log::get(ctx.conn, id)?;
             // The list is derived from the log, so the log's size serves as cache key.
             let cache_key = format!("participants {id} {}", log_row.size);
             let list =
@@ -102,8 +101,7 @@ pub(super) fn sign_extract(
     let cache = ctx.cache;
     check_may_sign(ctx, id)?;
     let signer = cache.get_or_load(&result.digest.to_string(), || {
-        let log_row = log::by_poll(ctx.conn, id)?
-            .ok_or(InternalError::Impossible("a counted poll without a log"))?;
+        let log_row = log::get(ctx.conn, id)?;
         note_signer(ctx, id, &log_row.origin, Purpose::Receipt).map(ExtractSigner)
     })?;
 
@@ -134,8 +132,7 @@ pub(crate) fn participant_numbers(ctx: &mut Context<'_>, id: &PollId) -> Result<
 fn load_participants(ctx: &mut Context<'_>, poll: &Poll) -> Result<MaskedRoll> {
     let community = &poll.row.community_id;
     let id = &poll.row.id;
-    let list = voter::find_voter_list(ctx.conn, id)?
-        .ok_or(InternalError::Impossible("a counted poll without voters"))?;
+    let list = voter::get_voter_list(ctx.conn, id)?;
     let numbers = participant_numbers(ctx, id)?;
     let stored = rolls::open_part(ctx, community, &list.roll_version_id, &poll.scope)?;
 

@@ -42,7 +42,7 @@ use crate::voting::casting::factor::{self, ID_DIGITS_LIMIT};
 use crate::voting::casting::{holders, id_digits};
 use crate::voting::opening::{slips, voters};
 use crate::voting::polls::{self, Poll};
-use crate::{Context, InternalError, Refusal, Result};
+use crate::{Context, OptionExt, Refusal, Result};
 
 /// After a credential is released, a session can be started without another code for this many
 /// milliseconds. This equals the lifetime of a code.
@@ -94,8 +94,7 @@ fn find(ctx: &mut Context<'_>, serial: &str) -> Result<SentSlip> {
     }
 
     factor::check_level_allowed(&poll.rules, Identification::Sms)?;
-    let voter = voter::by_number(ctx.conn, &slip.poll_id, slip.number)?
-        .ok_or(InternalError::Impossible("a slip of nobody"))?;
+    let voter = voter::get(ctx.conn, &slip.poll_id, slip.number)?;
     holders::check_level_usable(ctx, &community.id, &voter, Identification::Sms)?;
     Ok(SentSlip { slip: slip.id, poll, community: community.id, voter })
 }
@@ -136,7 +135,7 @@ pub fn release(
     }
 
     let credential = voters::credential(ctx, &sent_slip.voter)?
-        .ok_or(InternalError::Impossible("an open poll whose credentials are gone"))?;
+        .or_inconsistent(&sent_slip.voter.poll_id, "is open but has no credentials")?;
     let secret = token::generate(ctx.rng);
     let row = CredentialSecret {
         id: token::sha256_hex(&secret),

@@ -24,7 +24,7 @@ use crate::owners::pass::{self, Owner};
 use crate::voting::casting::callbacks;
 use crate::voting::casting::requests::{self, RequestDetails, RequestKind, Way};
 use crate::voting::polls::{self, Poll};
-use crate::{CommunityAccess, Context, Error, InternalError, Result};
+use crate::{CommunityAccess, Context, Error, Result};
 
 /// A ticket's lifetime, which is longer than any voting period.
 const TICKET_TTL_MS: Millis = 120 * DAY_MS;
@@ -158,8 +158,7 @@ pub(crate) fn find_promised_delivery(
 fn find_canvasser(ctx: &mut Context<'_>, poll: &Poll, number: i64) -> Result<Option<String>> {
     let community = &poll.row.community_id;
     let id = &poll.row.id;
-    let voter = voter::by_number(ctx.conn, id, number)?
-        .ok_or(InternalError::Impossible("a request of nobody"))?;
+    let voter = voter::get(ctx.conn, id, number)?;
 
     let needs_appointment =
         poll_staff::assigned_roles(ctx.conn, community, id)?.contains(&Role::Canvasser);

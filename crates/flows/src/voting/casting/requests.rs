@@ -27,7 +27,7 @@ use crate::owners::{messages, rolls};
 use crate::voting::casting::{CastingPoll, callbacks, factor, session};
 use crate::voting::opening::{addresses, voters};
 use crate::voting::polls::{self, Poll};
-use crate::{CommunityAccess, Context, Error, FieldError, InternalError, Refusal, Result};
+use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 
 /// Maximum length of each part of an address, in characters.
 const MAX_ADDRESS_PART_LEN: usize = 100;
@@ -291,8 +291,7 @@ pub(crate) fn end(
         callbacks::open(ctx, &row)?.into_iter().map(|callback| callback.phone).collect();
     phones.retain(|phone| !phone.starts_with('+'));
     if audience == Audience::Requester && !row.is_remote {
-        let voter = voter::by_number(ctx.conn, poll, number)?
-            .ok_or(InternalError::Impossible("a request of nobody"))?;
+        let voter = voter::get(ctx.conn, poll, number)?;
         let owner_phone = voters::phone(ctx, &voter)?.filter(|phone| !phones.contains(phone));
         phones.extend(owner_phone);
     }
@@ -381,8 +380,7 @@ pub(super) fn load(
     id: &VoterRequestId,
 ) -> Result<VoterRequest> {
     let row = voter_request::by_id(ctx.conn, poll, id)?.ok_or(Error::NotFound)?;
-    let voter = voter::by_number(ctx.conn, poll, row.number)?
-        .ok_or(InternalError::Impossible("a request of nobody"))?;
+    let voter = voter::get(ctx.conn, poll, row.number)?;
     if access.may_work_in(&voter.building) { Ok(row) } else { Err(Refusal::OtherBuilding.into()) }
 }
 

@@ -27,7 +27,7 @@ use crate::voting::log;
 use crate::voting::opening::slips::{self, SlipLookup};
 use crate::voting::opening::{slip_origins, voters};
 use crate::voting::shares::VoterShare;
-use crate::{Context, InternalError, Refusal, Result, ResultExt as _};
+use crate::{Context, Refusal, Result, ResultExt as _};
 
 /// Time allowed for completing the second factor, in milliseconds.
 const SECOND_FACTOR_TIMEOUT_MS: Millis = 30 * 60_000;
@@ -287,8 +287,7 @@ fn derive_session_id(secret: &str) -> CastSessionId {
 }
 
 fn load_voter(ctx: &mut Context<'_>, poll: &CastingPoll, number: i64) -> Result<Voter> {
-    Ok(voter::by_number(ctx.conn, poll.poll_id(), number)?
-        .ok_or(InternalError::Impossible("a slip of nobody"))?)
+    Ok(voter::get(ctx.conn, poll.poll_id(), number)?)
 }
 
 fn owns_credential(

@@ -17,7 +17,7 @@ use crate::voting::casting::estimate::{self, Estimate};
 use crate::voting::casting::{CastingPoll, load_opened_poll};
 use crate::voting::doors::flats::Stairwell;
 use crate::voting::opening::deliveries::{self, State};
-use crate::{CommunityAccess, Context, Error, InternalError, Result, ResultExt as _};
+use crate::{CommunityAccess, Context, Error, InternalError, OptionExt, Result, ResultExt as _};
 
 /// Number of leaves or voters read per query.
 const BATCH_SIZE: i64 = 2000;
@@ -53,7 +53,7 @@ impl Turnout {
 }
 
 pub(super) fn add_weight(sum: Weight, weight: Weight) -> Result<Weight> {
-    Ok(sum.plus(weight).ok_or(InternalError::Impossible("areas above 2^53"))?)
+    Ok(sum.plus(weight).ok_or(InternalError::Bug("the turnout exceeds the maximum weight"))?)
 }
 
 /// Credentials of the voters who took part.
@@ -81,10 +81,8 @@ pub fn total(ctx: &mut Context<'_>, poll: &PollId) -> Result<Turnout> {
     let weight = |people: i64, area: i64| {
         Ok::<_, Error>(Weight { people: u64::try_from(people)?, area: u64::try_from(area)? })
     };
-    let list = voter::find_voter_list(ctx.conn, poll)?
-        .ok_or(InternalError::Impossible("an open poll without voters"))?;
-    let (people, area) = log::turnout(ctx.conn, poll)?
-        .ok_or(InternalError::Impossible("an open poll without a log"))?;
+    let list = voter::get_voter_list(ctx.conn, poll)?;
+    let (people, area) = log::turnout(ctx.conn, poll)?.or_inconsistent(poll, "has no log")?;
     Ok(Turnout { took_part: weight(people, area)?, entitled: weight(list.people, list.area)? })
 }
 
@@ -152,8 +150,7 @@ pub fn daily_turnout(
     let community = communities::get(ctx, access)?;
     let local_date = |time| communities::local_date(&community, time);
 
-    let log_row = log::by_poll(ctx.conn, poll)?
-        .ok_or(InternalError::Impossible("an open poll without a log"))?;
+    let log_row = log::get(ctx.conn, poll)?;
     let first_day = local_date(leaf_time(&crate::voting::log::leaf(ctx, poll, 0)?)?)?;
     let last_day = local_date(log_row.closed_at.unwrap_or(ctx.now))?.max(first_day);
     let vote_times = first_vote_times(ctx, poll, log_row.size)?;

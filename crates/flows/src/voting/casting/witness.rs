@@ -22,7 +22,7 @@ use crate::voting::casting::load_opened_poll;
 use crate::voting::casting::session::pairing_digest;
 use crate::voting::opening::slips::{self, SlipLookup};
 use crate::voting::{opening, polls};
-use crate::{CommunityAccess, Context, InternalError, Refusal, Result};
+use crate::{CommunityAccess, Context, Refusal, Result};
 
 /// Returns the flat and the names to compare with the document. The access is logged.
 pub fn look_up(
@@ -92,8 +92,7 @@ fn find_voter(
         SlipLookup::Valid { number, slip } => (number, slip),
         SlipLookup::Void { .. } => return Err(Refusal::SlipVoid.into()),
     };
-    let voter = voter::by_number(ctx.conn, poll, number)?
-        .ok_or(InternalError::Impossible("a slip of nobody"))?;
+    let voter = voter::get(ctx.conn, poll, number)?;
 
     if !access.may_work_in(&voter.building) {
         return Err(Refusal::OtherBuilding.into());

@@ -42,7 +42,7 @@ use crate::voting::counting::{
 use crate::voting::opening::ParsedOpening;
 use crate::voting::polls::{self, Poll};
 use crate::voting::{log, paper};
-use crate::{Result, ResultExt as _};
+use crate::{OptionExt, Result, ResultExt as _, inconsistent};
 
 /// The empty files to which the archives and the record are written.
 #[derive(Debug)]
@@ -157,8 +157,7 @@ pub fn write_record<F: Read + Write + Seek + Send>(
     let sheet_index = rows::by_poll(ctx.conn, id)?.and_then(|log| log.sheet_at);
     // Trustees can verify a misdated sheet only together with its declaration.
     let last_index = find_declaration(ctx, id)?.or(sheet_index);
-    let size =
-        last_index.ok_or(InternalError::Impossible("sums without a sheet"))?.saturating_add(1);
+    let size = last_index.or_inconsistent(id, "has sums but no tally sheet")?.saturating_add(1);
     let outcome = count::outcome(ctx.conn, id)?
         .filter(|_| matches!(stage, RecordStage::Counted | RecordStage::Corrected(_)));
     let source =
@@ -196,10 +195,7 @@ pub fn write_record<F: Read + Write + Seek + Send>(
     // The recomputed certificate must equal the stored certificate. If it does not, the database
     // was tampered with.
     if certificate != outcome.as_ref().map(read_original_certificate).transpose()? {
-        return Err(InternalError::Impossible(
-            "another certificate follows than the one that was signed",
-        )
-        .into());
+        return Err(inconsistent(id, "now yields a certificate that differs from the signed one"));
     }
 
     // A corrected record's digest is stored once the record has passed its audit.
@@ -216,9 +212,7 @@ pub fn write_record<F: Read + Write + Seek + Send>(
 /// sign or decrypt a cancelled poll.
 fn load_cancelled_poll_inputs(ctx: &mut Context<'_>, poll: Poll) -> Result<RecordInputs> {
     let id = poll.row.id.clone();
-    let size = rows::by_poll(ctx.conn, &id)?
-        .ok_or(InternalError::Impossible("an open poll without a log"))?
-        .size;
+    let size = rows::get(ctx.conn, &id)?.size;
     let source = RecordSource::load(ctx, poll, size)?;
 
     // Leaves out entries logged after the cancellation, such as objections, so that the record does
@@ -227,7 +221,7 @@ fn load_cancelled_poll_inputs(ctx: &mut Context<'_>, poll: Poll) -> Result<Recor
         .history
         .cancelled
         .as_ref()
-        .ok_or(InternalError::Impossible("a cancelled poll whose log goes on"))?
+        .or_inconsistent(&id, "is cancelled, but its log does not say so")?
         .index;
     let end = i64::try_from(end)?.saturating_add(1);
     let source = if end == size { source } else { RecordSource::load(ctx, source.poll, end)? };
@@ -243,7 +237,7 @@ fn load_cancelled_poll_inputs(ctx: &mut Context<'_>, poll: Poll) -> Result<Recor
 pub(super) fn build_closing(ctx: &mut Context<'_>, row: &Count) -> Result<Vec<u8>> {
     let statement = parse_statement(row.statement.as_deref().unwrap_or_default())?;
     let signatures = count::signatures(ctx.conn, &row.poll_id)?;
-    Ok(assemble_closing(&statement, &signatures)?
+    Ok(assemble_closing(&row.poll_id, &statement, &signatures)?
         .to_bytes()
         .or_corrupt("closing_signatures.signature")?)
 }
@@ -275,8 +269,7 @@ pub(super) fn write<F: Read + Write + Seek>(
     let opened = &inputs.source.parsed_opening;
     let mut writer = RecordWriter::new(BufWriter::new(record));
 
-    let package = opening::package(ctx.conn, source.id())?
-        .ok_or(InternalError::Impossible("an open poll without a package"))?;
+    let package = opening::get_package(ctx.conn, source.id())?;
     let [zh, en] = build_readmes(ctx, inputs, &package)?;
     writer.file(files::README_ZH, zh.as_bytes())?;
     writer.file(files::README_EN, en.as_bytes())?;
@@ -464,7 +457,7 @@ fn write_archives<F: Write>(
     let time = source
         .history
         .timestamp()
-        .ok_or(InternalError::Impossible("a closed poll without an end"))?;
+        .or_inconsistent(source.id(), "is closed, but its log has no end")?;
     let create_writer = |out, credentials: &str| {
         let setup = SetupFiles {
             election: opening_row.election.as_bytes(),
@@ -493,7 +486,7 @@ fn write_archives<F: Write>(
 
     let to_u64 = |column: Option<i64>| column.and_then(|column| u64::try_from(column).ok());
     let [Some(ballots), Some(weight)] = [row.ballots, row.area].map(to_u64) else {
-        return Err(InternalError::Impossible("sums of no ballots").into());
+        return Err(inconsistent(source.id(), "has sums but no ballots"));
     };
     let signed_statement = parse_statement(row.statement.as_deref().unwrap_or_default())?;
     let archive_inputs = [
@@ -509,7 +502,10 @@ fn write_archives<F: Write>(
         let digest: Digest =
             writer.encrypted_tally(tally, ballots, Number(weight)).map_err(write_error)?;
         if digest != event {
-            return Err(InternalError::Impossible("other sums than the trustees signed").into());
+            return Err(inconsistent(
+                source.id(),
+                "has sums that differ from those that the trustees signed",
+            ));
         }
 
         let Some((results, shares)) = decryption else { continue };

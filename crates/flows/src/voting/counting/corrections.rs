@@ -13,7 +13,7 @@ use crate::voting::counting::{RecordStage, current_record_stage, parse_results};
 use crate::voting::polls::{self, Poll};
 use crate::voting::time_stamps::{self, Subject};
 use crate::voting::{log, opening};
-use crate::{Context, InternalError, Refusal, Result, ResultExt as _};
+use crate::{Context, Refusal, Result, ResultExt as _};
 
 const CORRECTIONS_COLUMN: &str = "results.corrections";
 
@@ -70,8 +70,7 @@ pub(crate) fn add_correction(
     corrections.push(correction);
 
     let opened = opening::load_active_opening(ctx, poll)?;
-    let package = opening_rows::package(ctx.conn, id)?
-        .ok_or(InternalError::Impossible("a counted poll without a package"))?;
+    let package = opening_rows::get_package(ctx.conn, id)?;
     let first_sheet = count::find(ctx.conn, id)?.ok_or(Refusal::NotCounted)?.sheet;
     let [people, area] = parse_results(&outcome)?;
     let basis = Basis {

@@ -46,9 +46,12 @@ pub use tally::{save_tally, tally};
 pub use trustees::{TrusteeCountView, find_by_secret, submit_shares, submit_signature};
 use yepiao_election::log::closing::{Closing, Statement};
 use yepiao_election::record::RecordError;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::count::SubmissionRow;
 
-use crate::{Context, Error, InternalError, Refusal, Result, ResultExt as _, write_error};
+use crate::{
+    Context, Error, InternalError, OptionExt, Refusal, Result, ResultExt as _, write_error,
+};
 
 impl From<RecordError> for Error {
     fn from(error: RecordError) -> Self {
@@ -61,12 +64,15 @@ fn parse_statement(text: &str) -> Result<Statement> {
 }
 
 /// Builds `closing.json` from the signatures received so far.
-fn assemble_closing(statement: &Statement, signatures: &[SubmissionRow]) -> Result<Closing> {
+fn assemble_closing(
+    poll: &PollId,
+    statement: &Statement,
+    signatures: &[SubmissionRow],
+) -> Result<Closing> {
     let parse_signature = |row: &SubmissionRow| {
         trustees::parse_signature(&row.text)
-            .ok_or(InternalError::Impossible("a stored closing signature that is invalid"))
+            .or_inconsistent(poll, "has an invalid closing signature")
     };
-    let signatures =
-        signatures.iter().map(parse_signature).collect::<Result<Vec<_>, InternalError>>()?;
+    let signatures = signatures.iter().map(parse_signature).collect::<Result<Vec<_>>>()?;
     Ok(Closing::new(statement, signatures))
 }

@@ -13,6 +13,7 @@ use yepiao_store::voting::count::{self, Count, Outcome};
 use yepiao_store::voting::log as rows;
 
 use crate::accounts::audit::{self, Action};
+use crate::voting::counting::Context;
 use crate::voting::counting::begin::load_closed_poll;
 use crate::voting::counting::bundle::{
     OutputFiles, RecordInputs, build_closing, load_shares, write,
@@ -21,10 +22,9 @@ use crate::voting::counting::self_check::audit_record_file;
 use crate::voting::counting::source::RecordSource;
 use crate::voting::counting::supplement::update_supplement;
 use crate::voting::counting::trustees::{load_decrypt_input, parse_tallies};
-use crate::voting::counting::{Context, InternalError};
 use crate::voting::polls;
 use crate::voting::time_stamps::{self, Subject};
-use crate::{Result, ResultExt as _};
+use crate::{OptionExt, Result, ResultExt as _, inconsistent};
 
 /// A decrypted result with its files. Not stored yet: see [`save_result`].
 pub struct DecryptedResult<F> {
@@ -48,9 +48,7 @@ where
     let Some(row) = count::find(ctx.conn, id)?.filter(|row| row.complete_at.is_some()) else {
         return Ok(None);
     };
-    let size = rows::by_poll(ctx.conn, id)?
-        .ok_or(InternalError::Impossible("a closed poll without a log"))?
-        .size;
+    let size = rows::get(ctx.conn, id)?.size;
 
     let trustee_shares = load_shares(ctx, id)?;
     let results = decrypt_sums(ctx, &poll, &row, &trustee_shares)?;
@@ -83,8 +81,7 @@ where
         size,
         people,
         area,
-        certificate: certificate
-            .ok_or(InternalError::Impossible("a result without a certificate"))?,
+        certificate: certificate.or_inconsistent(id, "has a result but no certificate")?,
         record: digest.to_string(),
         counted_at: ctx.now,
         revised_readme: true,
@@ -107,7 +104,7 @@ fn decrypt_sums(
     let [people, area] = parse_tallies(row)?;
     let to_u64 = |column: Option<i64>| column.and_then(|column| u64::try_from(column).ok());
     let [Some(ballots), Some(weight)] = [row.ballots, row.area].map(to_u64) else {
-        return Err(InternalError::Impossible("sums of no ballots").into());
+        return Err(inconsistent(poll, "has sums but no ballots"));
     };
 
     let mut decrypted = Vec::with_capacity(2);
@@ -115,7 +112,8 @@ fn decrypt_sums(
         let mut shares: Shares = BTreeMap::new();
         for contribution in trustee_shares {
             let key = input.trustees.owner(contribution.owner).and_then(|owner| owner.key);
-            let key = key.ok_or(InternalError::Impossible("a share of nobody"))?;
+            let key =
+                key.or_inconsistent(poll, "has a partial decryption from an unknown trustee")?;
             let share = if side == 0 { &contribution.people } else { &contribution.area };
             let factors = check_share(input.election.phi(), &key, tally, share);
             shares.insert(
@@ -128,12 +126,12 @@ fn decrypt_sums(
             combine(&input.trustees, tally, &shares).or_internal("too few shares of a count")?;
         decrypted.push(
             solve(&points, bound)
-                .ok_or(InternalError::Impossible("a sum that is larger than all its votes"))?,
+                .or_inconsistent(poll, "has a sum that is larger than all its votes")?,
         );
     }
 
     let [people, area] = <[ElectionResult; 2]>::try_from(decrypted)
-        .map_err(|_| InternalError::Impossible("two sums that are not two"))?;
+        .map_err(|_| inconsistent(poll, "does not have exactly two sums"))?;
     Ok([people, area])
 }
 

@@ -9,11 +9,11 @@ use yepiao_store::ids::PollId;
 use yepiao_store::voting::count::{self, Count, SubmissionRow};
 
 use crate::voting::counting::corrections::{Edition, read_original_certificate};
-use crate::voting::counting::{Context, InternalError, Refusal};
+use crate::voting::counting::{Context, Refusal};
 use crate::voting::opening::{self, trustees};
 use crate::voting::polls::signed_result::SignedResult;
 use crate::voting::polls::{self, Poll};
-use crate::{Result, ResultExt as _};
+use crate::{OptionExt, Result, ResultExt as _};
 
 #[derive(Debug)]
 pub struct TrusteeProgress {
@@ -123,8 +123,7 @@ pub fn load_result(
         Edition::Original => (read_original_certificate(&outcome)?, outcome.record),
     };
 
-    let opening = opening::find_opening(ctx, id)?
-        .ok_or(InternalError::Impossible("a counted poll without an opening"))?;
+    let opening = opening::find_opening(ctx, id)?.or_inconsistent(id, "has no opening")?;
     jws::open::<Value>(Purpose::Certificate, &opening.keys.certificate, certificate.as_bytes())
         .or_internal("a certificate that the service did not sign")?;
 

@@ -17,7 +17,7 @@ use yepiao_store::voting::log as logs;
 use crate::base::fields;
 use crate::voting::polls::Poll;
 use crate::voting::{log, opening, secrecy};
-use crate::{Context, Faults, InternalError, Result, ResultExt as _, write_error};
+use crate::{Context, Faults, OptionExt, Result, ResultExt as _, write_error};
 
 /// Checks a note about the envelope that was just logged as `paper`.
 pub(crate) fn check_envelope_note(
@@ -27,7 +27,7 @@ pub(crate) fn check_envelope_note(
     paper: &Leaf,
 ) -> Result<()> {
     let opened_at = log::leaf(ctx, &poll.row.id, 0)?.time;
-    let ends_at = poll.course.ends().ok_or(InternalError::Impossible("a vote without an end"))?;
+    let ends_at = poll.course.ends().or_inconsistent(poll, "has no end of voting")?;
     let voting = opened_at..u64::try_from(ends_at)?;
 
     match note.find_fault(paper.time, poll.items.len(), voting) {

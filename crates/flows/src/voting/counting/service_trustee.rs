@@ -7,7 +7,7 @@ use yepiao_store::voting::{ballot, count, trustee};
 use crate::voting::counting::trustees::{accept_shares, accept_signature, load_decrypt_input};
 use crate::voting::opening::service_key;
 use crate::voting::polls::Poll;
-use crate::{Context, InternalError, Result, ResultExt as _};
+use crate::{Context, OptionExt, Result, ResultExt as _};
 
 /// Does the trustee's part if the service holds the key. It runs in the transaction that stores the
 /// sums, so a restart cannot leave the count half signed.
@@ -27,10 +27,8 @@ pub(super) fn sign_and_decrypt(ctx: &mut Context<'_>, poll: &Poll) -> Result<()>
         return Ok(());
     }
 
-    let seat =
-        trustee::list(ctx.conn, id)?.pop().ok_or(InternalError::Impossible("a key of nobody"))?;
-    let row =
-        count::find(ctx.conn, id)?.ok_or(InternalError::Impossible("sums without a count"))?;
+    let seat = trustee::list(ctx.conn, id)?.pop().or_inconsistent(id, "has no trustee")?;
+    let row = count::find(ctx.conn, id)?.or_inconsistent(id, "has sums but no count")?;
     let input = load_decrypt_input(ctx, poll, &row)?;
 
     let mut custody = service_key::load(ctx, id)?;

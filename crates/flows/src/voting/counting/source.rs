@@ -14,11 +14,11 @@ use yepiao_store::voting::{log as rows, voter};
 
 use crate::base::column;
 use crate::owners::rolls;
-use crate::voting::counting::{Context, InternalError};
+use crate::voting::counting::Context;
 use crate::voting::opening::{self, ParsedOpening};
 use crate::voting::polls::Poll;
 use crate::voting::{log, paper};
-use crate::{Result, ResultExt as _};
+use crate::{OptionExt, Result, ResultExt as _, inconsistent};
 
 /// Number of leaves read in one query.
 const LEAF_BATCH_SIZE: i64 = 2048;
@@ -59,7 +59,7 @@ impl RecordSource {
         let history = replay.finish();
         let is_complete = u64::try_from(history.leaf_hashes.len()).ok() == u64::try_from(size).ok();
         if !is_complete || !history.faults.is_empty() {
-            return Err(InternalError::Impossible("a log that does not keep its own rules").into());
+            return Err(inconsistent(&poll, "has a log that breaks its own rules"));
         }
 
         // Compare the loaded entries with the root that was signed when they were written.
@@ -67,9 +67,7 @@ impl RecordSource {
         // in the record, although it contradicts the receipts.
         let size = u64::try_from(size)?;
         if log::root_from_stored_hashes(ctx, &poll.row.id, size)? != root(&history.leaf_hashes) {
-            return Err(
-                InternalError::Impossible("a log whose entries are not what they were").into()
-            );
+            return Err(inconsistent(&poll, "has a log whose entries have changed"));
         }
 
         let (credentials, area) = opening::load_credentials(ctx, &poll.row.id)?;
@@ -104,7 +102,7 @@ impl RecordSource {
         if count == self.history.ballots.len() {
             Ok(())
         } else {
-            Err(InternalError::Impossible("a log without its ballots").into())
+            Err(inconsistent(self.id(), "has a log whose ballots are missing"))
         }
     }
 
@@ -140,7 +138,7 @@ impl RecordSource {
         let logged_ballot = self
             .history
             .ballot(index)
-            .ok_or(InternalError::Impossible("a ballot that is not in the log"))?;
+            .or_inconsistent(self.id(), "has a ballot that is not in its log")?;
         Ok(Line {
             index,
             channel: row.channel,
@@ -153,8 +151,7 @@ impl RecordSource {
 
     /// The frozen roll, with its published list and totals.
     pub(super) fn load_roll(&self, ctx: &mut Context<'_>) -> Result<rolls::StoredRoll> {
-        let list = voter::find_voter_list(ctx.conn, self.id())?
-            .ok_or(InternalError::Impossible("a poll without voters"))?;
+        let list = voter::get_voter_list(ctx.conn, self.id())?;
         rolls::open_part(ctx, &self.poll.row.community_id, &list.roll_version_id, &self.poll.scope)
     }
 }

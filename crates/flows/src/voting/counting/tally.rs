@@ -18,7 +18,7 @@ use crate::voting::counting::begin::load_closed_poll;
 use crate::voting::counting::source::RecordSource;
 use crate::voting::counting::{Context, Error, InternalError, service_trustee, write_error};
 use crate::voting::polls;
-use crate::{Result, ResultExt as _};
+use crate::{OptionExt, Result, ResultExt as _};
 
 /// Converts a fault to an internal error. Ballots were checked when they were accepted, so only
 /// writing can fail.
@@ -58,7 +58,7 @@ pub(super) fn sum_ballots<W: Write>(
     let time = source
         .history
         .timestamp()
-        .ok_or(InternalError::Impossible("a closed poll without an end"))?;
+        .or_inconsistent(source.id(), "is closed, but its log has no end")?;
     let pair = Pair::create(people, area, time, &files).map_err(internal_error)?;
     let mut sums = ArchiveSums { pair, ballots: 0, area: 0 };
 
@@ -86,7 +86,7 @@ pub(super) fn sum_ballots<W: Write>(
             sums.area = sums
                 .area
                 .checked_add(entry.weight)
-                .ok_or(InternalError::Impossible("areas above 2^64"))?;
+                .or_inconsistent(source.id(), "has ballots whose areas overflow")?;
             sums.ballots = sums.ballots.saturating_add(1);
         }
         sums.pair.settle();
@@ -100,22 +100,20 @@ pub(super) fn sum_ballots<W: Write>(
 /// per ballot.
 pub fn tally(ctx: &mut Context<'_>, id: &PollId) -> Result<Option<Tally>> {
     let Some(poll) = load_closed_poll(ctx, id)? else { return Ok(None) };
-    let log = rows::by_poll(ctx.conn, id)?
-        .ok_or(InternalError::Impossible("a closed poll without a log"))?;
+    let log = rows::get(ctx.conn, id)?;
     let Some(sheet_index) = log.sheet_at else { return Ok(None) };
 
     let source = RecordSource::load(ctx, poll, sheet_index.saturating_add(1))?;
     let ArchiveSums { mut pair, ballots, area } =
         sum_ballots(ctx, &source, io::sink(), io::sink())?;
     let [people_tally, area_tally] = pair.close().map_err(internal_error)?.map(tally_to_json);
-    let tally_events =
-        pair.tally_events().ok_or(InternalError::Impossible("sums without events"))?;
+    let tally_events = pair.tally_events().or_inconsistent(id, "has sums but no tally events")?;
 
     let sheet = source
         .history
         .sheet
         .as_ref()
-        .ok_or(InternalError::Impossible("a sheet that is not in the log"))?;
+        .or_inconsistent(id, "has a tally sheet that is not in its log")?;
     let statement =
         Statement::new(source.parsed_opening.election.phi(), sheet, tally_events).to_string();
 

@@ -25,7 +25,7 @@ use crate::voting::counting::{
 };
 use crate::voting::opening::{self, trustees};
 use crate::voting::polls::{self, Poll};
-use crate::{Result, ResultExt as _};
+use crate::{Result, ResultExt as _, inconsistent};
 
 /// A trustee's view of the count and its progress.
 #[derive(Debug)]
@@ -70,7 +70,7 @@ pub(crate) fn load_decrypt_input(
     let parsed_opening = opening::load_active_opening(ctx, poll)?;
     let (trustees, faults) = Trustees::parse(parsed_opening.row.trustees.as_bytes());
     if !faults.is_empty() {
-        return Err(InternalError::Impossible("an opening with an invalid list of trustees").into());
+        return Err(inconsistent(poll, "has an invalid list of trustees"));
     }
     Ok(ToDecrypt {
         opening: parsed_opening.opening,
@@ -210,7 +210,7 @@ pub(super) fn accept_signature(
     submissions.push(row);
 
     if submission.row.signed_at.is_none()
-        && assemble_closing(&submission.input.statement, &submissions)?
+        && assemble_closing(&submission.row.poll_id, &submission.input.statement, &submissions)?
             .faults(&submission.input.trustees, &submission.input.statement)
             .is_empty()
     {

@@ -61,7 +61,7 @@ pub(super) fn find_remainder(upheld: &[Upheld], mut omitted: Weight) -> Result<O
         count = count.saturating_add(unexplained.max(u64::from(rest != Weight::ZERO)));
         weight = weight
             .plus(rest)
-            .ok_or(InternalError::Impossible("more disputed votes than a weight can hold"))?;
+            .ok_or(InternalError::Bug("the disputed votes exceed the maximum weight"))?;
     }
 
     let count = u32::try_from(count)?;

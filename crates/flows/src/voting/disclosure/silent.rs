@@ -10,7 +10,7 @@ use crate::voting::casting::turnout::voted_credentials;
 use crate::voting::doors::unreachable::DeliveryNotices;
 use crate::voting::opening::to_address;
 use crate::voting::polls::Poll;
-use crate::{Context, InternalError, Result};
+use crate::{Context, OptionExt, Result};
 
 struct SilentOwners(Weight);
 
@@ -53,7 +53,7 @@ fn add_up(ctx: &mut Context<'_>, poll: &Poll) -> Result<Weight> {
         if is_reached && !has_answered {
             silent = silent
                 .plus(Weight { people: 1, area: u64::try_from(voter.area)? })
-                .ok_or(InternalError::Impossible("more area than a roll can have"))?;
+                .or_inconsistent(poll, "has more area than a roll can have")?;
         }
     }
     Ok(silent)

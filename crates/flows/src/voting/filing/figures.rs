@@ -12,7 +12,7 @@ use crate::voting::disclosure::{self, PrintedDisclosure};
 use crate::voting::polls::Poll;
 use crate::voting::polls::signed_result::ItemTotals;
 use crate::voting::{counting, opening};
-use crate::{Context, InternalError, Result};
+use crate::{Context, Result, inconsistent};
 
 /// The parts of a certificate that the filed tables need.
 #[derive(Deserialize)]
@@ -84,9 +84,7 @@ pub fn list_voters(
     };
     let sums = [sum_weights(|_| true), sum_weights(|line| line.took_part)];
     if sums != [certified.entitled, certified.took_part].map(Some) {
-        return Err(
-            InternalError::Impossible("voters that do not add up to the certificate").into()
-        );
+        return Err(inconsistent(poll, "has voters who do not add up to its certificate"));
     }
     Ok(lines)
 }

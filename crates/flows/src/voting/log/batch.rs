@@ -131,7 +131,7 @@ impl Lookup for Batch {
     }
 
     fn void(&mut self, _: u64) -> Result<Option<Option<u64>>> {
-        Err(InternalError::Impossible("a void among ballots").into())
+        Err(InternalError::Bug("a batch of ballots contains a void entry").into())
     }
 }
 

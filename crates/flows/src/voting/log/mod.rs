@@ -34,10 +34,11 @@ use yepiao_crypto::hash::Digest;
 use yepiao_election::log::leaf::{Entry, Leaf};
 use yepiao_election::log::rules::Rules;
 use yepiao_store::Millis;
+use yepiao_store::ids::Entity;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::log::{self, Log};
 
-use crate::{Context, Error, InternalError, ResultExt as _};
+use crate::{Context, Error, OptionExt, ResultExt as _};
 
 /// The data needed to start a log.
 pub struct NewLog<'b> {
@@ -97,8 +98,8 @@ pub fn append(ctx: &mut Context<'_>, poll: &PollId, entry: Entry) -> Result<Appe
 
 /// Loads the leaf at this index.
 pub fn leaf(ctx: &mut Context<'_>, poll: &PollId, idx: i64) -> Result<Leaf, Error> {
-    let row =
-        log::leaf(ctx.conn, poll, idx)?.ok_or(InternalError::Impossible("a log with a gap"))?;
+    let row = log::leaf(ctx.conn, poll, idx)?
+        .or_inconsistent(Entity::part(poll, "log entry", idx), "does not exist")?;
     Ok(Leaf::parse(row.leaf.as_bytes()).or_corrupt("log_leaves.leaf")?)
 }
 

@@ -9,12 +9,13 @@ use yepiao_election::log::leaf::State as LogState;
 use yepiao_election::log::note::{Note, NoteSigner};
 use yepiao_election::log::tree::{consistency_ranges, inclusion_ranges, root};
 use yepiao_store::Connection;
+use yepiao_store::ids::Entity;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::log;
 
 use crate::voting::log::writer::{TILE_SIZE, parse_checkpoint, parse_tree};
 use crate::voting::log::{check_may_sign, parse_hash, to_i64, to_u64};
-use crate::{Context, Error, InternalError, Refusal, Result, ResultExt as _};
+use crate::{Context, Error, OptionExt, Refusal, Result, ResultExt as _, inconsistent};
 
 /// The current state of a log.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -76,7 +77,7 @@ pub fn prove_inclusion(
     let ranges =
         inclusion_ranges(index, size).filter(|_| size <= current_size).ok_or(Refusal::NotInLog)?;
     let leaf = log::leaf(ctx.conn, poll, to_i64(index)?)?
-        .ok_or(InternalError::Impossible("a log with a gap"))?;
+        .or_inconsistent(Entity::part(poll, "log entry", to_i64(index)?), "does not exist")?;
     Ok((parse_hash(&leaf.hash)?, range_roots(ctx.conn, poll, ranges)?))
 }
 
@@ -103,7 +104,7 @@ pub(crate) fn root_from_stored_hashes(
 ) -> Result<Digest> {
     let head = head(ctx, poll)?.checkpoint;
     if size > head.size || range_root(ctx.conn, poll, 0..head.size)? != head.root {
-        return Err(InternalError::Impossible("a log that does not lead to its head").into());
+        return Err(inconsistent(poll, "has a log that does not match its checkpoint"));
     }
     range_root(ctx.conn, poll, 0..size)
 }
@@ -159,7 +160,7 @@ pub(super) fn range_root(
             to_i64(full_tiles.start)?..to_i64(full_tiles.end)?,
         )?)?;
         if u64::try_from(parts.len()) != Ok(full_tiles.end.saturating_sub(full_tiles.start)) {
-            return Err(InternalError::Impossible("a log with a gap").into());
+            return Err(inconsistent(poll, "has a gap in its log"));
         }
     }
 
@@ -172,7 +173,7 @@ pub(super) fn range_root(
         if u64::try_from(hashes.len())
             != Ok(remaining_range.end.saturating_sub(remaining_range.start))
         {
-            return Err(InternalError::Impossible("a log with a gap").into());
+            return Err(inconsistent(poll, "has a gap in its log"));
         }
         parts.push(root(&hashes));
     }

@@ -25,7 +25,7 @@ use crate::voting::log::lost_receipts::{self, SignedReceipt};
 use crate::voting::log::proof::{contains_checkpoint, size};
 use crate::voting::log::{append, parse_hash, to_i64, to_u64};
 use crate::voting::polls;
-use crate::{Context, Error, InternalError, Refusal, Result};
+use crate::{Context, Error, Refusal, Result, inconsistent};
 
 /// Objections are not in the log, so a checkpoint cannot show that none was lost. Only a gap as
 /// short as that of a failover or a planned move leaves the objection period as it is.
@@ -346,7 +346,7 @@ pub fn losses(ctx: &mut Context<'_>, poll: &PollId) -> Result<Vec<(Loss, Option<
     }
     losses.sort_by_key(|(loss, _)| loss.index);
     if losses.iter().any(|(loss, _)| !loss.is_possible()) {
-        return Err(InternalError::Impossible("a loss of nothing").into());
+        return Err(inconsistent(poll, "has a recorded loss without a matching log entry"));
     }
     Ok(losses)
 }

@@ -10,6 +10,7 @@ use yepiao_election::log::rules::{Rules, Schedule};
 use yepiao_election::log::stage::{Lookup, Stage, Standing};
 use yepiao_election::log::tree::{Frontier, leaf_hash, root};
 use yepiao_election::rules::Identification;
+use yepiao_store::ids::Entity;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::log::{self, BallotRows, Growth, Log, Participation};
 use yepiao_store::voting::{ballot, voter};
@@ -18,7 +19,9 @@ use yepiao_store::{Connection, Millis};
 use crate::base::{clock, column};
 use crate::voting::log::batch::{BallotKey, Batch, to_standing};
 use crate::voting::log::{parse_hash, to_i64, to_u64};
-use crate::{Context, Error, InternalError, Refusal, Result, ResultExt as _};
+use crate::{
+    Context, Error, InternalError, OptionExt, Refusal, Result, ResultExt as _, inconsistent,
+};
 
 /// Number of leaves per tile. The root of each complete tile is stored, so that a proof reads few
 /// rows.
@@ -107,7 +110,7 @@ impl Writer {
     /// Appends an entry other than a ballot.
     pub fn append(&mut self, ctx: &mut Context<'_>, entry: Entry) -> Result<AppendedLeaf> {
         if matches!(entry, Entry::Ballot { .. }) {
-            return Err(InternalError::Impossible("a ballot without its bytes").into());
+            return Err(inconsistent(&self.row.poll_id, "has a ballot entry without its ballot"));
         }
 
         if self.row.sheet_at.is_some() {
@@ -294,7 +297,10 @@ impl Writer {
         let poll = &self.row.poll_id;
         let idx = to_i64(voided_index)?;
         let (credential, _) = ballot::credential_and_void_idx(ctx.conn, poll, idx)?
-            .ok_or(InternalError::Impossible("a void of no ballot"))?;
+            .or_inconsistent(
+                Entity::part(poll, "log entry", idx),
+                "is voided but is not a ballot",
+            )?;
         ballot::void(ctx.conn, poll, idx, to_i64(index)?)?;
 
         let last = ballot::last_valid_index(ctx.conn, poll, &credential)?;
@@ -409,9 +415,7 @@ pub(super) fn parse_tree(row: &Log) -> Result<Frontier> {
     let parse_part = |hex: &[u8; 64]| parse_hash(std::str::from_utf8(hex).unwrap_or_default());
     let parts = parts.iter().map(parse_part).collect::<Result<Vec<Digest>>>()?;
     let tree = Frontier::of_parts(to_u64(row.size)?, parts).filter(|_| rest.is_empty());
-    tree.ok_or_else(|| {
-        InternalError::Impossible("a log whose tree has other parts than its size").into()
-    })
+    tree.or_inconsistent(&row.poll_id, "has a log whose tree does not match its size")
 }
 
 /// The head that is stored in a log's row.
@@ -465,7 +469,7 @@ fn problem_to_error(problem: LogProblem) -> Error {
         | LogProblem::NotOpen
         | LogProblem::OpenAgain
         | LogProblem::Earlier => {
-            InternalError::Impossible("an entry that cannot stand where it would").into()
+            InternalError::Bug("a log entry is not allowed at its position").into()
         }
     }
 }

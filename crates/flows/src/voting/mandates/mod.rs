@@ -90,8 +90,7 @@ pub struct Mandate {
 
 impl Mandate {
     fn read(ctx: &mut Context<'_>, poll: &Poll, row: Row) -> Result<Self> {
-        let voter = voter::by_number(ctx.conn, &row.poll_id, row.number)?
-            .ok_or(InternalError::Impossible("a mandate of nobody"))?;
+        let voter = voter::get(ctx.conn, &row.poll_id, row.number)?;
         let terms = Terms::open(ctx, &row)?;
         let folder = folder_name(&row);
         let scans = documents::list(ctx, poll, &folder)?;

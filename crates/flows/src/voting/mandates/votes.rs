@@ -11,11 +11,9 @@ use yepiao_store::ids::{MandateId, PollId};
 use yepiao_store::voting::mandate;
 use yepiao_store::voting::mandate::MandateKind;
 
-use crate::voting::mandates::{
-    Context, InternalError, Mandate, Poll, Refusal, Terms, documents, folder_name,
-};
+use crate::voting::mandates::{Context, Mandate, Poll, Refusal, Terms, documents, folder_name};
 use crate::voting::paper::{EnvelopeVerdict, list_replacements};
-use crate::{Result, ResultExt as _};
+use crate::{OptionExt, Result, ResultExt as _};
 
 /// Returns the mandate, if any, that applies to a valid envelope received at `received_at`. If the
 /// voter has an agent, the teller must state who signed the envelope.
@@ -113,7 +111,7 @@ pub(crate) fn unauthorised_weights(ctx: &mut Context<'_>, poll: &Poll) -> Result
         for (_, sum) in sums.iter_mut().enumerate().filter(|(item, _)| !items.contains(item)) {
             *sum = sum
                 .plus(Weight { people: 1, area })
-                .ok_or(InternalError::Impossible("more area than a roll can have"))?;
+                .or_inconsistent(poll, "has more area than a roll can have")?;
         }
     }
     Ok(sums)

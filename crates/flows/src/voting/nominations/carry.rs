@@ -13,7 +13,7 @@ use crate::voting::nominations::{
     Kind, Owner, Row, StoredNomination, convert_refusal, load, load_all, seal_content,
 };
 use crate::voting::polls::{self, Poll};
-use crate::{Context, InternalError, Result};
+use crate::{Context, OptionExt, Result};
 
 /// Copies tied candidates and their published photos into the re-vote. `positions` are indices into
 /// the published list.
@@ -25,7 +25,8 @@ pub(crate) fn copy_tied_candidates(
 ) -> Result<()> {
     let ids = published_ids(ctx, source)?;
     for position in positions {
-        let id = ids.get(*position).ok_or(InternalError::Impossible("a tie of nobody"))?;
+        let id =
+            ids.get(*position).or_inconsistent(source, "has a tie with an unknown candidate")?;
         let stored = load(ctx, source, id)?;
         copy_nomination(ctx, stored, target, |photo| shows_photo(source, photo))?;
     }
@@ -131,9 +132,8 @@ fn copy_nomination(
     target: &Poll,
     include_photo: impl Fn(&str) -> bool,
 ) -> Result<()> {
-    let content = stored
-        .content
-        .ok_or(InternalError::Impossible("a candidate whose nomination was erased"))?;
+    let content =
+        stored.content.or_inconsistent(&stored.row.id, "is a candidate's, but has been erased")?;
 
     let copy_id: NominationId = ctx.new_id();
     for photo in files::list(ctx, Owner(Kind::Nomination, &stored.row.id))? {

@@ -27,7 +27,7 @@ use crate::voting::nominations::eligibility::{
 use crate::voting::nominations::offices::RollPerson;
 use crate::voting::nominations::{circumstances_without_offices, load_all};
 use crate::voting::polls::{self, Poll};
-use crate::{CommunityAccess, Context, InternalError, Refusal, Result};
+use crate::{CommunityAccess, Context, OptionExt, Refusal, Result};
 
 pub(super) struct AcceptedCandidate {
     pub(super) id: NominationId,
@@ -59,7 +59,7 @@ pub(super) fn accepted_candidates(
         let candidate = content
             .nomination
             .candidate(today)
-            .ok_or(InternalError::Impossible("a candidate without consent"))?;
+            .or_inconsistent(poll, "has a candidate who has not consented")?;
         let surname_length = content.surname.unwrap_or_else(|| compound_surname(&candidate.name));
         let form = content.nomination.form().clone();
         let person = RollPerson::of_nomination(&row.holder, &content);
@@ -269,9 +269,7 @@ pub fn enter_seed(
         &poll.row.id,
         &[("seq", last.row.seq.into())],
     )?;
-    list_draws(ctx, &poll)?
-        .pop()
-        .ok_or_else(|| InternalError::Impossible("a lot that is gone").into())
+    list_draws(ctx, &poll)?.pop().or_inconsistent(&poll, "has no draw of lots")
 }
 
 /// A candidate in a proposed order.

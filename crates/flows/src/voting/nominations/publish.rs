@@ -19,7 +19,7 @@ use crate::voting::nominations::{
 };
 use crate::voting::polls::{self, Poll};
 use crate::{
-    CommunityAccess, Context, Error, Explanation, InternalError, InvalidField, Refusal, Result,
+    CommunityAccess, Context, Error, Explanation, InvalidField, OptionExt, Refusal, Result,
 };
 
 /// The method for ordering the candidates.
@@ -284,7 +284,7 @@ pub fn list(ctx: &mut Context<'_>, id: &PollId) -> Result<PublishedList> {
         .ok_or(Error::NotFound)?;
 
     let order = candidate_order::find(ctx.conn, id)?
-        .ok_or(InternalError::Impossible("a published list without its order"))?;
+        .or_inconsistent(id, "has published candidates but no ballot order")?;
     let undecided = column::from_json("candidate_orders.undecided", &order.undecided)?;
     let candidates =
         poll.election().map(|election| election.candidates.clone()).unwrap_or_default();

@@ -24,9 +24,7 @@ use crate::accounts::roles;
 use crate::voting::casting::requests::{self, RequestKind};
 use crate::voting::opening::slips;
 use crate::voting::polls::{self, Poll};
-use crate::{
-    CommunityAccess, Context, Error, FieldError, InternalError, Permission, Refusal, Result,
-};
+use crate::{CommunityAccess, Context, Error, FieldError, Permission, Refusal, Result};
 
 /// How far the deliverer's clock may be ahead of the server's, in milliseconds.
 const MAX_CLOCK_SKEW_MS: Millis = 5 * 60_000;
@@ -60,8 +58,7 @@ pub fn record_delivery(
 
     let id = &poll.row.id;
     let slip = slips::load_by_serial(ctx, id, &report.serial)?;
-    let voter = voter::by_number(ctx.conn, id, slip.number)?
-        .ok_or(InternalError::Impossible("a slip of nobody"))?;
+    let voter = voter::get(ctx.conn, id, slip.number)?;
     if !access.may_work_in(&voter.building) {
         return Err(Refusal::OtherBuilding.into());
     }
@@ -141,8 +138,7 @@ pub(crate) fn retract(
     check_delivery_phase(poll)?;
     let id = &poll.row.id;
     let row = rows::by_id(ctx.conn, id, delivery)?.ok_or(Error::NotFound)?;
-    let voter = voter::by_number(ctx.conn, id, row.number)?
-        .ok_or(InternalError::Impossible("a slip of nobody"))?;
+    let voter = voter::get(ctx.conn, id, row.number)?;
     if !access.may_work_in(&voter.building) {
         return Err(Refusal::OtherBuilding.into());
     }

@@ -28,8 +28,8 @@ use crate::voting::log;
 use crate::voting::opening::service_key;
 use crate::voting::polls::{self, Poll};
 use crate::{
-    CommunityAccess, Context, Error, Explanation, FieldError, InternalError, Refusal, Result,
-    ResultExt as _,
+    CommunityAccess, Context, Error, Explanation, FieldError, InternalError, OptionExt, Refusal,
+    Result, ResultExt as _, inconsistent,
 };
 
 /// Maximum length of a cosigner's name, in characters.
@@ -101,8 +101,7 @@ pub(crate) fn load_opened_or_cancelled(
         return Err(Error::NotFound);
     }
 
-    let row = opening::find(ctx.conn, &poll.row.id)?
-        .ok_or(InternalError::Impossible("an open poll without an opening"))?;
+    let row = opening::get(ctx.conn, &poll.row.id)?;
     let opening = Opening::parse(row.opening.as_bytes()).or_corrupt("openings.opening")?;
     let election = Election::parse(row.election.as_bytes()).or_corrupt("openings.election")?;
     Ok(ParsedOpening { row, opening, election, rules: poll.rules.clone() })
@@ -215,8 +214,7 @@ pub fn prepare(
         .ok_or(Refusal::TrusteesUnnamed)?
         .list
         .ok_or(Refusal::TrusteesMissing)?;
-    let package = opening::package(ctx.conn, id)?
-        .ok_or(InternalError::Impossible("an announced poll without a package"))?;
+    let package = opening::get_package(ctx.conn, id)?;
     let package = Agenda::parse(package.as_bytes()).or_corrupt("announced_packages.package")?;
     let roll = rolls::open_part(ctx, access.community(), &list.roll_version_id, &poll.scope)?;
     let [people, area] = build_credential_lists(ctx, id)?;
@@ -279,7 +277,7 @@ fn build_election(
     let key = trustees
         .joint_key()
         .filter(|_| faults.is_empty())
-        .ok_or(InternalError::Impossible("a list of trustees without a valid joint key"))?;
+        .or_inconsistent(id, "has trustees without a valid joint key")?;
 
     let parameters = Parameters {
         version: 1,
@@ -355,7 +353,7 @@ fn check(
         }
         Some(OpeningFault::Origin) => return Err(Refusal::NoWebOrigin.into()),
         Some(_) => {
-            return Err(InternalError::Impossible("an opening that does not fit its record").into());
+            return Err(inconsistent(poll, "has an opening that does not match its record"));
         }
     }
 
@@ -364,7 +362,7 @@ fn check(
         .check_extension(rule, package.has_election())
         .map_err(|_| extension_error(poll, package))?;
     if !package.faults(opening, &poll.rules, election.parameters()).is_empty() {
-        return Err(InternalError::Impossible("an opening that does not fit its package").into());
+        return Err(inconsistent(poll, "has an opening that does not match its package"));
     }
     Ok(())
 }

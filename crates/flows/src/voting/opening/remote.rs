@@ -24,7 +24,7 @@ use crate::voting::casting::{factor, holders, id_digits};
 use crate::voting::opening::slips::{self, SlipChannel, VoidReason};
 use crate::voting::opening::voters;
 use crate::voting::polls::Poll;
-use crate::{CommunityAccess, Context, Error, InternalError, Refusal, Result};
+use crate::{CommunityAccess, Context, Error, OptionExt, Refusal, Result};
 
 /// Replaces a voter's slip with a new one and sends its serial by SMS. Returns the message, so that
 /// its delivery can be tracked.
@@ -74,8 +74,7 @@ pub fn send(
 
     let details = [("voter", number.into()), ("message", message_id.as_str().into())];
     audit::record_in_community(ctx, access, Action::SlipSent, id, &details)?;
-    Ok(message::by_id(ctx.conn, &message_id)?
-        .ok_or(InternalError::Impossible("a message that was just queued"))?)
+    message::by_id(ctx.conn, &message_id)?.or_inconsistent(&message_id, "does not exist")
 }
 
 /// Notifies a voter that a slip sent by SMS is void, and cancels any queued messages. Nothing is
@@ -108,8 +107,7 @@ pub(super) fn notify_slip_voided(
     }
     let Some(last) = last.filter(|_| new_channel != Some(SlipChannel::Sent)) else { return Ok(()) };
 
-    let row = voter::by_number(ctx.conn, poll, number)?
-        .ok_or(InternalError::Impossible("a slip of nobody"))?;
+    let row = voter::get(ctx.conn, poll, number)?;
     // A failure here must not prevent voiding the slip.
     let phone = voters::phone(ctx, &row).unwrap_or_else(|error| {
         tracing::error!(%error, "a voter's phone number cannot be read");

@@ -22,7 +22,9 @@ use crate::voting::paper::offline;
 use crate::voting::polls::{self, Poll, WaiverReasons};
 use crate::voting::time_stamps::{self, Subject};
 use crate::voting::{log, nominations};
-use crate::{CommunityAccess, Context, InternalError, Refusal, Result, ResultExt as _, reactions};
+use crate::{
+    CommunityAccess, Context, OptionExt, Refusal, Result, ResultExt as _, inconsistent, reactions,
+};
 
 /// Maximum number of timers read in one batch.
 pub const BATCH_SIZE: usize = 32;
@@ -88,8 +90,7 @@ const fn next_attempt_at(now: Millis, is_persistent: bool) -> Millis {
 
 /// Opens the voting (投票开始) when its timer fires.
 fn open(ctx: &mut Context<'_>, poll: &mut Poll) -> Result<()> {
-    let row = opening::find(ctx.conn, &poll.row.id)?
-        .ok_or(InternalError::Impossible("a timer without an opening"))?;
+    let row = opening::get(ctx.conn, &poll.row.id)?;
     let action = Action::Open {
         opening: Some(prepare::summary_from_row(&row)?),
         notice_since: polls::notice_posted_since(poll),
@@ -142,7 +143,7 @@ pub fn open_voting(
     let began_at = missed_start.unwrap_or(ctx.now);
     polls::apply_at(ctx, access, poll, action, reasons, began_at)?;
 
-    let row = row.ok_or(InternalError::Impossible("an open poll without an opening"))?;
+    let row = row.or_inconsistent(&*poll, "has no opening")?;
     timer::claim(ctx.conn, &poll.row.id, TimerAction::Open, ctx.now)?;
     begin_log(ctx, poll, &row, began_at)?;
 
@@ -180,8 +181,7 @@ fn begin_log(
     )?;
     polls::log_pending_removals(ctx, poll)?;
 
-    let ends =
-        poll.course.ends().ok_or(InternalError::Impossible("an open poll without an end"))?;
+    let ends = poll.course.ends().or_inconsistent(poll, "has no end of voting")?;
     Ok(timer::set(ctx.conn, &id, TimerAction::Close, ends)?)
 }
 
@@ -211,7 +211,7 @@ pub fn extend_voting(
     if timer::postpone(ctx.conn, &id, TimerAction::Close, until)? {
         Ok(())
     } else {
-        Err(InternalError::Impossible("an open poll that never closes").into())
+        Err(inconsistent(&*poll, "has no timer to close it"))
     }
 }
 

@@ -15,7 +15,7 @@ use yepiao_store::voting::poll_key::{self, Purpose};
 use crate::voting::log;
 use crate::voting::opening::trustees::{self, TrusteeNames};
 use crate::voting::polls::Poll;
-use crate::{CommunityAccess, Context, Error, InternalError, Result, ResultExt as _};
+use crate::{CommunityAccess, Context, Error, OptionExt, Result, ResultExt as _};
 
 /// The name under which the service is listed as a trustee.
 const NAME: &str = "本系统";
@@ -39,7 +39,7 @@ pub(super) fn create(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Pol
         restart: false,
     };
     let links = trustees::appoint(ctx, access, poll, &names)?;
-    let link = links.first().ok_or(InternalError::Impossible("a trustee without a link"))?;
+    let link = links.first().or_inconsistent(poll, "has a trustee without a link")?;
 
     let custody = Custody::single(NAME, ctx.rng);
     let secret = custody.to_json().or_corrupt("poll_keys.seed")?;
@@ -47,7 +47,7 @@ pub(super) fn create(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Pol
 
     let public_key = custody
         .single_item(ctx.rng)
-        .ok_or(InternalError::Impossible("a key without a public part"))?;
+        .or_inconsistent(poll, "has a service key without a public part")?;
     let bytes = json::to_canonical(&public_key).or_corrupt("trustee_messages.message")?;
     let message = String::from_utf8(bytes).or_corrupt("trustee_messages.message")?;
     trustees::submit_message(ctx, &link.secret, PUBLIC_KEY_STEP, &message)?;

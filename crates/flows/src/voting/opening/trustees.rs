@@ -26,7 +26,8 @@ use crate::accounts::audit::{self, Action};
 use crate::base::{fields, token};
 use crate::voting::polls::Poll;
 use crate::{
-    CommunityAccess, Context, Error, FieldError, InternalError, Refusal, Result, ResultExt as _,
+    CommunityAccess, Context, Error, FieldError, InternalError, OptionExt, Refusal, Result,
+    ResultExt as _, inconsistent,
 };
 
 /// Maximum number of trustees in a poll. If there were more, some would probably be absent on the
@@ -257,10 +258,8 @@ pub fn find_by_link(ctx: &mut Context<'_>, secret: &str) -> Result<TrusteeCeremo
     let seat = trustee::by_link_digest(ctx.conn, &token::sha256_hex(secret))?
         .ok_or(Refusal::TrusteeLinkWorthless)?;
     let ceremony = trustee::find_ceremony(ctx.conn, &seat.poll_id)?
-        .ok_or(InternalError::Impossible("a trustee of nothing"))?;
-    let title = poll::by_id(ctx.conn, &seat.poll_id)?
-        .ok_or(InternalError::Impossible("trustees of no poll"))?
-        .title;
+        .or_inconsistent(&seat.poll_id, "has a trustee but no key ceremony")?;
+    let title = poll::get(ctx.conn, &seat.poll_id)?.title;
     Ok(TrusteeCeremony { seat, title, state: CeremonyState::load(ctx, ceremony)? })
 }
 
@@ -280,8 +279,7 @@ pub fn submit_message(
     // waiting.
     let ceremony = trustee::lock_and_increment(ctx.conn, &seat.poll_id)?
         .ok_or(Refusal::TrusteeLinkWorthless)?;
-    let row = poll::by_id(ctx.conn, &seat.poll_id)?
-        .ok_or(InternalError::Impossible("trustees of no poll"))?;
+    let row = poll::get(ctx.conn, &seat.poll_id)?;
     let mut state = CeremonyState::load(ctx, ceremony)?;
     // Check the link again, because the chair may have appointed other trustees in the meantime.
     if !state.seats.iter().any(|current| current.link_digest == seat.link_digest) {
@@ -339,7 +337,9 @@ fn check(state: &CeremonyState, seat: &TrusteeRow, step: i64, message: &str) -> 
     };
 
     let member = usize::try_from(member)?;
-    let shape = state.shape()?.ok_or(InternalError::Impossible("a member of no joint key"))?;
+    let shape = state
+        .shape()?
+        .or_inconsistent(&seat.poll_id, "has a trustee who is not part of a joint key")?;
     let to_error = |fault| message_error(seat, fault);
     let bytes = message.as_bytes();
     if Step::ALL.iter().all(|valid_step| i64::try_from(valid_step.number()) != Ok(step)) {
@@ -484,10 +484,10 @@ fn build_trustees_json(state: &CeremonyState) -> Result<Option<String>> {
     let bytes = json::to_canonical(&items).or_corrupt("trustee_boards.list")?;
     let (trustees, faults) = Trustees::parse(&bytes);
     if !faults.is_empty() || trustees.joint_key().is_none_or(|key| key.is_identity()) {
-        return Err(InternalError::Impossible(
-            "trustees whose messages were good and whose list is not",
-        )
-        .into());
+        return Err(inconsistent(
+            &state.ceremony.poll_id,
+            "has valid trustee messages but an invalid list of trustees",
+        ));
     }
     Ok(Some(String::from_utf8(bytes).or_corrupt("trustee_boards.list")?))
 }

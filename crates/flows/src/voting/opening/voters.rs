@@ -31,8 +31,8 @@ use crate::voting::late_owners;
 use crate::voting::opening::{slip_origins, slips};
 use crate::voting::polls::Poll;
 use crate::{
-    CommunityAccess, Context, Error, FieldError, InternalError, Refusal, Result, ResultExt as _,
-    StorageLocation,
+    CommunityAccess, Context, Error, FieldError, InternalError, OptionExt, Refusal, Result,
+    ResultExt as _, StorageLocation, inconsistent,
 };
 
 /// The column that stores the encrypted private credential.
@@ -158,14 +158,11 @@ pub fn prepare_list(
         }
     };
 
-    let version = poll
-        .row
-        .roll_version_id
-        .clone()
-        .ok_or(InternalError::Impossible("an announced poll without a roll"))?;
+    let version =
+        poll.row.roll_version_id.clone().or_inconsistent(poll, "is announced but has no roll")?;
     let stored = rolls::open_part(ctx, access.community(), &version, &poll.scope)?;
     if poll.course.roll().is_none_or(|roll| roll.digest != stored.digest) {
-        return Err(InternalError::Impossible("an announced poll with another roll").into());
+        return Err(inconsistent(poll, "has a different roll from the announced one"));
     }
 
     let total = stored.roll.total();
@@ -255,8 +252,7 @@ pub fn freeze(
         ("voters", prepared.voters.len().into()),
     ];
     audit::record_in_community(ctx, access, Action::VotersFrozen, id, &details)?;
-    find_frozen_list(ctx, id)?
-        .ok_or_else(|| InternalError::Impossible("a list that was just frozen").into())
+    find_frozen_list(ctx, id)?.or_inconsistent(id, "has no voter list")
 }
 
 /// Finds a poll whose list was left unfinished because the program was stopped.
@@ -305,7 +301,7 @@ fn build_voter_rows(
 
     for (voter, masked) in stored.roll.voters().iter().zip(&stored.masked.voters) {
         let address =
-            delivery_address(masked).ok_or(InternalError::Impossible("a voter without a unit"))?;
+            delivery_address(masked).or_inconsistent(poll, "has a voter without a unit")?;
         let holders: Vec<&OwnerId> =
             voter.holders.iter().filter_map(|index| stored.holder_key(*index)).collect();
         let id: VoterId = ctx.new_id();
@@ -482,8 +478,7 @@ pub fn import(
         id,
         &[("points", points.points.len().into())],
     )?;
-    find_frozen_list(ctx, id)?
-        .ok_or_else(|| InternalError::Impossible("a list that is frozen").into())
+    find_frozen_list(ctx, id)?.or_inconsistent(id, "has no voter list")
 }
 
 /// Converts an error in the imported file to a field error with a JSON pointer into the request.

@@ -22,7 +22,7 @@ use crate::voting::paper::receive::{
 use crate::voting::paper::seals::{BallotBox, Statement};
 use crate::voting::paper::{MAX_ACTS, decrypt_serial, load_voter};
 use crate::voting::polls::Poll;
-use crate::{CommunityAccess, Context, Error, InternalError, Result};
+use crate::{CommunityAccess, Context, Error, OptionExt, Result};
 
 /// A memo which records who signed an uncounted envelope, in case it is judged again.
 #[derive(Serialize, Deserialize)]
@@ -106,7 +106,8 @@ fn admit(
         let condition = signer.map_or(EnvelopeVerdict::Valid, Signer::to_condition);
 
         let receipt = row.number.zip(row.returned_by.as_ref());
-        let (number, account) = receipt.ok_or(InternalError::Impossible("a scan by nobody"))?;
+        let (number, account) =
+            receipt.or_inconsistent(poll, "has a box scan without a receiving account")?;
         let scanner = poll.identify_at(ctx, account, scan.scanned_at)?;
         let voter = load_voter(ctx, poll, number)?;
         let scanned = Envelope { serial: decrypt_serial(ctx, &row)?, row, number };

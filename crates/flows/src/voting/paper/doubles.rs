@@ -22,7 +22,7 @@ use crate::voting::paper::receive::Envelope;
 use crate::voting::paper::reissue::is_superseded;
 use crate::voting::paper::{MAX_ACTS, check_teller_or_chair, decrypt_serial, load_voter, offline};
 use crate::voting::polls::Poll;
-use crate::{CommunityAccess, Context, InternalError, Refusal, Result};
+use crate::{CommunityAccess, Context, OptionExt, Refusal, Result};
 
 /// Somebody's statement about which of a voter's envelopes is genuine.
 #[derive(Clone, Serialize, Deserialize)]
@@ -96,11 +96,10 @@ impl Double {
 }
 
 fn read_issue(row: &Paper) -> Result<(&AccountId, Millis)> {
-    Ok(row
-        .issued_by
+    row.issued_by
         .as_ref()
         .zip(row.issued_at)
-        .ok_or(InternalError::Impossible("a paper of nobody"))?)
+        .or_inconsistent(&row.id, "has no record of who issued it")
 }
 
 fn is_runner_up(row: &Paper) -> bool {
@@ -194,7 +193,8 @@ fn give_leaf_to(
     people: &TwoPeople,
 ) -> Result<()> {
     let logged = double.papers.iter().find(|row| row.log_idx.is_some());
-    let logged = logged.ok_or(InternalError::Impossible("a duplicate of no paper"))?;
+    let logged =
+        logged.or_inconsistent(&chosen.row.id, "is a duplicate, but no other ballot is logged")?;
 
     // The outcome no longer rests on the hand-out, so the other envelopes are plain duplicates.
     for other in double.papers.iter().filter(|row| row.id != chosen.row.id) {
@@ -206,7 +206,7 @@ fn give_leaf_to(
 
     let receipt = chosen.row.returned_by.clone().zip(chosen.row.returned_at);
     let (returned_by, returned_at) =
-        receipt.ok_or(InternalError::Impossible("an unreturned duplicate"))?;
+        receipt.or_inconsistent(&chosen.row.id, "is a duplicate but was never returned")?;
     let change = PaperReturn {
         returned_by,
         returned_at,

@@ -20,9 +20,7 @@ use crate::voting::paper::{
     find, wrong_phase_error,
 };
 use crate::voting::polls::Poll;
-use crate::{
-    CommunityAccess, Context, Error, FieldError, InternalError, Refusal, Result, StorageLocation,
-};
+use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result, StorageLocation};
 
 /// Maximum number of papers that can be printed in one request.
 const MAX_PRINT_COUNT: u32 = 500;
@@ -320,8 +318,7 @@ pub fn record_handover(
     let (paper, serial) = find(ctx, poll, serial_text)?;
     let number = paper.number.ok_or(Refusal::PaperNotIssued)?;
     let id = &poll.row.id;
-    let voter = voter::by_number(ctx.conn, id, number)?
-        .ok_or(InternalError::Impossible("a paper of nobody"))?;
+    let voter = voter::get(ctx.conn, id, number)?;
     if !access.may_work_in(&voter.building) {
         return Err(Refusal::OtherBuilding.into());
     }

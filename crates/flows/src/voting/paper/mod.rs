@@ -69,8 +69,7 @@ use crate::accounts::roles::Role;
 use crate::accounts::two_people::Person;
 use crate::voting::polls::{Poll, check_no_conflict};
 use crate::{
-    CommunityAccess, Context, Error, InternalError, Permission, Refusal, Result, ResultExt as _,
-    StorageLocation,
+    CommunityAccess, Context, Error, Permission, Refusal, Result, ResultExt as _, StorageLocation,
 };
 
 const SERIAL_COLUMN: &str = "papers.serial";
@@ -146,8 +145,7 @@ fn find(ctx: &mut Context<'_>, poll: &Poll, serial: &str) -> Result<(Paper, Seri
 }
 
 fn load_voter(ctx: &mut Context<'_>, poll: &Poll, number: i64) -> Result<Voter> {
-    let voter = voter::by_number(ctx.conn, &poll.row.id, number)?;
-    Ok(voter.ok_or(InternalError::Impossible("a paper of nobody"))?)
+    Ok(voter::get(ctx.conn, &poll.row.id, number)?)
 }
 
 fn decrypt_serial(ctx: &Context<'_>, paper: &Paper) -> Result<Serial> {

@@ -30,7 +30,7 @@ use crate::voting::paper::{
 };
 use crate::voting::polls::Poll;
 use crate::voting::{documents, log};
-use crate::{CommunityAccess, Context, InternalError, Refusal, Result};
+use crate::{CommunityAccess, Context, OptionExt, Refusal, Result};
 
 /// How soon after voting envelopes should be entered, in milliseconds. A poll with boxes waits
 /// longer, and discloses the delay.
@@ -220,7 +220,7 @@ pub fn list_pending_serials(
     {
         let Some(first) = entries.first() else { continue };
         let row = paper::by_id(ctx.conn, &first.paper_id)?
-            .ok_or(InternalError::Impossible("an entry about no paper"))?;
+            .or_inconsistent(&first.paper_id, "does not exist")?;
         waiting.push((
             decrypt_serial(ctx, &row)?.grouped(),
             entries.iter().map(|entry| entry.name.clone()).collect(),

@@ -12,6 +12,7 @@ use yepiao_election::log::leaf::Entry;
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::serial::Serial;
 use yepiao_store::Millis;
+use yepiao_store::ids::Entity;
 use yepiao_store::ids::PollId;
 pub use yepiao_store::voting::envelope::EnvelopeVerdict;
 use yepiao_store::voting::paper::{self, InvalidReason, PaperReturn, PaperStatus};
@@ -28,7 +29,7 @@ use crate::voting::paper::{
 };
 use crate::voting::polls::Poll;
 use crate::voting::{casting, counting, log, mandates, opening};
-use crate::{CommunityAccess, Context, Error, InternalError, Refusal, Result, ResultExt as _};
+use crate::{CommunityAccess, Context, Error, OptionExt, Refusal, Result, ResultExt as _};
 
 /// Why the envelope is void; `None` if it is valid.
 pub(super) const fn void_reason(verdict: EnvelopeVerdict) -> Option<InvalidReason> {
@@ -250,10 +251,10 @@ pub(super) fn record_return(
         Verdict::Invalid(reason)
     } else {
         let mandate = check_acceptable(ctx, poll, row, &voter, envelope, delayed_record.as_ref())?;
-        let credential_text = voter
-            .point
-            .clone()
-            .ok_or(InternalError::Impossible("an open poll with a voter without a credential"))?;
+        let credential_text = voter.point.clone().or_inconsistent(
+            Entity::part(&poll.row.id, "voter", voter.number),
+            "has no credential",
+        )?;
         let credential = credential_text.parse().or_internal("a credential that is no point")?;
 
         // Lock the log first, so that a concurrent electronic ballot is logged entirely before or

@@ -17,7 +17,7 @@ use crate::voting::paper::count::{new_paper_count, parse_totals};
 use crate::voting::paper::{check_teller, drafts, wrong_phase_error};
 use crate::voting::polls::Poll;
 use crate::voting::{rulings, secrecy};
-use crate::{CommunityAccess, Context, InternalError, Permission, Refusal, Result};
+use crate::{CommunityAccess, Context, OptionExt, Permission, Refusal, Result};
 
 /// Authorizes a request to count paper ballots. A recount is not limited to tellers.
 pub fn authorize_counting(
@@ -102,7 +102,7 @@ pub fn reveals_choices(
 
     let Some(first_count) = rulings::find_count_under_review(ctx, poll)? else { return Ok(false) };
     let tallies = paper::tallies(ctx.conn, &poll.row.id, first_count.round)?;
-    let first = tallies.first().ok_or(InternalError::Impossible("a counting without tallies"))?;
+    let first = tallies.first().or_inconsistent(poll, "is being counted but has no tallies")?;
 
     let areas = secrecy::read_areas(ctx, &poll.row.id)?.paper;
     Ok(count_exposed_by_recount(&areas, &parse_totals(&first.content)?, totals) > 0)

@@ -20,7 +20,9 @@ use crate::voting::paper::state::{count_papers_by_state, to_teller};
 use crate::voting::paper::{drafts, recount, wrong_phase_error};
 use crate::voting::polls::{self, Poll};
 use crate::voting::{counting, disclosure, log, opening, rulings};
-use crate::{CommunityAccess, Context, Error, InternalError, Refusal, Result, ResultExt as _};
+use crate::{
+    CommunityAccess, Context, Error, OptionExt, Refusal, Result, ResultExt as _, inconsistent,
+};
 
 /// The count on which both tellers agree, and their entries.
 fn load_agreed_count(ctx: &mut Context<'_>, poll: &Poll) -> Result<(Count, Vec<paper::Tally>)> {
@@ -82,7 +84,7 @@ fn build_sheet_data(
     poll: &Poll,
     tallies: &[paper::Tally],
 ) -> Result<SheetData> {
-    let first = tallies.first().ok_or(InternalError::Impossible("a counting without tallies"))?;
+    let first = tallies.first().or_inconsistent(poll, "is being counted but has no tallies")?;
     let opened = opening::load_active_opening(ctx, poll)?;
     Ok(SheetData {
         ballot_questions: opened.election.parameters().questions.clone(),
@@ -177,7 +179,7 @@ fn seal_reviewed_sheet(
 ) -> Result<Digest> {
     let (mut count, tallies) = load_agreed_count(ctx, poll)?;
     let [first, second] = tallies.as_slice() else {
-        return Err(InternalError::Impossible("not two tallies").into());
+        return Err(inconsistent(&*poll, "does not have exactly two tallies"));
     };
 
     // Releases up to 0.6.0 could date totals before the log's `close` entry.
@@ -254,7 +256,7 @@ pub fn is_ready(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
 /// Loads `paper.json` exactly as it was logged.
 pub(crate) fn load_logged_sheet(ctx: &mut Context<'_>, id: &PollId) -> Result<String> {
     let sheet = paper::find_count(ctx.conn, id)?.and_then(|count| count.sheet);
-    Ok(sheet.ok_or(InternalError::Impossible("a sheet in the log that nobody has"))?)
+    sheet.or_inconsistent(id, "has a logged tally sheet that is not stored")
 }
 
 /// Returns `paper.json` of a closed poll. It is logged before the electronic count, so that nobody

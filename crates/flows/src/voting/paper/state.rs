@@ -17,7 +17,7 @@ use crate::voting::paper::reissue::is_superseded;
 use crate::voting::paper::{check_teller, decrypt_serial};
 use crate::voting::polls::Poll;
 use crate::voting::rulings;
-use crate::{CommunityAccess, Context, InternalError, Result};
+use crate::{CommunityAccess, Context, Result};
 
 text_enum! {
     pub enum PaperState { Unused, Issued, HandedOver, Valid, Void, Duplicate }
@@ -181,8 +181,7 @@ fn summarize_paper(ctx: &mut Context<'_>, row: paper::Paper) -> Result<PaperSumm
     let voter = match row.number {
         None => None,
         Some(number) => {
-            let voter = voter::by_number(ctx.conn, &row.poll_id, number)?
-                .ok_or(InternalError::Impossible("a paper of nobody"))?;
+            let voter = voter::get(ctx.conn, &row.poll_id, number)?;
             Some((
                 number,
                 UnitAddress { building: voter.building, stair: voter.stair, room: voter.room },

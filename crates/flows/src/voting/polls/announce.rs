@@ -104,7 +104,7 @@ fn build_package(
 /// must be in data added later.
 fn package_error(fault: &AgendaFault) -> Error {
     let AgendaFault::At { problem, .. } = fault else {
-        return InternalError::Impossible("a package of ours that is no JSON").into();
+        return InternalError::Bug("a poll's package cannot be written as JSON").into();
     };
     match problem {
         // The election has no candidates.

@@ -308,7 +308,7 @@ fn differ_only_in_wording(new_items: &[AgendaItem], old_items: &[AgendaItem]) ->
 /// Converts a package fault to a field error with a JSON pointer into the request.
 pub(super) fn to_field_error(fault: AgendaFault) -> Error {
     let AgendaFault::At { path, problem } = fault else {
-        return InternalError::Impossible("a package of ours that is no JSON").into();
+        return InternalError::Bug("a poll's package cannot be written as JSON").into();
     };
     let pointer = if path == "." {
         String::new()

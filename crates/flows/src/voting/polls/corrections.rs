@@ -18,8 +18,8 @@ use crate::owners::masked_lists::{self, MaskedList};
 use crate::owners::rolls::version::Version;
 use crate::owners::rolls::{self, unknown};
 use crate::voting::memos::{self, MemoContent};
-use crate::voting::polls::{Context, InternalError, Poll, Refusal, load_public};
-use crate::{Result, ResultExt as _};
+use crate::voting::polls::{Context, Poll, Refusal, load_public};
+use crate::{OptionExt, Result, ResultExt as _};
 
 /// A memo which records that the announcement applied corrections but left out later imports. The
 /// published version then cannot be found by going back from the frozen one.
@@ -47,8 +47,8 @@ impl Corrections {
         let Some(id) = &poll.row.roll_version_id else {
             return Ok(None);
         };
-        let current = roll::by_id(ctx.conn, community, id)?
-            .ok_or(InternalError::Impossible("a poll of a roll that is gone"))?;
+        let current =
+            roll::by_id(ctx.conn, community, id)?.or_inconsistent(id, "does not exist")?;
 
         if poll.phase() < Phase::Announced {
             let Some(latest) =

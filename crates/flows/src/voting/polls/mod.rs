@@ -113,7 +113,7 @@ use yepiao_election::rules::RuleSet;
 use yepiao_store::Millis;
 use yepiao_store::accounts::community::{self, Community};
 use yepiao_store::base::cursor::TimeCursor;
-use yepiao_store::ids::{AccountId, CommunityId, PollId};
+use yepiao_store::ids::{AccountId, CommunityId, Entity, PollId};
 use yepiao_store::voting::poll::{self, Poll as Row};
 use yepiao_store::voting::poll_origin::{self, Origin};
 use yepiao_store::voting::poll_step::{self, Step, StepAction};
@@ -163,6 +163,12 @@ pub struct Poll {
     decisions: Vec<ItemDecision>,
     /// The positions of the items that a ruling annulled.
     annulled: Vec<usize>,
+}
+
+impl<'a> From<&'a Poll> for Entity<'a> {
+    fn from(poll: &'a Poll) -> Self {
+        Self::from(&poll.row.id)
+    }
 }
 
 impl Poll {
@@ -425,8 +431,7 @@ pub fn load_public(ctx: &mut Context<'_>, id: &PollId) -> Result<(Poll, Communit
     let row = poll::by_id(ctx.conn, id)?
         .filter(|row| row.public_since.is_some())
         .ok_or(Error::NotFound)?;
-    let community = community::by_id(ctx.conn, &row.community_id)?
-        .ok_or(InternalError::Impossible("a poll of no community"))?;
+    let community = community::get(ctx.conn, &row.community_id)?;
     Ok((Poll::read(ctx, row)?, community))
 }
 
@@ -442,8 +447,8 @@ pub fn find_public_titles(ctx: &mut Context<'_>, id: &PollId) -> Result<Option<(
 /// Builds the package from the poll's current data. After the announcement that data is frozen, so
 /// this is the announced package.
 pub fn package(ctx: &mut Context<'_>, poll: &Poll) -> Result<Agenda> {
-    let community = community::by_id(ctx.conn, &poll.row.community_id)?;
-    Ok(poll.draft_package(&community.ok_or(InternalError::Impossible("a poll of no community"))?))
+    let community = community::get(ctx.conn, &poll.row.community_id)?;
+    Ok(poll.draft_package(&community))
 }
 
 /// Returns a page of a community's polls, oldest first.

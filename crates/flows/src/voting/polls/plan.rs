@@ -14,7 +14,7 @@ use crate::accounts::{communities, community_rules};
 use crate::base::law;
 use crate::owners::rolls;
 use crate::voting::notices;
-use crate::voting::polls::{Context, InternalError, Poll};
+use crate::voting::polls::{Context, Poll};
 use crate::{Result, ResultExt as _};
 
 /// Maximum number of steps to load. No real poll has this many.
@@ -32,8 +32,7 @@ fn group_formation_date(community: &Community) -> Option<Date> {
 /// Loads the dates from which a poll's plan is computed. `None` for polls without a calendar:
 /// cancelled ones and rehearsals.
 pub(crate) fn read_history(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<History>> {
-    let community = community::by_id(ctx.conn, &poll.row.community_id)?
-        .ok_or(InternalError::Impossible("a poll of no community"))?;
+    let community = community::get(ctx.conn, &poll.row.community_id)?;
     if poll.phase() == Phase::Cancelled || community.rehearsal_of.is_some() {
         return Ok(None);
     }
@@ -143,8 +142,7 @@ pub fn plan_calendar(ctx: &mut Context<'_>, poll: &Poll) -> Result<CalendarPlan>
 /// Uses the jurisdiction's deadline for reporting a decision, if it has one, as the end of the
 /// filing stage. This keeps the plan consistent with [`Duty::ReportDecision`].
 fn set_filing_deadline(ctx: &mut Context<'_>, poll: &Poll, stages: &mut [Stage]) -> Result<()> {
-    let community = community::by_id(ctx.conn, &poll.row.community_id)?
-        .ok_or(InternalError::Impossible("a poll of no community"))?;
+    let community = community::get(ctx.conn, &poll.row.community_id)?;
     let law = law::of_community(&community)?;
     let due = stages
         .iter()

@@ -19,7 +19,7 @@ use crate::voting::polls::{
     apply_by_ruling, load_decisions, local_day, reasons, save, serialize_course, steps,
 };
 use crate::voting::{filing, rulings};
-use crate::{InternalError, Result, ResultExt as _};
+use crate::{OptionExt, Result, ResultExt as _};
 
 /// Maximum length of a reason, in characters.
 const MAX_REASON_LEN: usize = 1_000;
@@ -88,8 +88,7 @@ pub(crate) fn restart_objection_period(ctx: &mut Context<'_>, id: &PollId) -> Re
     }
 
     let mut poll = super::lock_as_system(ctx, id)?;
-    let result =
-        poll.course.result().ok_or(InternalError::Impossible("a publication of nothing"))?;
+    let result = poll.course.result().or_inconsistent(id, "has no published result")?;
     supersede_result(ctx, &mut poll, result.digest)
 }
 

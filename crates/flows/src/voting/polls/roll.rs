@@ -25,10 +25,9 @@ use crate::voting::polls::corrections::{Corrections, SkippedImports};
 use crate::voting::polls::holidays::add_missing_holidays;
 use crate::voting::polls::scope::check_parts_on_roll;
 use crate::voting::polls::{
-    Action, CommunityAccess, Context, Error, InternalError, Poll, Refusal, WaiverReasons, apply,
-    load_public,
+    Action, CommunityAccess, Context, Error, Poll, Refusal, WaiverReasons, apply, load_public,
 };
-use crate::{Explanation, Faults, FieldError, InvalidField, Result, ResultExt as _};
+use crate::{Explanation, Faults, FieldError, InvalidField, OptionExt, Result, ResultExt as _};
 
 /// Publishes a version of the community's roll. Replaces a version published before.
 pub fn publish_roll(
@@ -242,8 +241,7 @@ pub(super) fn open(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<StoredRo
 /// Publishes the same roll again for its whole period, after the poll was moved back to
 /// `roll_published`.
 pub(super) fn republish_roll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
-    let stored = open(ctx, poll)?
-        .ok_or(InternalError::Impossible("a poll that went back to a roll it does not have"))?;
+    let stored = open(ctx, poll)?.or_inconsistent(poll, "has no roll to publish again")?;
     publish_masked_roll(ctx, poll, &stored)
 }
 

@@ -5,11 +5,11 @@ use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_election::package::AgendaFault;
 use yepiao_election::rules::{Adjustment, fit_rules, widen_rules};
 
-use crate::Result;
 use crate::accounts::audit::{self, Action as Entry};
 use crate::accounts::communities;
 use crate::accounts::community_rules::{apply_changes, parse_rules, rules_for_region};
-use crate::voting::polls::{CommunityAccess, Context, Error, InternalError, Poll, Refusal, save};
+use crate::voting::polls::{CommunityAccess, Context, Error, Poll, Refusal, save};
+use crate::{Result, inconsistent};
 
 impl Poll {
     /// Rewrites the rules in the oldest schema that suits the questions. The law that they state
@@ -54,7 +54,7 @@ pub fn choose_variants(
             Error::field("/changes", problem.code(), problem.words())
         }
         AgendaFault::Json(_) => {
-            InternalError::Impossible("a package of ours that is no JSON").into()
+            inconsistent(&*poll, "has a package that cannot be written as JSON")
         }
     })?;
 

@@ -54,7 +54,7 @@ pub fn parse_payload<T: DeserializeOwned>(certificate: &str) -> Result<T> {
     let payload = certificate
         .split('.')
         .nth(1)
-        .ok_or(InternalError::Impossible("a certificate without a payload"))?;
+        .ok_or(InternalError::Bug("a stored certificate has no payload"))?;
     let payload =
         URL_SAFE_NO_PAD.decode(payload).or_internal("a certificate that is not base64url")?;
     Ok(serde_json::from_slice(&payload).or_corrupt("results.certificate")?)

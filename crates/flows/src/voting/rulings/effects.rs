@@ -13,7 +13,7 @@ use crate::voting::rulings::{
     Order, Ruling, RulingKind, RulingState, drop_outdated_proposals, find, list,
 };
 use crate::voting::{counting, disclosure, paper, repeat};
-use crate::{Context, InternalError, Result, reactions};
+use crate::{Context, OptionExt, Result, inconsistent, reactions};
 
 const SECOND_ROUND_REASON: &str = "第一轮的结果已经更正，这一轮不再进行";
 const REPEAT_REASON: &str = "上一次表决的结果已经更正，有关事项已有决定，这次重新表决不再进行";
@@ -34,7 +34,7 @@ pub(super) fn carry_out(
         RulingKind::Annul => correct(ctx, poll, ruling, Remedy::Annul { items: proposal.items }),
         RulingKind::Order => {
             let (Some(Order { issuer, number }), Some(scan)) = (proposal.order, ruling.scan) else {
-                return Err(InternalError::Impossible("an order without its document").into());
+                return Err(inconsistent(&*poll, "has a ruling whose order has no document"));
             };
             let remedy = Remedy::Order { items: proposal.items, issuer, number, scan };
             correct(ctx, poll, ruling, remedy)
@@ -61,7 +61,7 @@ fn cancel_poll(
 
 fn revoke(ctx: &mut Context<'_>, poll: &mut Poll, ruling: Ruling) -> Result<()> {
     let number =
-        ruling.proposal.revokes.ok_or(InternalError::Impossible("a revocation of nothing"))?;
+        ruling.proposal.revokes.or_inconsistent(&*poll, "has a revocation that names no ruling")?;
     let mut revoked = find(ctx, poll, number)?;
     revoked.state = RulingState::Revoked;
     revoked.save(ctx, poll)?;
@@ -78,7 +78,7 @@ fn revoke(ctx: &mut Context<'_>, poll: &mut Poll, ruling: Ruling) -> Result<()> 
 /// Corrects the result with the signed tally sheet of the running recount.
 pub(crate) fn finish_recount(ctx: &mut Context<'_>, poll: &mut Poll, sheet: String) -> Result<()> {
     let recount = list(ctx, poll)?.into_iter().find(Ruling::is_running_recount);
-    let mut recount = recount.ok_or(InternalError::Impossible("a recount without a ruling"))?;
+    let mut recount = recount.or_inconsistent(&*poll, "has a recount without a ruling")?;
     recount.objections = objection::list_miscount_flags(ctx.conn, &poll.row.id)?;
 
     correct(ctx, poll, recount, Remedy::Recount { sheet })?;

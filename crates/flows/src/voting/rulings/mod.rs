@@ -162,7 +162,7 @@ impl Ruling {
         let confirmation = self
             .confirmation
             .as_ref()
-            .ok_or(InternalError::Impossible("a ruling that nobody confirmed"))?;
+            .ok_or(InternalError::Bug("an unconfirmed ruling was treated as confirmed"))?;
         Ok(TwoPeople::for_ruling(self.proposed_by.clone(), confirmation.by.clone())?)
     }
 

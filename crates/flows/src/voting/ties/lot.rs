@@ -28,7 +28,7 @@ use crate::base::{column, fields};
 use crate::voting::polls::signed_result::Tie;
 use crate::voting::polls::{Poll, lock};
 use crate::voting::{counting, log, polls};
-use crate::{CommunityAccess, Context, Error, InternalError, Refusal, Result, reactions};
+use crate::{CommunityAccess, Context, Error, OptionExt, Refusal, Result, reactions};
 
 /// The announcement of a tie-breaking draw. The log records the digest of its canonical JSON.
 #[derive(Serialize, Deserialize)]
@@ -99,7 +99,7 @@ fn load_unresolved_ties(ctx: &mut Context<'_>, id: &PollId) -> Result<Unresolved
                 let option = election
                     .options
                     .get(*candidate)
-                    .ok_or(InternalError::Impossible("a tie of nobody"))?;
+                    .or_inconsistent(id, "has a tie with an unknown candidate")?;
                 entrants.push(option.name.clone());
             }
             ties.push((tie.clone(), first..entrants.len()));

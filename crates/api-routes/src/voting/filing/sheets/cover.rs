@@ -8,7 +8,7 @@ use yepiao_assembly::notice::draft::spoken;
 use yepiao_flows::upkeep::tasks;
 use yepiao_flows::voting::filing::{self, ChecklistItem, OfficeEvent, OfficeExchange, figures};
 use yepiao_flows::voting::{counting, documents};
-use yepiao_flows::{Context, Error, InternalError};
+use yepiao_flows::{Context, Error, OptionExt};
 
 use crate::voting::filing::sheets::result::{SECRECY_CAVEAT, format_weight};
 use crate::voting::filing::sheets::{Report, SheetContext};
@@ -104,7 +104,7 @@ pub(super) fn build_ballot_location_sheet(
     let electronic = participation
         .electronic
         .plus(participation.assisted)
-        .ok_or(InternalError::Impossible("more area than a roll can have"))?;
+        .or_inconsistent(source.poll, "has more area than a roll can have")?;
     let is_partial = source.poll.omits_platform_votes();
     let voters =
         if is_partial { "用纸质选票参加表决的业主" } else { "参加表决的业主" };
