@@ -17,7 +17,7 @@ use crate::base::column;
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
 use crate::voting::filing::Revisions;
 use crate::voting::paper::hand_out_lists;
-use crate::voting::polls::Poll;
+use crate::voting::polls::{LockedPoll, Poll};
 use crate::voting::{chronology, filing, mandates, paper};
 use crate::{CommunityAccess, Context, Error, Permission, Refusal, Result};
 
@@ -193,12 +193,11 @@ pub fn open(
     files::open(ctx, Owner(Kind::Document, &owner_id(&poll.row.id, folder)), id)
 }
 
-/// Adds a file, unless the folder already contains an identical one. The caller must have locked
-/// the poll.
+/// Adds a file, unless the folder already contains an identical one.
 pub fn add(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     folder: &str,
     upload: &SanitisedFile,
 ) -> Result<File> {
@@ -225,11 +224,11 @@ pub fn add(
     Ok(file)
 }
 
-/// Deletes a file. The caller must have locked the poll.
+/// Deletes a file.
 pub fn remove(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     folder: &str,
     id: &FileId,
 ) -> Result<()> {

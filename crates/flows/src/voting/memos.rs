@@ -10,7 +10,7 @@ use yepiao_store::voting::memo::MemoKind;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::history::History;
 use crate::base::limits::MAX_MEMOS;
-use crate::voting::polls::Poll;
+use crate::voting::polls::{LockedPoll, Poll};
 use crate::{CommunityAccess, Context, Refusal, Result, StorageLocation};
 
 const CONTENT_COLUMN: &str = "memos.content";
@@ -34,21 +34,21 @@ pub struct Memo<T> {
     pub content: T,
 }
 
-/// Stores a memo. The caller must have locked the poll.
+/// Stores a memo.
 pub(crate) fn add<T: MemoContent>(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     content: &T,
 ) -> Result<()> {
     add_as(ctx, &access.caller().account, poll, content)
 }
 
-/// Stores a memo in place of all earlier ones of its kind. The caller must have locked the poll.
+/// Stores a memo in place of all earlier ones of its kind.
 pub(crate) fn replace<T: MemoContent>(
     ctx: &mut Context<'_>,
     author: &AccountId,
-    poll: &Poll,
+    poll: &LockedPoll,
     content: &T,
 ) -> Result<()> {
     remove_all::<T>(ctx, poll)?;

@@ -21,7 +21,7 @@ use crate::owners::rolls;
 use crate::voting::disclosure::caveats;
 use crate::voting::notices;
 use crate::voting::opening::service_key;
-use crate::voting::polls::{self, Poll, PollContent};
+use crate::voting::polls::{self, LockedPoll, Poll, PollContent};
 use crate::{CommunityAccess, Context, Error, Permission, Refusal, Result};
 
 /// The settings that a new poll inherits from an earlier one, apart from the contact details.
@@ -86,7 +86,7 @@ pub fn begin(
     access: &CommunityAccess,
     last: &Poll,
     content: PollContent,
-) -> Result<Poll> {
+) -> Result<LockedPoll> {
     let convener = content.convener.map_or_else(|| propose_convener(ctx, last), Ok)?;
     let poll = polls::create(ctx, access, content, Some(last))?;
 
@@ -95,7 +95,7 @@ pub fn begin(
     for member in list_returning_staff(ctx, access, last)? {
         polls::appoint(ctx, access, &poll, &member.account, member.role.as_str())?;
     }
-    polls::load(ctx, access, &poll.row.id)
+    polls::lock(ctx, access, &poll.row.id)
 }
 
 /// Suggests a convener. This is the owners' committee during its term and the residents' committee

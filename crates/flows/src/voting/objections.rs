@@ -29,7 +29,7 @@ use crate::base::submission_limits::Submitter;
 use crate::owners::raisers;
 use crate::voting::casting::cast_details::{self, VoterCasts};
 use crate::voting::findings;
-use crate::voting::polls::{self, Poll};
+use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::voting::rulings::oversight;
 use crate::{
     CommunityAccess, Context, Error, FieldError, OptionExt, Refusal, Result, StorageLocation,
@@ -263,7 +263,7 @@ fn check_answer_is_anonymous(
 pub fn answer(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     number: i64,
     version: i64,
     answer: &Answer,
@@ -352,7 +352,7 @@ const MAX_CHECKED_OBJECTORS: usize = 20;
 pub fn answer_many(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     numbers: &[i64],
     template: &Answer,
 ) -> Result<Vec<i64>> {

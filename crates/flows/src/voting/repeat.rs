@@ -14,7 +14,7 @@ use yepiao_store::upkeep::erasure;
 use yepiao_store::voting::{poll, poll_origin};
 
 use crate::base::column;
-use crate::voting::polls::{self, NewItem, Poll, PollContent};
+use crate::voting::polls::{self, LockedPoll, NewItem, Poll, PollContent};
 use crate::voting::{next_vote, nominations, rulings, team, ties};
 use crate::{CommunityAccess, Context, Error, Result};
 
@@ -179,8 +179,12 @@ pub(super) fn is_needless(ctx: &mut Context<'_>, repeat: &Poll) -> Result<bool> 
     Ok(repeated_count >= repeat.items.len().max(1) && !original.list_undecided().any(is_repeated))
 }
 
-/// Records that a poll repeats items of `original`. The caller must have locked or just created it.
-pub(super) fn link(ctx: &mut Context<'_>, repeat: &mut Poll, original: &PollId) -> Result<()> {
+/// Records that a poll repeats items of `original`.
+pub(super) fn link(
+    ctx: &mut Context<'_>,
+    repeat: &mut LockedPoll,
+    original: &PollId,
+) -> Result<()> {
     repeat.origin.repeat_of = Some(original.clone());
     Ok(poll_origin::set(ctx.conn, &repeat.row.id, &repeat.origin)?)
 }
@@ -270,5 +274,5 @@ pub(super) fn begin(
         nominations::copy_active_nominations(ctx, last, &poll)?;
     }
     team::copy(ctx, access, last, &poll)?;
-    Ok(Some(poll))
+    Ok(Some(poll.into()))
 }

@@ -54,7 +54,7 @@ pub fn restart(
     polls::record_origin(ctx, last, &row.id, last.origin.convener)?;
     polls::copy_agenda(ctx, last, &row.id, None)?;
     polls::copy_contact(ctx, &last.row.id, &row.id)?;
-    let mut poll = Poll::read(ctx, row)?;
+    let mut poll = polls::lock_as_system(ctx, &row.id)?;
     polls::link_petition(ctx, &mut poll, last.origin.petition_id.clone())?;
     if let Some(original) = &last.origin.repeat_of {
         repeat::link(ctx, &mut poll, original)?;
@@ -71,5 +71,5 @@ pub fn restart(
     audit::record_in_community(ctx, access, Entry::PollBegun, &poll.row.id, &details)?;
 
     polls::follow_place(ctx, access, &mut poll)?;
-    Ok(poll)
+    Ok(poll.into())
 }

@@ -23,7 +23,7 @@ use yepiao_flows::base::fields;
 use yepiao_flows::voting::opening::slips::{self, VoidReason};
 use yepiao_flows::voting::opening::voters::VoterFilter;
 use yepiao_flows::voting::opening::{remote, slip_origins};
-use yepiao_flows::voting::polls::Poll;
+use yepiao_flows::voting::polls::LockedPoll;
 use yepiao_flows::voting::{polls, shares};
 use yepiao_flows::{Context, Error, Permission, Refusal, ResultExt as _};
 use yepiao_store::ids::PollId;
@@ -351,7 +351,7 @@ fn change_slip(
     access: &CommunityAccess,
     path: &VoterPath,
     body: &Body<NewSlip>,
-    f: impl FnOnce(&mut Context<'_>, &CommunityAccess, &Poll, VoidReason) -> Result<(), Error>,
+    f: impl FnOnce(&mut Context<'_>, &CommunityAccess, &LockedPoll, VoidReason) -> Result<(), Error>,
 ) -> Result<Reply> {
     polls::load(ctx, access, &path.poll)?;
     let poll = polls::lock(ctx, access, &path.poll)?;

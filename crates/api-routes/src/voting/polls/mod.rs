@@ -300,7 +300,7 @@ fn lock_for_update(
     access: &CommunityAccess,
     path: &PollPath,
     version: Result<i64, Code>,
-) -> Result<polls::Poll> {
+) -> Result<polls::LockedPoll> {
     polls::load(ctx, access, &path.poll)?;
     Ok(polls::lock_at_version(ctx, access, &path.poll, version?)?)
 }

@@ -21,7 +21,7 @@ use crate::accounts::{communities, community_rules};
 use crate::base::fields;
 use crate::governance::duties;
 use crate::voting::next_vote;
-use crate::voting::polls::{self, NewItem, Poll, PollContent, VotingMethod};
+use crate::voting::polls::{self, LockedPoll, NewItem, Poll, PollContent, VotingMethod};
 use crate::{CommunityAccess, Context, Faults, FieldError, Refusal, Result, ResultExt as _};
 
 /// The recall of one member.
@@ -46,7 +46,7 @@ pub fn create_poll_draft(
     stored_term: &StoredTerm,
     poll_request: CommitteePollRequest,
     method: VotingMethod,
-) -> Result<Poll> {
+) -> Result<LockedPoll> {
     let community = communities::get(ctx, access)?;
     let (law, today) = load_law_and_today(ctx, &community.id)?;
     if stored_term.term.has_ended(today) && !matches!(poll_request, CommitteePollRequest::Renewal) {

@@ -20,7 +20,7 @@ use crate::voting::casting::holders::Household;
 use crate::voting::casting::session::{IdentifiedVoter, load_active_session};
 use crate::voting::casting::{CastingPoll, ballot_access, independence};
 use crate::voting::check_offer;
-use crate::voting::polls::{self, Poll};
+use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
 /// A suffix for the witness's name, so that the record does not imply that they saw the vote cast.
@@ -77,7 +77,7 @@ fn lock_poll_as_witness(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     id: &PollId,
-) -> Result<Poll> {
+) -> Result<LockedPoll> {
     let poll = polls::lock(ctx, access, id)?;
     access.check_witness(ctx, id)?;
     polls::check_no_conflict(ctx, &poll, &access.caller().account)?;

@@ -21,7 +21,7 @@ use crate::accounts::communities;
 use crate::base::limits::STAIR_REMINDER_DAYS;
 use crate::voting::casting::{CastingPoll, notify, session, turnout};
 use crate::voting::doors::ticks;
-use crate::voting::polls::{self, Poll};
+use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
 /// How long before the end of voting a requested reminder is sent: two days.
@@ -44,11 +44,10 @@ fn pick_send_time(
     Ok(send_times.find(|at| poll.course.ends().is_some_and(|ends| *at < ends)))
 }
 
-/// Schedules a reminder if the voter has none. The caller must have locked the poll. Returns the
-/// send time (`None` if too late).
+/// Schedules a reminder if the voter has none. Returns the send time (`None` if too late).
 pub(crate) fn schedule_reminder(
     ctx: &mut Context<'_>,
-    poll: &Poll,
+    poll: &LockedPoll,
     number: i64,
 ) -> Result<Option<Millis>> {
     ctx.sms.check_sends_notices()?;
@@ -116,11 +115,11 @@ pub fn send_due(ctx: &mut Context<'_>, poll: &PollId, numbers: &[i64]) -> Result
     if locked_poll.phase() == Phase::Open { send(ctx, &locked_poll, &voters) } else { Ok(()) }
 }
 
-/// Sends reminders to the voters of a stairwell (单元). The caller must have locked the poll.
+/// Sends reminders to the voters of a stairwell (单元).
 pub fn remind_stair(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     building: String,
     stair: String,
 ) -> Result<StairReminder> {

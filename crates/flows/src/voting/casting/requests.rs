@@ -26,7 +26,7 @@ use crate::base::fields;
 use crate::owners::{messages, rolls};
 use crate::voting::casting::{CastingPoll, callbacks, factor, session};
 use crate::voting::opening::{addresses, voters};
-use crate::voting::polls::{self, Poll};
+use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 
 /// Maximum length of each part of an address, in characters.
@@ -270,16 +270,16 @@ pub(crate) enum Audience {
     Requester,
 }
 
-/// Ends the voter's open request of this kind, if there is one. The poll must be locked.
+/// Ends the voter's open request of this kind, if there is one.
 pub(crate) fn end(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &PollId,
+    poll: &LockedPoll,
     number: i64,
     kind: RequestKind,
     audience: Audience,
 ) -> Result<()> {
-    let Some(row) = voter_request::find_open_request(ctx.conn, poll, number, kind)? else {
+    let Some(row) = voter_request::find_open_request(ctx.conn, &poll.row.id, number, kind)? else {
         return Ok(());
     };
     voter_request::set_end(ctx.conn, &row.id, Some(ctx.now))?;
@@ -291,7 +291,7 @@ pub(crate) fn end(
         callbacks::open(ctx, &row)?.into_iter().map(|callback| callback.phone).collect();
     phones.retain(|phone| !phone.starts_with('+'));
     if audience == Audience::Requester && !row.is_remote {
-        let voter = voter::get(ctx.conn, poll, number)?;
+        let voter = voter::get(ctx.conn, &poll.row.id, number)?;
         let owner_phone = voters::phone(ctx, &voter)?.filter(|phone| !phones.contains(phone));
         phones.extend(owner_phone);
     }
@@ -384,15 +384,14 @@ pub(super) fn load(
     if access.may_work_in(&voter.building) { Ok(row) } else { Err(Refusal::OtherBuilding.into()) }
 }
 
-/// Marks a request as done, unless it is already closed. The caller must have locked the poll.
+/// Marks a request as done, unless it is already closed.
 pub fn mark_done(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     id: &VoterRequestId,
 ) -> Result<()> {
-    let poll = &poll.row.id;
-    let row = load(ctx, access, poll, id)?;
+    let row = load(ctx, access, &poll.row.id, id)?;
     if row.ended_at.is_some() {
         return Ok(());
     }
@@ -402,7 +401,7 @@ pub fn mark_done(
         ctx,
         access,
         Action::RequestDone,
-        poll,
+        &poll.row.id,
         &[("voter", row.number.into()), ("wants", row.wants.as_str().into())],
     )
 }

@@ -10,7 +10,7 @@ use yepiao_store::voting::count::{self, Outcome};
 use yepiao_store::voting::{log as log_rows, opening as opening_rows};
 
 use crate::voting::counting::{RecordStage, current_record_stage, parse_results};
-use crate::voting::polls::{self, Poll};
+use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::voting::time_stamps::{self, Subject};
 use crate::voting::{log, opening};
 use crate::{Context, Refusal, Result, ResultExt as _};
@@ -50,14 +50,13 @@ pub(crate) fn list_effective_strikes(ctx: &mut Context<'_>, poll: &Poll) -> Resu
         .collect())
 }
 
-/// Signs and stores the certificate that follows from a correction, and returns its digest. The
-/// caller must have locked the poll.
+/// Signs and stores the certificate that follows from a correction, and returns its digest.
 ///
 /// Writing a large record would block other writers, so a background job does that afterwards and
 /// calls [`save_corrected_record`].
 pub(crate) fn add_correction(
     ctx: &mut Context<'_>,
-    poll: &Poll,
+    poll: &LockedPoll,
     correction: Correction,
 ) -> Result<Digest> {
     let id = &poll.row.id;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::io::{Read, Seek, Write};
 
-use yepiao_assembly::course;
+use yepiao_assembly::course::{self, Phase};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::json::to_canonical;
 use yepiao_election::participants::custody::Contribution;
@@ -142,8 +142,10 @@ pub fn save_result<F>(
     id: &PollId,
     result: &DecryptedResult<F>,
 ) -> Result<bool> {
-    polls::lock_as_system(ctx, id)?;
-    let Some(mut poll) = load_closed_poll(ctx, id)? else { return Ok(false) };
+    let mut poll = polls::lock_as_system(ctx, id)?;
+    if poll.phase() != Phase::Closed {
+        return Ok(false);
+    }
 
     let outcome = Outcome { counted_at: polls::take_time(ctx, &poll)?, ..result.outcome.clone() };
     count::save_outcome(ctx.conn, &outcome)?;

@@ -24,7 +24,7 @@ use crate::voting::counting::{
     Context, Error, InternalError, Refusal, assemble_closing, parse_statement,
 };
 use crate::voting::opening::{self, trustees};
-use crate::voting::polls::{self, Poll};
+use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::{Result, ResultExt as _, inconsistent};
 
 /// A trustee's view of the count and its progress.
@@ -91,7 +91,7 @@ pub(super) fn parse_signature(text: &str) -> Option<ClosingSignature> {
 /// A trustee's submission in progress. Creating it locks the count until the transaction ends.
 struct Submission {
     trustee: TrusteeRow,
-    poll: Poll,
+    poll: LockedPoll,
     row: Count,
     input: ToDecrypt,
 }

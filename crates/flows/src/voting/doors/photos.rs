@@ -14,7 +14,7 @@ use crate::accounts::audit::{self, Action};
 use crate::base::files::SanitisedFile;
 use crate::base::files::room::{self, Allowance};
 use crate::voting::opening::deliveries;
-use crate::voting::polls::Poll;
+use crate::voting::polls::{LockedPoll, Poll};
 use crate::{CommunityAccess, Context, Error, Result, StorageLocation};
 
 const PHOTO_COLUMN: &str = "door_photos.sealed";
@@ -24,11 +24,11 @@ pub fn read_rule(ctx: &mut Context<'_>, poll: &Poll) -> Result<PhotoRule> {
     Ok(visit::photo_rule(ctx.conn, &poll.row.id)?.unwrap_or(PhotoRule::Never))
 }
 
-/// Sets a poll's photo rule. The poll must be locked.
+/// Sets a poll's photo rule.
 pub fn set_rule(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     rule: PhotoRule,
 ) -> Result<()> {
     deliveries::check_delivery_phase(poll)?;

@@ -19,7 +19,7 @@ use crate::voting::disclosure::Scales;
 use crate::voting::doors::flats::{self, Flat};
 use crate::voting::paper::balance::{self, BoxState};
 use crate::voting::paper::{offline, seals};
-use crate::voting::polls::{self, Poll};
+use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 
 text_enum! {
@@ -135,11 +135,11 @@ pub struct TickEntry {
     pub untick: BTreeSet<i64>,
 }
 
-/// Applies the changes and marks the stairwell as entered. The caller must have locked the poll.
+/// Applies the changes and marks the stairwell as entered.
 pub fn enter(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     entry: TickEntry,
 ) -> Result<()> {
     if find_stage(ctx, poll)? != TickStage::Entering {

@@ -21,7 +21,7 @@ use crate::voting::casting::reminders;
 use crate::voting::casting::requests::{self, RequestKind};
 use crate::voting::doors::{Household, load, photos};
 use crate::voting::opening::deliveries::{self, CorrectionReason};
-use crate::voting::polls::{self, Poll};
+use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::{
     CommunityAccess, Context, Error, FieldError, Permission, Refusal, Result, StorageLocation,
 };
@@ -132,12 +132,11 @@ impl VisitReport {
     }
 }
 
-/// Records a visit, unless it is already recorded. The poll must be locked. Returns the updated
-/// household.
+/// Records a visit, unless it is already recorded. Returns the updated household.
 pub fn record(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     report: &VisitReport,
     photo: Option<&SanitisedFile>,
 ) -> Result<Household> {
@@ -242,11 +241,11 @@ fn record_delivery_if_missing(
 }
 
 /// Withdraws a visit and its delivery, and returns the updated household. Only the person who made
-/// the visit and the chair may do this. The poll must be locked.
+/// the visit and the chair may do this.
 pub fn withdraw(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     visit: &VisitId,
 ) -> Result<Household> {
     let id = &poll.row.id;
@@ -286,11 +285,11 @@ pub fn withdraw(
 }
 
 /// Marks a delivery as wrong. If another phone reported the same slip, its report replaces this
-/// one. The poll must be locked.
+/// one.
 pub fn withdraw_delivery(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     delivery: &DeliveryId,
     reason: CorrectionReason,
 ) -> Result<()> {

@@ -25,7 +25,7 @@ use yepiao_store::voting::{count, memo};
 use crate::accounts::audit::{self, Action};
 use crate::base::fields;
 use crate::voting::memos::{self, Memo, MemoContent};
-use crate::voting::polls::{self, Poll};
+use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::voting::{chronology, documents, notices, paper, review};
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
@@ -213,7 +213,7 @@ pub fn read_minutes(ctx: &mut Context<'_>, poll: &Poll) -> Result<Minutes> {
 pub fn write_minutes(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     new: &Minutes,
 ) -> Result<()> {
     let host = fields::line("host", &new.host, fields::MAX_NAME_LEN);
@@ -333,7 +333,7 @@ fn needs_resubmission(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
 pub fn record_office_exchange(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     new: &OfficeExchange,
 ) -> Result<()> {
     let office = fields::line("office", &new.office, 100);
@@ -365,7 +365,7 @@ pub fn record_office_exchange(
 pub fn remove_office_exchange(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     id: &MemoId,
 ) -> Result<()> {
     list_office_exchanges(ctx, poll)?.iter().find(|memo| memo.id == *id).ok_or(Error::NotFound)?;

@@ -15,7 +15,7 @@ use crate::owners::rolls::{self, Unit};
 use crate::voting::casting::holders::Household;
 use crate::voting::late_owners::proposals::list_voting_units;
 use crate::voting::late_owners::{OwnerChange, can_still_vote, find_claim, has_name};
-use crate::voting::polls::{self, Poll};
+use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::{CommunityAccess, Context, Error, Refusal, Result, reactions};
 
 /// Each change is reviewed by hand, so later ones appear as the first ones are decided.
@@ -91,11 +91,11 @@ pub fn review_claim(
     Ok(())
 }
 
-/// Decides whether a change applies to this poll, which must be locked.
+/// Decides whether a change applies to this poll.
 pub fn review_change(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     id: &LateOwnerId,
     verdict: Verdict,
 ) -> Result<()> {

@@ -21,7 +21,7 @@ use yepiao_store::{Millis, text_enum};
 use crate::accounts::roles::Role;
 use crate::voting::polls::Poll;
 use crate::voting::{documents, paper};
-use crate::{CommunityAccess, Context, Error, InternalError, Refusal, Result, StorageLocation};
+use crate::{CommunityAccess, Context, Error, Refusal, Result, StorageLocation};
 
 text_enum! {
     pub enum MandateState { ScanMissing, InForce, Expired, Used, Withdrawn }

@@ -21,6 +21,7 @@ use crate::voting::mandates::{
     CommunityAccess, Context, Mandate, Poll, Refusal, Row, StorageLocation, TERMS_COLUMN, Terms,
     check_appointed, load, paper,
 };
+use crate::voting::polls::LockedPoll;
 use crate::{FieldError, Result};
 
 /// The minimum age for acting on behalf of somebody else (民法典 17, 18).
@@ -36,12 +37,11 @@ pub struct NewMandate {
     pub property_staff: bool,
 }
 
-/// Records a mandate. The caller must have locked the poll, so that concurrent requests cannot
-/// exceed the proxy limit.
+/// Records a mandate. The lock keeps concurrent requests from exceeding the proxy limit.
 pub fn record(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     new: NewMandate,
 ) -> Result<Mandate> {
     check_appointed(ctx, access, poll)?;

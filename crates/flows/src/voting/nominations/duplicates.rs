@@ -13,7 +13,7 @@ use crate::accounts::audit::{self, Action};
 use crate::owners::rolls;
 use crate::voting::nominations::review::find_phone_change;
 use crate::voting::nominations::{Content, Row, StoredNomination};
-use crate::voting::polls::Poll;
+use crate::voting::polls::{LockedPoll, Poll};
 use crate::{Context, Refusal, Result};
 
 /// Whether one of `nominations` prevents this holder from being nominated with `new`.
@@ -39,7 +39,7 @@ pub(super) fn is_duplicate(
 /// Withdraws the owner's unproved nominations if `stored` is proved to be theirs.
 pub(super) fn withdraw_superseded(
     ctx: &mut Context<'_>,
-    poll: &Poll,
+    poll: &LockedPoll,
     stored: &StoredNomination,
 ) -> Result<()> {
     if poll.phase() >= Phase::Announced

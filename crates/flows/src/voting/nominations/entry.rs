@@ -21,7 +21,7 @@ use crate::voting::nominations::{
     Content, FormInput, IdentityProof, NominationCredentials, NomineeNames, StoredNomination,
     build_circumstances, check_nominations_open, convert_refusal, is_on_roll, load,
 };
-use crate::voting::polls::{self, Poll};
+use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::{CommunityAccess, Context, FieldError, Refusal, Result};
 
 const NOT_ON_ROLL_MESSAGES: Text = [
@@ -149,7 +149,7 @@ pub(super) fn lock(
     poll: &PollId,
     id: &NominationId,
     version: i64,
-) -> Result<(StoredNomination, Poll)> {
+) -> Result<(StoredNomination, LockedPoll)> {
     let (stored, poll) = lock_nomination_or_form(ctx, access, poll, id, version)?;
     if stored.is_unchecked_form() {
         return Err(Refusal::NotIdentified.into());
@@ -165,7 +165,7 @@ pub(super) fn lock_nomination_or_form(
     poll: &PollId,
     id: &NominationId,
     version: i64,
-) -> Result<(StoredNomination, Poll)> {
+) -> Result<(StoredNomination, LockedPoll)> {
     let poll = polls::lock(ctx, access, poll)?;
     let stored = load(ctx, &poll, id)?;
     if stored.row.version != version {

@@ -19,9 +19,9 @@ use crate::base::submission_limits::Submitter;
 use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::voting::nominations::{
     Content, FormInput, IdentityProof, NominationCredentials, StoredNomination, build_row,
-    check_nominations_open, circumstances_without_offices, convert_refusal, lock_public_poll,
+    check_nominations_open, circumstances_without_offices, convert_refusal,
 };
-use crate::voting::polls::Poll;
+use crate::voting::polls::{self, Poll};
 use crate::{Context, Refusal, Result};
 
 /// The base limit on waiting forms in one poll. See [`Submitter::may_submit`].
@@ -42,7 +42,7 @@ pub fn submit_form(
     sent: &SentForm,
     submitter: Submitter,
 ) -> Result<NominationCredentials> {
-    let poll = lock_public_poll(ctx, poll)?;
+    let poll = polls::lock_public(ctx, poll)?;
     check_nominations_open(&poll)?;
 
     let identity = sent.identity.validate()?;

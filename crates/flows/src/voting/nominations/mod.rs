@@ -66,9 +66,8 @@ use yepiao_election::roll::UnitAddress;
 use yepiao_election::serial::Serial;
 use yepiao_election::strike::StrikeCause;
 use yepiao_store::StoreError;
-use yepiao_store::ids::{AccountId, NominationId, OwnerId, PollId};
+use yepiao_store::ids::{AccountId, NominationId, OwnerId};
 use yepiao_store::voting::nomination::{self, Nomination as Row, NominationStatus, OriginKind};
-use yepiao_store::voting::poll;
 use zeroize::Zeroizing;
 
 use crate::accounts::two_people::TwoPeople;
@@ -76,7 +75,7 @@ use crate::base::files::room::{self, Allowance};
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
 use crate::base::token;
 use crate::owners::rolls;
-use crate::voting::polls::{self, NewRemoval, Poll};
+use crate::voting::polls::{self, LockedPoll, NewRemoval, Poll};
 use crate::{Context, Error, InvalidField, Refusal, Result, ResultExt as _, StorageLocation};
 
 const CONTENT_COLUMN: &str = "nominations.content";
@@ -310,7 +309,7 @@ impl StoredNomination {
 
     /// Withdraws the nomination. A candidate who is already on the ballot is marked as removed. If
     /// the nomination was never published, its content is erased at once.
-    fn withdraw(&mut self, ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
+    fn withdraw(&mut self, ctx: &mut Context<'_>, poll: &LockedPoll) -> Result<()> {
         let mut content = self.content()?;
         if self.is_unchecked_form() {
             return self.erase(ctx);
@@ -377,7 +376,11 @@ impl StoredNomination {
 }
 
 /// Marks a candidate who withdrew as removed from the ballot, unless already marked.
-fn remove_withdrawn_candidate(ctx: &mut Context<'_>, poll: &Poll, candidate: usize) -> Result<()> {
+fn remove_withdrawn_candidate(
+    ctx: &mut Context<'_>,
+    poll: &LockedPoll,
+    candidate: usize,
+) -> Result<()> {
     if poll.removed_candidates.iter().any(|struck| struck.strike.candidate == candidate) {
         return Ok(());
     }
@@ -387,8 +390,8 @@ fn remove_withdrawn_candidate(ctx: &mut Context<'_>, poll: &Poll, candidate: usi
 }
 
 /// Marks all candidates who withdrew as removed from the ballot. This is needed because older
-/// versions of the program did not mark them. The poll must be locked and its log must have begun.
-pub(crate) fn remove_withdrawn_candidates(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
+/// versions of the program did not mark them. The poll's log must have begun.
+pub(crate) fn remove_withdrawn_candidates(ctx: &mut Context<'_>, poll: &LockedPoll) -> Result<()> {
     if poll.election().is_none() {
         return Ok(());
     }
@@ -419,13 +422,6 @@ pub(crate) fn load(
 pub(crate) fn load_all(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<StoredNomination>> {
     let rows = nomination::all(ctx.conn, &poll.row.id)?;
     rows.into_iter().map(|row| StoredNomination::open(ctx, row)).collect()
-}
-
-/// Loads a public poll and locks it until the transaction ends.
-fn lock_public_poll(ctx: &mut Context<'_>, id: &PollId) -> Result<Poll> {
-    poll::lock(ctx.conn, id)?;
-    let (poll, _) = polls::load_public(ctx, id)?;
-    Ok(poll)
 }
 
 /// Returns the phase whose rules apply to nominees. The call for candidates is posted with the
@@ -489,7 +485,7 @@ fn is_on_roll(
 /// Stores a nomination, unless it [duplicates] another one.
 fn add(
     ctx: &mut Context<'_>,
-    poll: &Poll,
+    poll: &LockedPoll,
     holder: &OwnerId,
     account: Option<AccountId>,
     content: &Content,

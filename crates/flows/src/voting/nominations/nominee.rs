@@ -27,9 +27,9 @@ use crate::voting::nominations::offices::{RollPerson, find_staff};
 use crate::voting::nominations::{
     Content, FormInput, IdentityProof, NominationCredentials, StoredNomination,
     build_circumstances, check_nominations_open, circumstances_without_offices, convert_refusal,
-    is_on_roll, lock_public_poll,
+    is_on_roll,
 };
-use crate::voting::polls::{self, Poll};
+use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::{Context, Refusal, Result};
 
 /// Sends a code to the person's phone number on the roll. If there is no number, nothing is sent,
@@ -85,7 +85,7 @@ pub fn self_nominate(
     code: &str,
     input: &FormInput,
 ) -> Result<Result<NominationCredentials, Refusal>> {
-    let poll = lock_public_poll(ctx, poll)?;
+    let poll = polls::lock_public(ctx, poll)?;
     check_nominations_open(&poll)?;
 
     let identity = identity.validate()?;
@@ -109,7 +109,7 @@ pub fn self_nominate(
 /// Stores the self-nomination of an owner who has entered a code.
 pub(super) fn add_self_nomination(
     ctx: &mut Context<'_>,
-    poll: &Poll,
+    poll: &LockedPoll,
     Owner { holder, unit, name, .. }: &Owner,
     phone: Option<Zeroizing<String>>,
     input: &FormInput,
@@ -155,9 +155,13 @@ pub fn find_by_secret(
 }
 
 /// Loads a nomination that is about to be changed, and locks its poll.
-fn lock(ctx: &mut Context<'_>, number: &str, secret: &str) -> Result<(StoredNomination, Poll)> {
+fn lock(
+    ctx: &mut Context<'_>,
+    number: &str,
+    secret: &str,
+) -> Result<(StoredNomination, LockedPoll)> {
     let (unlocked_nomination, _) = find_by_secret(ctx, number, secret)?;
-    let poll = lock_public_poll(ctx, &unlocked_nomination.row.poll_id)?;
+    let poll = polls::lock_public(ctx, &unlocked_nomination.row.poll_id)?;
     poll.election().ok_or(Refusal::NothingToElect)?;
 
     // Read the nomination again, because another transaction could have changed it before the poll
@@ -239,7 +243,7 @@ pub fn accept_recommendation(
 /// have seen it.
 pub(super) fn save_consent(
     ctx: &mut Context<'_>,
-    poll: &Poll,
+    poll: &LockedPoll,
     stored: &mut StoredNomination,
     phone: Option<Zeroizing<String>>,
     input: &FormInput,
@@ -302,7 +306,7 @@ pub fn update_form(
 
     stored.save_content(ctx, content)?;
     record_audit(ctx, &poll, &stored, Action::NominationChanged)?;
-    Ok((stored, poll))
+    Ok((stored, poll.into()))
 }
 
 /// Sets the photo. It is reviewed with the form.
@@ -315,7 +319,7 @@ pub fn upload_photo(
     let (mut stored, poll) = lock(ctx, number, secret)?;
     stored.set_photo(ctx, &poll, photo)?;
     record_audit(ctx, &poll, &stored, Action::NominationChanged)?;
-    Ok((stored, poll))
+    Ok((stored, poll.into()))
 }
 
 pub fn withdraw(ctx: &mut Context<'_>, number: &str, secret: &str) -> Result<()> {

@@ -14,9 +14,7 @@ use crate::base::limits::NEW_NUMBER_WAIT_DAYS;
 use crate::owners::pass::{self, Owner};
 use crate::owners::{phone_changes, rolls};
 use crate::voting::nominations::nominee::{add_self_nomination, save_consent};
-use crate::voting::nominations::{
-    FormInput, Row, StoredNomination, check_nominations_open, lock_public_poll,
-};
+use crate::voting::nominations::{FormInput, Row, StoredNomination, check_nominations_open};
 use crate::voting::polls::{self, Poll};
 use crate::{Context, Error, Refusal, Result};
 
@@ -80,7 +78,7 @@ pub fn submit_own(
     secret: &str,
     input: &FormInput,
 ) -> Result<(StoredNomination, Poll)> {
-    let poll = lock_public_poll(ctx, poll)?;
+    let poll = polls::lock_public(ctx, poll)?;
     let community = &poll.row.community_id;
     let owner = pass::authenticate_by_code(ctx, community, secret)?;
     poll.election().ok_or(Refusal::NothingToElect)?;
@@ -96,7 +94,7 @@ pub fn submit_own(
         pass::check_on_roll(ctx, community, &owner)?;
         add_self_nomination(ctx, &poll, &owner, phone, input)?.id
     };
-    Ok((super::load(ctx, &poll, &id)?, poll))
+    Ok((super::load(ctx, &poll, &id)?, poll.into()))
 }
 
 /// Returns the nomination with this number if `secret` is an owner token that is allowed to edit

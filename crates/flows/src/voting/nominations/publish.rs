@@ -17,7 +17,7 @@ use crate::voting::nominations::order::{
 use crate::voting::nominations::{
     FormCounts, RemovalCause, check_candidates, count_forms, list_doubts,
 };
-use crate::voting::polls::{self, Poll};
+use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::{
     CommunityAccess, Context, Error, Explanation, InvalidField, OptionExt, Refusal, Result,
 };
@@ -129,7 +129,7 @@ fn missing_order_error() -> Error {
 pub fn publish(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     method: &OrderMethod<'_>,
 ) -> Result<()> {
     check_candidates(ctx, poll)?;

@@ -23,7 +23,7 @@ use crate::owners::messages::{self, NewMessage};
 use crate::voting::casting::{factor, holders, id_digits};
 use crate::voting::opening::slips::{self, SlipChannel, VoidReason};
 use crate::voting::opening::voters;
-use crate::voting::polls::Poll;
+use crate::voting::polls::LockedPoll;
 use crate::{CommunityAccess, Context, Error, OptionExt, Refusal, Result};
 
 /// Replaces a voter's slip with a new one and sends its serial by SMS. Returns the message, so that
@@ -31,7 +31,7 @@ use crate::{CommunityAccess, Context, Error, OptionExt, Refusal, Result};
 pub fn send(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     number: i64,
 ) -> Result<Message> {
     let id = &poll.row.id;
@@ -62,7 +62,7 @@ pub fn send(
     }
 
     let serial =
-        slips::replace_slip(ctx, access, id, number, VoidReason::Other, SlipChannel::Sent)?;
+        slips::replace_slip(ctx, access, poll, number, VoidReason::Other, SlipChannel::Sent)?;
     let serial = serial.grouped();
     let new = NewMessage {
         values: &[("serial", &serial)],

@@ -19,7 +19,7 @@ use yepiao_store::voting::{opening, timer};
 
 use crate::voting::opening::prepare;
 use crate::voting::paper::offline;
-use crate::voting::polls::{self, Poll, WaiverReasons};
+use crate::voting::polls::{self, LockedPoll, Poll, WaiverReasons};
 use crate::voting::time_stamps::{self, Subject};
 use crate::voting::{log, nominations};
 use crate::{
@@ -89,7 +89,7 @@ const fn next_attempt_at(now: Millis, is_persistent: bool) -> Millis {
 }
 
 /// Opens the voting (投票开始) when its timer fires.
-fn open(ctx: &mut Context<'_>, poll: &mut Poll) -> Result<()> {
+fn open(ctx: &mut Context<'_>, poll: &mut LockedPoll) -> Result<()> {
     let row = opening::get(ctx.conn, &poll.row.id)?;
     let action = Action::Open {
         opening: Some(prepare::summary_from_row(&row)?),
@@ -124,7 +124,7 @@ pub(crate) fn list_incidents(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<I
 pub fn open_voting(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     reasons: WaiverReasons,
 ) -> Result<()> {
     if poll.course.announced().is_some_and(|announcement| {
@@ -187,7 +187,7 @@ fn begin_log(
 
 /// Closes the poll (截止). The `close` entry is logged before the poll's state changes, unless
 /// envelopes still have to be entered ([`offline`]).
-fn close(ctx: &mut Context<'_>, poll: &mut Poll) -> Result<()> {
+fn close(ctx: &mut Context<'_>, poll: &mut LockedPoll) -> Result<()> {
     nominations::remove_withdrawn_candidates(ctx, poll)?;
     if !offline::must_delay_close(ctx, poll)? {
         log::append(ctx, &poll.row.id, Entry::Close)?;
@@ -200,7 +200,7 @@ fn close(ctx: &mut Context<'_>, poll: &mut Poll) -> Result<()> {
 pub fn extend_voting(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     until: Millis,
 ) -> Result<()> {
     polls::apply(ctx, access, poll, Action::Extend { until }, WaiverReasons::default())?;

@@ -22,7 +22,7 @@ use crate::accounts::audit::{self, Action};
 use crate::voting::casting::requests::{self, Audience, RequestKind};
 use crate::voting::opening::voters::{VoterFilter, credential, to_address};
 use crate::voting::opening::{remote, slip_origins};
-use crate::voting::polls::Poll;
+use crate::voting::polls::{LockedPoll, Poll};
 use crate::{CommunityAccess, Context, Error, Refusal, Result, ResultExt as _, StorageLocation};
 
 const SERIAL_COLUMN: &str = "slips.serial";
@@ -202,7 +202,7 @@ pub fn find(ctx: &mut Context<'_>, poll: &PollId, serial: &Serial) -> Result<Opt
 pub fn reissue_slip(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     number: i64,
     reason: VoidReason,
 ) -> Result<Voter> {
@@ -211,7 +211,7 @@ pub fn reissue_slip(
     check_can_issue_slips(poll)?;
 
     let row = voter::by_number(ctx.conn, id, number)?.ok_or(Error::NotFound)?;
-    replace_slip(ctx, access, id, number, reason, SlipChannel::Printed)?;
+    replace_slip(ctx, access, poll, number, reason, SlipChannel::Printed)?;
     audit::record_in_community(
         ctx,
         access,
@@ -234,26 +234,27 @@ pub(crate) fn check_can_issue_slips(poll: &Poll) -> Result<(), Refusal> {
 pub(super) fn replace_slip(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &PollId,
+    poll: &LockedPoll,
     number: i64,
     reason: VoidReason,
     channel: SlipChannel,
 ) -> Result<Serial> {
-    // The caller has locked the poll, so if two calls run concurrently, the second voids the slip
-    // issued by the first. If the voter's slip is already void, there is nothing to void.
+    let id = &poll.row.id;
+
+    // If the voter's slip is already void, there is nothing to void.
     if let Some(voided) =
-        slip::void(ctx.conn, poll, number, &access.caller().account, reason, ctx.now)?
+        slip::void(ctx.conn, id, number, &access.caller().account, reason, ctx.now)?
     {
         remote::notify_slip_voided(ctx, access, &voided, Some(channel))?;
     }
-    if slip::list_by_voter(ctx.conn, poll, number)?.len() > MAX_SLIPS_PER_VOTER {
+    if slip::list_by_voter(ctx.conn, id, number)?.len() > MAX_SLIPS_PER_VOTER {
         return Err(Refusal::TooManySlips.into());
     }
 
     let audience =
         if channel == SlipChannel::Sent { Audience::Nobody } else { Audience::Requester };
     requests::end(ctx, access, poll, number, RequestKind::Slip, audience)?;
-    issue(ctx, access, poll, number, channel)
+    issue(ctx, access, id, number, channel)
 }
 
 /// Voids a voter's slip without replacing it, for example when somebody else has it or the voter

@@ -21,7 +21,7 @@ use crate::voting::paper::receive::{
 };
 use crate::voting::paper::seals::{BallotBox, Statement};
 use crate::voting::paper::{MAX_ACTS, decrypt_serial, load_voter};
-use crate::voting::polls::Poll;
+use crate::voting::polls::{LockedPoll, Poll};
 use crate::{CommunityAccess, Context, Error, OptionExt, Result};
 
 /// A memo which records who signed an uncounted envelope, in case it is judged again.
@@ -46,7 +46,7 @@ impl Signer {
 pub(super) fn remember_signer(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     paper: &PaperId,
     condition: EnvelopeVerdict,
 ) -> Result<()> {
@@ -62,7 +62,7 @@ pub(super) fn remember_signer(
 pub(super) fn follow(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     ballot_box: &BallotBox,
 ) -> Result<()> {
     let Some(statement) = find_changed_statement(poll, ballot_box) else { return Ok(()) };
@@ -96,7 +96,7 @@ const fn has_lost_to_rival(row: &Paper) -> bool {
 fn admit(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     statement: &Statement,
     contents: Vec<(BoxScan, Paper)>,
 ) -> Result<()> {

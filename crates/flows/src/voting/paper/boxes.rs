@@ -12,7 +12,7 @@ use crate::base::fields;
 use crate::voting::log;
 use crate::voting::memos::{self, Memo, MemoContent};
 use crate::voting::paper::{balance, check_teller_or_chair, offline, wrong_phase_error};
-use crate::voting::polls::Poll;
+use crate::voting::polls::{LockedPoll, Poll};
 use crate::{CommunityAccess, Context, Result};
 
 /// A record that ballot boxes were opened. It is immutable: further boxes and corrections are added
@@ -39,7 +39,7 @@ impl MemoContent for BoxOpening {
 pub fn record(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     new: &BoxOpening,
 ) -> Result<()> {
     if !(Phase::Closed..Phase::Filed).contains(&poll.phase()) {

@@ -18,7 +18,7 @@ use crate::base::{column, fields};
 use crate::voting::paper::counters::Counters;
 use crate::voting::paper::state::{PaperProgress, count_papers_by_state, state};
 use crate::voting::paper::{offline, recount};
-use crate::voting::polls::{self, Poll};
+use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::voting::{mandates, opening, secrecy};
 use crate::{CommunityAccess, Context, Error, InvalidField, Refusal, Result};
 
@@ -74,7 +74,7 @@ pub(super) fn parse_restarts(count: &Count) -> Result<Vec<CountRestart>> {
 pub fn restart_count(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     reason: &str,
 ) -> Result<PaperProgress> {
     let caller = recount::check_counter(ctx, access, poll)?;
@@ -121,7 +121,7 @@ pub fn restart_count(
 pub fn submit_tally(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     tally: &Tally,
     method: CountMethod,
 ) -> Result<PaperProgress> {

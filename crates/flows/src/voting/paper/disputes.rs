@@ -24,7 +24,7 @@ use crate::voting::memos::{self, MemoContent};
 use crate::voting::objections::{self, Answer, ObjectionInput};
 use crate::voting::paper::receive::{Envelope, Verdict};
 use crate::voting::paper::{MAX_ACTS, check_teller_or_chair, load_voter, offline};
-use crate::voting::polls::Poll;
+use crate::voting::polls::{LockedPoll, Poll};
 use crate::voting::{findings, opening};
 use crate::{CommunityAccess, Context, Refusal, Result};
 
@@ -108,7 +108,7 @@ pub(super) fn list_objections(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<
 pub(super) fn state_fault(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     caller: Person,
     envelope: &Envelope,
     reason: InvalidReason,
@@ -134,7 +134,7 @@ pub(super) fn state_fault(
 pub(super) fn drop_proposal(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     envelope: &Envelope,
 ) -> Result<bool> {
     let current = load_current(ctx, poll)?.remove(&envelope.serial.grouped());
@@ -150,7 +150,7 @@ pub(super) fn drop_proposal(
 fn publish(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     envelope: &Envelope,
     reason: InvalidReason,
     [first, second]: &[String; 2],

@@ -21,7 +21,7 @@ use crate::voting::opening;
 use crate::voting::paper::receive::Envelope;
 use crate::voting::paper::reissue::is_superseded;
 use crate::voting::paper::{MAX_ACTS, check_teller_or_chair, decrypt_serial, load_voter, offline};
-use crate::voting::polls::Poll;
+use crate::voting::polls::{LockedPoll, Poll};
 use crate::{CommunityAccess, Context, OptionExt, Refusal, Result};
 
 /// Somebody's statement about which of a voter's envelopes is genuine.
@@ -152,11 +152,11 @@ pub fn list(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Res
 }
 
 /// Records that the caller finds this envelope to be the owner's. It counts once a second person
-/// agrees. The caller must have locked the poll.
+/// agrees.
 pub fn choose(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     serial_text: &str,
 ) -> Result<()> {
     offline::check_accepts_envelopes(ctx, poll)?;

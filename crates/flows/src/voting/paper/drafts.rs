@@ -21,7 +21,7 @@ use crate::voting::memos::{self, Memo, MemoContent};
 use crate::voting::paper::count::find_method;
 use crate::voting::paper::counters::Counters;
 use crate::voting::paper::recount;
-use crate::voting::polls::Poll;
+use crate::voting::polls::{LockedPoll, Poll};
 use crate::voting::rulings;
 use crate::{CommunityAccess, Context, Refusal, Result};
 
@@ -69,9 +69,8 @@ pub struct Typist {
     pub key: Option<Zeroizing<String>>,
 }
 
-/// Returns the caller's draft, and creates its key on first use. The caller must have locked the
-/// poll.
-pub fn open(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<Draft> {
+/// Returns the caller's draft, and creates its key on first use.
+pub fn open(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &LockedPoll) -> Result<Draft> {
     let counters = check_may_type(ctx, access, poll)?;
     let account = &access.caller().account;
     let (own, colleagues) = load(ctx, account, poll)?;
@@ -105,11 +104,11 @@ pub fn open(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Res
 }
 
 /// Records the caller's method and, once she has typed a ballot, where it is stored. An omitted
-/// address keeps its value. The caller must have locked the poll.
+/// address keeps its value.
 pub fn describe(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     method: CountMethod,
     address: Option<&str>,
 ) -> Result<()> {

@@ -19,7 +19,7 @@ use crate::voting::paper::{
     SERIAL_COLUMN, check_appointed, check_can_issue_papers, check_teller, decrypt_serial, digest,
     find, wrong_phase_error,
 };
-use crate::voting::polls::Poll;
+use crate::voting::polls::{LockedPoll, Poll};
 use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result, StorageLocation};
 
 /// Maximum number of papers that can be printed in one request.
@@ -159,7 +159,7 @@ impl IssuedPaper {
 pub fn issue(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     recipients: Recipients,
     is_handed_over: bool,
 ) -> Result<Vec<IssuedPaper>> {
@@ -196,7 +196,7 @@ pub fn issue(
         }
         if is_handed_over {
             paper::mark_handed_over(ctx.conn, &paper.id, caller.account(), ctx.now)?;
-            requests::end(ctx, access, id, voter.number, RequestKind::Paper, Audience::Callers)?;
+            requests::end(ctx, access, poll, voter.number, RequestKind::Paper, Audience::Callers)?;
         }
         issued.push(IssuedPaper::new(voter, &decrypt_serial(ctx, paper)?)?);
     }
@@ -306,7 +306,7 @@ fn select_listed_voters(
 pub fn record_handover(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     serial_text: &str,
 ) -> Result<IssuedPaper> {
     let caller = check_appointed(ctx, access, poll, &[Role::Teller, Role::Canvasser])?;
@@ -328,7 +328,7 @@ pub fn record_handover(
     }
 
     if paper::mark_handed_over(ctx.conn, &paper.id, caller.account(), ctx.now)? {
-        requests::end(ctx, access, id, number, RequestKind::Paper, Audience::Callers)?;
+        requests::end(ctx, access, poll, number, RequestKind::Paper, Audience::Callers)?;
         audit::record_in_community(
             ctx,
             access,

@@ -18,7 +18,7 @@ use crate::voting::casting::requests::{self, Audience, RequestKind};
 use crate::voting::documents;
 use crate::voting::memos::{self, MemoContent};
 use crate::voting::paper::{MAX_ACTS, check_appointed, wrong_phase_error};
-use crate::voting::polls::Poll;
+use crate::voting::polls::{LockedPoll, Poll};
 use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 
 pub(crate) const FOLDER_PREFIX: &str = "hand-out-";
@@ -127,15 +127,14 @@ pub fn list_addressees(
         .collect())
 }
 
-/// Records that a stairwell's papers were handed out, except to the voters with these numbers. The
-/// caller must have locked the poll.
+/// Records that a stairwell's papers were handed out, except to the voters with these numbers.
 ///
 /// After voting, staff know the turnout and could invent hand-outs. A list is then kept as evidence
 /// for the filing, but the result still discloses its ballots as unrecorded.
 pub fn record(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     building: &str,
     stair: &str,
     except: &[i64],
@@ -170,7 +169,7 @@ pub fn record(
         if is_in_time && !was_received_by(ctx, poll, row, &caller)? {
             paper::mark_handed_over(ctx.conn, &row.id, caller.account(), ctx.now)?;
         }
-        requests::end(ctx, access, id, number, RequestKind::Paper, Audience::Callers)?;
+        requests::end(ctx, access, poll, number, RequestKind::Paper, Audience::Callers)?;
         voters.push(number);
     }
     if voters.is_empty() {

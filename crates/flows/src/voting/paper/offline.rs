@@ -28,7 +28,7 @@ use crate::voting::paper::receive::{
 use crate::voting::paper::{
     balance, check_can_issue_papers, check_teller, decrypt_serial, find, seals,
 };
-use crate::voting::polls::Poll;
+use crate::voting::polls::{LockedPoll, Poll};
 use crate::voting::{documents, log};
 use crate::{CommunityAccess, Context, OptionExt, Refusal, Result};
 
@@ -49,7 +49,7 @@ impl MemoContent for FormRequested {
 pub fn record_form_request(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
 ) -> Result<()> {
     check_teller(ctx, access, poll)?;
     if is_form_requested(ctx, poll)? {
@@ -119,7 +119,7 @@ pub enum EntryOutcome {
 pub fn enter_form_line(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     serial_text: &str,
     condition: EnvelopeVerdict,
     received_at: Millis,

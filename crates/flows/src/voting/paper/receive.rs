@@ -27,7 +27,7 @@ use crate::voting::paper::reissue::{self, Rival};
 use crate::voting::paper::{
     check_teller, find, load_voter, offline, replacement, wrong_phase_error,
 };
-use crate::voting::polls::Poll;
+use crate::voting::polls::{LockedPoll, Poll};
 use crate::voting::{casting, counting, log, mandates, opening};
 use crate::{CommunityAccess, Context, Error, OptionExt, Refusal, Result, ResultExt as _};
 
@@ -193,7 +193,7 @@ impl Verdict {
 pub fn receive(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     serial_text: &str,
     envelope: EnvelopeVerdict,
 ) -> Result<ReceivedPaper> {
@@ -231,7 +231,7 @@ pub(super) fn is_late(poll: &Poll, at: Millis) -> bool {
 pub(super) fn record_return(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     people: &TwoPeople,
     returned: &Envelope,
     envelope: EnvelopeVerdict,

@@ -24,7 +24,7 @@ use crate::voting::paper::{
     MAX_ACTS, box_corrections, check_teller_or_chair, decrypt_serial, disputes, list_replacements,
     load_voter, offline,
 };
-use crate::voting::polls::Poll;
+use crate::voting::polls::{LockedPoll, Poll};
 use crate::voting::{log, opening};
 use crate::{CommunityAccess, Context, FieldError, Refusal, Result};
 
@@ -163,12 +163,11 @@ pub fn look_up(
     Ok(Standing { serial: paper.serial.grouped(), unit, status: paper.row.fate })
 }
 
-/// Accepts an envelope that somebody else rejected, or disputes one that was accepted. The caller
-/// must have locked the poll.
+/// Accepts an envelope that somebody else rejected, or disputes one that was accepted.
 pub fn reverse(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     serial_text: &str,
     condition: EnvelopeVerdict,
 ) -> Result<ReceivedPaper> {

@@ -18,7 +18,7 @@ use crate::accounts::audit::Action;
 use crate::voting::findings;
 use crate::voting::memos::{self, MemoContent};
 use crate::voting::paper::{decrypt_serial, disputes};
-use crate::voting::polls::Poll;
+use crate::voting::polls::LockedPoll;
 use crate::{CommunityAccess, Context, Result};
 
 #[derive(Serialize, Deserialize)]
@@ -47,7 +47,7 @@ pub(crate) fn list_replacements(ctx: &mut Context<'_>, poll: &PollId) -> Result<
 pub(super) fn set_aside_disowned(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     voter: i64,
 ) -> Result<Option<i64>> {
     let id = &poll.row.id;

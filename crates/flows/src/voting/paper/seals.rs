@@ -22,7 +22,7 @@ use crate::voting::paper::receive::{
     DelayedRecord, Envelope, EnvelopeVerdict, ReceivedPaper, Verdict, record_return,
 };
 use crate::voting::paper::{MAX_ACTS, box_corrections, check_teller_or_chair, offline};
-use crate::voting::polls::Poll;
+use crate::voting::polls::{LockedPoll, Poll};
 use crate::voting::team::pairs::Act;
 use crate::{CommunityAccess, Context, FieldError, Refusal, Result};
 
@@ -156,12 +156,11 @@ impl BallotBox {
     }
 }
 
-/// Records that ballot boxes are in use, and adds any new names. The caller must have locked the
-/// poll.
+/// Records that ballot boxes are in use, and adds any new names.
 pub fn mark_boxes_in_use(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     stated_names: &[String],
 ) -> Result<()> {
     let known = list_names(ctx, poll)?;
@@ -219,13 +218,13 @@ pub(super) fn count_scanned(ctx: &mut Context<'_>, poll: &Poll, name: &str) -> R
 }
 
 /// Records a statement about a box. If it matches somebody else's proposal, the box is confirmed or
-/// corrected. Otherwise it replaces the proposal. The caller must have locked the poll.
+/// corrected. Otherwise it replaces the proposal.
 ///
 /// A time that would exclude the box is taken for a typing mistake unless `admits_late`.
 pub fn confirm(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     stated: &BoxSeal,
     admits_late: bool,
 ) -> Result<()> {
@@ -309,11 +308,11 @@ fn validate_correction(current: &BoxSeal, stated: &BoxSeal) -> Result<String, Re
 }
 
 /// Records an envelope from a confirmed box. An envelope that was recorded during voting keeps its
-/// verdict. The caller must lock the poll.
+/// verdict.
 pub fn receive(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     name: &str,
     serial_text: &str,
     condition: EnvelopeVerdict,

@@ -18,7 +18,7 @@ use crate::base::files::{self, Kind, Owner, SanitisedFile};
 use crate::voting::paper::count::{find_method, parse_totals};
 use crate::voting::paper::state::{count_papers_by_state, to_teller};
 use crate::voting::paper::{drafts, recount, wrong_phase_error};
-use crate::voting::polls::{self, Poll};
+use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::voting::{counting, disclosure, log, opening, rulings};
 use crate::{
     CommunityAccess, Context, Error, OptionExt, Refusal, Result, ResultExt as _, inconsistent,
@@ -154,7 +154,7 @@ pub fn find_earlier_scan(
 pub fn seal(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     scan_digest: &str,
 ) -> Result<Digest> {
     let (caller, count) = check_counted_by_caller(ctx, access, poll)?;
@@ -173,7 +173,7 @@ pub fn seal(
 fn seal_reviewed_sheet(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     people: &TwoPeople,
     scan: String,
 ) -> Result<Digest> {
@@ -217,7 +217,7 @@ fn seal_reviewed_sheet(
 /// Signs, logs and stores a sheet.
 fn log_sheet(
     ctx: &mut Context<'_>,
-    poll: &Poll,
+    poll: &LockedPoll,
     count: &mut Count,
     sheet: &Sheet,
 ) -> Result<Digest> {
@@ -231,7 +231,7 @@ fn log_sheet(
 /// Signs and stores a sheet, and returns its text.
 fn store_sheet(
     ctx: &mut Context<'_>,
-    poll: &Poll,
+    poll: &LockedPoll,
     count: &mut Count,
     sheet: &Sheet,
 ) -> Result<String> {
@@ -261,9 +261,8 @@ pub(crate) fn load_logged_sheet(ctx: &mut Context<'_>, id: &PollId) -> Result<St
 
 /// Returns `paper.json` of a closed poll. It is logged before the electronic count, so that nobody
 /// can adjust one count after seeing the other. If no envelope was returned, the first call creates
-/// the sheet. Otherwise this fails with [`Refusal::PapersNotAgreed`] until the tellers seal it. The
-/// caller must have locked the poll ([`crate::voting::polls::lock`]).
-pub fn sheet(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<u8>> {
+/// the sheet. Otherwise this fails with [`Refusal::PapersNotAgreed`] until the tellers seal it.
+pub fn sheet(ctx: &mut Context<'_>, poll: &LockedPoll) -> Result<Vec<u8>> {
     let id = &poll.row.id;
     let stored = paper::find_count(ctx.conn, id)?;
     if let Some(sheet) = stored.as_ref().and_then(|count| count.sheet.clone()) {

@@ -12,8 +12,8 @@ use crate::owners::rolls::{StoredRoll, complete};
 use crate::owners::sms_signature;
 use crate::voting::nominations;
 use crate::voting::polls::{
-    Action, CommunityAccess, Context, Error, InternalError, Poll, Refusal, WaiverReasons, apply,
-    offers, roll, steps,
+    Action, CommunityAccess, Context, Error, InternalError, LockedPoll, Poll, Refusal,
+    WaiverReasons, apply, offers, roll, steps,
 };
 use crate::{Result, ResultExt as _};
 
@@ -32,7 +32,7 @@ pub struct Meeting {
 pub fn announce(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     meeting: Meeting,
     keep_version: Option<&RollId>,
     reasons: WaiverReasons,

@@ -10,7 +10,7 @@ use yepiao_election::package::{
     Part, Scope,
 };
 use yepiao_store::ids::{CommunityId, NamedListId, PollId};
-use yepiao_store::voting::poll::{self, Poll as Row};
+use yepiao_store::voting::poll::Poll as Row;
 
 use crate::Result;
 use crate::accounts::audit::{self, Action as Entry};
@@ -18,7 +18,7 @@ use crate::accounts::{committee, communities, community_rules, rehearsal};
 use crate::base::column;
 use crate::voting::annexes;
 use crate::voting::polls::{
-    CommunityAccess, Context, Error, InternalError, Poll, Refusal, save, term_guards,
+    CommunityAccess, Context, Error, InternalError, LockedPoll, Poll, Refusal, save, term_guards,
 };
 
 /// Maximum length of a title in a package, in characters.
@@ -165,7 +165,7 @@ pub fn create(
     access: &CommunityAccess,
     mut content: PollContent,
     last: Option<&Poll>,
-) -> Result<Poll> {
+) -> Result<LockedPoll> {
     if let Some(last) = last {
         super::paper_only::inherit_signed_ballots(&mut content.meaning, last);
     }
@@ -180,7 +180,7 @@ pub fn create(
     let mut poll = Poll::from_row(row)?;
     set_content(ctx, access, &mut poll, content)?;
 
-    poll::add(ctx.conn, &poll.row)?;
+    let mut poll = LockedPoll::insert(ctx, poll)?;
     super::origin::set_convener(ctx, access, &mut poll, convener)?;
     super::link_petition(ctx, &mut poll, petition)?;
     super::agenda::save_agenda(ctx, &poll)?;
@@ -199,7 +199,7 @@ pub fn create(
 pub fn update(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     content: PollContent,
 ) -> Result<()> {
     if poll.phase() >= Phase::Announced {

@@ -12,7 +12,7 @@ use yepiao_store::voting::poll_contact::{self, PollContact};
 
 use crate::accounts::audit::{self, Action as Entry};
 use crate::base::{column, fields};
-use crate::voting::polls::{CommunityAccess, Context, Poll, Refusal, save};
+use crate::voting::polls::{CommunityAccess, Context, LockedPoll, Refusal, save};
 use crate::{FieldError, Result};
 
 /// Maximum number of ballot boxes; a slip has no room for more.
@@ -105,7 +105,7 @@ pub(crate) fn copy_contact(ctx: &mut Context<'_>, source: &PollId, target: &Poll
 pub fn set_contact(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     contact: Contact,
 ) -> Result<()> {
     if poll.phase() >= Phase::Final {

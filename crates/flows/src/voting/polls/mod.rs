@@ -2,8 +2,7 @@
 //!
 //! Every state change goes through [`apply`]. Only [`Course`] decides which step is allowed, based
 //! on data loaded here in the same transaction. A flow that supplies its own data (candidates, a
-//! result) first locks the poll with [`lock`], so that nobody else can change it or submit an
-//! objection, and then passes the [`Action`].
+//! result) takes a [`LockedPoll`], and then passes the [`Action`].
 //!
 //! [`load_public`] returns what visitors may see. A poll is public once its roll has been
 //! published, even if it is later moved back to draft or cancelled.
@@ -21,6 +20,7 @@ mod deadlines;
 mod decisions;
 mod gaps;
 mod holidays;
+mod locked;
 mod meaning;
 mod offers;
 mod open;
@@ -58,6 +58,8 @@ pub(crate) use decisions::{ItemDecision, list_decisions, load_decisions};
 pub(crate) use gaps::{GAP_START, check_no_gaps};
 pub(crate) use holidays::add_missing_holidays;
 pub use holidays::{MissingHolidays, find_missing_holidays};
+pub use locked::{LockedPoll, lock, lock_at_version};
+pub(crate) use locked::{lock_as_system, lock_public};
 pub use open::notice_posted_since;
 pub(crate) use open::waive_notice_period;
 pub(crate) use origin::{find_in_lineage, record_origin};
@@ -123,8 +125,8 @@ use crate::accounts::audit::{self, Action as Entry};
 use crate::accounts::two_people::TwoPeople;
 use crate::accounts::{community_rules, community_search, rehearsal};
 use crate::base::{column, expiry};
+use crate::voting::log;
 use crate::voting::notices::CurrentNotice;
-use crate::voting::{disclosure, log};
 use crate::{CommunityAccess, Context, Error, InternalError, Refusal, Result};
 
 /// A poll with its parsed columns. When polls are listed, the only related data loaded is the
@@ -382,17 +384,6 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess, id: &PollId) -> Res
     Ok(poll)
 }
 
-/// Like [`load`], but locks the poll, so nobody else can change it or submit an objection until the
-/// transaction ends.
-pub fn lock(ctx: &mut Context<'_>, access: &CommunityAccess, id: &PollId) -> Result<Poll> {
-    poll::lock(ctx.conn, id)?;
-    retry_refused_steps(ctx, id)?;
-
-    let poll = load(ctx, access, id)?;
-    disclosure::watch(ctx, &poll)?;
-    Ok(poll)
-}
-
 /// Makes the scheduler retry the poll's refused steps, because any staff action may have unblocked
 /// them.
 pub(crate) fn retry_refused_steps(ctx: &mut Context<'_>, id: &PollId) -> Result<()> {
@@ -403,26 +394,6 @@ pub(crate) fn retry_refused_steps(ctx: &mut Context<'_>, id: &PollId) -> Result<
 pub fn load_as_system(ctx: &mut Context<'_>, id: &PollId) -> Result<Poll> {
     let row = poll::by_id(ctx.conn, id)?.ok_or(Error::NotFound)?;
     Poll::read(ctx, row)
-}
-
-/// Like [`load_as_system`], but locks the poll.
-pub(crate) fn lock_as_system(ctx: &mut Context<'_>, id: &PollId) -> Result<Poll> {
-    poll::lock(ctx.conn, id)?;
-
-    let poll = load_as_system(ctx, id)?;
-    disclosure::watch(ctx, &poll)?;
-    Ok(poll)
-}
-
-/// Like [`lock`], but fails if somebody else has changed the poll since `version`.
-pub fn lock_at_version(
-    ctx: &mut Context<'_>,
-    access: &CommunityAccess,
-    id: &PollId,
-    version: i64,
-) -> Result<Poll> {
-    let poll = lock(ctx, access, id)?;
-    if poll.row.version == version { Ok(poll) } else { Err(Refusal::Stale.into()) }
 }
 
 /// Loads a public poll with its community. Fails with [`Error::NotFound`] if the poll is not
@@ -517,7 +488,7 @@ fn serialize_course(course: &Course) -> Result<String> {
 }
 
 /// Stores a changed poll, unless somebody else changed it since it was read.
-fn save(ctx: &mut Context<'_>, poll: &mut Poll) -> Result<()> {
+fn save(ctx: &mut Context<'_>, poll: &mut LockedPoll) -> Result<()> {
     if !poll::update(ctx.conn, &poll.row)? {
         return Err(Refusal::Stale.into());
     }
@@ -530,7 +501,7 @@ fn save(ctx: &mut Context<'_>, poll: &mut Poll) -> Result<()> {
 pub(crate) fn apply(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     action: Action,
     reasons: WaiverReasons,
 ) -> Result<()> {
@@ -542,7 +513,7 @@ pub(crate) fn apply(
 pub(crate) fn apply_at(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     action: Action,
     mut reasons: WaiverReasons,
     at: Millis,
@@ -584,7 +555,7 @@ pub(crate) fn apply_at(
 /// Applies a scheduled state change to the poll. The actor is the system, not a user.
 pub(crate) fn apply_as_system(
     ctx: &mut Context<'_>,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     action: Action,
 ) -> Result<()> {
     let now = take_time(ctx, poll)?;
@@ -594,7 +565,7 @@ pub(crate) fn apply_as_system(
 /// Like [`apply_as_system`], for a step that took effect earlier. The audit log has the real time.
 pub(crate) fn apply_as_system_at(
     ctx: &mut Context<'_>,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     action: Action,
     at: Millis,
 ) -> Result<()> {
@@ -607,7 +578,7 @@ pub(crate) fn apply_as_system_at(
 /// Takes one of the chair's steps on the authority of a ruling.
 fn apply_by_ruling(
     ctx: &mut Context<'_>,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     people: &TwoPeople,
     action: Action,
     reason: Option<String>,
@@ -640,7 +611,7 @@ fn override_reason(previous: &Course, next: &Course) -> Option<String> {
 fn transition(
     ctx: &mut Context<'_>,
     account: Option<&AccountId>,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     action: Action,
     override_reason: Option<String>,
     next: Course,
@@ -682,7 +653,7 @@ fn transition(
 fn record_step(
     ctx: &mut Context<'_>,
     account: Option<&AccountId>,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     action: StepAction,
     reason: Option<String>,
     override_reason: Option<String>,
@@ -717,7 +688,7 @@ fn record_step(
 }
 
 /// Updates what is published after the poll was moved back to an earlier state.
-fn update_after_revert(ctx: &mut Context<'_>, poll: &mut Poll, to: Phase) -> Result<()> {
+fn update_after_revert(ctx: &mut Context<'_>, poll: &mut LockedPoll, to: Phase) -> Result<()> {
     poll.set_candidates(None)?;
     match to {
         Phase::Draft => {

@@ -12,7 +12,8 @@ use yepiao_store::voting::poll_step::StepAction;
 use crate::Result;
 use crate::voting::polls::reasons::missing_reason_error;
 use crate::voting::polls::{
-    CommunityAccess, Context, Error, Poll, WaiverReasons, explained_error, local_day, record_step,
+    CommunityAccess, Context, Error, LockedPoll, Poll, WaiverReasons, explained_error, local_day,
+    record_step,
 };
 
 impl Poll {
@@ -74,7 +75,7 @@ pub fn notice_posted_since(poll: &Poll) -> Option<Millis> {
 pub(crate) fn waive_notice_period(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     reasons: &WaiverReasons,
 ) -> Result<()> {
     let posted_since = notice_posted_since(poll);

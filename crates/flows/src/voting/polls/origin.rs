@@ -7,7 +7,7 @@ use yepiao_store::ids::PollId;
 use yepiao_store::voting::poll_origin::{self, Origin};
 
 use crate::accounts::relay;
-use crate::voting::polls::{Context, Poll};
+use crate::voting::polls::{Context, LockedPoll, Poll};
 use crate::{CommunityAccess, Result};
 
 impl Poll {
@@ -22,7 +22,7 @@ impl Poll {
 pub(super) fn set_convener(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     convener: Option<Convener>,
 ) -> Result<()> {
     let Some(convener) = convener else { return Ok(()) };
@@ -40,7 +40,7 @@ pub(super) fn set_convener(
 pub(super) fn record_mark(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
 ) -> Result<()> {
     let mark = relay::find_in_poll(
         ctx,

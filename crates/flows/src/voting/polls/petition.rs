@@ -7,13 +7,13 @@ use yepiao_store::ids::NamedListId;
 use yepiao_store::voting::poll_origin;
 
 use crate::base::column;
-use crate::voting::polls::{Context, Poll, local_day};
+use crate::voting::polls::{Context, LockedPoll, Poll, local_day};
 use crate::{FieldError, Refusal, Result};
 
 /// Links a stored poll to a petition. `None` leaves the link unchanged.
 pub(crate) fn link_petition(
     ctx: &mut Context<'_>,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     id: Option<NamedListId>,
 ) -> Result<()> {
     let Some(id) = id else { return Ok(()) };

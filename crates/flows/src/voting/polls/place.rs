@@ -10,7 +10,7 @@ use yepiao_store::voting::poll as rows;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::{communities, community_rules};
 use crate::base::column;
-use crate::voting::polls::{Poll, lock_as_system, save, term_guards};
+use crate::voting::polls::{LockedPoll, Poll, lock_as_system, save, term_guards};
 use crate::{CommunityAccess, Context, Error, Result};
 
 impl Poll {
@@ -93,7 +93,7 @@ pub(crate) fn move_drafts(ctx: &mut Context<'_>, access: &CommunityAccess) -> Re
 pub(crate) fn follow_place(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
 ) -> Result<()> {
     let place = communities::get(ctx, access)?.rules;
     // A second round must be decided under the rules of the first.

@@ -15,8 +15,9 @@ use crate::accounts::rehearsal;
 use crate::accounts::two_people::TwoPeople;
 use crate::base::fields;
 use crate::voting::polls::{
-    Action, CommunityAccess, Context, Poll, Refusal, WaiverReasons, apply, apply_as_system,
-    apply_by_ruling, load_decisions, local_day, reasons, save, serialize_course, steps,
+    Action, CommunityAccess, Context, LockedPoll, Poll, Refusal, WaiverReasons, apply,
+    apply_as_system, apply_by_ruling, load_decisions, local_day, reasons, save, serialize_course,
+    steps,
 };
 use crate::voting::{filing, rulings};
 use crate::{OptionExt, Result, ResultExt as _};
@@ -32,7 +33,7 @@ const MAX_REASON_LEN: usize = 1_000;
 pub fn publish_result(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     reason: Option<&str>,
 ) -> Result<()> {
     let action = build_publish_action(ctx, poll)?;
@@ -53,7 +54,7 @@ pub fn publish_result(
 /// Publishes a result that the chair has not published.
 pub(crate) fn publish_by_ruling(
     ctx: &mut Context<'_>,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     people: &TwoPeople,
 ) -> Result<()> {
     let action = build_publish_action(ctx, poll)?;
@@ -64,7 +65,7 @@ pub(crate) fn publish_by_ruling(
 /// Makes the poll refer to a corrected certificate. A running objection period starts again.
 pub(crate) fn supersede_result(
     ctx: &mut Context<'_>,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     certificate: Digest,
 ) -> Result<()> {
     let now = super::take_time(ctx, poll)?;
@@ -130,7 +131,7 @@ pub(crate) fn load_finalize_action(ctx: &mut Context<'_>, poll: &Poll) -> Result
 pub fn make_final(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     reasons: WaiverReasons,
 ) -> Result<()> {
     // A proposal cannot extend the objection period, but the chair cannot cut it short either.
@@ -145,14 +146,14 @@ pub fn make_final(
 }
 
 /// Makes the result final (生效) when its timer fires.
-pub(crate) fn finalize_by_timer(ctx: &mut Context<'_>, poll: &mut Poll) -> Result<()> {
+pub(crate) fn finalize_by_timer(ctx: &mut Context<'_>, poll: &mut LockedPoll) -> Result<()> {
     finalize(ctx, poll, apply_as_system)
 }
 
 /// Makes an [overdue](is_finality_overdue) result final without the chair.
 pub(crate) fn finalize_by_ruling(
     ctx: &mut Context<'_>,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     people: &TwoPeople,
     reason: &str,
 ) -> Result<()> {
@@ -164,8 +165,8 @@ pub(crate) fn finalize_by_ruling(
 /// The only way in which a result becomes final. No reason can waive the wait for a ruling.
 fn finalize(
     ctx: &mut Context<'_>,
-    poll: &mut Poll,
-    apply_action: impl FnOnce(&mut Context<'_>, &mut Poll, Action) -> Result<()>,
+    poll: &mut LockedPoll,
+    apply_action: impl FnOnce(&mut Context<'_>, &mut LockedPoll, Action) -> Result<()>,
 ) -> Result<()> {
     rulings::check_settled(ctx, poll)?;
     let action = load_finalize_action(ctx, poll)?;
@@ -197,7 +198,7 @@ pub(crate) fn is_finality_overdue(ctx: &mut Context<'_>, poll: &Poll) -> Result<
 pub fn record_filing(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
 ) -> Result<()> {
     apply(ctx, access, poll, Action::File, WaiverReasons::default())?;
     if poll.course.late().iter().any(|late| late.period == LegalPeriod::Filing)

@@ -25,7 +25,8 @@ use crate::voting::polls::corrections::{Corrections, SkippedImports};
 use crate::voting::polls::holidays::add_missing_holidays;
 use crate::voting::polls::scope::check_parts_on_roll;
 use crate::voting::polls::{
-    Action, CommunityAccess, Context, Error, Poll, Refusal, WaiverReasons, apply, load_public,
+    Action, CommunityAccess, Context, Error, LockedPoll, Poll, Refusal, WaiverReasons, apply,
+    load_public,
 };
 use crate::{Explanation, Faults, FieldError, InvalidField, OptionExt, Result, ResultExt as _};
 
@@ -33,7 +34,7 @@ use crate::{Explanation, Faults, FieldError, InvalidField, OptionExt, Result, Re
 pub fn publish_roll(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     version: &RollId,
 ) -> Result<()> {
     let stored = match rolls::open_part(ctx, access.community(), version, &poll.scope) {
@@ -79,7 +80,7 @@ fn check_items(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> 
 fn add_new_holidays(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
 ) -> Result<()> {
     if poll.phase() != Phase::Draft {
         return Ok(());
@@ -146,7 +147,7 @@ pub(super) fn check_record_capacity(
 pub(super) fn apply_corrections(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     keep_version: Option<&RollId>,
 ) -> Result<()> {
     let Some(published) = poll.row.roll_version_id.clone() else { return Ok(()) };

@@ -8,7 +8,7 @@ use yepiao_election::rules::{Adjustment, fit_rules, widen_rules};
 use crate::accounts::audit::{self, Action as Entry};
 use crate::accounts::communities;
 use crate::accounts::community_rules::{apply_changes, parse_rules, rules_for_region};
-use crate::voting::polls::{CommunityAccess, Context, Error, Poll, Refusal, save};
+use crate::voting::polls::{CommunityAccess, Context, Error, LockedPoll, Poll, Refusal, save};
 use crate::{Result, inconsistent};
 
 impl Poll {
@@ -35,7 +35,7 @@ impl Poll {
 pub fn choose_variants(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     changes: &[Adjustment],
 ) -> Result<()> {
     if poll.phase() != Phase::Draft {

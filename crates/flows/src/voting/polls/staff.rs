@@ -15,7 +15,9 @@ use crate::accounts::roles::{Exclusion, Role, check_eligible, handles_votes};
 use crate::accounts::staff::LockOut;
 use crate::accounts::two_people::Person;
 use crate::voting::nominations::{self, NomineeNames};
-use crate::voting::polls::{CommunityAccess, Context, Error, Poll, Refusal, term_guards};
+use crate::voting::polls::{
+    CommunityAccess, Context, Error, LockedPoll, Poll, Refusal, term_guards,
+};
 use crate::voting::{rulings, team};
 use crate::{FieldError, Result};
 
@@ -73,7 +75,7 @@ fn parse_poll_role(role: &str) -> Result<Role> {
 pub fn appoint(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     account: &AccountId,
     role: &str,
 ) -> Result<()> {
@@ -97,13 +99,12 @@ pub fn appoint(
 /// Appoints an account that has this role in the community, on the authority of `chair`.
 pub(crate) fn add_appointment(
     ctx: &mut Context<'_>,
-    poll: &Poll,
+    poll: &LockedPoll,
     account: &AccountId,
     role: Role,
     chair: &AccountId,
 ) -> Result<()> {
-    // The caller has locked the poll, so a concurrent nomination is stored entirely before or
-    // entirely after this check.
+    // The lock puts a concurrent nomination entirely before or after this check.
     check_no_interest(ctx, poll, account)?;
 
     let appointment = Appointment {

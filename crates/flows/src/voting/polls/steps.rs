@@ -12,7 +12,8 @@ use crate::accounts::communities;
 use crate::accounts::two_people::TwoPeople;
 use crate::voting::nominations;
 use crate::voting::polls::{
-    Action, CommunityAccess, Context, Poll, Refusal, WaiverReasons, apply, apply_by_ruling,
+    Action, CommunityAccess, Context, LockedPoll, Poll, Refusal, WaiverReasons, apply,
+    apply_by_ruling,
 };
 use crate::{Result, ResultExt as _};
 
@@ -20,7 +21,7 @@ use crate::{Result, ResultExt as _};
 pub fn open_nomination(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     reasons: WaiverReasons,
 ) -> Result<()> {
     poll.election().ok_or(Refusal::NothingToElect)?;
@@ -33,7 +34,7 @@ pub fn open_nomination(
 pub fn publish_candidates(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     candidates: Vec<Candidate>,
     undecided: u32,
 ) -> Result<()> {
@@ -60,7 +61,7 @@ pub fn publish_candidates(
 pub fn go_back(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     to: Phase,
     reason: &str,
 ) -> Result<()> {
@@ -78,7 +79,7 @@ pub fn go_back(
 pub fn cancel(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     reason: &str,
 ) -> Result<()> {
     if needs_ruling_to_cancel(poll) {
@@ -103,7 +104,7 @@ pub(crate) fn needs_ruling_to_cancel(poll: &Poll) -> bool {
 /// Cancels the poll. Both names become part of the reason, so that they appear wherever it does.
 pub(crate) fn cancel_by_ruling(
     ctx: &mut Context<'_>,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     people: &TwoPeople,
     reason: &str,
 ) -> Result<()> {

@@ -13,7 +13,7 @@ use crate::accounts::audit::{self, Action as Entry};
 use crate::base::fields;
 use crate::voting::log;
 use crate::voting::polls::{
-    Agenda, AgendaItem, CommunityAccess, Context, Error, LogEntry, Phase, Poll, Refusal,
+    Agenda, AgendaItem, CommunityAccess, Context, Error, LockedPoll, LogEntry, Phase, Poll, Refusal,
 };
 use crate::{FieldError, Result, ResultExt as _};
 
@@ -58,7 +58,7 @@ pub(super) fn list_removed_candidates(
 pub fn remove_candidate_by_chair(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     candidate: usize,
     cause: StrikeCause,
     reason: Option<&str>,
@@ -78,10 +78,10 @@ pub fn remove_candidate_by_chair(
 }
 
 /// Removes a candidate from the ballot. This is allowed only until voting ends, because somebody
-/// who knows the totals could choose the winners this way. The caller must have locked the poll.
+/// who knows the totals could choose the winners this way.
 pub(crate) fn remove_candidate(
     ctx: &mut Context<'_>,
-    poll: &Poll,
+    poll: &LockedPoll,
     new: NewRemoval<'_>,
 ) -> Result<()> {
     if poll.phase() < Phase::Announced {

@@ -8,12 +8,12 @@ use yepiao_store::Millis;
 use yepiao_store::voting::log;
 
 use crate::base::clock;
-use crate::voting::polls::Poll;
+use crate::voting::polls::LockedPoll;
 use crate::{Context, Result};
 
 /// Returns the time to record for an act. No later act or log entry gets an earlier one, so this
-/// fails while the clock is in doubt. The caller must have locked the poll.
-pub(crate) fn take_time(ctx: &mut Context<'_>, poll: &Poll) -> Result<Millis> {
+/// fails while the clock is in doubt.
+pub(crate) fn take_time(ctx: &mut Context<'_>, poll: &LockedPoll) -> Result<Millis> {
     clock::check(ctx)?;
 
     let time = poll.course.clamp_time(ctx.now);

@@ -8,7 +8,7 @@ use yepiao_store::voting::{objection, revote};
 
 use crate::accounts::two_people::TwoPeople;
 use crate::voting::polls::signed_result::{ItemTotals, SignedResult, Tie};
-use crate::voting::polls::{self, Poll};
+use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::voting::rulings::{
     Order, Ruling, RulingKind, RulingState, drop_outdated_proposals, find, list,
 };
@@ -20,7 +20,7 @@ const REPEAT_REASON: &str = "上一次表决的结果已经更正，有关事项
 
 pub(super) fn carry_out(
     ctx: &mut Context<'_>,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     mut ruling: Ruling,
     people: &TwoPeople,
 ) -> Result<()> {
@@ -51,7 +51,7 @@ pub(super) fn carry_out(
 
 fn cancel_poll(
     ctx: &mut Context<'_>,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     people: &TwoPeople,
     reason: &str,
 ) -> Result<()> {
@@ -59,7 +59,7 @@ fn cancel_poll(
     paper::drafts::delete_keys(ctx, poll)
 }
 
-fn revoke(ctx: &mut Context<'_>, poll: &mut Poll, ruling: Ruling) -> Result<()> {
+fn revoke(ctx: &mut Context<'_>, poll: &mut LockedPoll, ruling: Ruling) -> Result<()> {
     let number =
         ruling.proposal.revokes.or_inconsistent(&*poll, "has a revocation that names no ruling")?;
     let mut revoked = find(ctx, poll, number)?;
@@ -76,7 +76,11 @@ fn revoke(ctx: &mut Context<'_>, poll: &mut Poll, ruling: Ruling) -> Result<()> 
 }
 
 /// Corrects the result with the signed tally sheet of the running recount.
-pub(crate) fn finish_recount(ctx: &mut Context<'_>, poll: &mut Poll, sheet: String) -> Result<()> {
+pub(crate) fn finish_recount(
+    ctx: &mut Context<'_>,
+    poll: &mut LockedPoll,
+    sheet: String,
+) -> Result<()> {
     let recount = list(ctx, poll)?.into_iter().find(Ruling::is_running_recount);
     let mut recount = recount.or_inconsistent(&*poll, "has a recount without a ruling")?;
     recount.objections = objection::list_miscount_flags(ctx.conn, &poll.row.id)?;
@@ -89,7 +93,7 @@ pub(crate) fn finish_recount(ctx: &mut Context<'_>, poll: &mut Poll, sheet: Stri
 /// Signs a tally that supersedes the current one.
 fn correct(
     ctx: &mut Context<'_>,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     mut ruling: Ruling,
     remedy: Remedy,
 ) -> Result<()> {

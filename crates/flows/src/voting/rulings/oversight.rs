@@ -15,7 +15,7 @@ use yepiao_store::voting::memo::MemoKind;
 
 use crate::accounts::audit::Action;
 use crate::voting::memos::{self, MemoContent};
-use crate::voting::polls::Poll;
+use crate::voting::polls::{LockedPoll, Poll};
 use crate::voting::rulings::answers::list_answers;
 use crate::voting::rulings::panel::{Panel, Requirement};
 use crate::voting::rulings::{list, list_impartial};
@@ -74,10 +74,10 @@ impl LockOuts {
     }
 }
 
-/// Records that `chair` is about to lock out an independent colleague. The poll must be locked.
+/// Records that `chair` is about to lock out an independent colleague.
 pub(crate) fn record_lock_out(
     ctx: &mut Context<'_>,
-    poll: &Poll,
+    poll: &LockedPoll,
     chair: &AccountId,
     colleague: &AccountId,
 ) -> Result<()> {
@@ -95,10 +95,9 @@ pub(crate) fn record_lock_out(
 }
 
 /// Updates the unreviewed rejections after a lock-out, or after these objections were `answered`.
-/// The poll must be locked.
 pub(crate) fn review_rejections(
     ctx: &mut Context<'_>,
-    poll: &Poll,
+    poll: &LockedPoll,
     actor: &AccountId,
     answered: &[i64],
 ) -> Result<()> {

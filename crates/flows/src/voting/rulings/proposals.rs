@@ -1,4 +1,4 @@
-//! Proposing, confirming and withdrawing rulings. The caller must have locked the poll.
+//! Proposing, confirming and withdrawing rulings.
 //!
 //! Each person can have one open proposal. Nobody has to reject it before proposing something else,
 //! so no single colleague can block the others. Orders come from outside, so no other proposal
@@ -14,7 +14,7 @@ use crate::accounts::audit::{self, Action};
 use crate::accounts::two_people::TwoPeople;
 use crate::base::fields;
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
-use crate::voting::polls::{self, Poll};
+use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::voting::rulings::doubts::Dispute;
 use crate::voting::rulings::options::{is_open, list_options};
 use crate::voting::rulings::panel::{Panel, Requirement};
@@ -34,7 +34,7 @@ const MAX_PENDING_ORDERS: usize = 5;
 pub fn propose(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     proposal: Proposal,
 ) -> Result<()> {
     let caller = &access.caller().account;
@@ -138,7 +138,7 @@ pub(super) fn check_confirmer(
 pub fn confirm(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &mut Poll,
+    poll: &mut LockedPoll,
     number: i64,
 ) -> Result<()> {
     let mut ruling = find_proposal(ctx, poll, number)?;
@@ -176,7 +176,7 @@ pub(super) fn may_withdraw(panel: &Panel, ruling: &Ruling, account: &AccountId) 
 pub fn withdraw(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     number: i64,
 ) -> Result<()> {
     let ruling = find_proposal(ctx, poll, number)?;
@@ -190,7 +190,7 @@ pub fn withdraw(
 
 /// Drops the open proposals after a ruling or after the result became final. An order does not
 /// depend on what the team decides, so it stays.
-pub(crate) fn drop_outdated_proposals(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
+pub(crate) fn drop_outdated_proposals(ctx: &mut Context<'_>, poll: &LockedPoll) -> Result<()> {
     drop_proposals(ctx, poll, |ruling| ruling.proposal.kind != RulingKind::Order)
 }
 
@@ -227,7 +227,7 @@ fn scan_folder(poll: &Poll, number: i64) -> String {
 pub fn save_scan(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     number: i64,
     scan: &SanitisedFile,
 ) -> Result<()> {

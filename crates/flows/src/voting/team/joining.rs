@@ -11,7 +11,7 @@ use crate::accounts::audit::{self, Action};
 use crate::accounts::history;
 use crate::accounts::invite::{self, InvitationLink, RoleOffer};
 use crate::accounts::roles::Role;
-use crate::voting::polls::{self, Poll};
+use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::voting::team::has_role;
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
@@ -93,7 +93,7 @@ pub(crate) fn admit_invited(
 /// Makes an account a reviewer and a teller of this poll, on the authority of `chair`.
 pub(super) fn assign_duties(
     ctx: &mut Context<'_>,
-    poll: &Poll,
+    poll: &LockedPoll,
     account: &AccountId,
     chair: &AccountId,
 ) -> Result<()> {

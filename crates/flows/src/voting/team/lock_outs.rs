@@ -12,7 +12,7 @@ use crate::accounts::roles::Role;
 use crate::accounts::staff::LockOut;
 use crate::accounts::two_people::{Person, TwoPeople};
 use crate::voting::paper;
-use crate::voting::polls::{self, Poll};
+use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::voting::rulings::{self, oversight};
 use crate::{Context, Refusal, Result};
 
@@ -27,21 +27,25 @@ pub(crate) fn check_may_lock_out(
     account: &AccountId,
     lock_out: LockOut,
 ) -> Result<()> {
-    for poll in load_chaired_polls(ctx, actor)? {
+    for chaired in load_chaired_polls(ctx, actor)? {
+        let poll: &Poll = match &chaired {
+            ChairedPoll::Unpublished(poll) => poll,
+            ChairedPoll::Published(poll) => poll,
+        };
         let chair = poll.identify(ctx, actor)?;
-        if !rulings::is_on_panel(ctx, &poll, account)?
+        if !rulings::is_on_panel(ctx, poll, account)?
             || poll.identify(ctx, account)?.is_linked_to(&chair)
         {
             continue;
         }
 
-        if is_panel_protected(ctx, &poll)?
-            && find_consent(ctx, &poll, &chair, account, lock_out)?.is_none()
+        if is_panel_protected(ctx, poll)?
+            && find_consent(ctx, poll, &chair, account, lock_out)?.is_none()
         {
             return Err(Refusal::NeededForRuling.into());
         }
-        if poll.phase() == Phase::Published {
-            oversight::record_lock_out(ctx, &poll, actor, account)?;
+        if let ChairedPoll::Published(poll) = &chaired {
+            oversight::record_lock_out(ctx, poll, actor, account)?;
         }
     }
     Ok(())
@@ -49,23 +53,33 @@ pub(crate) fn check_may_lock_out(
 
 /// Adds a warning to the results in which `actor` has just left nobody to review her rejections.
 pub(crate) fn disclose_lock_out(ctx: &mut Context<'_>, actor: &AccountId) -> Result<()> {
-    for poll in load_chaired_polls(ctx, actor)? {
-        oversight::review_rejections(ctx, &poll, actor, &[])?;
+    for chaired in load_chaired_polls(ctx, actor)? {
+        if let ChairedPoll::Published(poll) = chaired {
+            oversight::review_rejections(ctx, &poll, actor, &[])?;
+        }
     }
     Ok(())
 }
 
+/// A lock-out is recorded only after publication, so only then is the poll locked.
+enum ChairedPoll {
+    Unpublished(Poll),
+    Published(LockedPoll),
+}
+
 /// Loads the polls that an account chairs and that are between voting and their final result.
 /// Published polls are locked, so that no objection can arrive in the meantime.
-fn load_chaired_polls(ctx: &mut Context<'_>, account: &AccountId) -> Result<Vec<Poll>> {
+fn load_chaired_polls(ctx: &mut Context<'_>, account: &AccountId) -> Result<Vec<ChairedPoll>> {
     let mut chaired = Vec::new();
     let memberships = membership::list_by_account(ctx.conn, account)?;
     for held in memberships.iter().filter(|held| held.role == Role::Chair) {
         for id in task::active_poll_ids(ctx.conn, &held.community_id, i64::MAX)? {
             let poll = polls::load_as_system(ctx, &id)?;
             match poll.phase() {
-                Phase::Closed | Phase::Counted => chaired.push(poll),
-                Phase::Published => chaired.push(polls::lock_as_system(ctx, &id)?),
+                Phase::Closed | Phase::Counted => chaired.push(ChairedPoll::Unpublished(poll)),
+                Phase::Published => {
+                    chaired.push(ChairedPoll::Published(polls::lock_as_system(ctx, &id)?))
+                }
                 _ => {}
             }
         }

@@ -17,7 +17,7 @@ use crate::accounts::roles::Role;
 use crate::base::fields;
 use crate::voting::opening::service_key;
 use crate::voting::opening::trustees::{self, TrusteeNames};
-use crate::voting::polls::{self, Poll};
+use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::voting::team::{CHAIR_PLACE, is_teller, joining};
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
@@ -60,11 +60,11 @@ pub struct TeamInput {
 }
 
 /// Appoints the caller and two colleagues as the team, and returns the new invitations by position.
-/// Anyone whose position is unchanged keeps their invitation. The poll must be locked.
+/// Anyone whose position is unchanged keeps their invitation.
 pub fn appoint(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     input: &TeamInput,
 ) -> Result<BTreeMap<i64, InvitationLink>> {
     let chair = &access.caller().account;
@@ -118,7 +118,7 @@ pub(crate) fn copy(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     source: &Poll,
-    target: &Poll,
+    target: &LockedPoll,
 ) -> Result<()> {
     let mut members = rows::list(ctx.conn, &source.row.id)?;
     if members.is_empty() {

@@ -14,7 +14,7 @@ use crate::accounts::offices;
 use crate::accounts::roles::Role;
 use crate::accounts::two_people::{LinkCause, Person, TwoPeople};
 use crate::voting::nominations::{self, NomineeNames};
-use crate::voting::polls::Poll;
+use crate::voting::polls::{LockedPoll, Poll};
 use crate::voting::rulings;
 use crate::voting::team::{list_accounts, list_workers, lock_outs};
 use crate::{CommunityAccess, Context, Refusal, Result};
@@ -204,11 +204,11 @@ fn list_lock_out_questions(
     Ok(questions)
 }
 
-/// Answers a question with yes. The poll must be locked.
+/// Answers a question with yes.
 pub fn confirm_question(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &LockedPoll,
     id: &str,
 ) -> Result<()> {
     let question = list_questions(ctx, poll)?

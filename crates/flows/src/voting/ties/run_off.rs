@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use yepiao_assembly::meaning::ItemMeaning;
 use yepiao_election::package::{AgendaItem, ChoiceItem};
 
-use crate::voting::polls::{self, Poll};
+use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::voting::ties::second_round::{SecondRound, check_result_published};
 use crate::voting::{counting, repeat};
 use crate::{CommunityAccess, Context, Refusal, Result};
@@ -64,11 +64,11 @@ fn is_asked_afresh(ctx: &mut Context<'_>, poll: &Poll, position: usize) -> Resul
     Ok(later.row.public_since.is_some() && later.scope == poll.scope)
 }
 
-/// Creates the run-off for all undecided choices of `first_round`, which the caller has locked.
+/// Creates the run-off for all undecided choices of `first_round`.
 pub fn create_run_off(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    first_round: &Poll,
+    first_round: &LockedPoll,
 ) -> Result<Poll> {
     check_result_published(first_round)?;
     if first_round.run_off.is_some() {

@@ -87,11 +87,11 @@ impl SecondRound {
             Self::RunOff => "follows",
         };
 
-        let poll = Poll::read(ctx, row)?;
+        let poll = polls::lock_as_system(ctx, &row.id)?;
         let details =
             [("rules", poll.rules.digest().to_string().into()), (link, first_id.as_str().into())];
         audit::record_in_community(ctx, access, Entry::PollBegun, &poll.row.id, &details)?;
         team::copy(ctx, access, first_round, &poll)?;
-        Ok(poll)
+        Ok(poll.into())
     }
 }
