@@ -57,7 +57,7 @@ pub use crate::http::page::{
 pub use crate::http::paths::{CommunityPath, OfficePath, PollPath, PublicPollPath};
 pub use crate::http::problem::Code;
 pub use crate::http::router::Router;
-pub use crate::state::clock::{describe_time, to_rfc3339};
+pub use crate::state::clock::{Rfc3339, describe_time, to_rfc3339};
 
 /// The result of a step of a handler.
 pub type Result<T, E = HandlerError> = std::result::Result<T, E>;

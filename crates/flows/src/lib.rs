@@ -46,7 +46,7 @@ use rand_core::Rng as _;
 use yepiao_election::language::Text;
 use yepiao_election::rules::HolidayTable;
 use yepiao_store::ids::ProgramTokenId;
-use yepiao_store::{Connection, Millis, StoreError};
+use yepiao_store::{Connection, StoreError, Timestamp};
 
 /// The result of a flow.
 pub type Result<T, E = Error> = std::result::Result<T, E>;
@@ -126,7 +126,7 @@ impl From<Refusal> for Error {
 pub struct Context<'w> {
     /// A database connection, inside a transaction.
     pub conn: &'w mut Connection,
-    pub now: Millis,
+    pub now: Timestamp,
     /// A random generator, seeded by the operating system.
     pub rng: &'w mut ChaCha20Rng,
     /// The keys for personal data.
@@ -168,7 +168,7 @@ impl<'w> Context<'w> {
     /// A context without a holiday table, which can send codes and notices.
     fn for_test(
         conn: &'w mut Connection,
-        now: Millis,
+        now: Timestamp,
         rng: &'w mut ChaCha20Rng,
         vault: &'w Vault,
         cache: &'w Cache,

@@ -45,11 +45,9 @@ pub use base::postgres::{
     DumpError, Link, dump_to, end_stalled_sessions, is_read_only, read_validity, waits_for_standby,
 };
 pub(crate) use base::text::column_enum;
+pub use base::time::{TimeDelta, Timestamp};
 use yepiao_enums::text_column;
 pub use yepiao_enums::{TextEnum, text_enum};
-
-/// Milliseconds since 1970, UTC.
-pub type Millis = i64;
 
 /// The result of a query.
 pub type Result<T, E = StoreError> = std::result::Result<T, E>;

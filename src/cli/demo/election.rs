@@ -82,7 +82,7 @@ pub(super) fn skip_nomination_period(stage: &Stage<'_>) -> Result<(), CommandErr
     let (poll, _) = stage.chair()?.get(&format!("api/v1/public/polls/{}", stage.poll))?;
     let Some(end) = parse_rfc3339(&text(&poll, "nomination_ends")) else { return Ok(()) };
 
-    stage.advance_clock_to(end.saturating_add(UNTIL_MORNING_MS))
+    stage.advance_clock_to(end.as_millis().saturating_add(UNTIL_MORNING_MS))
 }
 
 /// Lists the flats that visitors have registered for, written as on a slip.

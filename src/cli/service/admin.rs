@@ -8,6 +8,7 @@ use yepiao_assembly::message::set::TemplateSet;
 use yepiao_election::language::Language;
 use yepiao_election::log::note::Note;
 use yepiao_flows::voting::log::RestoreVerdict;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::{CommunityId, PollId};
 
 use super::backup::{cannot_read, describe_store_error};
@@ -428,7 +429,7 @@ fn describe_possible_loss(
 }
 
 /// Formats the time of the backup's last log entry. Without an entry, returns "the voting began".
-fn format_last_entry_time(since: Option<i64>, lang: Language) -> String {
+fn format_last_entry_time(since: Option<Timestamp>, lang: Language) -> String {
     let [zh, en] = since
         .map_or_else(|| ["投票开始", "voting began"].map(String::from), yepiao_api::describe_time);
     if lang == Language::Chinese { zh } else { en }
@@ -438,7 +439,7 @@ fn format_last_entry_time(since: Option<i64>, lang: Language) -> String {
 fn describe_unaccepted_loss(
     poll: &PollId,
     entries: u64,
-    since: Option<i64>,
+    since: Option<Timestamp>,
     lang: Language,
 ) -> String {
     let since = format_last_entry_time(since, lang);
@@ -461,7 +462,7 @@ fn describe_unaccepted_loss(
 fn describe_accepted_loss(
     poll: &PollId,
     entries: u64,
-    since: Option<i64>,
+    since: Option<Timestamp>,
     lang: Language,
 ) -> String {
     let since = format_last_entry_time(since, lang);

@@ -13,7 +13,7 @@ use yepiao_election::language::{Language, Text};
 use yepiao_flows::accounts::audit::{self, ChainStatus};
 use yepiao_flows::upkeep::moving;
 use yepiao_store::base::identity;
-use yepiao_store::{self as store, BackupError, Connection, Millis, StoreError};
+use yepiao_store::{self as store, BackupError, Connection, StoreError, TimeDelta, Timestamp};
 
 use super::{describe_start_fault, options, rotate};
 use crate::cli::files::{fault, folder_of};
@@ -96,12 +96,18 @@ pub(super) fn cannot_write(path: &Path, error: &io::Error, lang: Language) -> Co
 }
 
 /// The current time, rounded down to a second.
-pub(super) fn read_clock(lang: Language) -> Result<Millis, CommandError> {
+pub(super) fn read_clock(lang: Language) -> Result<Timestamp, CommandError> {
     if let Some(now) = super::simulation::command_time() {
-        return Ok(now.div_euclid(1000).saturating_mul(1000));
+        return Ok(now.round_down(TimeDelta::seconds(1)));
     }
 
-    Ok(Millis::try_from(unix_seconds(lang)?).unwrap_or(0).saturating_mul(1000))
+    read_system_clock(lang)
+}
+
+/// Like [`read_clock`], but ignores a simulation's clock.
+pub(super) fn read_system_clock(lang: Language) -> Result<Timestamp, CommandError> {
+    let seconds = i64::try_from(unix_seconds(lang)?).unwrap_or(0);
+    Ok(Timestamp::EPOCH + TimeDelta::seconds(seconds))
 }
 
 /// Connects to a database without creating it.

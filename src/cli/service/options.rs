@@ -11,7 +11,7 @@ use yepiao_election::language::Language;
 use yepiao_election::rules::{HolidayTable, RulesFault};
 use yepiao_flows::base::secrets::Secrets;
 use yepiao_flows::voting::log::continuity::Replication;
-use yepiao_store::{self as store, Connection, Link};
+use yepiao_store::{self as store, Connection, Link, TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::cli::service::{first_start, simulation};
@@ -423,15 +423,15 @@ fn test_clock_offset_ms(matches: &ArgMatches) -> i64 {
     })
 }
 
-/// The current time on the service's clock, in Unix milliseconds.
-pub(super) fn now(matches: &ArgMatches) -> i64 {
+/// The current time on the service's clock.
+pub(super) fn now(matches: &ArgMatches) -> Timestamp {
     if let Some(now) = simulation::command_time() {
         return now;
     }
 
     let now = SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |time| time.as_millis());
     let ahead = if matches.get_flag("test-clock") { test_clock_offset_ms(matches) } else { 0 };
-    i64::try_from(now).unwrap_or(i64::MAX).saturating_add(ahead)
+    Timestamp::from_millis(i64::try_from(now).unwrap_or(i64::MAX)) + TimeDelta::millis(ahead)
 }
 
 /// Builds the service's settings from the options.

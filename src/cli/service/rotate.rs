@@ -9,7 +9,7 @@ use yepiao_api::BackupFolder;
 use yepiao_election::language::Language;
 use yepiao_flows::upkeep::moving;
 use yepiao_store::upkeep::contents::{self, Contents};
-use yepiao_store::{self as store, Connection, DumpError, Millis};
+use yepiao_store::{self as store, Connection, DumpError, TimeDelta, Timestamp};
 
 use crate::cli::files::fault;
 use crate::cli::service::{backup, options, restore};
@@ -144,7 +144,7 @@ fn plan(
     database: &Contents,
     is_sqlite: bool,
     keep: usize,
-    now: Millis,
+    now: Timestamp,
 ) -> io::Result<Plan> {
     let mut outdated: Vec<PathBuf> =
         folder.list_unused()?.into_iter().map(|old| old.path).collect();
@@ -155,10 +155,11 @@ fn plan(
     // Backups dated in the future were made while the clock was wrong. They are neither counted nor
     // deleted.
     let mut backups = folder.list_backups()?;
-    backups.retain(|backup| backup.made_at < now.saturating_add(60_000));
+    backups.retain(|backup| backup.made_at < now + TimeDelta::minutes(1));
 
     // Two backups made in the same second must still get different names that sort in order.
-    let made_at = backups.last().map_or(now, |newest| now.max(newest.made_at.saturating_add(1000)));
+    let made_at =
+        backups.last().map_or(now, |newest| now.max(newest.made_at + TimeDelta::seconds(1)));
     outdated.extend(backups.into_iter().rev().skip(keep.saturating_sub(1)).map(|old| old.path));
 
     Ok(Plan { path: folder.backup_path(made_at, is_sqlite), outdated })

@@ -8,13 +8,13 @@ use yepiao_api::state::simulation::StandingClock;
 use yepiao_api::{Simulation, StartFault};
 use yepiao_election::language::Language;
 use yepiao_flows::base::secrets::Secrets;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 
 use super::{backup, describe_start_fault, options};
 use crate::cli::CommandError;
 
 /// Stands in for the system time in a command that does not open the service.
-static COMMAND_TIME: OnceLock<Millis> = OnceLock::new();
+static COMMAND_TIME: OnceLock<Timestamp> = OnceLock::new();
 
 pub(super) fn clock_arg(lang: Language) -> Arg {
     Arg::new("test-simulation")
@@ -76,6 +76,6 @@ pub(super) fn adopt_time(matches: &ArgMatches, lang: Language) -> Result<(), Com
     Ok(())
 }
 
-pub(super) fn command_time() -> Option<Millis> {
+pub(super) fn command_time() -> Option<Timestamp> {
     COMMAND_TIME.get().copied()
 }

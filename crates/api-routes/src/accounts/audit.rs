@@ -8,7 +8,7 @@ use yepiao_api::views::audit_labels;
 use yepiao_api::views::polls::BilingualText;
 use yepiao_api::views::rolls::Address;
 use yepiao_api::{
-    Access, CommunityPath, PendingAnswer, QueryParams, Router, StaffCall, add_routes,
+    Access, CommunityPath, PendingAnswer, QueryParams, Rfc3339, Router, StaffCall, add_routes,
     parse_cursor_key, to_rfc3339,
 };
 use yepiao_assembly::search::Search;
@@ -23,8 +23,7 @@ use crate::list::{Column, ListPage, ListQuery, ListRow, Order, pad_for_sorting, 
 struct AuditEntry {
     /// The sequence number of the entry. Numbers start at 0 and have no gaps.
     seq: i64,
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
     /// The account that performed the action. Missing for actions of the command line or the
     /// service itself.
     #[serde(skip_serializing_if = "Option::is_none")]

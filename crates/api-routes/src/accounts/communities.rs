@@ -6,7 +6,7 @@ use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::{
     Access, Body, CommunityPath, NO_BODY, OfficePath, Page, PageQuery, PendingAnswer, QueryParams,
-    Router, StaffCall, add_routes, to_rfc3339,
+    Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
 };
 use yepiao_assembly::unsupported_place::UnsupportedPlace;
 use yepiao_flows::Permission;
@@ -103,8 +103,7 @@ pub(crate) struct Community {
     unsupported_place: Option<UnsupportedPlace>,
     /// IANA name of the time zone.
     time_zone: String,
-    #[schema(format = DateTime)]
-    created_at: String,
+    created_at: Rfc3339,
     /// The day on which the preparatory group was formed.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(format = Date, nullable = false)]
@@ -115,8 +114,8 @@ pub(crate) struct Community {
     rehearsal_of: Option<String>,
     /// When the rehearsal will be deleted.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(format = DateTime, nullable = false)]
-    wipe_at: Option<String>,
+    #[schema(nullable = false)]
+    wipe_at: Option<Rfc3339>,
     /// The id of its subdistrict office.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]

@@ -4,7 +4,9 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
-use yepiao_api::{Access, Answer, Body, Call, Public, Router, StaffCall, add_routes, to_rfc3339};
+use yepiao_api::{
+    Access, Answer, Body, Call, Public, Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
+};
 use yepiao_flows::accounts::access::Caller;
 use yepiao_flows::accounts::join::{self, LinkState, NewUser};
 use yepiao_flows::accounts::password::Password;
@@ -94,8 +96,7 @@ struct LinkDetails {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     name: Option<String>,
-    #[schema(format = DateTime)]
-    expires_at: String,
+    expires_at: Rfc3339,
     /// Whether signing in requires an SMS code. If so, a new account can omit `phone` and verify a
     /// number at its first sign-in.
     needs_code: bool,

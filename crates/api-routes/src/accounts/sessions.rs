@@ -20,6 +20,7 @@ use yepiao_flows::Refusal;
 use yepiao_flows::accounts::access::Caller;
 use yepiao_flows::accounts::sign_in::{self, SecondProof};
 use yepiao_flows::accounts::{program_tokens, second_factor, session};
+use yepiao_store::Timestamp;
 use zeroize::Zeroizing;
 
 /// A login name and a password.
@@ -215,6 +216,6 @@ async fn refresh_session(call: Call) -> Answer {
 async fn end_session(call: StaffCall<Caller>) -> Answer {
     call.write_value(|ctx, caller| Ok(session::end(ctx, caller)?)).await?;
     let mut response = HttpResponse::NoContent();
-    response.cookie(refresh_cookie(&call, "", 0));
+    response.cookie(refresh_cookie(&call, "", Timestamp::EPOCH));
     Ok(response.finish())
 }

@@ -4,8 +4,8 @@ use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::{
-    Access, NO_BODY, Page, PageQuery, PendingAnswer, QueryParams, Result, Router, SearchQuery,
-    StaffCall, add_routes, to_rfc3339,
+    Access, NO_BODY, Page, PageQuery, PendingAnswer, QueryParams, Result, Rfc3339, Router,
+    SearchQuery, StaffCall, add_routes, to_rfc3339,
 };
 use yepiao_flows::accounts::access::Caller;
 use yepiao_flows::accounts::idempotency::Reply;
@@ -17,8 +17,7 @@ use yepiao_flows::base::fields;
 #[derive(Serialize, ToSchema)]
 struct SignInEntry {
     id: String,
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
     /// The kind of event. `password`, `code`, `known_browser` and `token` are successful sign-ins.
     /// A bearer token is recorded once an hour, and `revoked_token` includes expired tokens.
     /// More kinds may be added later.

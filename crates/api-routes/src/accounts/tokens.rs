@@ -11,7 +11,7 @@ use yepiao_api::http::reply;
 use yepiao_api::state::clock::parse_time_field;
 use yepiao_api::{
     Access, Answer, Body, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result,
-    Router, StaffCall, add_routes, to_rfc3339,
+    Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
 };
 use yepiao_flows::accounts::access::Caller;
 use yepiao_flows::accounts::idempotency::Reply;
@@ -70,12 +70,11 @@ struct ProgramToken {
     name: String,
     /// The login of the account that owns the token.
     login: String,
-    #[schema(format = DateTime)]
-    created_at: String,
+    created_at: Rfc3339,
     /// When the token was last used, to within an hour. Missing if it has never been used.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    used_at: Option<String>,
+    #[schema(nullable = false)]
+    used_at: Option<Rfc3339>,
     /// Whether the token is limited to the operations that accept read-only tokens.
     #[schema(required = false)]
     read_only: bool,
@@ -84,8 +83,8 @@ struct ProgramToken {
     sign_in_only: bool,
     /// Missing if the token never expires.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    expires_at: Option<String>,
+    #[schema(nullable = false)]
+    expires_at: Option<Rfc3339>,
 }
 
 impl From<ListedToken> for ProgramToken {

@@ -4,7 +4,8 @@ use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::{
-    Access, Callers, CommunityPath, PendingAnswer, Router, StaffCall, add_routes, to_rfc3339,
+    Access, Callers, CommunityPath, PendingAnswer, Rfc3339, Router, StaffCall, add_routes,
+    to_rfc3339,
 };
 use yepiao_flows::Permission;
 use yepiao_flows::accounts::warnings;
@@ -26,8 +27,7 @@ struct ManyLooks {
     /// The number of times they viewed personal data in the last seven days.
     count: i64,
     /// The start of the 24-hour period that triggered the warning.
-    #[schema(format = DateTime)]
-    began_at: String,
+    began_at: Rfc3339,
 }
 
 pub(crate) fn routes(router: &mut Router) {

@@ -7,7 +7,7 @@ use yepiao_api::views::agenda::{Annex, convert_all};
 use yepiao_api::views::take_downs::TakeDownMark;
 use yepiao_api::{
     Access, Answer, Body, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer,
-    QueryParams, Router, StaffCall, add_routes, to_rfc3339,
+    QueryParams, Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
 };
 use yepiao_assembly::board::EntryKind;
 use yepiao_flows::Permission;
@@ -101,8 +101,8 @@ struct TakeDownItem {
     mark: TakeDownMark,
     /// When the copy is erased, unless erasure is on hold. Missing if there is no copy.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    erase_at: Option<String>,
+    #[schema(nullable = false)]
+    erase_at: Option<Rfc3339>,
 }
 
 impl TakeDownItem {
@@ -155,8 +155,7 @@ struct TakenDownText {
 struct TakenDownReader {
     name: String,
     /// When they last read it.
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
 }
 
 /// Take a public text down.

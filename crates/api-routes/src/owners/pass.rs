@@ -9,7 +9,7 @@ use yepiao_api::views::identity_checks::AdvanceCheck;
 use yepiao_api::views::rolls::{Address, Unit};
 use yepiao_api::views::sms::SmsUnavailable;
 use yepiao_api::{
-    Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Public, Result, Router,
+    Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Public, Result, Rfc3339, Router,
     add_routes, to_rfc3339,
 };
 use yepiao_assembly::message::set::CodeUse;
@@ -52,16 +52,14 @@ struct OwnerCodeSent {
     /// Identifies this request. Send it back together with the code.
     #[schema(value_type = String)]
     challenge: Zeroizing<String>,
-    #[schema(format = DateTime)]
-    expires_at: String,
+    expires_at: Rfc3339,
     /// The earliest time at which the code can be resent. It can be resent only once.
-    #[schema(format = DateTime)]
-    again_at: String,
+    again_at: Rfc3339,
     /// When to try again, if no code was sent because the phone number has reached its limit.
     /// Present only if the `yepiao_owner` cookie remembers this owner.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    limited_until: Option<String>,
+    #[schema(nullable = false)]
+    limited_until: Option<Rfc3339>,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     sms_unavailable: Option<SmsUnavailable>,
@@ -105,8 +103,7 @@ struct OwnerPass {
     /// Send this value in the header `Yepiao-Secret`.
     #[schema(value_type = String)]
     secret: Zeroizing<String>,
-    #[schema(format = DateTime)]
-    expires_at: String,
+    expires_at: Rfc3339,
     /// An id that distinguishes owners who share a browser.
     id: String,
     /// The name as written on the roll.
@@ -156,8 +153,8 @@ struct EndedSignIn {
     reason: SignInEnd,
     /// When the number was last changed. Present only if `reason` is `number_changed`.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    changed_at: Option<String>,
+    #[schema(nullable = false)]
+    changed_at: Option<Rfc3339>,
     /// The in-person check with which the owner signed in, if they did not use a code.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]

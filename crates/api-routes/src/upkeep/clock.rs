@@ -4,7 +4,9 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::parse_time_field;
-use yepiao_api::{Access, Body, Callers, PendingAnswer, Router, StaffCall, add_routes, to_rfc3339};
+use yepiao_api::{
+    Access, Body, Callers, PendingAnswer, Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
+};
 use yepiao_flows::Refusal;
 use yepiao_flows::accounts::access::Caller;
 use yepiao_flows::base::clock;
@@ -13,15 +15,13 @@ use yepiao_flows::upkeep::clock_check;
 /// The service's clock.
 #[derive(Serialize, ToSchema)]
 struct ClockState {
-    #[schema(format = DateTime)]
-    now: String,
+    now: Rfc3339,
     /// Whether the time must be corrected or confirmed. Until then, polls neither open nor close,
     /// and ballots and other steps fail with `clock_doubted`.
     doubted: bool,
     /// The last time that the service trusted. It is later than `now` if the clock has gone back,
     /// and null unless the clock is doubted.
-    #[schema(format = DateTime)]
-    last_seen_at: Option<String>,
+    last_seen_at: Option<Rfc3339>,
     /// Whether confirming the time would end a vote, an objection period or a consultation.
     passes_deadline: bool,
     /// Whether an automatic step, such as closing a vote, is due but has not run yet. After a

@@ -10,6 +10,7 @@ use yepiao_api::{Answer, Call, Code, Public, Router, add_routes};
 use yepiao_flows::base::clock;
 use yepiao_flows::{Error, InternalError, Refusal};
 use yepiao_store as store;
+use yepiao_store::Timestamp;
 
 /// The service's state.
 #[derive(Serialize, ToSchema)]
@@ -121,8 +122,8 @@ fn render_metrics(service: &Service) -> String {
             .list_past_backups(now)
             .unwrap_or_default()
             .last()
-            .map_or(0, |backup| backup.made_at);
-        metrics.set_backup_age(now.saturating_sub(made_at));
+            .map_or(Timestamp::EPOCH, |backup| backup.made_at);
+        metrics.set_backup_age(now - made_at);
     }
 
     for (name, disk) in [

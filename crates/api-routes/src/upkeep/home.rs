@@ -11,7 +11,8 @@ use yepiao_api::views::own_statements::{OwnIssueView, OwnObjectionView};
 use yepiao_api::views::requests::OwnRequest;
 use yepiao_api::views::rolls::Address;
 use yepiao_api::{
-    Answer, Call, CommunityPath, PathParams, PendingAnswer, Public, Router, add_routes, to_rfc3339,
+    Answer, Call, CommunityPath, PathParams, PendingAnswer, Public, Rfc3339, Router, add_routes,
+    to_rfc3339,
 };
 use yepiao_assembly::list::Purpose;
 use yepiao_election::roll::UnitUse;
@@ -31,8 +32,8 @@ struct OwnerHome {
     phone: Option<String>,
     /// When the phone number was last changed or added after the community's first roll.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    phone_changed_at: Option<String>,
+    #[schema(nullable = false)]
+    phone_changed_at: Option<Rfc3339>,
     /// The owner's units on the newest roll. If the roll has no ID number for the owner, or they
     /// used a co-owner's phone, only the unit that they signed in with is listed.
     units: Vec<HomeUnit>,
@@ -144,8 +145,7 @@ impl From<home::HomeList> for HomeList {
 /// A summary of the latest response for an owner's flats.
 #[derive(Serialize, ToSchema)]
 struct HomeResponse {
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
     /// Whether staff entered it.
     entered: bool,
     withdrawn: bool,

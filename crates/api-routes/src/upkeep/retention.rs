@@ -5,7 +5,8 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::views::polls::BilingualText;
 use yepiao_api::{
-    Access, Body, CommunityPath, NO_BODY, PendingAnswer, Router, StaffCall, add_routes, to_rfc3339,
+    Access, Body, CommunityPath, NO_BODY, PendingAnswer, Rfc3339, Router, StaffCall, add_routes,
+    to_rfc3339,
 };
 use yepiao_flows::accounts::roles::Permission;
 use yepiao_flows::upkeep::retention::erasure::{self, ScheduledErasure};
@@ -70,8 +71,7 @@ struct UpcomingErasure {
     of_petitions: Option<bool>,
     count: i64,
     /// When the first item will be erased.
-    #[schema(format = DateTime)]
-    due: String,
+    due: Rfc3339,
 }
 
 impl From<ScheduledErasure> for UpcomingErasure {
@@ -93,8 +93,7 @@ impl From<ScheduledErasure> for UpcomingErasure {
 struct ErasureHold {
     #[schema(value_type = String)]
     reason: Zeroizing<String>,
-    #[schema(format = DateTime)]
-    since: String,
+    since: Rfc3339,
     /// Whether a supervisor placed the hold or took it over. Only a supervisor can then change or
     /// lift it.
     by_supervisor: bool,

@@ -4,7 +4,7 @@
 use actix_web::HttpResponse;
 use serde::Serialize;
 use utoipa::ToSchema;
-use yepiao_api::{Answer, Call, Public, Router, add_routes, to_rfc3339};
+use yepiao_api::{Answer, Call, Public, Rfc3339, Router, add_routes, to_rfc3339};
 use yepiao_assembly::message::set::Decision;
 use yepiao_flows::accounts::invite;
 use yepiao_flows::owners::messages::{Coverage, Topic};
@@ -29,8 +29,7 @@ struct ServiceInfo {
     #[schema(required = false)]
     desktop: bool,
     /// The current time on the service's clock.
-    #[schema(format = DateTime)]
-    now: String,
+    now: Rfc3339,
     /// The single-file pages that work offline. `yepiao pages` prints the same list.
     offline_pages: Vec<OfflinePage>,
     sms: SmsInfo,

@@ -6,7 +6,8 @@ use yepiao_api::background::checks::{self, Finding, Level, Report, Topic};
 use yepiao_api::http::reply;
 use yepiao_api::views::polls::BilingualText;
 use yepiao_api::{
-    Access, Answer, Body, Code, QueryParams, Router, SmsError, StaffCall, add_routes, to_rfc3339,
+    Access, Answer, Body, Code, QueryParams, Rfc3339, Router, SmsError, StaffCall, add_routes,
+    to_rfc3339,
 };
 use yepiao_flows::accounts::access::Caller;
 use yepiao_flows::base::fields;
@@ -16,8 +17,7 @@ use zeroize::Zeroizing;
 /// The result of the checks that `yepiao doctor --online` makes.
 #[derive(Serialize, ToSchema)]
 struct SystemReport {
-    #[schema(format = DateTime)]
-    checked_at: String,
+    checked_at: Rfc3339,
     findings: Vec<SystemFinding>,
     /// The program's version, followed by its commit in parentheses if that is known.
     version: String,

@@ -9,7 +9,9 @@ use yepiao_api::views::PeopleAndArea;
 use yepiao_api::views::estimate::TurnoutEstimate;
 use yepiao_api::views::polls::BilingualText;
 use yepiao_api::views::tasks::CommunityTask;
-use yepiao_api::{Access, CommunityPath, PendingAnswer, Router, StaffCall, add_routes, to_rfc3339};
+use yepiao_api::{
+    Access, CommunityPath, PendingAnswer, Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
+};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::list::Purpose;
 use yepiao_flows::Permission;
@@ -133,8 +135,7 @@ struct DoneTask {
     subject: String,
     title: BilingualText,
     /// When the duty was marked as done.
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
 }
 
 impl From<tasks::RunningPoll> for RunningPoll {

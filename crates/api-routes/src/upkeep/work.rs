@@ -7,7 +7,8 @@ use yepiao_api::views::law::Citation;
 use yepiao_api::views::plan::PlanStage;
 use yepiao_api::views::polls::BilingualText;
 use yepiao_api::{
-    Access, Page, PageQuery, PendingAnswer, QueryParams, Router, StaffCall, add_routes, to_rfc3339,
+    Access, Page, PageQuery, PendingAnswer, QueryParams, Rfc3339, Router, StaffCall, add_routes,
+    to_rfc3339,
 };
 use yepiao_assembly::ballot_kind::BallotKind;
 use yepiao_assembly::course::Phase;
@@ -81,8 +82,8 @@ struct CommunityWork {
     rehearsal_of: Option<String>,
     /// If this is a rehearsal, the time when it is deleted.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(format = DateTime, nullable = false)]
-    rehearsal_until: Option<String>,
+    #[schema(nullable = false)]
+    rehearsal_until: Option<Rfc3339>,
     /// The caller's roles in the community. Empty if the caller is only an operator.
     roles: Vec<Role>,
     /// Whether the caller is on the staff of the community's subdistrict office or district.
@@ -165,8 +166,8 @@ struct PollWork {
     ballot: Option<BallotKind>,
     /// When the current legal period or the nomination period ends.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    until: Option<String>,
+    #[schema(nullable = false)]
+    until: Option<Rfc3339>,
     /// The conditions that prevent the voting from starting on time. Listed only after the
     /// announcement.
     opening_lacks: Vec<OpeningBlocker>,
@@ -201,13 +202,13 @@ struct Task {
     count: i64,
     /// When the oldest pending item was created.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    oldest: Option<String>,
+    #[schema(nullable = false)]
+    oldest: Option<Rfc3339>,
     /// For `erasures`, when the first erasure is due. For `envelopes`, the deadline for entering
     /// them. Missing for other kinds.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    due: Option<String>,
+    #[schema(nullable = false)]
+    due: Option<Rfc3339>,
 }
 
 fn to_task_views(tasks: Vec<Backlog>) -> Vec<Task> {

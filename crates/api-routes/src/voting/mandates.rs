@@ -8,8 +8,8 @@ use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_api::views::MANDATE_KIND_LABELS;
 use yepiao_api::views::rolls::Address;
 use yepiao_api::{
-    Access, Body, CommunityPath, NO_BODY, PathParams, PendingAnswer, PollPath, QueryParams, Router,
-    StaffCall, add_routes,
+    Access, Body, CommunityPath, NO_BODY, PathParams, PendingAnswer, PollPath, QueryParams,
+    Rfc3339, Router, StaffCall, add_routes,
 };
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
@@ -146,8 +146,7 @@ struct MandateView {
     authority: Option<ProxyAuthority>,
     /// The folder that holds the authorisation's scans, at `…/documents/{folder}`.
     folder: String,
-    #[schema(format = DateTime)]
-    recorded_at: String,
+    recorded_at: Rfc3339,
 }
 
 /// The scope and expiry of a proxy's authority.
@@ -156,8 +155,7 @@ struct ProxyAuthority {
     /// The positions of the items on which the agent may vote, starting at 0.
     items: Vec<usize>,
     instructed: bool,
-    #[schema(format = DateTime)]
-    until: String,
+    until: Rfc3339,
 }
 
 fn mask_names(mandate: &Mandate) -> String {

@@ -5,7 +5,7 @@ use std::sync::{Mutex, PoisonError};
 
 use yepiao_flows::base::clock;
 use yepiao_flows::{Error, ResultExt as _};
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 
 use crate::background::schedule::{self, Backlog};
 use crate::background::{backups, ballot_queue, counting, time_stamps};
@@ -31,14 +31,14 @@ impl OnDemandJobs {
 }
 
 /// Sets the standing clock, as a person or a fault would set the machine's clock.
-pub fn set_clock(service: &Service, now: Millis) -> Result<(), Error> {
+pub fn set_clock(service: &Service, now: Timestamp) -> Result<(), Error> {
     let clock = service.clock().standing().ok_or(Error::NotFound)?;
 
     Ok(clock.set(now).or_internal("the clock cannot be saved")?)
 }
 
 /// Moves the standing clock as if the service had been running and watching it all the time.
-pub fn pass_time(service: &Service, until: Millis) -> Result<(), Error> {
+pub fn pass_time(service: &Service, until: Timestamp) -> Result<(), Error> {
     let since = service.now();
     set_clock(service, until)?;
 

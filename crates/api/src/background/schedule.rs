@@ -17,7 +17,7 @@ use yepiao_flows::voting::opening::schedule::{self, Timer};
 use yepiao_flows::voting::opening::voters;
 use yepiao_flows::{Context, Error};
 use yepiao_store::ids::{CommunityId, NamedListId, PollId};
-use yepiao_store::{self as store, Millis};
+use yepiao_store::{self as store, TimeDelta, Timestamp};
 
 use crate::background::disk;
 use crate::background::failures::{Subject, report};
@@ -30,12 +30,12 @@ use crate::state::transaction;
 const CHECK_INTERVAL: Duration = Duration::from_secs(1);
 /// Interval between two checks for expired personal data, on the service's clock. A check begins a
 /// pass over all communities, unless the last one is still under way.
-const ERASURE_INTERVAL_MS: Millis = 10 * 60 * 1000;
+const ERASURE_INTERVAL: TimeDelta = TimeDelta::minutes(10);
 /// The number of communities checked at the start of a pass. Later rounds check only one each,
 /// because a community costs a dozen statements.
 const FIRST_ERASURE_BATCH: usize = 10;
 /// If rounds are further apart than this, the clock has not been watched between them.
-const MAX_ROUND_GAP_MS: Millis = 30 * 60 * 1000;
+const MAX_ROUND_GAP: TimeDelta = TimeDelta::minutes(30);
 /// Maximum number of lists closed per round. Each one loads a roll, which must not delay polls.
 const LISTS_PER_ROUND: usize = 10;
 
@@ -45,11 +45,11 @@ pub(super) struct Backlog {
     /// Whether the current round has completed work, which may have made more work due.
     has_progressed: bool,
     /// The time during which the clock ran steadily but the database could not store it.
-    unsaved_time: Option<Range<Millis>>,
+    unsaved_time: Option<Range<Timestamp>>,
     /// The last timer of the previous batch, if that batch was full and more timers may be due.
     last_timer: Option<Timer>,
     /// The time of the last check for expired personal data.
-    erasure_checked_at: Option<Millis>,
+    erasure_checked_at: Option<Timestamp>,
     /// The communities that the current pass has not reached yet.
     unchecked_communities: VecDeque<CommunityId>,
     /// Consultations that failed to close. They are retried once a minute, so that they do not
@@ -243,7 +243,7 @@ fn continue_erasure(service: &Service, backlog: &mut Backlog) {
     let mut batch_size = 1;
     let is_check_due = backlog
         .erasure_checked_at
-        .is_none_or(|at| !(0..ERASURE_INTERVAL_MS).contains(&now.saturating_sub(at)));
+        .is_none_or(|at| !(TimeDelta::ZERO..ERASURE_INTERVAL).contains(&(now - at)));
     if is_check_due {
         backlog.erasure_checked_at = Some(now);
         update_terms(service);
@@ -317,15 +317,14 @@ fn remove_incomplete_data(service: &Service) {
 /// because polls would then wait for the operator.
 fn check_clock(
     service: &Service,
-    unsaved_time: &mut Option<Range<Millis>>,
+    unsaved_time: &mut Option<Range<Timestamp>>,
 ) -> Result<Option<ClockJump>, Error> {
     if service.clock().is_movable() {
         return Ok(None);
     }
 
     let now = service.now();
-    let steady_time =
-        unsaved_time.take().filter(|time| now.saturating_sub(time.end) <= MAX_ROUND_GAP_MS);
+    let steady_time = unsaved_time.take().filter(|time| now - time.end <= MAX_ROUND_GAP);
     let steady_since = steady_time.map(|time| time.start);
 
     watch_clock(service, steady_since)
@@ -334,7 +333,7 @@ fn check_clock(
 
 fn watch_clock(
     service: &Service,
-    steady_since: Option<Millis>,
+    steady_since: Option<Timestamp>,
 ) -> Result<Option<ClockJump>, Error> {
     if let Some(since) = steady_since {
         transaction::write(service, |ctx| clock::watch_since(ctx, since))?;
@@ -348,8 +347,8 @@ fn watch_clock(
 
 /// Logs a message that the machine's clock may be wrong, with advice on what to do.
 pub(crate) fn log_clock_jump(jump: ClockJump) {
-    let now = to_rfc3339(jump.now);
-    let seen = to_rfc3339(jump.last_seen_at);
+    let now = to_rfc3339(jump.now).to_string();
+    let seen = to_rfc3339(jump.last_seen_at).to_string();
     tracing::error!(
         now,
         seen,

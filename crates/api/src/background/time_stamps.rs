@@ -4,10 +4,9 @@
 use std::time::Duration;
 
 use actix_web::web;
-use yepiao_election::time::MINUTE_MS;
 use yepiao_flows::Error;
 use yepiao_flows::voting::time_stamps;
-use yepiao_store::Millis;
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::StampAuthority;
 use crate::background::failures::{self, Subject};
@@ -18,15 +17,15 @@ use crate::state::transaction;
 /// flood the authority.
 const TICK: Duration = Duration::from_millis(500);
 /// How long to back off after a failure, measured on the service's clock.
-const BACKOFF_MS: Millis = MINUTE_MS;
+const BACKOFF: TimeDelta = TimeDelta::minutes(1);
 
 /// Fetches timestamps until the service stops. Returns immediately if no authority is configured.
 pub(crate) async fn fetch_due_stamps(service: web::Data<Service>) {
-    let mut failed_at: Option<Millis> = None;
+    let mut failed_at: Option<Timestamp> = None;
     while service.stamp_authority().is_some() {
         actix_web::rt::time::sleep(TICK).await;
         let now = service.now();
-        if failed_at.is_some_and(|at| (0..BACKOFF_MS).contains(&now.saturating_sub(at))) {
+        if failed_at.is_some_and(|at| (TimeDelta::ZERO..BACKOFF).contains(&(now - at))) {
             continue;
         }
 

@@ -112,7 +112,7 @@ pub(crate) async fn middleware(
     }
 
     if service.clock().is_artificial()
-        && let Ok(value) = HeaderValue::from_str(&to_rfc3339(service.now()))
+        && let Ok(value) = HeaderValue::from_str(&to_rfc3339(service.now()).to_string())
     {
         headers.insert(HeaderName::from_static("yepiao-test-clock"), value);
         // The test clock can advance by days during the minute for which a browser caches a public

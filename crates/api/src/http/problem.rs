@@ -8,9 +8,10 @@ use actix_web::{HttpRequest, HttpResponse, HttpResponseBuilder, ResponseError};
 use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_election::language::{Language, Text};
-use yepiao_election::time::to_beijing_time;
 use yepiao_flows::{Description, Explanation, FieldError, InvalidField, Refusal, refusals};
+use yepiao_store::Timestamp;
 
+use crate::Rfc3339;
 use crate::http::limits::{MAX_IDEMPOTENCY_KEY_LEN, MAX_LIMIT};
 use crate::http::problem_hints::build_hint;
 use crate::http::request_id::request_id;
@@ -248,7 +249,7 @@ pub struct Problem {
     hint: Option<Box<str>>,
     language: Language,
     request_id: Box<str>,
-    now: i64,
+    now: Timestamp,
     allow_header: Option<Box<str>>,
 }
 
@@ -277,8 +278,8 @@ pub struct ProblemBody {
     hint: Option<String>,
     /// The latest allowed time. Present only if a time was rejected as too late.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    latest: Option<String>,
+    #[schema(nullable = false)]
+    latest: Option<Rfc3339>,
     /// The request id. The operator needs it to find the request in the log.
     instance: String,
     /// The invalid fields.
@@ -313,7 +314,7 @@ impl Problem {
             hint: build_hint(request, code).map(|hint| language.select(hint).into()),
             language,
             request_id: request_id(request).into(),
-            now: 0,
+            now: Timestamp::EPOCH,
             allow_header: None,
         }
     }
@@ -329,7 +330,7 @@ impl Problem {
     }
 
     /// Sets the current time, from which `Retry-After` is computed.
-    pub(crate) fn with_current_time(self, now: i64) -> Self {
+    pub(crate) fn with_current_time(self, now: Timestamp) -> Self {
         Self { now, ..self }
     }
 
@@ -360,7 +361,7 @@ impl Problem {
     /// Adds the service's time to `title`, because a laptop's clock is wrong more often than a
     /// phone's.
     fn clock_message(&self, title: &str) -> String {
-        let time = to_beijing_time(self.now).unwrap_or_default();
+        let time = self.now.to_beijing().unwrap_or_default();
         let zh_time = time.strftime("%-m月%-d日 %H:%M");
         let en_time = time.strftime("%H:%M on %-d %B");
 
@@ -387,7 +388,7 @@ impl Problem {
                 | Refusal::AddressCodesSpent { until }
                 | Refusal::TestMessagesSpent { until },
             ) => {
-                let millis = u64::try_from(until.saturating_sub(self.now)).unwrap_or(0);
+                let millis = u64::try_from((until - self.now).as_millis()).unwrap_or(0);
                 Some(millis.div_ceil(1000).max(1))
             }
             _ => None,

@@ -1,5 +1,7 @@
 //! Request IDs, which connect an error response to its line in the log.
 
+use yepiao_store::Timestamp;
+
 use actix_web::{HttpMessage as _, HttpRequest};
 
 /// The id of a request. It appears in the log and in error responses.
@@ -10,7 +12,7 @@ pub(crate) fn request_id(request: &HttpRequest) -> String {
     request.extensions().get::<RequestId>().map(|id| id.0.clone()).unwrap_or_default()
 }
 
-pub(super) fn new_request_id(now: i64) -> String {
+pub(super) fn new_request_id(now: Timestamp) -> String {
     let mut bytes = [0; 10];
     // Ignore a failure to get random bytes. The id still contains the time.
     let _ = getrandom::fill(&mut bytes);

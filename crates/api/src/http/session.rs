@@ -13,7 +13,9 @@ use yepiao_crypto::hash::Digest;
 use yepiao_flows::accounts::known_browsers::BrowserSecret;
 use yepiao_flows::accounts::session::SessionTokens;
 use yepiao_flows::accounts::sign_in_log::Origin;
+use yepiao_store::{TimeDelta, Timestamp};
 
+use crate::Rfc3339;
 use crate::http::call::{Answer, Call};
 use crate::http::problem::Code;
 use crate::state::clock::to_rfc3339;
@@ -31,8 +33,7 @@ pub struct Session {
     /// The token to send in the header `Authorization: Bearer …`.
     access_token: String,
     /// When the access token expires.
-    #[schema(format = DateTime)]
-    expires_at: String,
+    expires_at: Rfc3339,
     /// The account's id.
     account: String,
 }
@@ -57,16 +58,16 @@ pub fn browser_cookie(
     build_cookie(call, cookie_name, &browser.secret, browser.expires_at)
 }
 
-pub fn refresh_cookie(call: &Call, value: &str, expires_at: i64) -> Cookie<'static> {
+pub fn refresh_cookie(call: &Call, value: &str, expires_at: Timestamp) -> Cookie<'static> {
     build_cookie(call, COOKIE_NAME.to_owned(), value, expires_at)
 }
 
-fn build_cookie(call: &Call, name: String, value: &str, expires_at: i64) -> Cookie<'static> {
-    let expires = OffsetDateTime::from_unix_timestamp(expires_at.div_euclid(1000))
+fn build_cookie(call: &Call, name: String, value: &str, expires_at: Timestamp) -> Cookie<'static> {
+    let expires = OffsetDateTime::from_unix_timestamp(expires_at.as_seconds())
         .unwrap_or(OffsetDateTime::UNIX_EPOCH);
     // Also set `Max-Age`, which overrides `Expires`, because the browser's clock may differ from
     // the service's (as in the demo).
-    let lifetime = Duration::milliseconds(expires_at.saturating_sub(call.service().now()).max(0));
+    let lifetime = Duration::milliseconds((expires_at - call.service().now()).as_millis().max(0));
 
     Cookie::build(name, value.to_owned())
         .path(COOKIE_PATH)
@@ -84,7 +85,7 @@ pub fn session_response(call: &Call, tokens: SessionTokens) -> Answer {
     let access_token = call.service().tokens().issue(&tokens.account, &tokens.session, now);
     let access_token = access_token.ok_or_else(|| call.problem(Code::Internal.into()))?;
 
-    let expires_at = to_rfc3339(now.saturating_add(LIFETIME_SECS.saturating_mul(1000)));
+    let expires_at = to_rfc3339(now + TimeDelta::seconds(LIFETIME_SECS));
     let body = Session { access_token, expires_at, account: tokens.account.into() };
     let cookie = refresh_cookie(call, &tokens.refresh_token, tokens.refresh_expires_at);
     Ok(HttpResponse::Created().cookie(cookie).json(body))

@@ -4,8 +4,8 @@
 
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::owners::remembered::{NewCookie, SEPARATOR};
-use yepiao_store::Millis;
 use yepiao_store::ids::CommunityId;
+use yepiao_store::{TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::http::call::Call;
@@ -53,11 +53,11 @@ impl VisitorCookie {
         response: Reply,
         community: &CommunityId,
         cookie: &NewCookie,
-        now: Millis,
+        now: Timestamp,
     ) -> Reply {
         // Use `Max-Age` instead of `Expires`, because the browser's clock may differ from the
         // service's.
-        let seconds = cookie.until.saturating_sub(now).max(0).div_euclid(1000);
+        let seconds = (cookie.until - now).max(TimeDelta::ZERO).as_seconds();
         let kind = self.kind;
         let value = cookie.value.as_str();
         let secure = if self.is_https { "; Secure" } else { "" };

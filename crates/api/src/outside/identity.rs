@@ -32,6 +32,7 @@
 use std::fmt;
 
 use yepiao_flows::base::secrets::Secrets;
+use yepiao_store::Timestamp;
 use zeroize::Zeroizing;
 
 use crate::outside::signature::{SignatureKeys, SignatureSubject, SignedRequest};
@@ -46,9 +47,8 @@ const REFERENCE_PLACEHOLDER: &str = "{reference}";
 trait Provider: Send + Sync {
     /// The URL of the page on which a voter proves their identity.
     fn url(&self, reference: &str) -> String;
-    /// Whether a report has a valid signature from the provider, with a timestamp close to `now`
-    /// (milliseconds UTC).
-    fn verify_report(&self, report: &SignedRequest<'_>, now: i64) -> bool;
+    /// Whether a report has a valid signature from the provider, with a timestamp close to `now`.
+    fn verify_report(&self, report: &SignedRequest<'_>, now: Timestamp) -> bool;
 }
 
 /// An adapter that the operator runs between this service and a real-name provider.
@@ -63,7 +63,7 @@ impl Provider for Bridge {
         self.url.replace(REFERENCE_PLACEHOLDER, reference)
     }
 
-    fn verify_report(&self, report: &SignedRequest<'_>, now: i64) -> bool {
+    fn verify_report(&self, report: &SignedRequest<'_>, now: Timestamp) -> bool {
         report.is_valid(SignatureSubject::Identity, &self.signature_keys, now)
     }
 }
@@ -111,7 +111,7 @@ impl IdentityService {
     }
 
     /// Whether a report has a valid signature of the real-name service.
-    pub fn verify_report(&self, report: &SignedRequest<'_>, now: i64) -> bool {
+    pub fn verify_report(&self, report: &SignedRequest<'_>, now: Timestamp) -> bool {
         self.0.as_ref().is_some_and(|provider| provider.verify_report(report, now))
     }
 }

@@ -13,6 +13,7 @@ use std::sync::Arc;
 
 use ring::hmac;
 use yepiao_flows::base::secrets::KeyRing;
+use yepiao_store::Timestamp;
 use zeroize::Zeroizing;
 
 /// Maximum difference between a request's timestamp and the clock, in seconds. Requests outside it
@@ -115,12 +116,16 @@ impl<'r> SignedRequest<'r> {
         Self { headers: [TIMESTAMP_HEADER, KEY_HEADER, SIGNATURE_HEADER].map(header), body }
     }
 
-    /// Whether the signature is valid for this subject and its timestamp is close to `now`
-    /// (milliseconds UTC).
-    pub fn is_valid(&self, subject: SignatureSubject, keys: &SignatureKeys, now: i64) -> bool {
+    /// Whether the signature is valid for this subject and its timestamp is close to `now`.
+    pub fn is_valid(
+        &self,
+        subject: SignatureSubject,
+        keys: &SignatureKeys,
+        now: Timestamp,
+    ) -> bool {
         let [Some(seconds), Some(key), Some(signature)] = self.headers else { return false };
         let Ok(seconds) = seconds.parse() else { return false };
-        keys.verify(subject, key, signature, seconds, now.div_euclid(1000), self.body)
+        keys.verify(subject, key, signature, seconds, now.as_seconds(), self.body)
     }
 }
 

@@ -2,7 +2,7 @@
 
 use rust_xlsxwriter::{ExcelDateTime, Format, Workbook, Worksheet, XlsxError};
 use yepiao_election::language::{Language, Text};
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 
 /// Maximum length of the text in a cell.
 const MAX_CELL_LEN: usize = 32_000;
@@ -25,7 +25,7 @@ pub enum Cell {
     Area(u64),
     /// An amount in fen, shown in yuan.
     Money(u64),
-    Time(Millis),
+    Time(Timestamp),
 }
 
 impl Cell {
@@ -85,9 +85,8 @@ fn write_cell(
             return Ok(display_width(&text).saturating_add(2));
         }
         Cell::Time(at) => {
-            let seconds = at
-                .div_euclid(1000)
-                .saturating_add(i64::from(utc_offset_minutes).saturating_mul(60));
+            let seconds =
+                at.as_seconds().saturating_add(i64::from(utc_offset_minutes).saturating_mul(60));
             sheet.write_datetime_with_format(
                 row,
                 column,

@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use yepiao_election::rules::Identification;
 use yepiao_flows::voting::casting::session::IdentifiedVoter;
 use yepiao_store::ids::{CastSessionId, PollId, SlipId};
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::state::token::TokenService;
 
@@ -86,16 +87,16 @@ pub struct JwkSet {
 }
 
 impl TokenService {
-    /// Issues a token to an identified voter. Returns it with its expiry in milliseconds, or `None`
-    /// if signing fails.
+    /// Issues a token to an identified voter. Returns it with its expiry, or `None` if signing
+    /// fails.
     pub fn issue_cast_token(
         &self,
         poll: &PollId,
         voter: IdentifiedVoter,
-        now: i64,
-    ) -> Option<(String, i64)> {
-        let iat = now.div_euclid(1000);
-        let exp = iat.saturating_add(LIFETIME_SECS).min(voter.renew_until.div_euclid(1000));
+        now: Timestamp,
+    ) -> Option<(String, Timestamp)> {
+        let iat = now.as_seconds();
+        let exp = iat.saturating_add(LIFETIME_SECS).min(voter.renew_until.as_seconds());
         let IdentifiedVoter { session: sid, credential: sub, slip, level, .. } = voter;
         let claims = CastClaims {
             aud: AUDIENCE.into(),
@@ -111,7 +112,7 @@ impl TokenService {
         let header =
             Header { kid: Some(self.current_kid.clone()), ..Header::new(Algorithm::EdDSA) };
         let token = jsonwebtoken::encode(&header, &claims, &self.signing_key).ok()?;
-        Some((token, exp.saturating_mul(1000)))
+        Some((token, Timestamp::EPOCH + TimeDelta::seconds(exp)))
     }
 
     /// The token's claims, if it is valid for voting in this poll and has not expired.
@@ -119,7 +120,7 @@ impl TokenService {
         &self,
         poll: &PollId,
         token: &str,
-        now: i64,
+        now: Timestamp,
     ) -> Option<CastClaims> {
         if token.len() > 2048 {
             return None;
@@ -134,8 +135,8 @@ impl TokenService {
         .ok()?
         .claims;
 
-        let is_in_valid_period = claims.exp.saturating_mul(1000) > now
-            && claims.iat.saturating_mul(1000) <= now.saturating_add(60_000);
+        let is_in_valid_period = claims.exp > now.as_seconds()
+            && claims.iat <= (now + TimeDelta::minutes(1)).as_seconds();
         (is_in_valid_period && claims.poll == *poll).then_some(claims)
     }
 
@@ -155,14 +156,14 @@ mod tests {
 
     use super::*;
 
-    const NOW: i64 = 1_800_000_000_000;
+    const NOW: Timestamp = Timestamp::from_millis(1_800_000_000_000);
 
     fn poll() -> PollId {
         PollId::new("p")
     }
 
     fn voter() -> IdentifiedVoter {
-        let until = NOW + 40 * 60_000;
+        let until = NOW + TimeDelta::minutes(40);
         IdentifiedVoter {
             session: CastSessionId::new("s"),
             credential: "c".to_owned(),
@@ -176,7 +177,7 @@ mod tests {
     fn a_voting_token_is_valid_for_one_poll_and_expires_after_ten_minutes() {
         let tokens = TokenService::new(&Secrets::demo()).unwrap();
         let (token, expires_at) = tokens.issue_cast_token(&poll(), voter(), NOW).unwrap();
-        assert_eq!(expires_at, NOW + 600_000);
+        assert_eq!(expires_at, NOW + TimeDelta::minutes(10));
 
         let claims = tokens.verify_cast_token(&poll(), &token, NOW).unwrap();
         assert_eq!(
@@ -184,7 +185,7 @@ mod tests {
             ("c", "s", Identification::Sms)
         );
 
-        assert!(tokens.verify_cast_token(&poll(), &token, expires_at - 1).is_some());
+        assert!(tokens.verify_cast_token(&poll(), &token, expires_at.just_before()).is_some());
         assert!(tokens.verify_cast_token(&poll(), &token, expires_at).is_none(), "too old");
         assert!(tokens.verify_cast_token(&PollId::new("q"), &token, NOW).is_none(), "another poll");
         assert!(tokens.verify(&token, NOW).is_none(), "no token of the staff");
@@ -192,10 +193,10 @@ mod tests {
         let staff = tokens.issue(&AccountId::new("a"), &SessionId::new("s"), NOW).unwrap();
         assert!(tokens.verify_cast_token(&poll(), &staff, NOW).is_none(), "no token of a voter");
 
-        let late = IdentifiedVoter { renew_until: NOW + 60_000, ..voter() };
+        let late = IdentifiedVoter { renew_until: NOW + TimeDelta::minutes(1), ..voter() };
         assert_eq!(
             tokens.issue_cast_token(&poll(), late, NOW).unwrap().1,
-            NOW + 60_000,
+            NOW + TimeDelta::minutes(1),
             "not beyond the session"
         );
     }

@@ -1,14 +1,19 @@
 //! The service's clock. Production uses the system time; an adjustable clock allows testing of
 //! legal waiting periods.
 
-use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicI64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{SystemTime, UNIX_EPOCH};
+use std::{fmt, io};
 
+use serde::{Serialize, Serializer};
+use utoipa::openapi::{KnownFormat, ObjectBuilder, SchemaFormat, Type};
 use yepiao_election::language::Text;
+use yepiao_enums::impl_schema;
+use yepiao_enums::schema::inline_schema_name;
 use yepiao_flows::{FieldError, Refusal};
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::state::simulation::StandingClock;
 
@@ -26,7 +31,7 @@ pub enum Time {
     Demo(PathBuf),
 }
 
-/// A clock in milliseconds since 1970, UTC.
+/// The source of the current time.
 #[derive(Debug)]
 pub enum Clock {
     /// The system time.
@@ -55,15 +60,15 @@ impl Clock {
         })
     }
 
-    pub fn now(&self) -> i64 {
+    pub fn now(&self) -> Timestamp {
         let system_ms =
             SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |time| time.as_millis());
-        let system_ms = i64::try_from(system_ms).unwrap_or(i64::MAX);
+        let system_time = Timestamp::from_millis(i64::try_from(system_ms).unwrap_or(i64::MAX));
         match self {
-            Self::System => system_ms,
+            Self::System => system_time,
             Self::Standing(clock) => clock.now(),
             Self::Movable { offset_ms, .. } => {
-                system_ms.saturating_add(offset_ms.load(Ordering::SeqCst))
+                system_time + TimeDelta::millis(offset_ms.load(Ordering::SeqCst))
             }
         }
     }
@@ -115,30 +120,53 @@ pub(super) fn read_millis(file: &Path) -> io::Result<i64> {
     text.trim().parse().map_err(|_| io::Error::other("the file of the clock holds no number"))
 }
 
-/// Parses an RFC 3339 time with any offset. Returns milliseconds UTC.
-pub fn parse_rfc3339(text: &str) -> Option<i64> {
-    text.parse::<jiff::Timestamp>().ok().map(jiff::Timestamp::as_millisecond)
+/// Parses an RFC 3339 time with any offset.
+pub fn parse_rfc3339(text: &str) -> Option<Timestamp> {
+    text.parse().ok().map(jiff::Timestamp::as_millisecond).map(Timestamp::from_millis)
 }
 
 /// Parses the time in a body field or query parameter.
-pub fn parse_time_field(field: &'static str, text: &str) -> Result<i64, Refusal> {
+pub fn parse_time_field(field: &'static str, text: &str) -> Result<Timestamp, Refusal> {
     parse_rfc3339(text).ok_or(Refusal::Field { field, reason: FieldError::NotATimestamp })
 }
 
-/// Formats a time as RFC 3339, UTC.
-pub fn to_rfc3339(millis: i64) -> String {
-    jiff::Timestamp::from_millisecond(millis)
-        .map_or_else(|_| String::new(), |time| time.to_string())
+/// A time in a response, which is written as RFC 3339 in UTC.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Rfc3339(Timestamp);
+
+pub const fn to_rfc3339(time: Timestamp) -> Rfc3339 {
+    Rfc3339(time)
 }
+
+impl fmt::Display for Rfc3339 {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.0.to_jiff().map_or(Ok(()), |time| time.fmt(formatter))
+    }
+}
+
+impl Serialize for Rfc3339 {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_str(self)
+    }
+}
+
+impl_schema!(
+    Rfc3339,
+    inline_schema_name::<Rfc3339>(),
+    ObjectBuilder::new()
+        .schema_type(Type::String)
+        .format(Some(SchemaFormat::KnownFormat(KnownFormat::DateTime)))
+        .build()
+);
 
 /// Formats a time for the operator. The Chinese text uses Beijing time, and the English text uses
 /// RFC 3339 so that scripts can parse it.
-pub fn describe_time(millis: i64) -> Text<String> {
-    let local = yepiao_election::time::to_beijing_time(millis);
+pub fn describe_time(time: Timestamp) -> Text<String> {
+    let local = time.to_beijing();
     [
         local.map_or_else(String::new, |time| {
             time.strftime("北京时间 %Y年%-m月%-d日 %H:%M").to_string()
         }),
-        to_rfc3339(millis),
+        to_rfc3339(time).to_string(),
     ]
 }

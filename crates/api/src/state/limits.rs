@@ -12,7 +12,6 @@ use std::time::{Duration, Instant};
 use governor::middleware::NoOpMiddleware;
 use governor::state::keyed::DefaultKeyedStateStore;
 use governor::{Quota, RateLimiter};
-use yepiao_election::time::DAY_MS;
 use yepiao_store::ids::AccountId;
 
 use crate::state::clock::Clock;
@@ -26,7 +25,7 @@ const UPLOAD_KIB_PER_DAY: u32 = 200 * 1024;
 const SUBMISSIONS_PER_DAY: u32 = 10;
 /// The hourly limit and burst size for test messages, each of which costs money.
 const TEST_MESSAGES_PER_HOUR: u32 = 5;
-const DAY: Duration = Duration::from_millis(DAY_MS.unsigned_abs());
+const DAY: Duration = Duration::from_hours(24);
 
 /// The kind of request that a visitor submits to the preparatory group.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]

@@ -6,7 +6,7 @@ use prometheus::{
     Encoder as _, HistogramOpts, HistogramVec, IntCounter, IntCounterVec, IntGauge, IntGaugeVec,
     Opts, Registry, TextEncoder,
 };
-use yepiao_store::Pool;
+use yepiao_store::{Pool, TimeDelta};
 
 use crate::state::caches::Caches;
 
@@ -207,11 +207,10 @@ impl Metrics {
         self.messages_total.with_label_values(&[template, outcome]).inc();
     }
 
-    /// Sets the number of waiting messages, and the time in milliseconds by which the oldest one is
-    /// overdue.
-    pub(crate) fn set_backlog(&self, waiting_count: i64, overdue_ms: i64) {
+    /// Sets the number of waiting messages, and the time by which the oldest one is overdue.
+    pub(crate) fn set_backlog(&self, waiting_count: i64, overdue: TimeDelta) {
         self.waiting_messages.set(waiting_count);
-        self.overdue_seconds.set(overdue_ms.div_euclid(1000));
+        self.overdue_seconds.set(overdue.as_seconds());
     }
 
     pub(crate) fn set_health(
@@ -229,9 +228,9 @@ impl Metrics {
         self.build_info.with_label_values(&[version]).set(1);
     }
 
-    pub fn set_backup_age(&self, age_ms: i64) {
+    pub fn set_backup_age(&self, age: TimeDelta) {
         let no_labels: [&str; 0] = [];
-        self.backup_age_seconds.with_label_values(&no_labels).set(age_ms.div_euclid(1000).max(0));
+        self.backup_age_seconds.with_label_values(&no_labels).set(age.as_seconds().max(0));
     }
 
     pub fn set_free_bytes(&self, disk: &str, free_bytes: u64) {

@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use chacha20::ChaCha20Rng;
 use rand_core::SeedableRng as _;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 
 /// The settings of a simulation. Each of them needs test secrets.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -36,15 +36,16 @@ impl StandingClock {
         Ok(Self { file: file.to_owned(), now: now.into(), uptime_ms: 0.into() })
     }
 
-    pub fn now(&self) -> Millis {
-        self.now.load(Ordering::SeqCst)
+    pub fn now(&self) -> Timestamp {
+        Timestamp::from_millis(self.now.load(Ordering::SeqCst))
     }
 
     pub(crate) fn uptime(&self) -> Duration {
         Duration::from_millis(self.uptime_ms.load(Ordering::SeqCst))
     }
 
-    pub(crate) fn set(&self, now: Millis) -> io::Result<()> {
+    pub(crate) fn set(&self, now: Timestamp) -> io::Result<()> {
+        let now = now.as_millis();
         std::fs::write(&self.file, format!("{now}\n"))?;
 
         let before = self.now.swap(now, Ordering::SeqCst);

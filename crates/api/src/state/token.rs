@@ -15,6 +15,7 @@ use serde::{Deserialize, Serialize};
 use yepiao_crypto::ed25519::{SigningKey, VerifyingKey};
 use yepiao_flows::base::secrets::Secrets;
 use yepiao_store::ids::{AccountId, SessionId};
+use yepiao_store::{TimeDelta, Timestamp};
 
 pub(crate) const LIFETIME_SECS: i64 = 15 * 60;
 const AUDIENCE: &str = "staff";
@@ -143,8 +144,13 @@ impl TokenService {
     }
 
     /// Issues a token for this account and session. `None` if signing fails.
-    pub fn issue(&self, account: &AccountId, session: &SessionId, now: i64) -> Option<String> {
-        let iat = now.div_euclid(1000);
+    pub fn issue(
+        &self,
+        account: &AccountId,
+        session: &SessionId,
+        now: Timestamp,
+    ) -> Option<String> {
+        let iat = now.as_seconds();
         let exp = iat.saturating_add(LIFETIME_SECS);
         let claims =
             Claims { aud: AUDIENCE.into(), sub: account.clone(), sid: session.clone(), iat, exp };
@@ -155,7 +161,7 @@ impl TokenService {
     }
 
     /// The token's claims, if it is valid and has not expired.
-    pub fn verify(&self, token: &str, now: i64) -> Option<Claims> {
+    pub fn verify(&self, token: &str, now: Timestamp) -> Option<Claims> {
         if token.len() > 2048 {
             return None;
         }
@@ -166,9 +172,8 @@ impl TokenService {
                 .ok()?
                 .claims;
 
-        (claims.exp.saturating_mul(1000) > now
-            && claims.iat.saturating_mul(1000) <= now.saturating_add(60_000))
-        .then_some(claims)
+        (claims.exp > now.as_seconds() && claims.iat <= (now + TimeDelta::minutes(1)).as_seconds())
+            .then_some(claims)
     }
 }
 
@@ -179,7 +184,7 @@ mod tests {
 
     use super::*;
 
-    const NOW: i64 = 1_800_000_000_000;
+    const NOW: Timestamp = Timestamp::from_millis(1_800_000_000_000);
 
     fn tokens() -> TokenService {
         TokenService::new(&Secrets::demo()).unwrap()
@@ -192,9 +197,13 @@ mod tests {
 
         let claims = tokens.verify(&token, NOW).unwrap();
         assert_eq!((claims.sub.as_str(), claims.sid.as_str()), ("a", "s"));
-        assert!(tokens.verify(&token, NOW + LIFETIME_SECS * 1000 - 1).is_some());
-        assert!(tokens.verify(&token, NOW + LIFETIME_SECS * 1000).is_none());
-        assert!(tokens.verify(&token, NOW - 61_000).is_none(), "from the future");
+        assert!(
+            tokens
+                .verify(&token, NOW + TimeDelta::seconds(LIFETIME_SECS) - TimeDelta::millis(1))
+                .is_some()
+        );
+        assert!(tokens.verify(&token, NOW + TimeDelta::seconds(LIFETIME_SECS)).is_none());
+        assert!(tokens.verify(&token, NOW - TimeDelta::seconds(61)).is_none(), "from the future");
     }
 
     #[test]
@@ -237,8 +246,8 @@ mod tests {
             aud: "cast".into(),
             sub: AccountId::new("a"),
             sid: SessionId::new("s"),
-            iat: NOW / 1000,
-            exp: NOW / 1000 + 60,
+            iat: NOW.as_seconds(),
+            exp: NOW.as_seconds() + 60,
         };
         let header = Header { kid: Some("demo".into()), ..Header::new(Algorithm::EdDSA) };
         let token = jsonwebtoken::encode(&header, &claims, &tokens.signing_key).unwrap();

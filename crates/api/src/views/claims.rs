@@ -9,8 +9,8 @@ use yepiao_store::owners::claim::{Claim, ClaimStatus};
 use yepiao_store::voting::late_owner::LateOwnerState;
 use zeroize::Zeroizing;
 
-use crate::to_rfc3339;
 use crate::views::rolls::Unit;
+use crate::{Rfc3339, to_rfc3339};
 
 /// An owner registration that the caller submitted.
 #[derive(Serialize, ToSchema)]
@@ -20,11 +20,10 @@ pub struct OwnClaim {
     is_phone_change: bool,
     unit: Unit,
     state: ClaimStatus,
-    #[schema(format = DateTime)]
-    created_at: String,
+    created_at: Rfc3339,
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(format = DateTime, nullable = false)]
-    decided_at: Option<String>,
+    #[schema(nullable = false)]
+    decided_at: Option<Rfc3339>,
     /// The deadline for the staff's reply. Present only for a pending phone number change.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(format = Date, nullable = false)]

@@ -4,8 +4,8 @@ use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_flows::voting::casting::estimate::{Coverage, Estimate};
 
-use crate::to_rfc3339;
 use crate::views::PeopleAndArea;
+use crate::{Rfc3339, to_rfc3339};
 
 /// Turnout including the envelopes in ballot boxes, judging by the ticks that staff entered. It is
 /// present only while boxes may hold unrecorded votes, and never affects the count.
@@ -22,8 +22,8 @@ pub struct TurnoutEstimate {
     stairs_awaited: usize,
     /// When the least recently updated stairwell was entered.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    as_of: Option<String>,
+    #[schema(nullable = false)]
+    as_of: Option<Rfc3339>,
 }
 
 impl From<&Estimate> for TurnoutEstimate {

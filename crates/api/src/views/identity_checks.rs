@@ -5,6 +5,7 @@ use utoipa::ToSchema;
 use yepiao_flows::owners::identity_checks::{BallotAccess, Check, CheckState};
 use yepiao_store::owners::identity_check::CheckEnd;
 
+use crate::Rfc3339;
 use crate::state::clock::to_rfc3339;
 use crate::views::polls::BilingualText;
 
@@ -53,18 +54,16 @@ pub struct AdvanceCheck {
     state: AdvanceCheckState,
     /// The witness's name.
     witness: String,
-    #[schema(format = DateTime)]
-    checked_at: String,
-    #[schema(format = DateTime)]
-    expires_at: String,
+    checked_at: Rfc3339,
+    expires_at: Rfc3339,
     /// The name of the person who revoked the check, or made a newer one.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     ended_by: Option<String>,
     /// When the check was replaced or revoked, or the owner signed out everywhere.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    ended_at: Option<String>,
+    #[schema(nullable = false)]
+    ended_at: Option<Rfc3339>,
     /// For a valid check, one entry for each running poll that covers the owner and accepts checks.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]

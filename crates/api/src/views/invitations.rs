@@ -4,11 +4,11 @@ use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_flows::accounts::invite::{self, InvitationLink, InvitationState};
 use yepiao_flows::accounts::staff;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::invitation::{self, Grant};
 
 use crate::state::service::Service;
-use crate::to_rfc3339;
+use crate::{Rfc3339, to_rfc3339};
 
 /// A one-time link. It cannot be shown again.
 #[derive(Serialize, ToSchema)]
@@ -17,8 +17,7 @@ pub struct Link {
     id: String,
     /// The link. Send it to the person privately, so that nobody else can read it.
     link: String,
-    #[schema(format = DateTime)]
-    expires_at: String,
+    expires_at: Rfc3339,
 }
 
 /// An entry in the list of invitations.
@@ -34,8 +33,7 @@ pub struct Invitation {
     /// The account that created the invitation. Missing if it was created on the command line.
     #[serde(skip_serializing_if = "Option::is_none")]
     invited_by: Option<String>,
-    #[schema(format = DateTime)]
-    expires_at: String,
+    expires_at: Rfc3339,
     state: InvitationState,
 }
 
@@ -50,7 +48,7 @@ impl Link {
 }
 
 impl Invitation {
-    pub fn new(row: invitation::Invitation, now: Millis) -> Self {
+    pub fn new(row: invitation::Invitation, now: Timestamp) -> Self {
         Self {
             state: invite::state(&row, now),
             id: row.id.into(),

@@ -13,12 +13,12 @@ use yepiao_flows::governance::lists::{NamedList, caveats, ending, steps, trace};
 use yepiao_flows::{Context, Error, Result};
 use yepiao_store::ids::{CommunityId, NamedListId};
 
-use crate::to_rfc3339;
 use crate::views::PeopleAndArea;
 use crate::views::agenda::{Annex, ScopePart, convert_all};
 use crate::views::polls::BilingualText;
 use crate::views::receipts::ListSignedEnd;
 use crate::views::take_downs::TakeDownMark;
+use crate::{Rfc3339, to_rfc3339};
 
 /// Path parameters of a consultation.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
@@ -305,16 +305,14 @@ pub struct ListView {
     /// The number of full days during which owners can respond.
     days: u16,
     /// When the consultation opens. For a draft, this assumes that it is published now.
-    #[schema(format = DateTime)]
-    opens_at: String,
+    opens_at: Rfc3339,
     /// The deadline for responses (exclusive). For a draft, this assumes that it is published now.
-    #[schema(format = DateTime)]
-    closes_at: String,
+    closes_at: Rfc3339,
     /// The deadline for staff to enter responses that were signed in time. The consultation then
     /// closes automatically. Missing for a draft.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    entry_ends_at: Option<String>,
+    #[schema(nullable = false)]
+    entry_ends_at: Option<Rfc3339>,
     /// Whether an owner can answer now.
     takes_lines: bool,
     /// False for a recorded vote if local law allows phone voting only on the official platform.
@@ -329,12 +327,12 @@ pub struct ListView {
     #[schema(nullable = false)]
     place_warning: Option<BilingualText>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    published_at: Option<String>,
+    #[schema(nullable = false)]
+    published_at: Option<Rfc3339>,
     /// When the consultation was closed or cancelled.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    ended_at: Option<String>,
+    #[schema(nullable = false)]
+    ended_at: Option<Rfc3339>,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     cancel_reason: Option<String>,

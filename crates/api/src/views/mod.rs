@@ -34,9 +34,11 @@ use yepiao_assembly::notice;
 use yepiao_election::language::Text;
 use yepiao_election::weight::Weight;
 use yepiao_flows::Refusal;
+use yepiao_store::Timestamp;
 use yepiao_store::owners::message;
 use yepiao_store::owners::message::{MessageStatus, Topic};
 
+use crate::Rfc3339;
 use crate::state::clock::{parse_time_field, to_rfc3339};
 
 /// A number of people and the total area that they own, in 0.01 m².
@@ -68,8 +70,7 @@ pub struct Message {
     state: MessageStatus,
     /// When the message reached this state. If the state is `waiting`, this is the earliest time of
     /// the next attempt.
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
     /// The number of failed attempts so far. It is meaningful only while the message is waiting or
     /// being sent.
     failures: i64,
@@ -77,8 +78,7 @@ pub struct Message {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     because: Option<MessageFailure>,
-    #[schema(format = DateTime)]
-    created_at: String,
+    created_at: Rfc3339,
 }
 
 impl From<message::Message> for Message {
@@ -114,7 +114,7 @@ pub struct NewLot {
 
 impl NewLot {
     /// Returns the source of the seed and the earliest time at which the seed can be known.
-    pub fn parse(self) -> Result<(String, i64), Refusal> {
+    pub fn parse(self) -> Result<(String, Timestamp), Refusal> {
         let seed_from = parse_time_field("seed_from", &self.seed_from)?;
         Ok((self.source, seed_from))
     }

@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 use yepiao_flows::voting::nominations::ListedNomination;
 use yepiao_store::voting::nomination::NominationStatus;
 
-use crate::to_rfc3339;
+use crate::{Rfc3339, to_rfc3339};
 
 /// An owner's newest nomination in one poll.
 #[derive(Serialize, ToSchema)]
@@ -14,8 +14,7 @@ pub struct OwnNominationRow {
     poll: String,
     poll_title: String,
     standing: NominationStatus,
-    #[schema(format = DateTime)]
-    created_at: String,
+    created_at: Rfc3339,
 }
 
 impl From<ListedNomination> for OwnNominationRow {

@@ -9,7 +9,7 @@ use yepiao_store::governance::issue::{IssueState, Party};
 use yepiao_store::voting::objection::{ObjectionDecision, ObjectionTopic};
 use zeroize::Zeroizing;
 
-use crate::to_rfc3339;
+use crate::{Rfc3339, to_rfc3339};
 
 /// An issue or an objection to a consultation, as shown to the owner who raised it.
 #[derive(Serialize, ToSchema)]
@@ -20,8 +20,7 @@ pub struct OwnIssueView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     list: Option<String>,
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
     state: IssueState,
     overdue: bool,
     withdrawn: bool,
@@ -84,8 +83,7 @@ pub struct OwnObjectionView {
     poll_title: String,
     number: i64,
     about: ObjectionTopic,
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
     withdrawn: bool,
     /// The owner's original text, including any follow-up comments.
     #[schema(value_type = String)]

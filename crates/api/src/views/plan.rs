@@ -8,6 +8,7 @@ use yepiao_assembly::notice::Kind as NoticeKind;
 use yepiao_assembly::plan::Stage;
 use yepiao_flows::voting::review::{Concern, WarnedStep};
 
+use crate::Rfc3339;
 use crate::state::clock::to_rfc3339;
 use crate::views::polls::BilingualText;
 
@@ -71,8 +72,8 @@ pub struct StepWarning {
     notice: Option<NoticeKind>,
     /// The deadline for fixing the problem.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    due: Option<String>,
+    #[schema(nullable = false)]
+    due: Option<Rfc3339>,
     /// Whether the deadline has passed. A notice is also overdue, even before `due`, once the poll
     /// has left the state in which it should have been posted.
     overdue: bool,

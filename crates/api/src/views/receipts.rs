@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 use yepiao_flows::governance::lists::receipts::IssuedReceipt;
 use yepiao_flows::governance::lists::signed_end::EndSummary;
 
-use crate::to_rfc3339;
+use crate::{Rfc3339, to_rfc3339};
 
 /// The signed receipt (回执) for a response or signature. The owner must keep it to be able to prove
 /// what the service accepted.
@@ -38,8 +38,7 @@ pub struct ListSignedEnd {
     digest: String,
     /// The time from which tampering can be detected. This is the publication time, or the time of
     /// the upgrade if it was published by a version before 0.4.0.
-    #[schema(format = DateTime)]
-    proved_from: String,
+    proved_from: Rfc3339,
 }
 
 impl From<EndSummary> for ListSignedEnd {

@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 use yepiao_flows::voting::casting::request_states::{RequestProgress, RequestState};
 use yepiao_flows::voting::casting::requests::Way;
 
-use crate::to_rfc3339;
+use crate::{Rfc3339, to_rfc3339};
 
 /// The status of a request for a slip or a paper ballot. It does not reveal whether the household
 /// has voted.
@@ -15,17 +15,16 @@ pub struct OwnRequest {
     poll: String,
     way: Way,
     state: RequestState,
-    #[schema(format = DateTime)]
-    since: String,
+    since: Rfc3339,
     /// The deadline for staff to visit or call. Present only in the states `waiting` and `ready`.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    due: Option<String>,
+    #[schema(nullable = false)]
+    due: Option<Rfc3339>,
     /// When the latest paper ballot was handed over or posted. Shown only to a signed-in owner, in
     /// the state `delivered`.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    issued_at: Option<String>,
+    #[schema(nullable = false)]
+    issued_at: Option<Rfc3339>,
     /// Whether voting has ended or was cancelled.
     voting_over: bool,
     /// The name of the canvasser who will come. Missing if the building has none, or if no visit is

@@ -7,6 +7,7 @@ use yepiao_election::weight::Weight;
 use yepiao_flows::owners::rolls::unknown;
 use yepiao_flows::voting::late_owners::Disclosure;
 
+use crate::Rfc3339;
 use crate::http::page::{PageQuery, parse_cursor_key};
 use crate::http::problem::Code;
 
@@ -96,8 +97,7 @@ pub struct LateOwner {
     /// The two staff members who checked the title document.
     checked_by: Vec<String>,
     /// When the second staff member gave their approval.
-    #[schema(format = DateTime)]
-    approved_at: String,
+    approved_at: Rfc3339,
     /// Whether an old or new owner's name is also listed for another flat. Votes are neither split
     /// nor merged after the announcement.
     #[serde(skip_serializing_if = "std::ops::Not::not")]

@@ -5,6 +5,7 @@ use utoipa::ToSchema;
 use yepiao_flows::Refusal;
 use yepiao_flows::voting::rulings::{self, RulingKind, RulingState};
 
+use crate::Rfc3339;
 use crate::state::clock::to_rfc3339;
 
 /// The document with which a court or an authority annulled a decision.
@@ -40,15 +41,14 @@ pub struct ResultRuling {
     revokes: Option<i64>,
     /// The proposer's name at the time.
     proposed_by: String,
-    #[schema(format = DateTime)]
-    proposed_at: String,
+    proposed_at: Rfc3339,
     /// The second person's name at the time.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     confirmed_by: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    confirmed_at: Option<String>,
+    #[schema(nullable = false)]
+    confirmed_at: Option<Rfc3339>,
 }
 
 impl From<rulings::Ruling> for ResultRuling {

@@ -4,18 +4,16 @@ use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_flows::owners::codes::staff::IssuedCode;
 
-use crate::to_rfc3339;
+use crate::{Rfc3339, to_rfc3339};
 
 /// Confirms that a verification code was sent by SMS.
 #[derive(Serialize, ToSchema)]
 pub struct StaffCodeSent {
     /// The last four digits of the recipient's phone number.
     phone_end: String,
-    #[schema(format = DateTime)]
-    expires_at: String,
+    expires_at: Rfc3339,
     /// The earliest time at which you can request another code.
-    #[schema(format = DateTime)]
-    resend_at: String,
+    resend_at: Rfc3339,
 }
 
 impl From<IssuedCode> for StaffCodeSent {

@@ -9,15 +9,14 @@ use yepiao_flows::governance::take_downs::{self, Mark};
 use yepiao_flows::{Context, Result};
 use yepiao_store::governance::take_down::{Ground, Scope};
 
-use crate::to_rfc3339;
+use crate::{Rfc3339, to_rfc3339};
 
 /// A notice that a text was taken down (撤下) or replaced. Supervisors can read the original.
 #[derive(Serialize, ToSchema)]
 pub struct TakeDownMark {
     /// The take-down's id.
     id: String,
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
     /// The role that took the text down, or `staff` if the role was not recorded.
     by: Enterer,
     /// `files`: only the attachments. `text`: the text and the attachments. `everything`: also a
@@ -39,15 +38,14 @@ pub struct TakeDownMark {
     /// When `chair` and `member` lose the right to undo the take-down. Missing if they are not in
     /// `undoable_by`.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    staff_undo_until: Option<String>,
+    #[schema(nullable = false)]
+    staff_undo_until: Option<Rfc3339>,
 }
 
 /// When a text was restored (恢复), and by which role.
 #[derive(Serialize, ToSchema)]
 struct PutBack {
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
     by: Enterer,
 }
 

@@ -11,6 +11,7 @@ use yepiao_store::owners::claim::{Basis, ClaimStatus, RejectionReason};
 use yepiao_store::voting::paper::InvalidReason;
 use yepiao_store::voting::slip_delivery::{CorrectionReason, DeliveryMethod};
 
+use crate::Rfc3339;
 use crate::state::clock::to_rfc3339;
 use crate::views::rolls::{Address, Unit};
 
@@ -29,11 +30,10 @@ pub struct Claim {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(format = Date, nullable = false)]
     due_on: Option<String>,
-    #[schema(format = DateTime)]
-    created_at: String,
+    created_at: Rfc3339,
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(format = DateTime, nullable = false)]
-    decided_at: Option<String>,
+    #[schema(nullable = false)]
+    decided_at: Option<Rfc3339>,
     /// The reason for a rejection.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -94,12 +94,10 @@ struct DeliveryListItem {
     how: DeliveryMethod,
     /// The account that delivered the slip.
     handed_by: String,
-    #[schema(format = DateTime)]
-    handed_at: String,
+    handed_at: Rfc3339,
     /// The account that recorded the delivery.
     recorded_by: String,
-    #[schema(format = DateTime)]
-    recorded_at: String,
+    recorded_at: Rfc3339,
     /// Whether the delivered slip is the voter's currently valid one.
     current: bool,
     /// Why the record is wrong: `came_back`, `other_slip`, `other_person` or `other`. Missing if it

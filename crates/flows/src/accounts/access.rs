@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::course::Actor;
 use yepiao_assembly::role::Role as Office;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::account::{self, Account};
 use yepiao_store::accounts::office::{self, Office as OfficeRow};
 use yepiao_store::accounts::{community, company_staff, membership, program_token, session};
@@ -271,7 +271,7 @@ pub fn load_account(ctx: &mut Context<'_>, caller: &Caller) -> Result<Account> {
     account::by_id(ctx.conn, &caller.account)?.ok_or(Error::NotFound)
 }
 
-pub(crate) fn is_valid(session: &session::Session, now: Millis) -> bool {
+pub(crate) fn is_valid(session: &session::Session, now: Timestamp) -> bool {
     session.ended.is_none() && session.expires_at > now
 }
 

@@ -5,7 +5,7 @@ use yepiao_election::rules::{RuleSet, find_place};
 use yepiao_store::accounts::community::{self, Community, Filter};
 use yepiao_store::accounts::office::{self, OfficeKind};
 use yepiao_store::ids::{CommunityId, OfficeId};
-use yepiao_store::{Millis, StoredDate};
+use yepiao_store::{StoredDate, Timestamp};
 
 use crate::accounts::access::{self, Caller, CommunityAccess, OfficeAccess};
 use crate::accounts::audit::{self, Action};
@@ -93,7 +93,7 @@ pub fn group_deadline(community: &Community) -> Result<Option<jiff::civil::Date>
 }
 
 /// Today's date in the community.
-pub fn local_date(community: &Community, now: Millis) -> Result<jiff::civil::Date> {
+pub fn local_date(community: &Community, now: Timestamp) -> Result<jiff::civil::Date> {
     let out_of_range = |error: jiff::Error| InternalError::Failed {
         context: "a time beyond the calendar",
         cause: error.to_string().into(),
@@ -101,7 +101,9 @@ pub fn local_date(community: &Community, now: Millis) -> Result<jiff::civil::Dat
 
     let seconds = utc_offset(&community.time_zone).saturating_mul(60);
     let offset = jiff::tz::Offset::from_seconds(seconds).map_err(out_of_range)?;
-    Ok(offset.to_datetime(jiff::Timestamp::from_millisecond(now).map_err(out_of_range)?).date())
+    Ok(offset
+        .to_datetime(jiff::Timestamp::from_millisecond(now.as_millis()).map_err(out_of_range)?)
+        .date())
 }
 
 /// A [`CommunityInput`] that has passed validation.

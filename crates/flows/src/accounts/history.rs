@@ -4,7 +4,7 @@
 use std::collections::hash_map::{Entry, HashMap};
 
 use yepiao_assembly::spelling::name;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::account::{self, Account};
 use yepiao_store::accounts::event::{self, Event, EventKind};
 use yepiao_store::accounts::invitation::Invitation;
@@ -43,12 +43,12 @@ impl History {
     }
 
     /// Lists the name that the account had at `since`, followed by all its later names.
-    pub(crate) fn list_names(&self, since: Millis) -> impl Iterator<Item = &str> {
+    pub(crate) fn list_names(&self, since: Timestamp) -> impl Iterator<Item = &str> {
         let changes = self.list(EventKind::Renamed).filter(move |event| event.at > since);
         changes.filter_map(|event| event.name.as_deref()).chain([self.account.name.as_str()])
     }
 
-    pub(crate) fn name_at(&self, at: Millis) -> &str {
+    pub(crate) fn name_at(&self, at: Timestamp) -> &str {
         self.list_names(at).next().unwrap_or(&self.account.name)
     }
 }
@@ -68,7 +68,7 @@ impl Histories {
 }
 
 /// Returns the name that an account had at this time.
-pub fn load_name_at(ctx: &mut Context<'_>, account: &AccountId, at: Millis) -> Result<String> {
+pub fn load_name_at(ctx: &mut Context<'_>, account: &AccountId, at: Timestamp) -> Result<String> {
     Ok(History::load(ctx, account)?.name_at(at).to_owned())
 }
 
@@ -144,7 +144,7 @@ fn find_distinct_name(
     let own_name = History::load(ctx, account)?.account.name;
     for other in audit::accounts(ctx.conn, community)?.iter().filter(|id| *id != account) {
         let history = History::load(ctx, other)?;
-        if history.list_names(Millis::MIN).any(|used| name::is_same(used, &own_name)) {
+        if history.list_names(Timestamp::MIN).any(|used| name::is_same(used, &own_name)) {
             return Ok(Some(format!("{own_name}{NEWCOMER_SUFFIX}")));
         }
     }

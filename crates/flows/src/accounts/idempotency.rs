@@ -6,7 +6,7 @@
 //! unique key. It is then retried and finds the stored reply.
 
 use serde::{Deserialize, Serialize};
-use yepiao_election::time::DAY_MS;
+use yepiao_store::TimeDelta;
 use yepiao_store::accounts::membership;
 use yepiao_store::accounts::stored_reply::{self, ReplyRow};
 use yepiao_store::ids::AccountId;
@@ -15,8 +15,8 @@ use crate::accounts::access::{Caller, CheckedPermission};
 use crate::base::token;
 use crate::{Context, Refusal, Result, StorageLocation};
 
-/// How long a reply is kept, in milliseconds: a day.
-const REPLY_TTL_MS: i64 = DAY_MS;
+/// How long a reply is kept.
+const REPLY_TTL: TimeDelta = TimeDelta::days(1);
 
 /// An HTTP reply as it was sent.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -95,11 +95,8 @@ pub fn find_reply(ctx: &mut Context<'_>, request: &IdempotentRequest) -> Result<
     let Some(row) = stored_reply::find(ctx.conn, &request.scope, &request.key)? else {
         return Ok(None);
     };
-    if row.created_at.saturating_add(REPLY_TTL_MS) <= ctx.now {
-        stored_reply::delete_expired(
-            ctx.conn,
-            ctx.now.saturating_sub(REPLY_TTL_MS).saturating_add(1),
-        )?;
+    if row.created_at + REPLY_TTL <= ctx.now {
+        stored_reply::delete_expired(ctx.conn, ctx.now - REPLY_TTL + TimeDelta::millis(1))?;
         return Ok(None);
     }
     if row.request_digest != request.digest {
@@ -132,7 +129,7 @@ fn check_permissions(ctx: &mut Context<'_>, caller: &Caller, stored: &StoredRepl
 /// Deletes replies older than a day. This matters because some replies contain printed slips with
 /// their credentials.
 pub fn delete_expired(ctx: &mut Context<'_>) -> Result<()> {
-    Ok(stored_reply::delete_expired(ctx.conn, ctx.now.saturating_sub(REPLY_TTL_MS))?)
+    Ok(stored_reply::delete_expired(ctx.conn, ctx.now - REPLY_TTL)?)
 }
 
 pub fn save(ctx: &mut Context<'_>, request: &IdempotentRequest, reply: &Reply) -> Result<()> {

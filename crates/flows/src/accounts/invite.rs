@@ -1,10 +1,9 @@
 //! Creates one-time links for accepting a role or resetting a password.
 
-use yepiao_election::time::DAY_MS;
 use yepiao_store::accounts::invitation::{self, Grant, Invitation, InvitationEndReason};
 use yepiao_store::accounts::{account, company_staff, membership, office};
 use yepiao_store::ids::{AccountId, CommunityId, InvitationId, OfficeId};
-use yepiao_store::{TextEnum, text_enum};
+use yepiao_store::{TextEnum, TimeDelta, Timestamp, text_enum};
 use zeroize::Zeroizing;
 
 use crate::accounts::access::{self, Caller, CommunityAccess, OfficeAccess};
@@ -46,7 +45,7 @@ pub struct InvitationLink {
     pub id: InvitationId,
     /// The secret part of the link.
     pub secret: Zeroizing<String>,
-    pub expires_at: i64,
+    pub expires_at: Timestamp,
 }
 
 struct NewLink<'d> {
@@ -63,7 +62,7 @@ struct NewLink<'d> {
 
 fn create_link(ctx: &mut Context<'_>, draft: NewLink<'_>) -> Result<InvitationLink> {
     let secret = token::generate(ctx.rng);
-    let expires_at = ctx.now.saturating_add(draft.ttl_days.saturating_mul(DAY_MS));
+    let expires_at = ctx.now + TimeDelta::days(draft.ttl_days);
     let row = Invitation {
         id: ctx.new_id(),
         digest: token::sha256_hex(&secret),
@@ -456,7 +455,7 @@ pub fn page(
 }
 
 /// The state of an invitation at this time.
-pub const fn state(invitation: &Invitation, now: i64) -> InvitationState {
+pub fn state(invitation: &Invitation, now: Timestamp) -> InvitationState {
     match invitation.ended {
         Some(InvitationEndReason::Used) => InvitationState::Used,
         Some(InvitationEndReason::Withdrawn) => InvitationState::Withdrawn,

@@ -7,7 +7,7 @@ use yepiao_store::accounts::membership::{self, Membership};
 use yepiao_store::accounts::session::SessionEndReason;
 use yepiao_store::accounts::{community, company_staff, office, program_token};
 use yepiao_store::ids::AccountId;
-use yepiao_store::{Millis, StoreError, TextEnum, text_enum};
+use yepiao_store::{StoreError, TextEnum, Timestamp, text_enum};
 use zeroize::Zeroizing;
 
 use crate::accounts::access::Caller;
@@ -55,7 +55,7 @@ pub struct LinkDetails {
     pub invited_by: Option<String>,
     /// The name of the invited person, if the inviter entered one.
     pub name: Option<String>,
-    pub expires_at: Millis,
+    pub expires_at: Timestamp,
     pub state: LinkState,
     /// Whether signing in requires an SMS code.
     pub needs_code: bool,

@@ -1,22 +1,21 @@
 //! Remembers the browsers in which a user has entered a code, so that for a while only the password
 //! is needed there.
 
-use yepiao_election::time::DAY_MS;
-use yepiao_store::Millis;
 use yepiao_store::accounts::known_browser::{self, KnownBrowser};
 use yepiao_store::ids::AccountId;
+use yepiao_store::{TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::base::token;
 use crate::{Context, Result};
 
-/// How long a browser is remembered, in milliseconds. Signing in does not extend it.
-const TTL_MS: Millis = 30 * DAY_MS;
+/// How long a browser is remembered. Signing in does not extend it.
+const TTL: TimeDelta = TimeDelta::days(30);
 
 /// The secret that a remembered browser stores to identify itself.
 pub struct BrowserSecret {
     pub secret: Zeroizing<String>,
-    pub expires_at: Millis,
+    pub expires_at: Timestamp,
 }
 
 /// Returns the new browser's id and secret.
@@ -25,7 +24,7 @@ pub(super) fn remember(
     account: &AccountId,
 ) -> Result<(String, BrowserSecret)> {
     let secret = token::generate(ctx.rng);
-    let expires_at = ctx.now.saturating_add(TTL_MS);
+    let expires_at = ctx.now + TTL;
     let row =
         KnownBrowser { id: token::sha256_hex(&secret), account_id: account.to_owned(), expires_at };
     known_browser::add(ctx.conn, &row)?;

@@ -4,11 +4,10 @@
 //! A token acts as its account, so it is never a second person and has no permissions of its own.
 //! It cannot create another token or change the password, because both need the password.
 
-use yepiao_election::time::HOUR_MS;
 pub use yepiao_store::accounts::program_token::{ProgramToken, TokenScope};
 use yepiao_store::accounts::{account, program_token};
 use yepiao_store::ids::{AccountId, ProgramTokenId};
-use yepiao_store::{self as store, Millis};
+use yepiao_store::{self as store, TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::accounts::access::{self, Caller};
@@ -27,13 +26,13 @@ use crate::{Context, Error, FieldError, Refusal, Result};
 const PREFIX: &str = "yepiao_";
 
 /// The use of a bearer token is recorded only this often, so that most reads write nothing.
-const USE_RECORD_INTERVAL_MS: Millis = HOUR_MS;
+const USE_RECORD_INTERVAL: TimeDelta = TimeDelta::hours(1);
 
 /// The settings of a new token.
 pub struct NewToken {
     pub name: String,
     pub is_read_only: bool,
-    pub expires_at: Option<Millis>,
+    pub expires_at: Option<Timestamp>,
 }
 
 /// A token with the login of its account.
@@ -92,7 +91,10 @@ pub fn create(
         Some(&caller.account),
         Action::TokenCreated,
         &row.id,
-        &[("read_only", input.is_read_only.into()), ("expires_at", input.expires_at.into())],
+        &[
+            ("read_only", input.is_read_only.into()),
+            ("expires_at", input.expires_at.map(Timestamp::as_millis).into()),
+        ],
     )?;
     Ok(Ok((row.id, secret)))
 }
@@ -128,7 +130,7 @@ pub fn open_session(
         return Ok(Some(Err(refusal)));
     }
 
-    let deadline = row.expires_at.unwrap_or(Millis::MAX);
+    let deadline = row.expires_at.unwrap_or(Timestamp::MAX);
     let tokens = session::open_until(ctx, &row.account_id, Some(row.id.into()), deadline)?;
     sign_in_log::record(
         ctx,
@@ -148,7 +150,7 @@ pub fn find_bearer_token(ctx: &mut Context<'_>, secret: &str) -> Result<Option<P
 }
 
 /// Refuses a token that was revoked or has expired.
-pub fn check_valid(token: &ProgramToken, now: Millis) -> Result<(), Refusal> {
+pub fn check_valid(token: &ProgramToken, now: Timestamp) -> Result<(), Refusal> {
     if token.revoked_at.is_some() {
         return Err(Refusal::TokenRevoked);
     }
@@ -159,8 +161,8 @@ pub fn check_valid(token: &ProgramToken, now: Millis) -> Result<(), Refusal> {
 }
 
 /// Whether it is time to call [`record_use`] again.
-pub fn should_record_use(token: &ProgramToken, now: Millis) -> bool {
-    token.used_at.is_none_or(|used_at| now.saturating_sub(used_at) >= USE_RECORD_INTERVAL_MS)
+pub fn should_record_use(token: &ProgramToken, now: Timestamp) -> bool {
+    token.used_at.is_none_or(|used_at| now - used_at >= USE_RECORD_INTERVAL)
 }
 
 /// Adds the use of a bearer token to its account's sign-in history.

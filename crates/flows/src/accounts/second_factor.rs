@@ -10,7 +10,7 @@
 //! the server.
 
 use yepiao_assembly::message::phone::takes_sms;
-use yepiao_election::time::DAY_MS;
+use yepiao_store::TimeDelta;
 use yepiao_store::accounts::{self, account, program_token};
 use yepiao_store::ids::AccountId;
 use zeroize::Zeroizing;
@@ -23,8 +23,8 @@ use crate::base::fields;
 use crate::base::limits::MAX_PROGRAM_TOKENS;
 use crate::{Context, Error, InternalError, Refusal, Result, reactions};
 
-/// How far back to look for API clients that signed in with a password, in milliseconds.
-const PROGRAM_LOOKBACK_MS: i64 = 30 * DAY_MS;
+/// How far back to look for API clients that signed in with a password.
+const PROGRAM_LOOKBACK: TimeDelta = TimeDelta::days(30);
 /// Maximum number of API clients to list for the operator.
 const MAX_NAMED_PROGRAMS: i64 = 50;
 
@@ -244,7 +244,7 @@ pub(super) fn check_phone_change(
 }
 
 pub fn load_readiness(ctx: &mut Context<'_>) -> Result<Readiness> {
-    let since = ctx.now.saturating_sub(PROGRAM_LOOKBACK_MS);
+    let since = ctx.now - PROGRAM_LOOKBACK;
     let mut without_token = Vec::new();
     for id in accounts::sign_in::list_program_accounts(ctx.conn, since, MAX_NAMED_PROGRAMS)? {
         // A read-only token cannot take the place of a password.

@@ -8,11 +8,10 @@
 //! stole the cookie does not have that key. The new token is derived from the old token and the
 //! key, so all retries get the same token, in any order.
 
-use yepiao_election::time::{DAY_MS, HOUR_MS};
-use yepiao_store::Millis;
 use yepiao_store::accounts::session::{self, RefreshToken, Session, SessionEndReason};
 use yepiao_store::accounts::{account, known_browser};
 use yepiao_store::ids::{AccountId, SessionId};
+use yepiao_store::{TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::accounts::access::{Caller, is_valid};
@@ -21,10 +20,10 @@ use crate::accounts::sign_in::{self, SignInAttempt};
 use crate::base::token;
 use crate::{Context, Error, Refusal, Result};
 
-/// A session ends after this time without a refresh, in milliseconds: 12 hours.
-const IDLE_TIMEOUT_MS: i64 = 12 * HOUR_MS;
-/// Maximum lifetime of a session, in milliseconds: 14 days.
-const MAX_LIFETIME_MS: i64 = 14 * DAY_MS;
+/// A session ends after this time without a refresh.
+const IDLE_TIMEOUT: TimeDelta = TimeDelta::hours(12);
+/// Maximum lifetime of a session.
+const MAX_LIFETIME: TimeDelta = TimeDelta::days(14);
 
 /// The data needed to issue tokens to a signed-in caller.
 pub struct SessionTokens {
@@ -32,7 +31,7 @@ pub struct SessionTokens {
     pub session: SessionId,
     /// The single-use refresh token.
     pub refresh_token: Zeroizing<String>,
-    pub refresh_expires_at: Millis,
+    pub refresh_expires_at: Timestamp,
 }
 
 fn issue(
@@ -41,7 +40,7 @@ fn issue(
     refresh: Option<Zeroizing<String>>,
 ) -> Result<SessionTokens> {
     let refresh = refresh.unwrap_or_else(|| token::generate(ctx.rng));
-    let expires_at = ctx.now.saturating_add(IDLE_TIMEOUT_MS).min(session.expires_at);
+    let expires_at = (ctx.now + IDLE_TIMEOUT).min(session.expires_at);
     let row = RefreshToken {
         digest: token::sha256_hex(&refresh),
         session_id: session.id.clone(),
@@ -61,7 +60,7 @@ pub(super) fn open(
     account: &AccountId,
     credential_id: Option<String>,
 ) -> Result<SessionTokens> {
-    open_until(ctx, account, credential_id, Millis::MAX)
+    open_until(ctx, account, credential_id, Timestamp::MAX)
 }
 
 /// Like [`open`], for a session that must not outlive the API token with which it was opened.
@@ -69,14 +68,14 @@ pub(super) fn open_until(
     ctx: &mut Context<'_>,
     account: &AccountId,
     credential_id: Option<String>,
-    deadline: Millis,
+    deadline: Timestamp,
 ) -> Result<SessionTokens> {
     session::delete_expired(ctx.conn, ctx.now)?;
     let session = Session {
         id: ctx.new_id(),
         account_id: account.to_owned(),
         created_at: ctx.now,
-        expires_at: ctx.now.saturating_add(MAX_LIFETIME_MS).min(deadline),
+        expires_at: (ctx.now + MAX_LIFETIME).min(deadline),
         ended: None,
         credential_id,
     };

@@ -9,10 +9,9 @@
 //!
 //! The password may be changed during the hashing, so [`conclude`] checks it again.
 
-use yepiao_election::time::DAY_MS;
-use yepiao_store::StoreError;
 use yepiao_store::accounts::{account, attempt};
 use yepiao_store::ids::AccountId;
+use yepiao_store::{StoreError, TimeDelta};
 use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
@@ -25,12 +24,12 @@ use crate::{Context, Error, Refusal, Result};
 
 /// Number of failed attempts allowed before the login is locked.
 pub(super) const ALLOWED_FAILURES: i64 = 4;
-/// Duration of the first lock, in milliseconds.
-const FIRST_LOCK_MS: i64 = 30_000;
-/// Maximum duration of a lock, in milliseconds.
-const MAX_LOCK_MS: i64 = 15 * 60_000;
-/// Time without attempts after which a counter is deleted, in milliseconds.
-const COUNTER_TTL_MS: i64 = DAY_MS;
+/// Duration of the first lock.
+const FIRST_LOCK: TimeDelta = TimeDelta::seconds(30);
+/// Maximum duration of a lock.
+const MAX_LOCK: TimeDelta = TimeDelta::minutes(15);
+/// Time without attempts after which a counter is deleted.
+const COUNTER_TTL: TimeDelta = TimeDelta::days(1);
 
 /// A sign-in attempt that has been recorded for rate limiting.
 pub struct SignInAttempt {
@@ -67,11 +66,7 @@ pub fn begin(ctx: &mut Context<'_>, login: &str, origin: Origin) -> Result<SignI
         return Err(Refusal::Locked { until }.into());
     };
     if failures > ALLOWED_FAILURES {
-        attempt::lock(
-            ctx.conn,
-            &login_digest,
-            ctx.now.saturating_add(lock_duration(failures, MAX_LOCK_MS)),
-        )?;
+        attempt::lock(ctx.conn, &login_digest, ctx.now + lock_duration(failures, MAX_LOCK))?;
     }
 
     let account = account::by_login(ctx.conn, &login)?;
@@ -79,11 +74,11 @@ pub fn begin(ctx: &mut Context<'_>, login: &str, origin: Origin) -> Result<SignI
     Ok(SignInAttempt { login_digest, failures, account, origin, password_hash: phc })
 }
 
-/// How long a lock lasts after this many failures, in milliseconds.
-pub(super) fn lock_duration(failures: i64, max_ms: i64) -> i64 {
+/// How long a lock lasts after this many failures.
+pub(super) fn lock_duration(failures: i64, max: TimeDelta) -> TimeDelta {
     let doublings = failures.saturating_sub(ALLOWED_FAILURES).saturating_sub(1).clamp(0, 16);
     let doublings = u32::try_from(doublings).unwrap_or(0);
-    FIRST_LOCK_MS.saturating_mul(1_i64.checked_shl(doublings).unwrap_or(1)).min(max_ms)
+    FIRST_LOCK.times(1_i64.checked_shl(doublings).unwrap_or(1)).min(max)
 }
 
 /// Opens a session if the password and any required second factor are correct. Also returns the
@@ -143,11 +138,7 @@ pub fn conclude<'a>(
         && account::lock(ctx.conn, account)?
             .is_some_and(|hash| Some(&hash) == sign_in.password_hash.as_ref())
     {
-        attempt::reset_count(
-            ctx.conn,
-            &sign_in.login_digest,
-            ctx.now.saturating_sub(COUNTER_TTL_MS),
-        )?;
+        attempt::reset_count(ctx.conn, &sign_in.login_digest, ctx.now - COUNTER_TTL)?;
         return Ok(Ok(account));
     }
 
@@ -159,7 +150,7 @@ pub fn conclude<'a>(
 fn record_failure(ctx: &mut Context<'_>, sign_in: &SignInAttempt) -> Result<()> {
     let is_locked = sign_in.failures > ALLOWED_FAILURES;
     if is_locked {
-        let until = ctx.now.saturating_add(lock_duration(sign_in.failures, MAX_LOCK_MS));
+        let until = ctx.now + lock_duration(sign_in.failures, MAX_LOCK);
         attempt::lock(ctx.conn, &sign_in.login_digest, until)?;
         if let Some(account) = &sign_in.account {
             let details = [("failures", sign_in.failures.into())];
@@ -178,8 +169,8 @@ mod tests {
     #[test]
     fn the_lockout_doubles_with_each_failure_up_to_15_minutes() {
         let seconds: Vec<i64> =
-            (5..=11).map(|failures| lock_duration(failures, MAX_LOCK_MS) / 1000).collect();
+            (5..=11).map(|failures| lock_duration(failures, MAX_LOCK).as_seconds()).collect();
         assert_eq!(seconds, [30, 60, 120, 240, 480, 900, 900]);
-        assert_eq!(lock_duration(i64::MAX, MAX_LOCK_MS), MAX_LOCK_MS);
+        assert_eq!(lock_duration(i64::MAX, MAX_LOCK), MAX_LOCK);
     }
 }

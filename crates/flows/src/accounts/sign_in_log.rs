@@ -2,12 +2,11 @@
 //! because it contains network addresses that must eventually be erased.
 
 use serde::{Deserialize, Serialize};
-use yepiao_election::time::DAY_MS;
-use yepiao_store::Millis;
 use yepiao_store::accounts::account;
 pub use yepiao_store::accounts::sign_in::SignInEvent;
 use yepiao_store::accounts::sign_in::{self, SignIn};
 use yepiao_store::ids::{AccountId, SessionId};
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::access::{self, Caller};
 use crate::base::expiry::SIGN_IN_RETENTION_DAYS;
@@ -29,7 +28,7 @@ pub struct Origin {
 /// A log entry, decrypted for display.
 pub struct LoggedSignIn {
     pub id: String,
-    pub at: Millis,
+    pub at: Timestamp,
     pub event: SignInEvent,
     /// `None` if there is no such login.
     pub login: Option<String>,
@@ -119,8 +118,5 @@ fn load_page(
 }
 
 pub(crate) fn delete_expired(ctx: &mut Context<'_>) -> Result<()> {
-    Ok(sign_in::delete_before(
-        ctx.conn,
-        ctx.now.saturating_sub(SIGN_IN_RETENTION_DAYS.saturating_mul(DAY_MS)),
-    )?)
+    Ok(sign_in::delete_before(ctx.conn, ctx.now - TimeDelta::days(SIGN_IN_RETENTION_DAYS))?)
 }

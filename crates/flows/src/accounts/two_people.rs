@@ -14,7 +14,7 @@
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::event::{Event, EventKind};
 use yepiao_store::ids::{AccountId, CommunityId};
 
@@ -35,9 +35,9 @@ enum User {
 pub(crate) struct Meeting<'m> {
     pub(crate) community: &'m CommunityId,
     /// When the poll was created.
-    pub(crate) created_at: Millis,
-    /// When the meeting was announced, or `Millis::MAX` if it has not been.
-    pub(crate) notice_at: Millis,
+    pub(crate) created_at: Timestamp,
+    /// When the meeting was announced, or `Timestamp::MAX` if it has not been.
+    pub(crate) notice_at: Timestamp,
 }
 
 impl Meeting<'_> {
@@ -46,8 +46,8 @@ impl Meeting<'_> {
     }
 
     /// Whether the meeting has been announced since `at`.
-    pub(crate) const fn was_announced_since(self, at: Millis) -> bool {
-        at < self.notice_at && self.notice_at != Millis::MAX
+    pub(crate) fn was_announced_since(self, at: Timestamp) -> bool {
+        at < self.notice_at && self.notice_at != Timestamp::MAX
     }
 
     fn is_late_invitation(self, event: &Event) -> bool {
@@ -96,7 +96,7 @@ impl Meeting<'_> {
     }
 
     /// Returns the marked name of an account that joined late under a colleague's name.
-    pub(crate) fn find_marked_name(self, history: &History, at: Millis) -> Option<String> {
+    pub(crate) fn find_marked_name(self, history: &History, at: Timestamp) -> Option<String> {
         let mut earlier = history.events.iter().filter(|event| event.at <= at);
         earlier.find(|event| self.is_late_invitation(event))?.name.clone()
     }
@@ -114,11 +114,11 @@ pub(crate) struct Link {
     pub(crate) cause: LinkCause,
     /// The account that created the invitation or reset link, or `None` for the command line.
     pub(crate) creator: Option<AccountId>,
-    created_at: Millis,
-    pub(crate) from: Millis,
-    pub(crate) until: Option<Millis>,
+    created_at: Timestamp,
+    pub(crate) from: Timestamp,
+    pub(crate) until: Option<Timestamp>,
     /// From this time on, the link is disclosed with the result and blocks only rulings.
-    pub(crate) disclosed_from: Option<Millis>,
+    pub(crate) disclosed_from: Option<Timestamp>,
 }
 
 impl Link {
@@ -134,11 +134,11 @@ impl Link {
         }
     }
 
-    fn end(&mut self, at: Millis) {
+    fn end(&mut self, at: Timestamp) {
         self.until.get_or_insert(at);
     }
 
-    pub(crate) fn is_disclosed(&self, at: Millis) -> bool {
+    pub(crate) fn is_disclosed(&self, at: Timestamp) -> bool {
         self.disclosed_from.is_some_and(|from| from <= at)
     }
 }
@@ -146,12 +146,12 @@ impl Link {
 /// The earliest and the latest time at which an act may have happened.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Span {
-    pub(crate) from: Millis,
-    pub(crate) until: Millis,
+    pub(crate) from: Timestamp,
+    pub(crate) until: Timestamp,
 }
 
 impl Span {
-    pub(crate) const fn instant(at: Millis) -> Self {
+    pub(crate) const fn instant(at: Timestamp) -> Self {
         Self { from: at, until: at }
     }
 

@@ -4,11 +4,10 @@
 
 use std::collections::BTreeSet;
 
-use yepiao_election::time::DAY_MS;
-use yepiao_store::Millis;
 use yepiao_store::accounts::{account, community, look, membership};
 use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::ids::{AccountId, CommunityId};
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::audit::Action;
 use crate::accounts::roles::Role;
@@ -17,8 +16,8 @@ use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
 /// The number of logged accesses within 24 hours that triggers a warning.
 const ACCESS_WARNING_THRESHOLD: usize = 30;
-/// How long a warning is shown, in milliseconds.
-const LOOKBACK_MS: Millis = 7 * DAY_MS;
+/// How long a warning is shown.
+const LOOKBACK: TimeDelta = TimeDelta::days(7);
 /// Maximum number of an account's most recent logged accesses to read.
 const MAX_ACCESSES_READ: i64 = 2000;
 /// The logged accesses that reveal one person's phone number.
@@ -31,7 +30,7 @@ pub struct ManyLooks {
     /// The number of logged accesses in the last seven days.
     pub count: i64,
     /// The start of the 24-hour period that triggered the warning.
-    pub began_at: Millis,
+    pub began_at: Timestamp,
 }
 
 pub struct Warnings {
@@ -55,7 +54,7 @@ fn list_frequent_viewers(
     access: &CommunityAccess,
 ) -> Result<Vec<ManyLooks>> {
     let actions = PHONE_ACCESS_ACTIONS.map(Action::as_str);
-    let since = ctx.now.saturating_sub(LOOKBACK_MS);
+    let since = ctx.now - LOOKBACK;
     let mut found = Vec::new();
 
     for (id, count) in look::count_by_account(ctx.conn, access.community(), &actions, since)? {
@@ -74,7 +73,7 @@ fn list_frequent_viewers(
         )?;
         let began_at = newest_first.windows(ACCESS_WARNING_THRESHOLD).rev().find_map(|looks| {
             let (last, first) = looks.first().zip(looks.last())?;
-            (last.saturating_sub(*first) < DAY_MS).then_some(*first)
+            (*last - *first < TimeDelta::days(1)).then_some(*first)
         });
         if let Some(began_at) = began_at {
             let name =

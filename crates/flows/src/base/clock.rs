@@ -6,31 +6,30 @@
 //! A test clock is meant to be set forward, so it is not watched: no time is stored, and any time
 //! is accepted.
 
-use yepiao_election::time::{DAY_MS, HOUR_MS, MINUTE_MS};
 use yepiao_store::base::clock::{self, Watch};
-use yepiao_store::{Connection, Millis, StoreError};
+use yepiao_store::{Connection, StoreError, TimeDelta, Timestamp};
 
 use crate::{Context, Refusal, Result};
 
 /// After a longer downtime than this, somebody must confirm the time. The limit is long enough for
 /// a long public holiday.
-pub(crate) const MAX_DOWNTIME_MS: Millis = 8 * DAY_MS;
+pub(crate) const MAX_DOWNTIME: TimeDelta = TimeDelta::days(8);
 /// How often the time is stored.
-const SAVE_INTERVAL_MS: Millis = MINUTE_MS;
+const SAVE_INTERVAL: TimeDelta = TimeDelta::minutes(1);
 /// Putting a doubted clock back by less than this does not count as correcting it.
-const MIN_CORRECTION_MS: Millis = 10 * MINUTE_MS;
+const MIN_CORRECTION: TimeDelta = TimeDelta::minutes(10);
 
 /// A time that needs to be confirmed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ClockJump {
     /// The machine's current time.
-    pub now: Millis,
+    pub now: Timestamp,
     /// The last time that was stored.
-    pub last_seen_at: Millis,
+    pub last_seen_at: Timestamp,
 }
 
 impl ClockJump {
-    pub const fn is_backward(self) -> bool {
+    pub fn is_backward(self) -> bool {
         self.now < self.last_seen_at
     }
 }
@@ -38,39 +37,42 @@ impl ClockJump {
 /// How far the clock may be from the stored time.
 #[derive(Debug, Clone, Copy)]
 pub struct Tolerance {
-    ahead: Millis,
-    behind: Millis,
+    ahead: TimeDelta,
+    behind: TimeDelta,
 }
 
 impl Tolerance {
     /// A server may boot in the wrong time zone and then correct itself. Nobody is there to confirm
     /// that, so its clock may go further back than a laptop's.
     pub const fn while_running(has_public_address: bool) -> Self {
-        Self { ahead: HOUR_MS, behind: if has_public_address { DAY_MS } else { HOUR_MS } }
+        Self {
+            ahead: TimeDelta::hours(1),
+            behind: if has_public_address { TimeDelta::days(1) } else { TimeDelta::hours(1) },
+        }
     }
 
     pub const fn after_downtime(has_public_address: bool) -> Self {
-        Self { ahead: MAX_DOWNTIME_MS, ..Self::while_running(has_public_address) }
+        Self { ahead: MAX_DOWNTIME, ..Self::while_running(has_public_address) }
     }
 
     pub fn find_jump(
         self,
         conn: &mut Connection,
-        now: Millis,
+        now: Timestamp,
     ) -> Result<Option<ClockJump>, StoreError> {
         Ok(clock::load(conn)?.and_then(|watch| self.compare(watch, now)))
     }
 
-    fn compare(self, watch: Watch, now: Millis) -> Option<ClockJump> {
+    fn compare(self, watch: Watch, now: Timestamp) -> Option<ClockJump> {
         let is_doubted = is_in_question(watch, now)
-            || now.saturating_sub(watch.seen_at) > self.ahead
-            || watch.seen_at.saturating_sub(now) > self.behind;
+            || now - watch.seen_at > self.ahead
+            || watch.seen_at - now > self.behind;
 
         is_doubted.then_some(ClockJump { now, last_seen_at: watch.seen_at })
     }
 }
 
-fn is_in_question(watch: Watch, now: Millis) -> bool {
+fn is_in_question(watch: Watch, now: Timestamp) -> bool {
     watch.doubted_from.is_some_and(|from| now >= from)
 }
 
@@ -93,7 +95,7 @@ pub fn watch(ctx: &mut Context<'_>) -> Result<Option<ClockJump>> {
 }
 
 /// Catches up on [`watch`] for a caller that has seen the clock run steadily since then.
-pub fn watch_since(ctx: &mut Context<'_>, since: Millis) -> Result<()> {
+pub fn watch_since(ctx: &mut Context<'_>, since: Timestamp) -> Result<()> {
     let jump = Tolerance::while_running(ctx.has_public_address).find_jump(ctx.conn, since)?;
 
     if jump.is_none_or(ClockJump::is_backward) { trust(ctx) } else { Ok(()) }
@@ -104,7 +106,7 @@ pub fn is_due(ctx: &mut Context<'_>) -> Result<bool> {
     let Some(watch) = clock::load(ctx.conn)? else { return Ok(true) };
 
     Ok(watch.doubted_from.is_some()
-        || ctx.now.saturating_sub(watch.seen_at) >= SAVE_INTERVAL_MS
+        || ctx.now - watch.seen_at >= SAVE_INTERVAL
         || check_against(ctx, Some(watch)).is_err())
 }
 
@@ -122,7 +124,7 @@ pub(crate) fn question(ctx: &mut Context<'_>) -> Result<()> {
         return Ok(());
     }
 
-    Ok(clock::set_doubted_from(ctx.conn, ctx.now.saturating_sub(MIN_CORRECTION_MS))?)
+    Ok(clock::set_doubted_from(ctx.conn, ctx.now - MIN_CORRECTION)?)
 }
 
 /// Fails if the current time is implausible.
@@ -151,20 +153,25 @@ pub fn disable(ctx: &mut Context<'_>) -> Result<()> {
 mod tests {
     use super::*;
 
-    const TODAY: Millis = 1_798_000_000_000;
+    const TODAY: Timestamp = Timestamp::from_millis(1_798_000_000_000);
 
     #[test]
     fn a_time_is_doubted_just_beyond_each_limit() {
         let watch = Watch { seen_at: TODAY, doubted_from: None };
 
         for (tolerance, behind, ahead) in [
-            (Tolerance::while_running(false), HOUR_MS, HOUR_MS),
-            (Tolerance::while_running(true), DAY_MS, HOUR_MS),
-            (Tolerance::after_downtime(false), HOUR_MS, 8 * DAY_MS),
-            (Tolerance::after_downtime(true), DAY_MS, 8 * DAY_MS),
+            (Tolerance::while_running(false), TimeDelta::hours(1), TimeDelta::hours(1)),
+            (Tolerance::while_running(true), TimeDelta::days(1), TimeDelta::hours(1)),
+            (Tolerance::after_downtime(false), TimeDelta::hours(1), TimeDelta::days(8)),
+            (Tolerance::after_downtime(true), TimeDelta::days(1), TimeDelta::days(8)),
         ] {
-            let doubts = [-behind - 1, -behind, ahead, ahead + 1]
-                .map(|gap| tolerance.compare(watch, TODAY + gap).is_some());
+            let doubts = [
+                behind.times(-1) - TimeDelta::millis(1),
+                behind.times(-1),
+                ahead,
+                ahead + TimeDelta::millis(1),
+            ]
+            .map(|gap| tolerance.compare(watch, TODAY + gap).is_some());
 
             assert_eq!(doubts, [true, false, false, true], "{tolerance:?}");
         }

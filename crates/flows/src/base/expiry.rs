@@ -1,9 +1,8 @@
 //! How long each kind of personal data is kept, and the check that it has not been erased.
 
+use jiff::Span;
 use jiff::tz::TimeZone;
-use jiff::{Span, Timestamp};
-use yepiao_election::time::DAY_MS;
-use yepiao_store::{self as store, Millis};
+use yepiao_store::{self as store, TimeDelta, Timestamp};
 
 use crate::{Context, Refusal, Result};
 
@@ -34,25 +33,26 @@ pub(crate) const PETITION_RETENTION_DAYS: i64 = 30;
 /// (民法典 188).
 pub(crate) const ROLL_RETENTION_YEARS: i64 = 3;
 
-pub(crate) const fn add_days(at: Millis, days: i64) -> Millis {
-    at.saturating_add(days.saturating_mul(DAY_MS))
+pub(crate) fn add_days(at: Timestamp, days: i64) -> Timestamp {
+    at + TimeDelta::days(days)
 }
 
-/// Adds years to a time. Returns `Millis::MAX` (never) if the result is outside the calendar's
+/// Adds years to a time. Returns `Timestamp::MAX` (never) if the result is outside the calendar's
 /// range.
-pub(crate) fn add_years(at: Millis, years: i64) -> Millis {
+pub(crate) fn add_years(at: Timestamp, years: i64) -> Timestamp {
     let try_add_years = || {
-        Timestamp::from_millisecond(at)
+        jiff::Timestamp::from_millisecond(at.as_millis())
             .ok()?
             .to_zoned(TimeZone::UTC)
             .checked_add(Span::new().try_years(years).ok()?)
             .ok()
     };
-    try_add_years().map_or(Millis::MAX, |later| later.timestamp().as_millisecond())
+    try_add_years()
+        .map_or(Timestamp::MAX, |later| Timestamp::from_millis(later.timestamp().as_millisecond()))
 }
 
 /// Returns when to erase the encrypted part of an issue that was last changed at `changed_at`.
-pub(crate) fn issue_erasure_time(changed_at: Millis) -> Millis {
+pub(crate) fn issue_erasure_time(changed_at: Timestamp) -> Timestamp {
     add_years(changed_at, ISSUE_RETENTION_YEARS)
 }
 

@@ -6,7 +6,7 @@ use std::collections::HashSet;
 use yepiao_assembly::pasted::{clean_line, clean_text};
 use yepiao_election::language::Text;
 use yepiao_election::text::{TextFault, check_text, is_hidden};
-use yepiao_store::{Millis, TextEnum};
+use yepiao_store::{TextEnum, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::{Error, FieldError, InvalidField, Refusal, Result};
@@ -136,10 +136,10 @@ pub(crate) const fn refuse_choice(field: &'static str, text: &str) -> Refusal {
     fault(field, if text.is_empty() { FieldError::NotChosen } else { FieldError::Unknown })
 }
 
-pub(crate) const fn require_future(
+pub(crate) fn require_future(
     field: &'static str,
-    at: Millis,
-    now: Millis,
+    at: Timestamp,
+    now: Timestamp,
 ) -> Result<(), Refusal> {
     if at > now { Ok(()) } else { Err(fault(field, FieldError::Past)) }
 }

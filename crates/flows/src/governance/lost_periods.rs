@@ -1,37 +1,36 @@
 //! The periods from which a restore may have lost data. They are the same for all communities, so
 //! they reveal nothing about petitions.
 
-use yepiao_election::time::DAY_MS;
-use yepiao_store::Millis;
 use yepiao_store::voting::restoration;
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::{Context, Result};
 
 /// How long the community's page mentions a restore.
-const RECENT_MS: Millis = 30 * DAY_MS;
+const RECENT: TimeDelta = TimeDelta::days(30);
 /// How long affected lists and petitions can mention a restore. None of them runs for longer.
-const RETENTION_MS: Millis = 366 * DAY_MS;
+const RETENTION: TimeDelta = TimeDelta::days(366);
 
 /// The time between a backup and its restore.
 pub struct LostPeriod {
-    pub from: Millis,
-    pub until: Millis,
+    pub from: Timestamp,
+    pub until: Timestamp,
     pub is_recent: bool,
 }
 
 /// Lists the lost periods that affect a community created at `created_at`, oldest first.
-pub fn list(ctx: &mut Context<'_>, created_at: Millis) -> Result<Vec<LostPeriod>> {
+pub fn list(ctx: &mut Context<'_>, created_at: Timestamp) -> Result<Vec<LostPeriod>> {
     let mut periods: Vec<LostPeriod> = Vec::new();
     for (kept_until, restored_at) in restoration::list_times(ctx.conn)? {
         let Some(from) = kept_until.filter(|from| created_at <= *from) else { continue };
         // `yepiao restore` uses its machine's clock, which may differ from the service's.
         let until = restored_at.min(ctx.now).max(from);
-        let age = ctx.now.saturating_sub(until);
+        let age = ctx.now - until;
 
         // The service and `yepiao restore` may both have noted the same restore.
         periods.retain(|earlier| earlier.from != from);
-        if age < RETENTION_MS {
-            periods.push(LostPeriod { from, until, is_recent: age < RECENT_MS });
+        if age < RETENTION {
+            periods.push(LostPeriod { from, until, is_recent: age < RECENT });
         }
     }
     Ok(periods)

@@ -4,7 +4,7 @@
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::{flat, name};
 use yepiao_election::roll::UnitAddress;
-use yepiao_election::time::DAY_MS;
+use yepiao_store::TimeDelta;
 use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_store::owners::code::{self, RateLimit};
 use zeroize::Zeroizing;
@@ -18,7 +18,8 @@ use crate::{Context, Refusal, Result};
 
 /// Limits the codes for one owner of one flat across all spellings, to the same number as for a
 /// single spelling. The interval is negative to tolerate clock skew between instances.
-const CODES_PER_OWNER: RateLimit = RateLimit { max: 10, period: DAY_MS, min_interval: -DAY_MS };
+const CODES_PER_OWNER: RateLimit =
+    RateLimit { max: 10, period: TimeDelta::days(1), min_interval: TimeDelta::days(-1) };
 
 /// The name and unit that a visitor entered, not verified yet.
 #[derive(Clone)]

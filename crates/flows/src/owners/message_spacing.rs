@@ -10,12 +10,12 @@
 
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::message::kind::Kind;
-use yepiao_assembly::message::turn::next_turn;
 use yepiao_store::owners::code;
-use yepiao_store::{Millis, TextEnum};
+use yepiao_store::{TextEnum, Timestamp};
 
 use crate::base::column;
 use crate::owners::messages::Topic;
+use crate::owners::send_times::next_turn;
 use crate::owners::sending::OutgoingMessage;
 use crate::{Context, Result};
 
@@ -27,7 +27,7 @@ const MAX_STORED_SEND_TIMES: usize = 5;
 /// The recent times at which one text was sent to one phone.
 #[derive(Default, Serialize, Deserialize)]
 struct SendHistory {
-    times: Vec<Millis>,
+    times: Vec<Timestamp>,
     /// The id of the message that reserved the last slot. A retry of that message reuses the slot.
     last_message: String,
 }
@@ -41,7 +41,7 @@ pub(crate) fn reserve_send_slot(
     ctx: &mut Context<'_>,
     message: &OutgoingMessage,
     is_unlisted: bool,
-) -> Result<Option<Millis>> {
+) -> Result<Option<Timestamp>> {
     // A code's slot was reserved when it was requested. Test messages are not spaced out either,
     // because someone who tests the gateway twice wants to see how it responds.
     if matches!(message.kind, Topic::Standard(Kind::Code | Kind::Trial)) {

@@ -20,7 +20,6 @@ use yepiao_assembly::message::quiet;
 use yepiao_assembly::message::set::Decision;
 use yepiao_assembly::message::text::{Text, Values};
 use yepiao_assembly::spelling::phone_search::find_mobile;
-use yepiao_election::time::{DAY_MS, HOUR_MS};
 use yepiao_store::accounts::{account, community};
 use yepiao_store::base::stored_bytes;
 use yepiao_store::ids::{CommunityId, MessageId};
@@ -28,13 +27,14 @@ use yepiao_store::owners::code::{self, RateLimit};
 pub use yepiao_store::owners::message::Topic;
 use yepiao_store::owners::message::{self, MessageStatus, State};
 use yepiao_store::owners::sms_count::PETITION_SHARES;
-use yepiao_store::{Millis, TextEnum};
+use yepiao_store::{TextEnum, TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::communities;
 use crate::accounts::join::PHONE_COLUMN as ACCOUNT_PHONE;
 use crate::base::fields;
+use crate::owners::send_times;
 use crate::owners::sms_budget::{self, Share};
 use crate::{
     CommunityAccess, Context, Error, InternalError, OptionExt, Refusal, Result, StorageLocation,
@@ -44,11 +44,12 @@ pub(crate) const PHONE_COLUMN: &str = "messages.phone";
 /// The column that stores a message's encrypted template values.
 pub(crate) const PARAMETERS_COLUMN: &str = "messages.parameters";
 
-/// How long messages other than one-time codes may wait to be sent, in milliseconds: three days.
-const MESSAGE_TTL_MS: Millis = 3 * DAY_MS;
+/// How long messages other than one-time codes may wait to be sent.
+const MESSAGE_TTL: TimeDelta = TimeDelta::days(3);
 /// Limits a community's test messages, which cost money and can go to any number that the caller
 /// saves in their account. The interval is negative to tolerate clock skew between instances.
-const TEST_MESSAGE_LIMIT: RateLimit = RateLimit { max: 5, period: HOUR_MS, min_interval: -HOUR_MS };
+const TEST_MESSAGE_LIMIT: RateLimit =
+    RateLimit { max: 5, period: TimeDelta::hours(1), min_interval: TimeDelta::hours(-1) };
 /// A sample sender name (SMS signature) and host. They are used to check that a message's values
 /// are valid for its template.
 const SAMPLE_SIGNATURE_AND_HOST: [&str; 2] = ["业主大会", "localhost"];
@@ -114,9 +115,9 @@ pub struct NewMessage<'m> {
     /// The recipient's id; `None` if the stored row must not reveal it.
     pub recipient: Option<&'m str>,
     /// The earliest time at which the message may be sent; 0 means immediately.
-    pub(crate) not_before: Millis,
+    pub(crate) not_before: Timestamp,
     /// When the message expires; at most three days from now.
-    pub expires_at: Option<Millis>,
+    pub expires_at: Option<Timestamp>,
 }
 
 impl<'m> NewMessage<'m> {
@@ -127,19 +128,19 @@ impl<'m> NewMessage<'m> {
             phone,
             values: &[],
             recipient: None,
-            not_before: 0,
+            not_before: Timestamp::EPOCH,
             expires_at: None,
         }
     }
 
     /// A reminder to vote, which expires when the voting ends.
-    pub const fn reminder(phone: Option<&'m str>, ends_at: Option<Millis>) -> Self {
+    pub const fn reminder(phone: Option<&'m str>, ends_at: Option<Timestamp>) -> Self {
         Self {
             kind: Topic::Reminder,
             phone,
             values: &[],
             recipient: None,
-            not_before: 0,
+            not_before: Timestamp::EPOCH,
             expires_at: ends_at,
         }
     }
@@ -176,7 +177,7 @@ pub(crate) fn notify_of_decision(
             phone: Some(phone.as_str()),
             values,
             recipient: None,
-            not_before: 0,
+            not_before: Timestamp::EPOCH,
             expires_at: None,
         };
         queue_all(ctx, community_id, &[new])?;
@@ -252,8 +253,8 @@ pub(crate) fn earliest_send_time(
     ctx: &Context<'_>,
     community: &community::Community,
     kind: Kind,
-) -> Millis {
-    quiet::send_at(kind.purpose(), ctx.now, communities::utc_offset(&community.time_zone))
+) -> Timestamp {
+    send_times::send_at(kind.purpose(), ctx.now, communities::utc_offset(&community.time_zone))
 }
 
 /// Cancels an unsent message. Returns true only if the message will certainly not arrive. (A
@@ -275,12 +276,15 @@ fn build_row(
     new: &NewMessage<'_>,
 ) -> message::Message {
     let id = ctx.new_id();
-    let latest_at = ctx.now.saturating_add(MESSAGE_TTL_MS);
-    let earliest_at =
-        quiet::send_at(new.kind.purpose(), ctx.now, communities::utc_offset(&community.time_zone));
+    let latest_at = ctx.now + MESSAGE_TTL;
+    let earliest_at = send_times::send_at(
+        new.kind.purpose(),
+        ctx.now,
+        communities::utc_offset(&community.time_zone),
+    );
     let (sealed, delivery) = match seal_message(ctx, &id, new) {
-        Ok(sealed) => (Some(sealed), Delivery::new(earliest_at.max(new.not_before))),
-        Err(reason) => (None, Delivery::Failed { at: ctx.now, because: reason }),
+        Ok(sealed) => (Some(sealed), Delivery::new(earliest_at.max(new.not_before).as_millis())),
+        Err(reason) => (None, Delivery::Failed { at: ctx.now.as_millis(), because: reason }),
     };
     log_failure(&id, new.kind, delivery);
 
@@ -399,8 +403,12 @@ pub fn page(
 }
 
 pub(super) fn to_stored_state(delivery: Delivery) -> State {
-    let new_state =
-        |state, failures: u32, at, reason| State { state, failures: failures.into(), at, reason };
+    let new_state = |state, failures: u32, at, reason| State {
+        state,
+        failures: failures.into(),
+        at: Timestamp::from_millis(at),
+        reason,
+    };
     match delivery {
         Delivery::Waiting { failed, at } => new_state(MessageStatus::Waiting, failed, at, None),
         Delivery::Sending { failed, since } => {

@@ -12,6 +12,7 @@ pub mod phone_changes;
 pub mod raisers;
 pub mod remembered;
 pub mod rolls;
+pub(crate) mod send_times;
 pub mod sending;
 pub mod sms_budget;
 pub mod sms_health;

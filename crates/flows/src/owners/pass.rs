@@ -14,9 +14,9 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use subtle::ConstantTimeEq as _;
 use yepiao_election::roll::UnitAddress;
-use yepiao_store::Millis;
 use yepiao_store::accounts::community;
 use yepiao_store::ids::{CommunityId, IdentityCheckId, OwnerId};
+use yepiao_store::{TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::base::column;
@@ -26,7 +26,7 @@ use crate::owners::{identity_checks, phone_changes, remembered, rolls};
 use crate::{Context, Error, Refusal, Result};
 
 /// How long a pass is valid: an hour, enough to read a draft and to comment on it.
-pub(crate) const PASS_TTL_MS: Millis = 60 * 60 * 1000;
+pub(crate) const PASS_TTL: TimeDelta = TimeDelta::hours(1);
 
 /// An owner who has entered a code, or was checked in person.
 #[derive(Clone, Serialize, Deserialize)]
@@ -153,14 +153,14 @@ impl Claims {
 
     /// Issues a token that is valid for an hour.
     pub(super) fn into_pass(self, ctx: &Context<'_>, scope: &str) -> Result<IssuedPass> {
-        let until = ctx.now.saturating_add(PASS_TTL_MS);
+        let until = ctx.now + PASS_TTL;
         Ok(IssuedPass { secret: write_pass(ctx, scope, &self, until)?, until, claims: self })
     }
 }
 
 pub struct IssuedPass {
     pub secret: Zeroizing<String>,
-    pub until: Millis,
+    pub until: Timestamp,
     pub(super) claims: Claims,
 }
 
@@ -183,7 +183,7 @@ pub(super) fn check_community_exists(ctx: &mut Context<'_>, id: &CommunityId) ->
 pub struct RequestedCode {
     pub sent: SentCode,
     /// Set if the browser remembers the owner, and no code was sent because of the phone's limits.
-    pub limited_until: Option<Millis>,
+    pub limited_until: Option<Timestamp>,
 }
 
 /// Sends a code to the owner's phone, if the roll has one. With the `challenge` of an earlier
@@ -253,10 +253,10 @@ pub(super) fn issue_checked_pass(
     ctx: &Context<'_>,
     community: &CommunityId,
     owner: Owner,
-    checked_at: Millis,
+    checked_at: Timestamp,
 ) -> Result<IssuedPass> {
     let claims = Claims { owner, number_version: 0 };
-    let until = checked_at.saturating_add(PASS_TTL_MS);
+    let until = checked_at + PASS_TTL;
 
     Ok(IssuedPass { secret: write_pass(ctx, community, &claims, until)?, until, claims })
 }
@@ -335,7 +335,7 @@ pub fn write_pass<T: Serialize>(
     ctx: &Context<'_>,
     scope: &str,
     holder: &T,
-    until: Millis,
+    until: Timestamp,
 ) -> Result<Zeroizing<String>> {
     let claims = URL_SAFE_NO_PAD.encode(column::to_json("an owner's pass", &(holder, until))?);
     Ok(Zeroizing::new(format!("{claims}.{}", sign(ctx, scope, &claims))))
@@ -355,7 +355,7 @@ pub(crate) fn read_pass<T: DeserializeOwned>(
         .filter(is_signed)
         .and_then(|(claims, _)| URL_SAFE_NO_PAD.decode(claims).ok());
 
-    match claims.and_then(|claims| serde_json::from_slice::<(T, Millis)>(&claims).ok()) {
+    match claims.and_then(|claims| serde_json::from_slice::<(T, Timestamp)>(&claims).ok()) {
         Some((holder, until)) if ctx.now < until => Ok(holder),
         _ => Err(Refusal::OwnerPassEnded.into()),
     }

@@ -5,12 +5,11 @@
 use std::cmp::Reverse;
 
 use serde::{Deserialize, Serialize};
-use yepiao_election::time::DAY_MS;
-use yepiao_store::Millis;
 use yepiao_store::accounts::community;
 use yepiao_store::ids::{CommunityId, IdentityCheckId};
 use yepiao_store::owners::identity_check::CheckEnd;
 use yepiao_store::owners::roll_contact;
+use yepiao_store::{TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::owners::claimed_identity::ClaimedIdentity;
@@ -20,7 +19,7 @@ use crate::owners::{identity_checks, phone_changes, rolls};
 use crate::{Context, Result, reactions};
 
 /// How long a browser remembers an owner after the code. Using the cookie does not prolong that.
-const REMEMBERED_FOR_MS: Millis = 180 * DAY_MS;
+const REMEMBERED_FOR: TimeDelta = TimeDelta::days(180);
 /// Maximum number of owners per cookie, enough for a family. Adding another evicts the oldest.
 pub(crate) const MAX_OWNERS: usize = 4;
 /// Browsers drop a cookie whose name and value exceed 4,096 bytes (RFC 6265, 6.1).
@@ -32,13 +31,13 @@ pub const SEPARATOR: &str = "~";
 #[derive(Serialize, Deserialize)]
 struct SignIn {
     claims: Claims,
-    at: Millis,
+    at: Timestamp,
 }
 
 /// Why a remembered owner has to enter a code again.
 pub enum End {
     /// The staff changed the number at this time, even if they changed it back.
-    NumberChanged(Millis),
+    NumberChanged(Timestamp),
     /// The newest roll no longer has this owner for the flat.
     RollChanged,
     SignedOut,
@@ -57,7 +56,7 @@ pub struct NewCookie {
     /// A name suffix that distinguishes cookies of the same kind.
     pub name_end: String,
     pub value: Zeroizing<String>,
-    pub until: Millis,
+    pub until: Timestamp,
 }
 
 fn cookie_scope(community: &CommunityId) -> String {
@@ -92,7 +91,7 @@ fn write_cookie(
 
     let mut cookie = NewCookie::default();
     for sign_in in sign_ins.iter().take(MAX_OWNERS) {
-        let until = sign_in.at.saturating_add(REMEMBERED_FOR_MS);
+        let until = sign_in.at + REMEMBERED_FOR;
         let entry = pass::write_pass(ctx, &cookie_scope(community), sign_in, until)?;
         if cookie.value.len().saturating_add(entry.len()) >= MAX_COOKIE_LEN {
             break;

@@ -2,19 +2,17 @@
 //! results.
 //!
 //! Delivery is at least once. An attempt claims a message with `UPDATE … RETURNING`, so that only
-//! one instance gets it. An attempt that reports no result within [`LEASE_MS`] counts as failed. So
+//! one instance gets it. An attempt that reports no result within [`LEASE`] counts as failed. So
 //! a service that was killed between sending and recording sends the message again. The id stays
 //! the same, so the gateway can detect the duplicate.
 
 use yepiao_assembly::message::delivery::{Delivery, Event};
-use yepiao_assembly::message::quiet;
 use yepiao_assembly::message::text::Values;
-use yepiao_election::time::DAY_MS;
 use yepiao_store::accounts::community;
 use yepiao_store::ids::MessageId;
 use yepiao_store::owners::message::{self, Message, MessageStatus};
 use yepiao_store::owners::sms_result::{self, Leg, LegOutcome, SmsResult};
-use yepiao_store::{Connection, Millis, StoreError};
+use yepiao_store::{Connection, StoreError, TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::accounts::communities;
@@ -22,15 +20,16 @@ use crate::base::token;
 use crate::owners::messages::{
     PARAMETERS_COLUMN, PHONE_COLUMN, Topic, log_failure, to_stored_state,
 };
+use crate::owners::send_times;
 use crate::owners::sms_holds::{self, HoldCause};
 use crate::owners::{message_spacing, sms_budget, sms_health, sms_reports};
 use crate::{Context, Error, InternalError, Result, StorageLocation, inconsistent};
 
-/// Maximum duration of a send attempt, in milliseconds. It is longer than every gateway's timeout.
-pub(crate) const LEASE_MS: Millis = 60_000;
-/// How long the record of a sent code is kept, in milliseconds. A week lets staff investigate codes
-/// that did not arrive.
-const CODE_RETENTION_MS: Millis = 7 * DAY_MS;
+/// Maximum duration of a send attempt. It is longer than every gateway's timeout.
+pub(crate) const LEASE: TimeDelta = TimeDelta::minutes(1);
+/// How long the record of a sent code is kept. A week lets staff investigate codes that did not
+/// arrive.
+const CODE_RETENTION: TimeDelta = TimeDelta::days(7);
 /// Maximum number of messages that one transaction postpones or recovers.
 const BATCH_SIZE: i64 = 50;
 
@@ -47,7 +46,7 @@ pub struct OutgoingMessage {
     /// The values to insert into the message's template.
     pub values: Values,
     /// The start of the last attempt that got no response and so may have been accepted.
-    pub unsure_since: Option<Millis>,
+    pub unsure_since: Option<Timestamp>,
 }
 
 /// The outcome of a send attempt, which determines the message's next state.
@@ -61,15 +60,15 @@ pub enum SendOutcome {
     NumberRefused,
     /// The gateway is still processing an earlier attempt.
     InProgress,
-    /// The attempt failed. A retry may succeed, but must wait at least `pause` milliseconds.
-    Unreachable { pause: Millis },
+    /// The attempt failed. A retry may succeed, but must wait at least `pause`.
+    Unreachable { pause: TimeDelta },
     /// Like `Unreachable`, but the message may have been accepted.
-    Unknown { pause: Millis },
+    Unknown { pause: TimeDelta },
     /// A built-in provider accepted the message. `reference` is the provider's message id, or
     /// `None` if it does not offer delivery reports.
-    Submitted { template: &'static str, reference: Option<String>, sent_at: Millis },
-    /// The message has to wait for `pause` milliseconds. This does not count as an attempt.
-    Postponed { pause: Millis },
+    Submitted { template: &'static str, reference: Option<String>, sent_at: Timestamp },
+    /// The message has to wait for `pause`. This does not count as an attempt.
+    Postponed { pause: TimeDelta },
     /// The message has to wait for the operator. This does not count as an attempt.
     Held(HoldCause),
 }
@@ -103,7 +102,11 @@ impl SendCapacity {
 
 /// Whether any due message fits the available capacity. This only reads, so that an idle queue
 /// causes no writes.
-pub fn has_due(conn: &mut Connection, now: Millis, room: SendCapacity) -> Result<bool, StoreError> {
+pub fn has_due(
+    conn: &mut Connection,
+    now: Timestamp,
+    room: SendCapacity,
+) -> Result<bool, StoreError> {
     let topics = sms_holds::sendable_topics(conn, now)?;
     for is_urgent in [true, false] {
         if room.limit(is_urgent) > 0
@@ -161,8 +164,8 @@ fn claim(
 
     let pause = sms_budget::find_pause(ctx, &row)?;
     if pause.is_some() || (observes_quiet_hours && !row.urgent) {
-        let next = postpone(ctx, &row, pause.unwrap_or(0))?;
-        if pause.is_some() || !next.is_due(ctx.now) {
+        let next = postpone(ctx, &row, pause.unwrap_or(TimeDelta::ZERO))?;
+        if pause.is_some() || !next.is_due(ctx.now.as_millis()) {
             transition(ctx, &row, next)?;
             return Ok(None);
         }
@@ -171,7 +174,9 @@ fn claim(
     let next = match decrypt_message(ctx, &row, &attempt) {
         Ok(message) => match message_spacing::reserve_send_slot(ctx, &message, row.unlisted)? {
             None => return Ok(Some(message)),
-            Some(at) => Delivery::Waiting { failed: u32::try_from(row.failures)?, at },
+            Some(at) => {
+                Delivery::Waiting { failed: u32::try_from(row.failures)?, at: at.as_millis() }
+            }
         },
         Err(error) => {
             tracing::error!(%error, id = id.as_str(), "a message cannot be read");
@@ -184,23 +189,26 @@ fn claim(
 
 /// Returns the state in which a claimed message waits for `pause` and through quiet hours, with no
 /// attempt used up.
-fn postpone(ctx: &mut Context<'_>, row: &Message, pause: Millis) -> Result<Delivery> {
+fn postpone(ctx: &mut Context<'_>, row: &Message, pause: TimeDelta) -> Result<Delivery> {
     let community = community::by_id(ctx.conn, &row.community_id)?.ok_or(Error::NotFound)?;
-    let at = quiet::send_at(
+    let at = send_times::send_at(
         row.kind.purpose(),
-        ctx.now.saturating_add(pause),
+        ctx.now + pause,
         communities::utc_offset(&community.time_zone),
     );
-    Ok(Delivery::Waiting { failed: u32::try_from(row.failures).unwrap_or(u32::MAX), at })
+    Ok(Delivery::Waiting {
+        failed: u32::try_from(row.failures).unwrap_or(u32::MAX),
+        at: at.as_millis(),
+    })
 }
 
 /// Returns the state of a claimed message after a failed attempt.
-fn retry(row: &Message, now: Millis) -> Result<Delivery> {
+fn retry(row: &Message, now: Timestamp) -> Result<Delivery> {
     let current = delivery_state(row)?;
     Ok(if row.urgent {
-        current.retry_code(now, row.expires_at)
+        current.retry_code(now.as_millis(), row.expires_at.as_millis())
     } else {
-        current.after(Event::Unreachable, now, Some(row.expires_at))
+        current.after(Event::Unreachable, now.as_millis(), Some(row.expires_at.as_millis()))
     })
 }
 
@@ -271,28 +279,28 @@ fn find_attempt(ctx: &mut Context<'_>, id: &MessageId, attempt: &str) -> Result<
 
 fn apply_outcome(ctx: &mut Context<'_>, row: &Message, outcome: &SendOutcome) -> Result<()> {
     let current = delivery_state(row)?;
-    let expires = Some(row.expires_at);
+    let expires = Some(row.expires_at).map(Timestamp::as_millis);
     let next = match outcome {
-        SendOutcome::Accepted => current.after(Event::Taken, ctx.now, expires),
+        SendOutcome::Accepted => current.after(Event::Taken, ctx.now.as_millis(), expires),
         SendOutcome::Refused | SendOutcome::NumberRefused => {
-            current.after(Event::Refused, ctx.now, expires)
+            current.after(Event::Refused, ctx.now.as_millis(), expires)
         }
-        SendOutcome::InProgress => current.at_work(ctx.now, expires),
+        SendOutcome::InProgress => current.at_work(ctx.now.as_millis(), expires),
         SendOutcome::Unreachable { pause } => {
-            retry(row, ctx.now)?.not_before(ctx.now.saturating_add(*pause))
+            retry(row, ctx.now)?.not_before((ctx.now + *pause).as_millis())
         }
         SendOutcome::Unknown { pause } => {
             message::mark_unsure(ctx.conn, &row.id, row.at)?;
-            retry(row, ctx.now)?.not_before(ctx.now.saturating_add(*pause))
+            retry(row, ctx.now)?.not_before((ctx.now + *pause).as_millis())
         }
         SendOutcome::Submitted { template, .. } => {
             sms_holds::lift(ctx, template)?;
-            current.after(Event::Taken, ctx.now, expires)
+            current.after(Event::Taken, ctx.now.as_millis(), expires)
         }
         SendOutcome::Postponed { pause } => postpone(ctx, row, *pause)?,
         SendOutcome::Held(cause) => {
             sms_holds::place(ctx, cause, Some(row.kind).filter(|_| !row.urgent))?;
-            postpone(ctx, row, sms_holds::RETRY_MS)?
+            postpone(ctx, row, sms_holds::RETRY)?
         }
     };
 
@@ -316,7 +324,7 @@ pub fn record_delivery_report(
     };
 
     let current = delivery_state(&row)?;
-    let next = current.after(event, ctx.now, Some(row.expires_at));
+    let next = current.after(event, ctx.now.as_millis(), Some(row.expires_at.as_millis()));
     if next == current {
         return Ok(());
     }
@@ -338,18 +346,16 @@ pub fn record_delivery_report(
 }
 
 /// Whether [`clean_up_queue`] has to run. This only reads.
-pub fn needs_cleanup(conn: &mut Connection, now: Millis) -> Result<bool, StoreError> {
-    message::needs_cleanup(conn, now, now.saturating_sub(LEASE_MS))
+pub fn needs_cleanup(conn: &mut Connection, now: Timestamp) -> Result<bool, StoreError> {
+    message::needs_cleanup(conn, now, now - LEASE)
 }
 
 /// Expires outdated messages, counts abandoned attempts as failed, and deletes old records of
 /// one-time codes and attempts.
 pub fn clean_up_queue(ctx: &mut Context<'_>) -> Result<()> {
-    for (id, attempt) in
-        message::list_abandoned_attempts(ctx.conn, ctx.now.saturating_sub(LEASE_MS), BATCH_SIZE)?
-    {
+    for (id, attempt) in message::list_abandoned_attempts(ctx.conn, ctx.now - LEASE, BATCH_SIZE)? {
         if let Some(row) = find_attempt(ctx, &id, attempt.as_deref().unwrap_or(""))? {
-            apply_outcome(ctx, &row, &SendOutcome::Unknown { pause: 0 })?;
+            apply_outcome(ctx, &row, &SendOutcome::Unknown { pause: TimeDelta::ZERO })?;
         }
     }
 
@@ -359,12 +365,12 @@ pub fn clean_up_queue(ctx: &mut Context<'_>) -> Result<()> {
     }
 
     sms_health::delete_old(ctx)?;
-    Ok(message::delete_old_urgent(ctx.conn, ctx.now.saturating_sub(CODE_RETENTION_MS))?)
+    Ok(message::delete_old_urgent(ctx.conn, ctx.now - CODE_RETENTION)?)
 }
 
-/// Returns the number of pending messages, and how long the oldest is overdue in milliseconds. Time
-/// spent waiting during a provider outage counts as overdue.
-pub fn backlog(conn: &mut Connection, now: Millis) -> Result<(i64, Millis), StoreError> {
+/// Returns the number of pending messages, and how long the oldest is overdue. Time spent waiting
+/// during a provider outage counts as overdue.
+pub fn backlog(conn: &mut Connection, now: Timestamp) -> Result<(i64, TimeDelta), StoreError> {
     let (count, due_since) = message::backlog(conn, now)?;
     let standstill = if count > 0 { sms_health::find_outage_start(conn, now)? } else { None };
     let stuck_since = match standstill {
@@ -378,7 +384,7 @@ pub fn backlog(conn: &mut Connection, now: Millis) -> Result<(i64, Millis), Stor
             .into_iter()
             .chain(stuck_since)
             .min()
-            .map_or(0, |since| now.saturating_sub(since).max(0)),
+            .map_or(TimeDelta::ZERO, |since| (now - since).max(TimeDelta::ZERO)),
     ))
 }
 
@@ -400,11 +406,17 @@ fn transition(ctx: &mut Context<'_>, row: &Message, next: Delivery) -> Result<()
 fn delivery_state(row: &Message) -> Result<Delivery> {
     let failures = u32::try_from(row.failures).unwrap_or(u32::MAX);
     Ok(match (row.state, row.because) {
-        (MessageStatus::Waiting, _) => Delivery::Waiting { failed: failures, at: row.at },
-        (MessageStatus::Sending, _) => Delivery::Sending { failed: failures, since: row.at },
-        (MessageStatus::Accepted, _) => Delivery::Accepted { at: row.at },
-        (MessageStatus::Delivered, _) => Delivery::Delivered { at: row.at },
-        (MessageStatus::Failed, Some(because)) => Delivery::Failed { at: row.at, because },
+        (MessageStatus::Waiting, _) => {
+            Delivery::Waiting { failed: failures, at: row.at.as_millis() }
+        }
+        (MessageStatus::Sending, _) => {
+            Delivery::Sending { failed: failures, since: row.at.as_millis() }
+        }
+        (MessageStatus::Accepted, _) => Delivery::Accepted { at: row.at.as_millis() },
+        (MessageStatus::Delivered, _) => Delivery::Delivered { at: row.at.as_millis() },
+        (MessageStatus::Failed, Some(because)) => {
+            Delivery::Failed { at: row.at.as_millis(), because }
+        }
         _ => return Err(inconsistent(&row.id, "has an unknown state")),
     })
 }

@@ -9,8 +9,7 @@
 use std::net::IpAddr;
 
 use yepiao_assembly::message::delivery::{Delivery, Failure};
-use yepiao_election::time::{BEIJING_OFFSET_MS, DAY_MS, HOUR_MS};
-use yepiao_store::Millis;
+use yepiao_election::time::{BEIJING_OFFSET_MS, DAY_MS};
 use yepiao_store::accounts::community::Community;
 use yepiao_store::base::budget_limit::SERVICE_SCOPE;
 use yepiao_store::ids::{CommunityId, MessageId};
@@ -18,13 +17,14 @@ use yepiao_store::owners::code::{self, RateLimit};
 use yepiao_store::owners::message::{Message, MessageStatus};
 pub use yepiao_store::owners::sms_count::Share;
 use yepiao_store::owners::{message_payer, sms_count};
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::{Context, Refusal, Result};
 
 /// How long a notice waits before its quota is checked again.
-pub(crate) const NOTICE_PAUSE_MS: Millis = HOUR_MS;
+pub(crate) const NOTICE_PAUSE: TimeDelta = TimeDelta::hours(1);
 /// How long a code waits before its quota is checked again.
-const CODE_PAUSE_MS: Millis = 30_000;
+const CODE_PAUSE: TimeDelta = TimeDelta::seconds(30);
 /// Unsent messages are only counted once the remaining quota falls to this level.
 const NEAR_LIMIT: i64 = 1_000;
 /// Even a tiny budget lets the operator sign in to raise it.
@@ -68,13 +68,13 @@ pub(super) fn assign(
 }
 
 /// Converts a time to days since 1970 in Beijing time, which providers use for billing.
-pub(crate) const fn to_day(time: Millis) -> i64 {
-    time.saturating_add(BEIJING_OFFSET_MS).div_euclid(DAY_MS)
+pub(crate) const fn to_day(time: Timestamp) -> i64 {
+    time.as_millis().saturating_add(BEIJING_OFFSET_MS).div_euclid(DAY_MS)
 }
 
 /// When the next day's budget begins.
-pub(crate) const fn next_day_at(now: Millis) -> Millis {
-    to_day(now).saturating_add(1).saturating_mul(DAY_MS).saturating_sub(BEIJING_OFFSET_MS)
+pub(crate) fn next_day_at(now: Timestamp) -> Timestamp {
+    now.beijing_midnight() + TimeDelta::days(1)
 }
 
 fn load_sent_today(ctx: &mut Context<'_>, scope: &str, share: Share) -> Result<i64> {
@@ -114,11 +114,11 @@ pub(crate) fn has_room(ctx: &mut Context<'_>, community: &Community, share: Shar
 
 /// How long a message that was just claimed has to wait because its share is spent; `None` if it
 /// may be sent.
-pub(crate) fn find_pause(ctx: &mut Context<'_>, claimed: &Message) -> Result<Option<Millis>> {
+pub(crate) fn find_pause(ctx: &mut Context<'_>, claimed: &Message) -> Result<Option<TimeDelta>> {
     let (community_id, share) = message_payer::find(ctx.conn, &claimed.id)?;
     // The message itself is among those that are being sent.
     let is_spent = count_remaining(ctx, &community_id, share, &[MessageStatus::Sending])? < 0;
-    Ok(is_spent.then_some(if claimed.urgent { CODE_PAUSE_MS } else { NOTICE_PAUSE_MS }))
+    Ok(is_spent.then_some(if claimed.urgent { CODE_PAUSE } else { NOTICE_PAUSE }))
 }
 
 /// Counts a message the first time that its state shows the provider accepted it. A delivery report
@@ -154,7 +154,7 @@ pub fn spend(ctx: &mut Context<'_>, share: Share) -> Result<()> {
 
 /// Reverses a [`spend`] made at `spent_at` for a message that was not sent. Call this last in a
 /// transaction.
-pub(crate) fn refund(ctx: &mut Context<'_>, share: Share, spent_at: Millis) -> Result<()> {
+pub(crate) fn refund(ctx: &mut Context<'_>, share: Share, spent_at: Timestamp) -> Result<()> {
     lock_counts(ctx)?;
     sms_count::add(ctx.conn, to_day(spent_at), SERVICE_SCOPE, share, -1)?;
     Ok(())
@@ -173,8 +173,11 @@ fn lock_counts(ctx: &mut Context<'_>) -> Result<()> {
 /// Returns the key and rate limit for codes that one IP address sends to manually entered numbers.
 fn build_address_limit(ctx: &Context<'_>, address: IpAddr) -> (String, RateLimit) {
     // The interval is negative to tolerate clock skew between instances.
-    let limit =
-        RateLimit { max: ctx.budgets.sms_per_address, period: HOUR_MS, min_interval: -HOUR_MS };
+    let limit = RateLimit {
+        max: ctx.budgets.sms_per_address,
+        period: TimeDelta::hours(1),
+        min_interval: TimeDelta::hours(-1),
+    };
     (ctx.vault.keyed_digest("typed_code_address", &[address.to_string().as_str()]), limit)
 }
 

@@ -8,9 +8,8 @@
 use std::collections::BTreeSet;
 
 use yepiao_election::language::Text;
-use yepiao_election::time::{DAY_MS, MINUTE_MS};
 use yepiao_store::owners::sms_result::{self, Leg, LegOutcome, SmsResult};
-use yepiao_store::{Connection, Millis, StoreError};
+use yepiao_store::{Connection, StoreError, TimeDelta, Timestamp};
 
 use crate::owners::sms_holds::{self, Hold, HoldReason};
 use crate::owners::sms_signature;
@@ -19,7 +18,7 @@ use crate::{Context, Result};
 /// Number of recent results to evaluate.
 const WINDOW: i64 = 20;
 /// How long a result is retained. This matches the longest time that a message can be queued.
-const RETENTION_MS: Millis = 3 * DAY_MS;
+const RETENTION: TimeDelta = TimeDelta::days(3);
 /// Minimum number of failures needed to report a problem.
 const MIN_FAILURES: usize = 5;
 /// Minimum number of affected phones for an outage. With fewer, the phones may be at fault.
@@ -101,14 +100,14 @@ impl SmsProblem {
 }
 
 /// Detects a run of unanswered attempts. `attempts` must be sorted newest first.
-fn detect_unanswered_run(attempts: &[&SmsResult], now: Millis) -> Option<SmsProblem> {
+fn detect_unanswered_run(attempts: &[&SmsResult], now: Timestamp) -> Option<SmsProblem> {
     let run: Vec<&SmsResult> = attempts
         .iter()
         .copied()
         .take_while(|result| result.outcome == LegOutcome::Unanswered)
         .collect();
     let is_lasting =
-        run.len() > 1 && run.last().is_some_and(|first| now.saturating_sub(first.at) >= MINUTE_MS);
+        run.len() > 1 && run.last().is_some_and(|first| now - first.at >= TimeDelta::minutes(1));
     (is_lasting || run.len() >= UNANSWERED_OUTAGE_THRESHOLD)
         .then(|| SmsProblem::new(SmsProblemKind::Unanswered, &run, run.len(), true))
 }
@@ -134,7 +133,7 @@ pub struct SmsHealth {
     pub holds: Vec<Hold>,
     attempts: Vec<SmsResult>,
     reports: Vec<SmsResult>,
-    now: Millis,
+    now: Timestamp,
 }
 
 impl SmsHealth {
@@ -160,7 +159,7 @@ impl SmsHealth {
     }
 
     /// When the provider last accepted a queued message, if that is among the latest attempts.
-    pub fn last_accepted_at(&self) -> Option<Millis> {
+    pub fn last_accepted_at(&self) -> Option<Timestamp> {
         self.attempts
             .iter()
             .find(|result| result.outcome == LegOutcome::Passed)
@@ -169,8 +168,8 @@ impl SmsHealth {
 }
 
 /// Reads the state with three small queries, regardless of the number of communities and messages.
-pub fn read(conn: &mut Connection, now: Millis) -> Result<SmsHealth, StoreError> {
-    let cutoff = now.saturating_sub(RETENTION_MS);
+pub fn read(conn: &mut Connection, now: Timestamp) -> Result<SmsHealth, StoreError> {
+    let cutoff = now - RETENTION;
     Ok(SmsHealth {
         holds: sms_holds::list(conn, now)?,
         attempts: sms_result::list_latest(conn, Leg::Sending, cutoff, WINDOW)?,
@@ -234,8 +233,8 @@ pub fn read_outage(ctx: &mut Context<'_>) -> Result<Outage> {
 /// Returns when the provider stopped accepting all messages, if it has.
 pub(crate) fn find_outage_start(
     conn: &mut Connection,
-    now: Millis,
-) -> Result<Option<Millis>, StoreError> {
+    now: Timestamp,
+) -> Result<Option<Timestamp>, StoreError> {
     let health = read(conn, now)?;
     if let Some(hold) = health.holds.iter().find(|hold| hold.covers_all()) {
         return Ok(Some(hold.since));
@@ -251,7 +250,7 @@ pub(crate) fn tag_phone(ctx: &Context<'_>, phone: &str) -> String {
 }
 
 pub(crate) fn delete_old(ctx: &mut Context<'_>) -> Result<()> {
-    Ok(sms_result::delete_old(ctx.conn, ctx.now.saturating_sub(RETENTION_MS))?)
+    Ok(sms_result::delete_old(ctx.conn, ctx.now - RETENTION)?)
 }
 
 /// Clears holds and failed attempts after the provider accepts a test message.

@@ -8,19 +8,18 @@
 
 use yepiao_assembly::message::set::template_title;
 use yepiao_election::language::Text;
-use yepiao_election::time::DAY_MS;
 use yepiao_store::owners::message::Topic;
 use yepiao_store::owners::sms_hold;
 pub use yepiao_store::owners::sms_hold::{Hold, HoldReason};
-use yepiao_store::{Connection, Millis, StoreError, TextEnum};
+use yepiao_store::{Connection, StoreError, TextEnum, TimeDelta, Timestamp};
 
 use crate::{Context, Result};
 
 /// The pause before a held message is tried again.
-pub const RETRY_MS: Millis = 30_000;
+pub const RETRY: TimeDelta = TimeDelta::seconds(30);
 /// A hold is no longer reported after three days without renewal, because its messages have expired
 /// by then.
-const STALE_MS: Millis = 3 * DAY_MS;
+const STALE: TimeDelta = TimeDelta::days(3);
 
 /// The reason why the provider is currently rejecting a message.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -151,14 +150,14 @@ pub fn describe(hold: &Hold) -> Text<String> {
 }
 
 /// Returns the holds that the operator should know of.
-pub fn list(conn: &mut Connection, now: Millis) -> Result<Vec<Hold>, StoreError> {
-    sms_hold::list(conn, now.saturating_sub(STALE_MS))
+pub fn list(conn: &mut Connection, now: Timestamp) -> Result<Vec<Hold>, StoreError> {
+    sms_hold::list(conn, now - STALE)
 }
 
 /// Returns the kinds of messages that may be tried now.
 pub(crate) fn sendable_topics(
     conn: &mut Connection,
-    now: Millis,
+    now: Timestamp,
 ) -> Result<Vec<Topic>, StoreError> {
     let holds = sms_hold::list(conn, now)?;
     Ok(Topic::ALL
@@ -179,7 +178,7 @@ pub(crate) fn place(ctx: &mut Context<'_>, cause: &HoldCause, topic: Option<Topi
         reason: cause.reason,
         code: cause.code.clone(),
         since: ctx.now,
-        retry_at: ctx.now.saturating_add(RETRY_MS),
+        retry_at: ctx.now + RETRY,
     };
     sms_hold::save(ctx.conn, &hold)?;
 

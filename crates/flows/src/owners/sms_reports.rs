@@ -4,11 +4,10 @@
 //! arrives, for at most a day. The provider's message id is stored for the whole day, to
 //! distinguish known messages from one whose response was lost.
 
-use yepiao_election::time::DAY_MS;
 use yepiao_store::ids::MessageId;
 use yepiao_store::owners::message::Message;
 use yepiao_store::owners::sms_report::{self, Report};
-use yepiao_store::{Connection, Millis, StoreError};
+use yepiao_store::{Connection, StoreError, TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::owners::sending;
@@ -17,9 +16,9 @@ use crate::{Context, Result, StorageLocation};
 /// Column in which the phone number is encrypted.
 const REPORT_PHONE_COLUMN: &str = "sms_reports.phone";
 /// The delay before the first query. Each later delay equals the message's age.
-const FIRST_PAUSE_MS: Millis = 60_000;
+const FIRST_PAUSE: TimeDelta = TimeDelta::minutes(1);
 /// How long to keep polling for a report.
-const RETENTION_MS: Millis = DAY_MS;
+const RETENTION: TimeDelta = TimeDelta::days(1);
 
 /// A message whose delivery report is due to be fetched.
 pub struct ReportQuery {
@@ -27,7 +26,7 @@ pub struct ReportQuery {
     pub phone: Zeroizing<String>,
     /// The provider's own id of the message. It can be empty.
     pub reference: String,
-    pub sent_at: Millis,
+    pub sent_at: Timestamp,
 }
 
 /// Schedules fetching the delivery report for an accepted message.
@@ -36,7 +35,7 @@ pub(crate) fn schedule(
     message: &Message,
     phone: &str,
     reference: &str,
-    sent_at: Millis,
+    sent_at: Timestamp,
 ) -> Result<()> {
     let phone = ctx.vault.seal(
         ctx.rng,
@@ -49,24 +48,24 @@ pub(crate) fn schedule(
         phone: Some(phone),
         reference: reference.to_owned(),
         sent_at,
-        due_at: ctx.now.saturating_add(FIRST_PAUSE_MS),
+        due_at: ctx.now + FIRST_PAUSE,
     };
     Ok(sms_report::add(ctx.conn, &report)?)
 }
 
 /// Whether a query or a deletion is due. This check only reads, so that an idle service causes
 /// no writes.
-pub fn has_due(conn: &mut Connection, now: Millis) -> Result<bool, StoreError> {
+pub fn has_due(conn: &mut Connection, now: Timestamp) -> Result<bool, StoreError> {
     Ok(sms_report::first_due(conn, now)?.is_some())
 }
 
 /// Deletes entries older than a day, and claims the next query that is due.
 pub fn claim_next(ctx: &mut Context<'_>) -> Result<Option<ReportQuery>> {
-    sms_report::delete_old(ctx.conn, ctx.now, ctx.now.saturating_sub(RETENTION_MS))?;
+    sms_report::delete_old(ctx.conn, ctx.now, ctx.now - RETENTION)?;
     let Some(row) = sms_report::first_due(ctx.conn, ctx.now)? else { return Ok(None) };
 
-    let pause = ctx.now.saturating_sub(row.sent_at).max(FIRST_PAUSE_MS);
-    let due_at = ctx.now.saturating_add(pause).min(row.sent_at.saturating_add(RETENTION_MS));
+    let pause = (ctx.now - row.sent_at).max(FIRST_PAUSE);
+    let due_at = (ctx.now + pause).min(row.sent_at + RETENTION);
     let is_claimed = sms_report::postpone(ctx.conn, &row, due_at)?;
     let Some(sealed) = row.phone.as_deref().filter(|_| is_claimed) else { return Ok(None) };
 
@@ -93,7 +92,7 @@ pub fn record(
     is_delivered: bool,
     code: &str,
 ) -> Result<()> {
-    sms_report::forget_phone(ctx.conn, &query.id, query.sent_at.saturating_add(RETENTION_MS))?;
+    sms_report::forget_phone(ctx.conn, &query.id, query.sent_at + RETENTION)?;
     sending::record_delivery_report(ctx, &query.id, is_delivered, code)
 }
 

@@ -6,9 +6,8 @@
 
 use serde::{Deserialize, Serialize};
 use yepiao_election::language::Text;
-use yepiao_election::time::{DAY_MS, HOUR_MS};
 use yepiao_store::owners::sms_signature::{self, SignatureState};
-use yepiao_store::{Connection, Millis};
+use yepiao_store::{Connection, TimeDelta, Timestamp};
 
 use crate::base::column;
 use crate::{Context, Result};
@@ -94,7 +93,11 @@ pub fn list_faults(conn: &mut Connection) -> Result<Vec<CarrierFault>> {
 
 /// Whether the stored status needs refreshing. `signature` is `None` if the provider does not
 /// support status queries.
-pub fn is_check_due(conn: &mut Connection, signature: Option<&str>, now: Millis) -> Result<bool> {
+pub fn is_check_due(
+    conn: &mut Connection,
+    signature: Option<&str>,
+    now: Timestamp,
+) -> Result<bool> {
     Ok(match sms_signature::find(conn)? {
         Some(state) => Some(state.signature.as_str()) != signature || state.due_at <= now,
         None => signature.is_some(),
@@ -121,11 +124,11 @@ pub fn record(
         (None, Some(earlier)) => earlier.faults,
         _ => column::to_json(FAULTS_COLUMN, answer.unwrap_or_default())?,
     };
-    let pause = if answer.is_some_and(<[CarrierFault]>::is_empty) { DAY_MS } else { HOUR_MS };
-    let state = SignatureState {
-        signature: signature.to_owned(),
-        faults,
-        due_at: ctx.now.saturating_add(pause),
+    let pause = if answer.is_some_and(<[CarrierFault]>::is_empty) {
+        TimeDelta::days(1)
+    } else {
+        TimeDelta::hours(1)
     };
+    let state = SignatureState { signature: signature.to_owned(), faults, due_at: ctx.now + pause };
     Ok(sms_signature::add(ctx.conn, &state)?)
 }

@@ -3,11 +3,10 @@
 
 use yepiao_assembly::message::phone::takes_sms;
 use yepiao_election::language::Text;
-use yepiao_election::time::{DAY_MS, HOUR_MS};
 use yepiao_store::accounts::account;
 use yepiao_store::upkeep::alert;
 pub use yepiao_store::upkeep::alert::AlertChannel;
-use yepiao_store::{Connection, Millis, StoreError};
+use yepiao_store::{Connection, StoreError, TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::accounts::join::PHONE_COLUMN;
@@ -17,22 +16,22 @@ use crate::owners::sms_health;
 use crate::{Context, Result, StorageLocation};
 
 /// The delay before repeating an alert that was sent successfully.
-pub const REPEAT_MS: Millis = DAY_MS;
+pub const REPEAT: TimeDelta = TimeDelta::days(1);
 /// The delay before retrying an alert that failed, or whose instance stopped while sending it.
-pub const RETRY_MS: Millis = 15 * 60_000;
+pub const RETRY: TimeDelta = TimeDelta::minutes(15);
 /// A due time beyond this limit was saved while the clock was wrong, and must not suppress the
 /// alert.
-const MAX_PAUSE_MS: Millis = 7 * DAY_MS;
+const MAX_PAUSE: TimeDelta = TimeDelta::days(7);
 const FAILURE_COLUMN: &str = "alerts.failure";
 
 /// Whether an alert with this due time may be sent now.
-pub fn is_due(due_at: Millis, now: Millis) -> bool {
-    !(1..=MAX_PAUSE_MS).contains(&due_at.saturating_sub(now))
+pub fn is_due(due_at: Timestamp, now: Timestamp) -> bool {
+    !(TimeDelta::millis(1)..=MAX_PAUSE).contains(&(due_at - now))
 }
 
 /// Returns true if the alert is due and the caller is the one to send it.
 pub fn claim(ctx: &mut Context<'_>, channel: AlertChannel, subject: &str) -> Result<bool> {
-    let retry_at = ctx.now.saturating_add(RETRY_MS);
+    let retry_at = ctx.now + RETRY;
     Ok(match alert::find_due_time(ctx.conn, channel, subject)? {
         Some(due_at) => {
             is_due(due_at, ctx.now)
@@ -50,7 +49,7 @@ pub fn record_outcome(
     ctx: &mut Context<'_>,
     channel: AlertChannel,
     subjects: &[String],
-    due_at: Millis,
+    due_at: Timestamp,
     failure: Option<&Text<String>>,
 ) -> Result<()> {
     let failure = failure.map(|words| column::to_json(FAILURE_COLUMN, words)).transpose()?;
@@ -65,9 +64,9 @@ pub fn record_outcome(
 pub fn find_failure(
     conn: &mut Connection,
     channel: AlertChannel,
-    now: Millis,
+    now: Timestamp,
 ) -> Result<Option<Text<String>>> {
-    let failure = alert::find_failure(conn, channel, now.saturating_sub(HOUR_MS))?;
+    let failure = alert::find_failure(conn, channel, now - TimeDelta::hours(1))?;
     Ok(failure.map(|text| column::from_json(FAILURE_COLUMN, &text)).transpose()?)
 }
 

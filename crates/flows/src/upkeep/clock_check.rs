@@ -2,23 +2,22 @@
 
 use std::collections::BTreeSet;
 
-use yepiao_election::time::MINUTE_MS;
-use yepiao_store::Millis;
 use yepiao_store::base::clock::{last_seen, set_last_seen};
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::named_list;
 use yepiao_store::ids::CommunityId;
 use yepiao_store::voting::timer::{self, TimerAction};
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::access::Caller;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::rehearsal;
-use crate::base::clock::{self, ClockJump, MAX_DOWNTIME_MS, Tolerance};
+use crate::base::clock::{self, ClockJump, MAX_DOWNTIME, Tolerance};
 use crate::voting::{early_end, polls};
 use crate::{Context, Error, Result};
 
 /// How far the clock may have moved since the person read it.
-const MAX_READING_AGE_MS: Millis = 10 * MINUTE_MS;
+const MAX_READING_AGE: TimeDelta = TimeDelta::minutes(10);
 
 /// Starts watching the clock. Returns the jump if somebody has to confirm the time first.
 ///
@@ -74,7 +73,7 @@ fn list_communities_past_deadline(ctx: &mut Context<'_>) -> Result<BTreeSet<Comm
         let poll = polls::load_as_system(ctx, &timer.poll_id)?;
         let deadline = match timer.action {
             // The computer may have been off for the whole of the voting.
-            TimerAction::Open => poll.course.announced().map(|announced| announced.closes),
+            TimerAction::Open => poll.announcement().map(|announced| announced.closes),
             TimerAction::Close | TimerAction::Final => Some(timer.due_at),
         };
 
@@ -104,14 +103,14 @@ pub fn may_confirm(ctx: &mut Context<'_>, caller: &Caller) -> Result<bool> {
     }
 
     let Some(jump) = clock::find_jump(ctx)? else { return Ok(true) };
-    Ok(jump.now.saturating_sub(jump.last_seen_at).saturating_abs() <= MAX_DOWNTIME_MS)
+    Ok((jump.now - jump.last_seen_at).abs() <= MAX_DOWNTIME)
 }
 
 /// Accepts the machine's time, provided that it is still the time that the caller has read.
 /// Check [`may_confirm`] first.
-pub fn confirm(ctx: &mut Context<'_>, caller: &Caller, read_time: Millis) -> Result<()> {
+pub fn confirm(ctx: &mut Context<'_>, caller: &Caller, read_time: Timestamp) -> Result<()> {
     let Some(jump) = clock::find_jump(ctx)? else { return Ok(()) };
-    if ctx.now.saturating_sub(read_time).saturating_abs() > MAX_READING_AGE_MS {
+    if (ctx.now - read_time).abs() > MAX_READING_AGE {
         let messages =
             ["时间已经变了，请再核对一次", "The time has changed. Please check it again"];
         return Err(Error::field("/now", "outdated", messages));
@@ -119,7 +118,7 @@ pub fn confirm(ctx: &mut Context<'_>, caller: &Caller, read_time: Millis) -> Res
 
     // Only operators can read the service's audit log, but a supervisor must see who ended a vote.
     let account = &caller.account;
-    let details = [("last_seen_at", jump.last_seen_at.into())];
+    let details = [("last_seen_at", jump.last_seen_at.as_millis().into())];
     for community in list_communities_past_deadline(ctx)? {
         audit::record(ctx, &community, Some(account), Action::ClockConfirmed, account, &details)?;
     }

@@ -34,7 +34,7 @@ pub fn load_stage(ctx: &mut Context<'_>, poll: &PollId) -> Result<TourStage> {
     Ok(match poll.phase() {
         // Check the time too, because the poll stays open for about a second after the demo clock
         // jumps past its end.
-        Phase::Open if poll.course.ends().is_some_and(|ends| ctx.now < ends) => TourStage::Voting,
+        Phase::Open if poll.ends_at().is_some_and(|ends| ctx.now < ends) => TourStage::Voting,
         Phase::Open | Phase::Closed | Phase::Counted => TourStage::Closed,
         Phase::Published | Phase::Final | Phase::Filed => TourStage::Result,
         _ => TourStage::Stopped,

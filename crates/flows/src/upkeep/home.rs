@@ -9,7 +9,7 @@ use yepiao_assembly::course::Phase;
 use yepiao_assembly::list::{Purpose, Way};
 use yepiao_election::package::extent_covers;
 use yepiao_election::roll::{UnitAddress, UnitUse, masked_name};
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::ids::{CommunityId, PollId};
 
@@ -32,7 +32,7 @@ const MAX_ENDED_LISTS: usize = 20;
 pub struct Home {
     /// The masked phone number, or `None` if the roll has no number for the owner.
     pub phone: Option<String>,
-    pub phone_changed_at: Option<Millis>,
+    pub phone_changed_at: Option<Timestamp>,
     pub units: Vec<HomeUnit>,
     /// The ids of the polls that cover one of the units, until their voting ends.
     pub polls: Vec<PollId>,
@@ -64,7 +64,7 @@ pub struct HomeList {
 }
 
 pub struct HomeResponse {
-    pub at: Millis,
+    pub at: Timestamp,
     pub is_entered: bool,
     pub is_withdrawn: bool,
     pub is_left_out: bool,

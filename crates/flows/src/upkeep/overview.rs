@@ -13,11 +13,11 @@ use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::term::proposal::{Proposal, Side};
 use yepiao_election::weight::Weight;
-use yepiao_store::Millis;
 use yepiao_store::accounts::community::{self, Community, Filter};
 use yepiao_store::accounts::office;
 use yepiao_store::ids::{AccountId, CommunityId, OfficeId, PollId};
 use yepiao_store::upkeep::overview::{self, Preparations, TurnoutRow};
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::access::OfficeAccess;
 use crate::accounts::committee::StoredTerm;
@@ -35,9 +35,9 @@ use crate::{Context, Error, Result};
 
 /// Number of communities whose polls are in memory at once.
 const BATCH_SIZE: usize = 201;
-/// How long after its announced start a poll that has not opened counts as overdue, in
-/// milliseconds. Opening many polls at once takes some time.
-const OPENING_GRACE_MS: Millis = 15 * 60 * 1000;
+/// How long after its announced start a poll that has not opened counts as overdue. Opening many
+/// polls at once takes some time.
+const OPENING_GRACE: TimeDelta = TimeDelta::minutes(15);
 
 /// The event or duty that a deadline belongs to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -427,7 +427,7 @@ fn list_deadlines(
     facts: &CommunityFacts<'_>,
     tasks: &[Task],
     proposals: &[&Proposal],
-    now: Millis,
+    now: Timestamp,
 ) -> Result<Vec<Deadline>> {
     let open_duties = facts.duties.iter().map(|open_duty| {
         let poll = facts.polls.iter().find(|poll| poll.row.id.as_str() == open_duty.subject);
@@ -463,11 +463,9 @@ fn list_deadlines(
 
 /// The poll's next scheduled date: the start or end of voting, or the end of a publication period.
 /// Other deadlines after the count are listed as duties.
-fn find_next_poll_deadline(poll: &Poll, now: Millis) -> Result<Option<Deadline>> {
-    // The end of a period is exclusive, usually midnight. Subtract 1 ms to get the period's last
-    // day.
-    let last_moment =
-        tasks::backlogs::current_period_end(poll, now).map(|end| end.saturating_sub(1));
+fn find_next_poll_deadline(poll: &Poll, now: Timestamp) -> Result<Option<Deadline>> {
+    // The end of a period is exclusive, and usually midnight.
+    let last_moment = tasks::backlogs::current_period_end(poll, now).map(Timestamp::just_before);
     if let Some(day) = poll.find_expected_start(now) {
         return Ok(Some(Deadline {
             kind: DeadlineKind::VotingBegins,
@@ -478,10 +476,9 @@ fn find_next_poll_deadline(poll: &Poll, now: Millis) -> Result<Option<Deadline>>
     }
 
     let (kind, at) = match poll.phase() {
-        Phase::Announced => (
-            DeadlineKind::VotingBegins,
-            poll.course.announced().map(|announcement| announcement.opens),
-        ),
+        Phase::Announced => {
+            (DeadlineKind::VotingBegins, poll.announcement().map(|announcement| announcement.opens))
+        }
         Phase::Open => (DeadlineKind::VotingEnds, last_moment),
         Phase::RollPublished | Phase::CandidatesPublished | Phase::Published => {
             (DeadlineKind::PublicationEnds, last_moment)
@@ -490,7 +487,7 @@ fn find_next_poll_deadline(poll: &Poll, now: Millis) -> Result<Option<Deadline>>
     };
 
     let Some(at) = at else { return Ok(None) };
-    let is_overdue = at.saturating_add(OPENING_GRACE_MS) < now;
+    let is_overdue = at + OPENING_GRACE < now;
     Ok(Some(Deadline {
         kind,
         day: polls::local_day(poll, at)?,

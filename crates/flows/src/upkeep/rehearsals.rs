@@ -7,8 +7,7 @@
 //! them as a rehearsal, so every page, ballot and notice shows that the vote does not count. It is
 //! deleted after a week.
 
-use yepiao_election::time::DAY_MS;
-use yepiao_store::Millis;
+use yepiao_store::TimeDelta;
 use yepiao_store::accounts::account;
 use yepiao_store::accounts::community::{self, Community};
 use yepiao_store::accounts::membership::{self, Membership};
@@ -25,8 +24,8 @@ use crate::accounts::roles::Permission;
 use crate::owners::rolls;
 use crate::{Context, Refusal, Result, StorageLocation};
 
-/// How long a rehearsal lasts, in milliseconds: a week.
-const LIFETIME_MS: Millis = 7 * DAY_MS;
+/// How long a rehearsal lasts.
+const LIFETIME: TimeDelta = TimeDelta::days(7);
 
 /// Begins a rehearsal of the caller's community, with the same staff.
 pub fn begin(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Community> {
@@ -37,7 +36,7 @@ pub fn begin(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Communit
     }
 
     let id: CommunityId = ctx.new_id();
-    let wipe_at = Some(ctx.now.saturating_add(LIFETIME_MS));
+    let wipe_at = Some(ctx.now + LIFETIME);
     let name = add_title_prefix(&source.name, communities::MAX_NAME_LEN);
     let created_at = ctx.now;
     let rehearsal = Community {

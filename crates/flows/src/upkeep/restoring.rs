@@ -4,7 +4,7 @@ use yepiao_election::language::Text;
 use yepiao_store::upkeep::completeness;
 use yepiao_store::upkeep::contents::{self, Contents};
 use yepiao_store::voting::restoration;
-use yepiao_store::{self as store, Connection, DumpError, MigrationError, Millis, StoreError};
+use yepiao_store::{self as store, Connection, DumpError, MigrationError, StoreError, Timestamp};
 
 use crate::accounts::audit;
 
@@ -33,7 +33,7 @@ pub enum Existing {
     Unused,
     /// The database was restored from this very backup, and nothing has happened since.
     JustRestored {
-        kept_until: Option<Millis>,
+        kept_until: Option<Timestamp>,
     },
     Used(Contents),
     /// The database cannot be read or is incomplete, but it may still have valuable data.
@@ -76,27 +76,27 @@ impl Existing {
 #[derive(Debug)]
 pub struct RestoreMark {
     pub id: String,
-    pub at: Millis,
+    pub at: Timestamp,
     /// The backup's SHA-256, or the name of the tool that loaded it.
     pub source: String,
 }
 
 impl RestoreMark {
     /// Marks a database as restored, which pauses its polls. Returns the time of its last activity.
-    pub fn save(&self, conn: &mut Connection) -> Result<Option<Millis>, StoreError> {
+    pub fn save(&self, conn: &mut Connection) -> Result<Option<Timestamp>, StoreError> {
         restoration::mark_restored(conn, &self.id, self.at, &self.source)?;
 
         find_kept_until(conn)
     }
 }
 
-fn find_kept_until(conn: &mut Connection) -> Result<Option<Millis>, StoreError> {
+fn find_kept_until(conn: &mut Connection) -> Result<Option<Timestamp>, StoreError> {
     Ok(restoration::latest(conn)?.and_then(|row| row.kept_until))
 }
 
 /// Verifies, migrates and marks the data from a backup, in the caller's transaction. Returns the
 /// time of its last activity.
-pub fn adopt(conn: &mut Connection, mark: &RestoreMark) -> Result<Option<Millis>, RestoreError> {
+pub fn adopt(conn: &mut Connection, mark: &RestoreMark) -> Result<Option<Timestamp>, RestoreError> {
     let tables = completeness::find_incomplete_tables(conn)?;
     if !tables.is_empty() {
         return Err(RestoreError::Incomplete(tables));

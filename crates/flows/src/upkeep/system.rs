@@ -1,6 +1,6 @@
 //! Operators' actions that concern the whole service.
 
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 
 use crate::accounts::access::{self, Caller};
 use crate::accounts::audit::{self, Action};
@@ -22,6 +22,6 @@ pub fn record_test_message(ctx: &mut Context<'_>, caller: &Caller) -> Result<()>
 }
 
 /// Refunds the SMS quota for a test message that could not be sent.
-pub fn refund_test_message(ctx: &mut Context<'_>, spent_at: Millis) -> Result<()> {
+pub fn refund_test_message(ctx: &mut Context<'_>, spent_at: Timestamp) -> Result<()> {
     sms_budget::refund(ctx, Share::Operator, spent_at)
 }

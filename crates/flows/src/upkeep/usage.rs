@@ -13,12 +13,13 @@ use yepiao_store::base::search::Pattern;
 use yepiao_store::base::stored_bytes;
 use yepiao_store::ids::CommunityId;
 use yepiao_store::owners::{message, sms_count};
-use yepiao_store::{Connection, Millis, StoreError, TextEnum as _};
+use yepiao_store::{Connection, StoreError, TextEnum as _, Timestamp};
 
 use crate::accounts::access::{self, Caller};
 use crate::accounts::audit::{self, Action};
 use crate::base::budgets::{LimitName, Limits, MAX_LIMIT, mib_to_bytes, warning_level};
 use crate::base::files::room::{self, Storage, StorageSpace};
+use crate::owners::send_times;
 use crate::owners::sms_budget::{self, Share};
 use crate::{Context, Error, Result};
 
@@ -32,7 +33,7 @@ pub struct Month(Date);
 
 impl Month {
     /// Parses a month such as `2027-03`. The default is the month of `now`.
-    pub fn parse(text: Option<&str>, now: Millis) -> Result<Self> {
+    pub fn parse(text: Option<&str>, now: Timestamp) -> Result<Self> {
         let day = match text {
             Some(text) => format!("{text}-01").parse::<Date>().ok().filter(|_| text.len() == 7),
             None => jiff::Span::new()
@@ -211,12 +212,8 @@ pub fn set_limit(
     let scope = community.map_or(SERVICE_SCOPE, CommunityId::as_str);
     budget_limit::set(ctx.conn, scope, name, amount)?;
     if matches!(name, LimitName::SmsPerDay | LimitName::SmsPerEstate) {
-        let send_at = quiet::send_at(quiet::Purpose::Notice, ctx.now, UTC_OFFSET);
-        message::bring_forward(
-            ctx.conn,
-            send_at,
-            ctx.now.saturating_add(sms_budget::NOTICE_PAUSE_MS),
-        )?;
+        let send_at = send_times::send_at(quiet::Purpose::Notice, ctx.now, UTC_OFFSET);
+        message::bring_forward(ctx.conn, send_at, ctx.now + sms_budget::NOTICE_PAUSE)?;
     }
 
     let details = [("limit", name.as_str().into()), ("amount", amount.into())];
@@ -262,7 +259,7 @@ fn find_lowest_limit(stored: &[StoredLimit], names: &[LimitName], option: i64) -
 pub fn list_sms_shortages(
     conn: &mut Connection,
     options: Limits,
-    now: Millis,
+    now: Timestamp,
 ) -> Result<Vec<(Share, Shortage)>, StoreError> {
     let stored = budget_limit::list_all(conn)?;
     let smallest = find_lowest_limit(

@@ -207,7 +207,7 @@ fn check_stored(
 pub fn find_public(ctx: &mut Context<'_>, poll: &PollId, digest: &str) -> Result<(String, File)> {
     let (poll, community) = polls::load_public(ctx, poll)?;
     let named = list(&poll).into_iter().find(|placed| placed.annex.sha256.to_string() == digest);
-    let placed = named.filter(|_| poll.course.announced().is_some()).ok_or(Error::NotFound)?;
+    let placed = named.filter(|_| poll.announcement().is_some()).ok_or(Error::NotFound)?;
     expiry::check_not_erased(ctx, &poll.row.id)?;
     Ok((placed.annex.title.clone(), find_file(ctx, &community.id, digest)?.ok_or(Error::NotFound)?))
 }

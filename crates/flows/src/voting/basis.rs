@@ -79,7 +79,7 @@ fn find_annulled_election(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<P
         return Ok(None);
     }
 
-    let voted_on = polls::local_day(poll, poll.course.ends().unwrap_or(ctx.now))?;
+    let voted_on = polls::local_day(poll, poll.ends_at().unwrap_or(ctx.now))?;
     let newest_first = committee::list_terms(ctx, &poll.row.community_id, i64::MAX, i64::MAX)?;
     let sitting = newest_first.into_iter().find(|stored| stored.term.starts_on <= voted_on);
     let Some(id) = sitting.and_then(|stored| stored.term.poll) else { return Ok(None) };

@@ -3,7 +3,7 @@
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::notice::{Kind, Notice, Part};
 use yepiao_election::rules::Identification;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::{community, membership};
 use yepiao_store::base::cursor::{StaffCursor, TimeCursor};
 use yepiao_store::ids::{CommunityId, PollId};
@@ -12,7 +12,7 @@ use yepiao_store::voting::poll_staff;
 
 use crate::accounts::offices;
 use crate::accounts::roles::{self, Permission, Role};
-use crate::owners::identity_checks::VALID_FOR_MS;
+use crate::owners::identity_checks::VALID_FOR;
 use crate::owners::rolls;
 use crate::voting::casting::independence;
 use crate::voting::polls::{self, Contact, Poll, contact};
@@ -59,8 +59,8 @@ pub fn count_checks(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<i64>> {
         return Ok(None);
     }
 
-    let from = poll.row.public_since.unwrap_or(ctx.now).saturating_sub(VALID_FOR_MS);
-    let until = poll.course.ends().unwrap_or(Millis::MAX);
+    let from = poll.row.public_since.unwrap_or(ctx.now) - VALID_FOR;
+    let until = poll.ends_at().unwrap_or(Timestamp::MAX);
     Ok(Some(identity_check::count_between(ctx.conn, &poll.row.community_id, from, until)?))
 }
 

@@ -4,8 +4,7 @@
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::course::Phase;
 use yepiao_election::language::Text;
-use yepiao_election::time::to_beijing_time;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::AccountId;
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::poll;
@@ -18,7 +17,7 @@ use crate::{Context, Result};
 #[derive(Serialize, Deserialize)]
 struct EarlyEnd {
     /// The time that was confirmed after voting had ended.
-    confirmed: Millis,
+    confirmed: Timestamp,
 }
 
 impl MemoContent for EarlyEnd {
@@ -33,7 +32,7 @@ pub(crate) fn record(ctx: &mut Context<'_>, by: &AccountId) -> Result<()> {
             let poll = polls::load_as_system(ctx, &id)?;
             // A time before the poll existed, as after a flat battery, says nothing about its end.
             let is_early =
-                poll.course.ends().is_some_and(|end| (poll.row.created_at..end).contains(&ctx.now));
+                poll.ends_at().is_some_and(|end| (poll.row.created_at..end).contains(&ctx.now));
 
             if is_early && memos::read::<EarlyEnd>(ctx, &poll)?.is_empty() {
                 let poll = polls::lock_as_system(ctx, &id)?;
@@ -47,7 +46,7 @@ pub(crate) fn record(ctx: &mut Context<'_>, by: &AccountId) -> Result<()> {
 
 pub(super) fn describe(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Text<String>>> {
     let memo = memos::read::<EarlyEnd>(ctx, poll)?.pop();
-    let Some(time) = memo.and_then(|memo| to_beijing_time(memo.confirmed)) else { return Ok(None) };
+    let Some(time) = memo.and_then(|memo| memo.confirmed.to_beijing()) else { return Ok(None) };
 
     let chinese = time.strftime("%Y年%-m月%-d日 %H:%M");
     let english = time.strftime("%-d %B %Y, %H:%M");

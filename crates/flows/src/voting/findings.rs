@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::weight::Weight;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::voting::objection::{
     self, FindingRow, Objection, ObjectionDecision, ObjectionTopic,
 };
@@ -28,8 +28,8 @@ pub struct Upheld {
     pub number: i64,
     pub about: ObjectionTopic,
     pub summary: String,
-    pub raised_at: Millis,
-    pub answered_at: Millis,
+    pub raised_at: Timestamp,
+    pub answered_at: Timestamp,
     pub voters: Vec<i64>,
     pub miscount: bool,
     /// The figure that the answer publishes. On its own, it can only put a warning on a result.

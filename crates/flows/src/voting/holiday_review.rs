@@ -23,7 +23,7 @@ pub(super) fn find_holiday_concerns(
         return Ok(Vec::new());
     }
 
-    let voting = meeting.map(|meeting| (meeting.opens, meeting.closes));
+    let voting = meeting.map(|meeting| (meeting.opens.as_millis(), meeting.closes.as_millis()));
     let history = History { voting, ..history.clone() };
     if phase != Phase::Draft {
         return Ok(check_plan(poll.rules.rules(), &history, phase));

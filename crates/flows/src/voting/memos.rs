@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::{AccountId, MemoId, PollId};
 use yepiao_store::voting::memo;
 use yepiao_store::voting::memo::MemoKind;
@@ -30,7 +30,7 @@ pub struct Memo<T> {
     pub id: MemoId,
     /// The writer's name.
     pub author: String,
-    pub recorded_at: Millis,
+    pub recorded_at: Timestamp,
     pub content: T,
 }
 

@@ -61,7 +61,7 @@ fn is_published(poll: &Poll, topic: ObjectionTopic) -> bool {
     match topic {
         ObjectionTopic::Roll => poll.course.roll().is_some(),
         ObjectionTopic::Candidates => poll.course.candidates().is_some(),
-        ObjectionTopic::Notice => poll.course.announced().is_some(),
+        ObjectionTopic::Notice => poll.announcement().is_some(),
         ObjectionTopic::Ballot => poll.phase() >= Phase::Open,
         ObjectionTopic::Result => poll.course.result().is_some(),
     }

@@ -3,7 +3,7 @@
 
 use yepiao_assembly::course::{LegalPeriod, Phase};
 use yepiao_assembly::notice::Window;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 
 use crate::voting::notices;
 use crate::voting::polls::{self, Poll};
@@ -12,15 +12,15 @@ use crate::{Context, Result};
 pub struct ActualPeriod {
     pub period: LegalPeriod,
     /// When its subject was published online, or when its notice was posted if that was later.
-    pub began: Millis,
+    pub began: Timestamp,
     /// When the poll moved on. `None` while the period is running.
-    pub ended: Option<Millis>,
+    pub ended: Option<Timestamp>,
 }
 
 /// The time during which owners could stand for election.
 pub struct NominationPeriod {
-    pub began: Millis,
-    pub ended: Millis,
+    pub began: Timestamp,
+    pub ended: Timestamp,
     /// The dates in the newest call for candidates, if there is one.
     pub announced: Option<Window>,
 }
@@ -36,16 +36,17 @@ pub fn list(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<ActualPeriod>> {
 
     let mut periods = Vec::new();
     for dates in poll.timetable() {
+        let start = Timestamp::from_millis(dates.began);
         let (began, ended) = match dates.period {
-            LegalPeriod::Roll => (dates.began, find_end(Phase::RollPublished)),
-            LegalPeriod::Candidates => (dates.began, find_end(Phase::CandidatesPublished)),
+            LegalPeriod::Roll => (start, find_end(Phase::RollPublished)),
+            LegalPeriod::Candidates => (start, find_end(Phase::CandidatesPublished)),
             LegalPeriod::Notice => {
                 // The timetable ignores a late posting if the chair waived the period.
                 let posted = notices::find_meeting_posting(ctx, poll)?;
-                (dates.began.max(posted.unwrap_or(dates.began)), poll.course.begins())
+                (start.max(posted.unwrap_or(start)), poll.begins_at())
             }
-            LegalPeriod::VoteWindow => (dates.began, poll.course.ends()),
-            LegalPeriod::ResultComment => (dates.began, find_end(Phase::Published)),
+            LegalPeriod::VoteWindow => (start, poll.ends_at()),
+            LegalPeriod::ResultComment => (start, find_end(Phase::Published)),
             LegalPeriod::ResultPublish | LegalPeriod::Filing => continue,
         };
 
@@ -68,5 +69,9 @@ pub fn find_nomination(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Nomi
 
     // Nominations are accepted while the roll is on display. The phase named after them only adds
     // their review.
-    Ok(Some(NominationPeriod { began: roll.at, ended: candidates.at, announced }))
+    Ok(Some(NominationPeriod {
+        began: Timestamp::from_millis(roll.at),
+        ended: Timestamp::from_millis(candidates.at),
+        announced,
+    }))
 }

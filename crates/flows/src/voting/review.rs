@@ -15,7 +15,7 @@ use yepiao_assembly::spelling::name;
 use yepiao_election::package::{AgendaItem, Scope};
 use yepiao_election::rules::CalendarFault;
 use yepiao_store::upkeep::erasure;
-use yepiao_store::{self as store, Millis, text_enum};
+use yepiao_store::{self as store, Timestamp, text_enum};
 
 use crate::accounts::committee;
 use crate::owners::rolls::namesakes;
@@ -43,7 +43,7 @@ pub struct Concern {
     /// fixed.
     pub step: Option<WarnedStep>,
     /// The deadline for fixing the problem.
-    pub due: Option<Millis>,
+    pub due: Option<Timestamp>,
     /// Whether the deadline has passed, or the poll has moved on without a required notice.
     pub is_overdue: bool,
 }
@@ -130,7 +130,7 @@ fn find_delivery_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Co
     } else {
         // Deliveries can still be recorded between the end of voting and the count, so nothing is
         // missed then.
-        let due = poll.course.ends().filter(|_| poll.phase() == Phase::Open);
+        let due = poll.ends_at().filter(|_| poll.phase() == Phase::Open);
         Concern { finding: Finding::Undelivered(count), step: None, due, is_overdue: false }
     };
     Ok((count > 0).then_some(concern))
@@ -343,7 +343,7 @@ fn find_date_concerns(
             (announced_on, voting.map(|stage| stage.from), voting.and_then(|stage| stage.until))
         }
         Some(Meeting { opens, closes }) => {
-            let posting_deadline = planner.post_meeting_by(opens)?;
+            let posting_deadline = planner.post_meeting_by(opens.as_millis())?;
             if posting_deadline < history.today {
                 let last_day = planner.last_day(history.today, rules.notice_days.value)?;
                 findings.push(Finding::PeriodsOverlap {
@@ -357,15 +357,15 @@ fn find_date_concerns(
                 findings.push(Finding::PostingTight(posting_deadline));
             }
 
-            let last_date = calendar.date_at(closes.saturating_sub(1))?;
+            let last_date = calendar.date_at(closes.just_before().as_millis())?;
             let days = last_date
-                .duration_since(calendar.date_at(opens)?)
+                .duration_since(calendar.date_at(opens.as_millis())?)
                 .as_hours()
                 .div_euclid(24)
                 .saturating_add(1);
             let recommended_days = MIN_VOTING_DAYS.min(rules.vote_window_days.value.max.into());
             findings.extend((days < recommended_days).then_some(Finding::VotingShort(days)));
-            (history.today, Some(calendar.date_at(opens)?), Some(last_date))
+            (history.today, Some(calendar.date_at(opens.as_millis())?), Some(last_date))
         }
     };
 
@@ -397,9 +397,9 @@ fn find_date_concerns(
 /// The last day for posting the meeting's notice, so that voting begins on time. `None` before the
 /// announcement.
 pub(crate) fn find_meeting_posting_day(poll: &Poll) -> Result<Option<Date>> {
-    let Some(meeting) = poll.course.announced() else { return Ok(None) };
+    let Some(meeting) = poll.announcement() else { return Ok(None) };
     Ok(Planner::new(poll.rules.rules())
-        .post_meeting_by(meeting.opens)
+        .post_meeting_by(meeting.opens.as_millis())
         .ok()
         .max(Some(local_day(poll, meeting.at)?)))
 }
@@ -415,12 +415,16 @@ pub(crate) fn find_posting_day(
     let start_date = history.reached.get(&phase).copied();
     Ok(match (kind, history.voting) {
         (Kind::Meeting, Some(_)) => find_meeting_posting_day(poll)?,
-        (Kind::Counting, Some((_, closes))) => Some(local_day(poll, closes.saturating_sub(1))?),
+        (Kind::Counting, Some((_, closes))) => {
+            Some(local_day(poll, Timestamp::from_millis(closes.saturating_sub(1)))?)
+        }
         (Kind::GroupFormed, _) => None,
         // An extension must be posted the same day, or owners will think that voting has ended.
-        (Kind::Extension, _) => {
-            poll.course.extended().map(|extension| local_day(poll, extension.at)).transpose()?
-        }
+        (Kind::Extension, _) => poll
+            .course
+            .extended()
+            .map(|extension| local_day(poll, Timestamp::from_millis(extension.at)))
+            .transpose()?,
         _ => start_date
             .and_then(|start_date| planner.post_notice_by(phase, start_date, history).ok()),
     })
@@ -431,7 +435,7 @@ fn find_notice_concern(
     poll: &Poll,
     history: &History,
     required: RequiredNotice,
-    now: Millis,
+    now: Timestamp,
 ) -> Result<Option<Concern>> {
     let RequiredNotice { kind, phase, status } = required;
     let finding = match status {
@@ -443,7 +447,9 @@ fn find_notice_concern(
     };
 
     let last_day = find_posting_day(poll, history, kind, phase)?;
-    let due = last_day.and_then(|day| poll.rules.rules().calendar.value.end_of(day).ok());
+    let due = last_day
+        .and_then(|day| poll.rules.rules().calendar.value.end_of(day).ok())
+        .map(Timestamp::from_millis);
     let is_overdue = poll.phase() > phase || due.is_some_and(|due| now >= due);
     Ok(Some(Concern { finding, step: None, due, is_overdue }))
 }
@@ -455,7 +461,7 @@ fn find_period_concern(
     history: &History,
     kind: Kind,
     phase: Phase,
-    since: Millis,
+    since: Timestamp,
 ) -> Result<Option<Concern>> {
     let rules = poll.rules.rules();
     let period = match kind.period() {
@@ -470,7 +476,7 @@ fn find_period_concern(
         history.reached.iter().find(|(reached, _)| **reached > phase).map(|(_, day)| *day);
     let next = match history.voting {
         Some((opens, _)) if kind == Kind::Meeting && next_phase_date.is_none() => {
-            Some(local_day(poll, opens)?.max(history.today))
+            Some(local_day(poll, Timestamp::from_millis(opens))?.max(history.today))
         }
         _ => next_phase_date,
     };

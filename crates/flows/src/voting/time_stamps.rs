@@ -9,8 +9,7 @@ use std::ops::RangeInclusive;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use yepiao_crypto::hash::Digest;
-use yepiao_election::time::MINUTE_MS;
-use yepiao_store::Millis;
+use yepiao_store::TimeDelta;
 use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::voting::count;
 use yepiao_store::voting::time_stamp::{self, StampRequest, StampedKind};
@@ -21,9 +20,9 @@ use crate::{Context, Result, ResultExt as _};
 
 /// The minimum interval between timestamps for one board. Timestamps cost money, and there is no
 /// limit on how often staff can post.
-const BOARD_INTERVAL_MS: Millis = 10 * MINUTE_MS;
+const BOARD_INTERVAL: TimeDelta = TimeDelta::minutes(10);
 /// The delay before a digest is retried. No other instance submits it during this time.
-const RETRY_DELAY_MS: Millis = 5 * MINUTE_MS;
+const RETRY_DELAY: TimeDelta = TimeDelta::minutes(5);
 
 /// The kind of document to timestamp.
 #[derive(Debug, Clone, Copy)]
@@ -66,7 +65,7 @@ pub fn request(
         // A checkpoint covers the earlier ones.
         time_stamp::delete_untried_checkpoints(ctx.conn, community)?;
         let last_attempt = time_stamp::find_last_board_attempt(ctx.conn, community)?;
-        due_at = last_attempt.map_or(due_at, |at| at.saturating_add(BOARD_INTERVAL_MS).max(due_at));
+        due_at = last_attempt.map_or(due_at, |at| (at + BOARD_INTERVAL).max(due_at));
     }
 
     let request = StampRequest {
@@ -89,12 +88,7 @@ pub fn find_due(ctx: &mut Context<'_>) -> Result<Option<Digest>> {
 
 /// Claims a due digest for one attempt. Returns false if another instance has already claimed it.
 pub fn claim(ctx: &mut Context<'_>, digest: Digest) -> Result<bool> {
-    Ok(time_stamp::claim(
-        ctx.conn,
-        &digest.to_string(),
-        ctx.now,
-        ctx.now.saturating_add(RETRY_DELAY_MS),
-    )?)
+    Ok(time_stamp::claim(ctx.conn, &digest.to_string(), ctx.now, ctx.now + RETRY_DELAY)?)
 }
 
 /// Stores the authority's reply, or the reason why the request failed.

@@ -7,14 +7,13 @@ use yepiao_assembly::course::{
 use yepiao_assembly::role::Role;
 use yepiao_election::outcome::least_participation;
 use yepiao_election::package::candidates_digest;
-use yepiao_election::time::DAY_MS;
 use yepiao_election::weight::Weight;
 use yepiao_store::ids::{PollId, RollId};
 use yepiao_store::upkeep::overview::{self, Preparations};
 use yepiao_store::voting::objection::ObjectionTopic;
 use yepiao_store::voting::paper;
 use yepiao_store::voting::poll_step::StepAction;
-use yepiao_store::{Millis, TextEnum};
+use yepiao_store::{TextEnum, TimeDelta, Timestamp};
 
 use crate::accounts::rehearsal;
 use crate::owners::rolls;
@@ -26,7 +25,7 @@ use crate::voting::polls::{Milestone, Poll, list_milestones, notice_posted_since
 use crate::voting::{nominations, opening, polls, rulings};
 use crate::{CommunityAccess, Context, Error, Permission, Refusal, Result, ResultExt as _};
 
-const HALF_HOUR_MS: Millis = 30 * 60_000;
+const HALF_HOUR: TimeDelta = TimeDelta::minutes(30);
 
 /// The next step.
 #[derive(Debug)]
@@ -39,10 +38,10 @@ pub struct UpcomingStep {
     /// The conditions for this step that the poll's state machine checks and that are not met yet.
     pub obstacles: Vec<Obstacle>,
     /// The earliest time at which the step is possible, if all remaining work were done now.
-    pub earliest: Option<Millis>,
+    pub earliest: Option<Timestamp>,
     /// For an announcement step: the earliest start and end of voting, if the poll is announced at
     /// `earliest`.
-    pub voting_window: Option<(Millis, Millis)>,
+    pub voting_window: Option<(Timestamp, Timestamp)>,
     /// The community's newest roll version, if the step publishes the roll.
     pub roll_version: Option<RollId>,
 }
@@ -64,7 +63,7 @@ pub enum PhaseProgress {
         papers_pending: bool,
         /// The deadline for entering envelopes from ballot boxes. It is set while the count is
         /// waiting for them.
-        entries_until: Option<Millis>,
+        entries_until: Option<Timestamp>,
         /// How many trustees are needed to decrypt the totals.
         required_trustee_count: usize,
         /// Number of trustees who have signed the closing statement.
@@ -161,11 +160,11 @@ pub fn load_timeline(
 
 /// Lists the extension limits that can be chosen when preparing an announced poll's opening, in
 /// steps of one day.
-pub fn list_extension_ends(poll: &Poll) -> Vec<Millis> {
-    let ends = poll.course.ends().filter(|_| poll.phase() == Phase::Announced);
+pub fn list_extension_ends(poll: &Poll) -> Vec<Timestamp> {
+    let ends = poll.ends_at().filter(|_| poll.phase() == Phase::Announced);
     let max_days = poll.rules.rules().extension.value.days(poll.election().is_some());
     let Some((ends, max_days)) = ends.zip(max_days) else { return Vec::new() };
-    (1..=i64::from(max_days)).map(|days| ends.saturating_add(days.saturating_mul(DAY_MS))).collect()
+    (1..=i64::from(max_days)).map(|days| ends + TimeDelta::days(days)).collect()
 }
 
 /// Returns the progress of voting or counting, or `None` in any other phase.
@@ -224,19 +223,21 @@ fn build_chair_step(ctx: &Context<'_>, poll: &Poll, action: Action) -> UpcomingS
 }
 
 fn build_step(actor: Actor, ctx: &Context<'_>, poll: &Poll, action: Action) -> UpcomingStep {
-    build_step_at(actor, poll.course.clamp_time(ctx.now), poll, action)
+    build_step_at(actor, poll.clamp_time(ctx.now), poll, action)
 }
 
-fn build_step_at(actor: Actor, at: Millis, poll: &Poll, action: Action) -> UpcomingStep {
-    let act = Act { by: actor, at, action, override_reason: None };
+fn build_step_at(actor: Actor, at: Timestamp, poll: &Poll, action: Action) -> UpcomingStep {
+    let act = Act { by: actor, at: at.as_millis(), action, override_reason: None };
     let action_name = StepAction::from(&act.action);
     let Outlook { obstacles, earliest } =
         poll.course.outlook_with(&act, &poll.notices(), &poll.rules);
     let voting_window = earliest.as_ref().and_then(|act| match act.action {
-        Action::Announce { opens, closes, .. } => Some((opens, closes)),
+        Action::Announce { opens, closes, .. } => {
+            Some((Timestamp::from_millis(opens), Timestamp::from_millis(closes)))
+        }
         _ => None,
     });
-    let earliest = earliest.map(|act| act.at);
+    let earliest = earliest.map(|act| Timestamp::from_millis(act.at));
 
     UpcomingStep {
         action: action_name,
@@ -249,16 +250,13 @@ fn build_step_at(actor: Actor, at: Millis, poll: &Poll, action: Action) -> Upcom
 }
 
 /// Adjusts a step for a rehearsal: legal periods are skipped, so voting can begin within an hour.
-fn adjust_for_rehearsal(mut next: UpcomingStep, now: Millis) -> UpcomingStep {
+fn adjust_for_rehearsal(mut next: UpcomingStep, now: Timestamp) -> UpcomingStep {
     if next.missing.is_empty() {
         next.obstacles.retain(|obstacle| !obstacle.can_be_set_aside);
         next.earliest = Some(now);
-        let opens = now
-            .saturating_add(2 * HALF_HOUR_MS)
-            .div_euclid(HALF_HOUR_MS)
-            .saturating_mul(HALF_HOUR_MS);
-        next.voting_window = (next.action == StepAction::Announce)
-            .then(|| (opens, opens.saturating_add(2 * HALF_HOUR_MS)));
+        let opens = (now + TimeDelta::hours(1)).round_down(HALF_HOUR);
+        next.voting_window =
+            (next.action == StepAction::Announce).then(|| (opens, opens + TimeDelta::hours(1)));
     }
     next
 }
@@ -355,7 +353,10 @@ fn build_start_voting_step(
             (None, list_missing_preparations(&overview::load_preparations(ctx.conn, &[id])?, poll))
         }
     };
-    let action = Action::Open { opening: summary, notice_since: notice_posted_since(poll) };
+    let action = Action::Open {
+        opening: summary,
+        notice_since: notice_posted_since(poll).map(Timestamp::as_millis),
+    };
     Ok(UpcomingStep { missing, ..build_step(actor, ctx, poll, action) })
 }
 

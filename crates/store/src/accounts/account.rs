@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use crate::base::prelude::*;
 use crate::base::schema::accounts;
 use crate::ids::AccountId;
-use crate::{BATCH_SIZE, Connection, Millis, Result, plus_one};
+use crate::{BATCH_SIZE, Connection, Result, Timestamp, plus_one};
 
 /// Somebody who can sign in.
 #[derive(Queryable, Selectable, Insertable)]
@@ -25,7 +25,7 @@ pub struct Account {
     pub phone: Option<String>,
     /// Whether this is an operator's account.
     pub operator: bool,
-    pub created_at: Millis,
+    pub created_at: Timestamp,
 }
 
 /// Inserts an account. Returns `StoreError::Duplicate` if the login is already taken.

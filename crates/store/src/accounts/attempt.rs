@@ -3,7 +3,7 @@
 use crate::base::clock::latest_credible;
 use crate::base::prelude::*;
 use crate::base::schema::sign_in_attempts::{self, dsl};
-use crate::{Connection, Millis, Result, plus_one};
+use crate::{Connection, Result, Timestamp, plus_one};
 
 /// The counter of sign-in attempts for one login.
 #[derive(Queryable, Selectable, Insertable)]
@@ -13,9 +13,9 @@ pub struct Attempts {
     pub login_digest: String,
     /// Number of attempts since the last successful sign-in, including the current one.
     pub failures: i64,
-    pub last_at: Millis,
+    pub last_at: Timestamp,
     /// Sign-in attempts are rejected until this time.
-    pub locked_until: Millis,
+    pub locked_until: Timestamp,
 }
 
 /// Counts an attempt before the password is checked, so that parallel attempts get different
@@ -24,7 +24,7 @@ pub struct Attempts {
 pub fn increment_count(
     conn: &mut Connection,
     login_digest: &str,
-    now: Millis,
+    now: Timestamp,
 ) -> Result<Option<i64>> {
     let is_unlocked = dsl::locked_until.le(now).or(dsl::last_at.gt(latest_credible(now)));
     let row = dsl::sign_in_attempts.find(login_digest).filter(is_unlocked);
@@ -45,18 +45,18 @@ pub fn increment_count(
         login_digest: login_digest.to_owned(),
         failures: 1,
         last_at: now,
-        locked_until: 0,
+        locked_until: Timestamp::EPOCH,
     };
     diesel::insert_into(dsl::sign_in_attempts).values(first).execute(conn)?;
     Ok(Some(1))
 }
 
 /// Returns the time until which the login is locked, or `None` if there were no sign-in attempts.
-pub fn locked_until(conn: &mut Connection, login_digest: &str) -> Result<Option<Millis>> {
+pub fn locked_until(conn: &mut Connection, login_digest: &str) -> Result<Option<Timestamp>> {
     Ok(dsl::sign_in_attempts.find(login_digest).select(dsl::locked_until).first(conn).optional()?)
 }
 
-pub fn lock(conn: &mut Connection, login_digest: &str, until: Millis) -> Result<()> {
+pub fn lock(conn: &mut Connection, login_digest: &str, until: Timestamp) -> Result<()> {
     diesel::update(dsl::sign_in_attempts.find(login_digest))
         .set(dsl::locked_until.eq(until))
         .execute(conn)?;
@@ -64,7 +64,7 @@ pub fn lock(conn: &mut Connection, login_digest: &str, until: Millis) -> Result<
 }
 
 /// Resets this login's counter. Also deletes the counters that have had no attempts since `cutoff`.
-pub fn reset_count(conn: &mut Connection, login_digest: &str, cutoff: Millis) -> Result<()> {
+pub fn reset_count(conn: &mut Connection, login_digest: &str, cutoff: Timestamp) -> Result<()> {
     let old = dsl::last_at.lt(cutoff).and(dsl::locked_until.lt(cutoff));
     diesel::delete(dsl::sign_in_attempts.filter(dsl::login_digest.eq(login_digest).or(old)))
         .execute(conn)?;

@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use crate::base::prelude::*;
 use crate::base::schema::{audit_entries, chains};
 use crate::ids::{AccountId, CommunityId};
-use crate::{BATCH_SIZE, Connection, Millis, Result, plus_one, write};
+use crate::{BATCH_SIZE, Connection, Result, Timestamp, plus_one, write};
 
 /// An entry of the audit log. It never changes ([`crate::base::guards`]).
 #[derive(Queryable, Selectable, Insertable)]
@@ -15,7 +15,7 @@ pub struct Entry {
     pub chain: String,
     /// Position in the chain, from 0, without gaps.
     pub seq: i64,
-    pub at: Millis,
+    pub at: Timestamp,
     /// The account that acted; `None` for the command line and for callers without an account.
     pub account_id: Option<AccountId>,
     /// The name of the action.
@@ -157,7 +157,7 @@ pub fn has_acted(
     conn: &mut Connection,
     chain: &str,
     account: &AccountId,
-    period: RangeInclusive<Millis>,
+    period: RangeInclusive<Timestamp>,
     ignored_action: &str,
 ) -> Result<bool> {
     let rows = audit_entries::table
@@ -175,7 +175,7 @@ pub fn list_actors(
     community: &CommunityId,
     actions: &[&str],
     object: &str,
-    from: Millis,
+    from: Timestamp,
 ) -> Result<Vec<AccountId>> {
     let rows = audit_entries::table
         .filter(audit_entries::chain.eq(community))

@@ -8,7 +8,7 @@ use crate::base::prelude::*;
 use crate::base::schema::{communities, memberships};
 use crate::base::search::{Pattern, matches_pattern};
 use crate::ids::{AccountId, CommunityId, OfficeId};
-use crate::{Connection, Millis, Result, StoredDate, plus_one};
+use crate::{Connection, Result, StoredDate, Timestamp, plus_one};
 
 #[derive(Queryable, Selectable, Insertable)]
 #[diesel(table_name = communities, treat_none_as_default_value = false)]
@@ -23,13 +23,13 @@ pub struct Community {
     pub rules: String,
     /// IANA name of the time zone.
     pub time_zone: String,
-    pub created_at: Millis,
+    pub created_at: Timestamp,
     /// The date on which the preparatory group was formed.
     pub group_formed_on: Option<StoredDate>,
     /// For a rehearsal, the id of the real community; `None` for a real community.
     pub rehearsal_of: Option<CommunityId>,
     /// For a rehearsal, the time at which it will be deleted.
-    pub wipe_at: Option<Millis>,
+    pub wipe_at: Option<Timestamp>,
     /// The subdistrict office whose staff supervise it.
     pub office_id: Option<OfficeId>,
     /// Set if the community uses the national rules only because its place has no rule set.
@@ -72,7 +72,7 @@ pub fn rehearsal(conn: &mut Connection, id: &CommunityId) -> Result<Option<Commu
     Ok(rows.first(conn).optional()?)
 }
 
-pub fn expired_rehearsals(conn: &mut Connection, now: Millis) -> Result<Vec<Community>> {
+pub fn expired_rehearsals(conn: &mut Connection, now: Timestamp) -> Result<Vec<Community>> {
     let rows = communities::table
         .filter(communities::rehearsal_of.is_not_null())
         .filter(communities::wipe_at.le(now));

@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::{accounts, company_staff};
 use crate::ids::{AccountId, CommunityId};
-use crate::{Connection, Millis, Result};
+use crate::{Connection, Result, Timestamp};
 
 /// An account of the property company.
 #[derive(Queryable)]
@@ -18,7 +18,7 @@ pub fn add(
     conn: &mut Connection,
     community: &CommunityId,
     account: &AccountId,
-    now: Millis,
+    now: Timestamp,
 ) -> Result<()> {
     let row = (
         company_staff::community_id.eq(community),

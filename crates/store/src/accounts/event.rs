@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::account_events;
 use crate::ids::{AccountId, CommunityId};
-use crate::{Connection, Millis, Result, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum};
 
 column_enum! {
     pub enum EventKind {
@@ -39,11 +39,11 @@ pub struct Event {
     pub account_id: AccountId,
     pub kind: EventKind,
     /// When the event takes effect.
-    pub at: Millis,
+    pub at: Timestamp,
     /// `None` if the event applies in every community.
     pub community_id: Option<CommunityId>,
     pub by_id: Option<AccountId>,
-    pub as_of: Millis,
+    pub as_of: Timestamp,
     pub subject: Option<String>,
     pub name: Option<String>,
 }

@@ -4,7 +4,7 @@ use crate::accounts::membership::Role;
 use crate::base::prelude::*;
 use crate::base::schema::invitations;
 use crate::ids::{AccountId, CommunityId, InvitationId, OfficeId};
-use crate::{Connection, Millis, Result, TextEnum, column_enum, text_column};
+use crate::{Connection, Result, TextEnum, Timestamp, column_enum, text_column};
 
 column_enum! {
     /// Why a link became invalid before it expired.
@@ -73,8 +73,8 @@ pub struct Invitation {
     pub property_staff: bool,
     /// The account that created the invitation; `None` if it was created on the command line.
     pub invited_by: Option<AccountId>,
-    pub created_at: Millis,
-    pub expires_at: Millis,
+    pub created_at: Timestamp,
+    pub expires_at: Timestamp,
     pub ended: Option<InvitationEndReason>,
     /// The invitee's name, if the inviter entered one.
     pub name: Option<String>,
@@ -88,7 +88,11 @@ pub fn add(conn: &mut Connection, invitation: &Invitation) -> Result<()> {
 }
 
 /// The invitation with this digest, if it is unused and has not expired.
-pub fn find_valid(conn: &mut Connection, digest: &str, now: Millis) -> Result<Option<Invitation>> {
+pub fn find_valid(
+    conn: &mut Connection,
+    digest: &str,
+    now: Timestamp,
+) -> Result<Option<Invitation>> {
     let row = invitations::table
         .filter(invitations::digest.eq(digest))
         .filter(invitations::ended.is_null())
@@ -104,7 +108,7 @@ pub fn by_digest(conn: &mut Connection, digest: &str) -> Result<Option<Invitatio
 
 /// Like [`find_valid`], but marks the invitation as used. If calls run concurrently, only one gets
 /// the invitation.
-pub fn consume(conn: &mut Connection, digest: &str, now: Millis) -> Result<Option<Invitation>> {
+pub fn consume(conn: &mut Connection, digest: &str, now: Timestamp) -> Result<Option<Invitation>> {
     let row = invitations::table
         .filter(invitations::digest.eq(digest))
         .filter(invitations::ended.is_null())

@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::known_browsers::{self, dsl};
 use crate::ids::AccountId;
-use crate::{Connection, Millis, Result};
+use crate::{Connection, Result, Timestamp};
 
 #[derive(Insertable)]
 #[diesel(table_name = known_browsers, treat_none_as_default_value = false)]
@@ -11,7 +11,7 @@ pub struct KnownBrowser {
     /// SHA-256 of the secret in the browser's cookie, hexadecimal.
     pub id: String,
     pub account_id: AccountId,
-    pub expires_at: Millis,
+    pub expires_at: Timestamp,
 }
 
 pub fn add(conn: &mut Connection, browser: &KnownBrowser) -> Result<()> {
@@ -19,7 +19,12 @@ pub fn add(conn: &mut Connection, browser: &KnownBrowser) -> Result<()> {
     Ok(())
 }
 
-pub fn contains(conn: &mut Connection, id: &str, account: &AccountId, now: Millis) -> Result<bool> {
+pub fn contains(
+    conn: &mut Connection,
+    id: &str,
+    account: &AccountId,
+    now: Timestamp,
+) -> Result<bool> {
     let row = known_browsers::table
         .find(id)
         .filter(dsl::account_id.eq(account))
@@ -40,7 +45,7 @@ pub fn delete_all_except(
     Ok(())
 }
 
-pub fn delete_expired(conn: &mut Connection, now: Millis) -> Result<()> {
+pub fn delete_expired(conn: &mut Connection, now: Timestamp) -> Result<()> {
     diesel::delete(known_browsers::table.filter(dsl::expires_at.lt(now))).execute(conn)?;
     Ok(())
 }

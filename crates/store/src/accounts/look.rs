@@ -5,14 +5,14 @@ use diesel::dsl::count_star;
 use crate::base::prelude::*;
 use crate::base::schema::audit_entries::{self, dsl};
 use crate::ids::AccountId;
-use crate::{Connection, Millis, Result};
+use crate::{Connection, Result, Timestamp};
 
 /// How many entries with one of these actions each account has in a chain, since `since`.
 pub fn count_by_account(
     conn: &mut Connection,
     chain: &str,
     actions: &[&str],
-    since: Millis,
+    since: Timestamp,
 ) -> Result<Vec<(Option<AccountId>, i64)>> {
     let rows = audit_entries::table
         .filter(dsl::chain.eq(chain))
@@ -27,9 +27,9 @@ pub fn list_times(
     chain: &str,
     account: &AccountId,
     actions: &[&str],
-    since: Millis,
+    since: Timestamp,
     limit: i64,
-) -> Result<Vec<Millis>> {
+) -> Result<Vec<Timestamp>> {
     let rows = audit_entries::table
         .filter(dsl::chain.eq(chain))
         .filter(dsl::action.eq_any(actions))

@@ -6,7 +6,7 @@ use crate::base::cursor::StaffCursor;
 use crate::base::prelude::*;
 use crate::base::schema::{accounts, memberships};
 use crate::ids::{AccountId, CommunityId};
-use crate::{Connection, Millis, Result, column_enum, plus_one};
+use crate::{Connection, Result, Timestamp, column_enum, plus_one};
 
 column_enum! {
     #[derive(PartialOrd, Ord)]
@@ -55,7 +55,7 @@ pub struct Membership {
     pub property_staff: bool,
     /// The account that granted the role; `None` if it was granted on the command line.
     pub granted_by: Option<AccountId>,
-    pub granted_at: Millis,
+    pub granted_at: Timestamp,
 }
 
 /// A row of the staff list.

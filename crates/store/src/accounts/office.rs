@@ -4,7 +4,7 @@ use crate::base::connection::MultiBackend;
 use crate::base::prelude::*;
 use crate::base::schema::{accounts, communities, office_staff, offices};
 use crate::ids::{AccountId, OfficeId};
-use crate::{Connection, Millis, Result, column_enum, plus_one};
+use crate::{Connection, Result, Timestamp, column_enum, plus_one};
 
 column_enum! {
     pub enum OfficeKind {
@@ -26,7 +26,7 @@ pub struct Office {
     pub name: String,
     /// The district of a subdistrict office.
     pub district_id: Option<OfficeId>,
-    pub created_at: Millis,
+    pub created_at: Timestamp,
     /// The address that owners can visit. Empty if unknown.
     pub address: String,
 }
@@ -121,7 +121,7 @@ pub fn add_staff(
     conn: &mut Connection,
     office: &OfficeId,
     account: &AccountId,
-    now: Millis,
+    now: Timestamp,
 ) -> Result<()> {
     let row = (
         office_staff::office_id.eq(office),

@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::program_tokens::{self, dsl};
 use crate::ids::{AccountId, ProgramTokenId};
-use crate::{Connection, Millis, Result, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum};
 
 column_enum! {
     /// What an API token can be used for.
@@ -27,12 +27,12 @@ pub struct ProgramToken {
     pub digest: String,
     /// A label for the client that uses the token.
     pub name: String,
-    pub created_at: Millis,
+    pub created_at: Timestamp,
     /// When its use was last recorded.
-    pub used_at: Option<Millis>,
-    pub revoked_at: Option<Millis>,
+    pub used_at: Option<Timestamp>,
+    pub revoked_at: Option<Timestamp>,
     pub scope: TokenScope,
-    pub expires_at: Option<Millis>,
+    pub expires_at: Option<Timestamp>,
 }
 
 pub fn add(conn: &mut Connection, token: &ProgramToken) -> Result<()> {
@@ -59,7 +59,7 @@ pub fn page(
     account: Option<&AccountId>,
     after: &str,
     limit: i64,
-    now: Millis,
+    now: Timestamp,
 ) -> Result<Vec<ProgramToken>> {
     let rows = program_tokens::table.filter(dsl::id.gt(after)).filter(dsl::revoked_at.is_null());
     let rows = rows.filter(dsl::expires_at.is_null().or(dsl::expires_at.gt(now)));
@@ -71,18 +71,18 @@ pub fn page(
 }
 
 /// Records a use. It locks the row, so that a concurrent revocation cannot miss a new session.
-pub fn mark_used(conn: &mut Connection, id: &ProgramTokenId, now: Millis) -> Result<()> {
+pub fn mark_used(conn: &mut Connection, id: &ProgramTokenId, now: Timestamp) -> Result<()> {
     diesel::update(program_tokens::table.find(id)).set(dsl::used_at.eq(now)).execute(conn)?;
     Ok(())
 }
 
 /// Returns false if the token was revoked already.
-pub fn revoke(conn: &mut Connection, id: &ProgramTokenId, now: Millis) -> Result<bool> {
+pub fn revoke(conn: &mut Connection, id: &ProgramTokenId, now: Timestamp) -> Result<bool> {
     let row = program_tokens::table.find(id).filter(dsl::revoked_at.is_null());
     Ok(diesel::update(row).set(dsl::revoked_at.eq(now)).execute(conn)? == 1)
 }
 
-pub fn revoke_all(conn: &mut Connection, account: &AccountId, now: Millis) -> Result<()> {
+pub fn revoke_all(conn: &mut Connection, account: &AccountId, now: Timestamp) -> Result<()> {
     let rows =
         program_tokens::table.filter(dsl::account_id.eq(account)).filter(dsl::revoked_at.is_null());
     diesel::update(rows).set(dsl::revoked_at.eq(now)).execute(conn)?;

@@ -2,14 +2,14 @@
 
 use crate::base::prelude::*;
 use crate::base::schema::second_factor::{self, dsl};
-use crate::{Connection, Millis, Result};
+use crate::{Connection, Result, Timestamp};
 
 pub fn is_on(conn: &mut Connection) -> Result<bool> {
     Ok(second_factor::table.count().get_result::<i64>(conn)? > 0)
 }
 
 /// Returns `StoreError::Duplicate` if it is on already.
-pub fn turn_on(conn: &mut Connection, now: Millis) -> Result<()> {
+pub fn turn_on(conn: &mut Connection, now: Timestamp) -> Result<()> {
     diesel::insert_into(second_factor::table)
         .values((dsl::id.eq("sms"), dsl::turned_on_at.eq(now)))
         .execute(conn)?;

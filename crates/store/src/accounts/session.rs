@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::{refresh_tokens, sessions};
 use crate::ids::{AccountId, SessionId};
-use crate::{Connection, Millis, Result, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum};
 
 column_enum! {
     /// Why a session ended before it expired.
@@ -17,9 +17,9 @@ pub struct Session {
     pub id: SessionId,
     pub account_id: AccountId,
     /// When it began.
-    pub created_at: Millis,
+    pub created_at: Timestamp,
     /// When the session expires. Refreshing it does not extend this time.
-    pub expires_at: Millis,
+    pub expires_at: Timestamp,
     /// Why the session ended before it expired.
     pub ended: Option<SessionEndReason>,
     /// The id of the known browser or API token that was used to sign in.
@@ -33,7 +33,7 @@ pub struct RefreshToken {
     /// SHA-256 of the token, hexadecimal.
     pub digest: String,
     pub session_id: SessionId,
-    pub expires_at: Millis,
+    pub expires_at: Timestamp,
 }
 
 pub fn add(conn: &mut Connection, session: &Session) -> Result<()> {
@@ -51,7 +51,7 @@ pub fn add_token(conn: &mut Connection, token: &RefreshToken) -> Result<()> {
 pub fn consume_token(
     conn: &mut Connection,
     digest: &str,
-    now: Millis,
+    now: Timestamp,
 ) -> Result<Option<SessionId>> {
     let row = refresh_tokens::table
         .find(digest)
@@ -68,7 +68,7 @@ pub fn consume_token(
 pub fn find_session_and_expiry(
     conn: &mut Connection,
     digest: &str,
-) -> Result<Option<(SessionId, Millis)>> {
+) -> Result<Option<(SessionId, Timestamp)>> {
     let row = refresh_tokens::table
         .find(digest)
         .select((refresh_tokens::session_id, refresh_tokens::expires_at));
@@ -125,7 +125,7 @@ pub fn count_others(
     conn: &mut Connection,
     account: &AccountId,
     except_id: Option<&SessionId>,
-    now: Millis,
+    now: Timestamp,
 ) -> Result<i64> {
     let open = sessions::table
         .filter(sessions::account_id.eq(account))
@@ -142,7 +142,7 @@ pub fn count_others(
 }
 
 /// Deletes expired sessions with their tokens.
-pub fn delete_expired(conn: &mut Connection, now: Millis) -> Result<()> {
+pub fn delete_expired(conn: &mut Connection, now: Timestamp) -> Result<()> {
     let expired = sessions::table.filter(sessions::expires_at.lt(now));
     let is_session_expired = refresh_tokens::session_id.eq_any(expired.select(sessions::id));
     diesel::delete(refresh_tokens::table.filter(is_session_expired)).execute(conn)?;

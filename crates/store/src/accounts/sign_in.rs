@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::sign_ins::{self, dsl};
 use crate::ids::{AccountId, SessionId};
-use crate::{Connection, Millis, Result, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum};
 
 column_enum! {
     /// An event in an account's sign-in history.
@@ -38,7 +38,7 @@ pub struct SignIn {
     pub id: String,
     /// `None` if the login does not exist. The input is not stored, because it might be a password.
     pub account_id: Option<AccountId>,
-    pub at: Millis,
+    pub at: Timestamp,
     pub event: SignInEvent,
     /// Whether the client identified itself as a browser.
     pub from_browser: bool,
@@ -80,7 +80,7 @@ pub fn has_event(conn: &mut Connection, account: &AccountId, event: SignInEvent)
 /// the given time.
 pub fn list_program_accounts(
     conn: &mut Connection,
-    since: Millis,
+    since: Timestamp,
     limit: i64,
 ) -> Result<Vec<AccountId>> {
     let rows =
@@ -89,7 +89,7 @@ pub fn list_program_accounts(
     Ok(rows.select(dsl::account_id.assume_not_null()).distinct().limit(limit).load(conn)?)
 }
 
-pub fn delete_before(conn: &mut Connection, cutoff: Millis) -> Result<()> {
+pub fn delete_before(conn: &mut Connection, cutoff: Timestamp) -> Result<()> {
     diesel::delete(sign_ins::table.filter(dsl::at.lt(cutoff))).execute(conn)?;
     Ok(())
 }

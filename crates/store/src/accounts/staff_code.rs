@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::code_limits;
 use crate::base::schema::staff_codes::{self, dsl};
-use crate::{Connection, Millis, Result, column_plus, plus_one};
+use crate::{Connection, Result, Timestamp, column_plus, plus_one};
 
 /// Both digests are computed with a secret key.
 #[derive(Insertable)]
@@ -16,7 +16,7 @@ pub struct StaffCode {
     pub digest: String,
     /// Number of attempts to enter the code.
     pub attempts: i64,
-    pub expires_at: Millis,
+    pub expires_at: Timestamp,
 }
 
 pub fn add(conn: &mut Connection, code: &StaffCode) -> Result<()> {
@@ -29,7 +29,7 @@ pub fn add(conn: &mut Connection, code: &StaffCode) -> Result<()> {
 pub fn increment_attempts(
     conn: &mut Connection,
     recipient: &str,
-    now: Millis,
+    now: Timestamp,
     max: i64,
 ) -> Result<Vec<(String, String)>> {
     let rows = staff_codes::table
@@ -50,7 +50,7 @@ pub fn delete_untried(conn: &mut Connection, id: &str) -> Result<bool> {
     Ok(diesel::delete(staff_codes::table.find(id).filter(dsl::attempts.eq(0))).execute(conn)? == 1)
 }
 
-pub fn delete_expired(conn: &mut Connection, now: Millis) -> Result<()> {
+pub fn delete_expired(conn: &mut Connection, now: Timestamp) -> Result<()> {
     diesel::delete(staff_codes::table.filter(dsl::expires_at.lt(now))).execute(conn)?;
     Ok(())
 }

@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use crate::base::schema::answers;
-use crate::{Connection, Millis, Result};
+use crate::{Connection, Result, Timestamp};
 
 /// A response that is stored for an idempotency key.
 #[derive(Queryable, Selectable, Insertable)]
@@ -17,7 +17,7 @@ pub struct ReplyRow {
     /// The encrypted reply.
     pub answer: String,
     /// When it was sent.
-    pub created_at: Millis,
+    pub created_at: Timestamp,
 }
 
 /// Stores a reply. Returns `StoreError::Duplicate` if a concurrent request with the same key stored
@@ -32,7 +32,7 @@ pub fn find(conn: &mut Connection, scope: &str, key: &str) -> Result<Option<Repl
 }
 
 /// Deletes replies stored before `cutoff`.
-pub fn delete_expired(conn: &mut Connection, cutoff: Millis) -> Result<()> {
+pub fn delete_expired(conn: &mut Connection, cutoff: Timestamp) -> Result<()> {
     diesel::delete(answers::table.filter(answers::created_at.lt(cutoff))).execute(conn)?;
     Ok(())
 }

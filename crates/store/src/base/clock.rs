@@ -2,22 +2,22 @@
 
 use crate::base::prelude::*;
 use crate::base::schema::clock::dsl;
-use crate::{Connection, Millis, Result};
+use crate::{Connection, Result, TimeDelta, Timestamp};
 
 /// Id of the table's only row.
 const ROW_ID: i64 = 1;
 
 /// How far a parallel request, or another instance, may be ahead of this request's time.
-const TOLERANCE_MS: Millis = 60_000;
+const TOLERANCE: TimeDelta = TimeDelta::minutes(1);
 
 /// A stored time that is later than this was written before the clock was put back. A lock that
 /// began then is ignored, because it would last for as long as the clock had been ahead.
-pub const fn latest_credible(now: Millis) -> Millis {
-    now.saturating_add(TOLERANCE_MS)
+pub fn latest_credible(now: Timestamp) -> Timestamp {
+    now + TOLERANCE
 }
 
 /// Returns the latest observed clock time; `None` if the clock is not being monitored.
-pub fn last_seen(conn: &mut Connection) -> Result<Option<Millis>> {
+pub fn last_seen(conn: &mut Connection) -> Result<Option<Timestamp>> {
     Ok(dsl::clock.find(ROW_ID).select(dsl::seen_at).first(conn).optional()?)
 }
 
@@ -25,9 +25,9 @@ pub fn last_seen(conn: &mut Connection) -> Result<Option<Millis>> {
 #[derive(Queryable, Debug, Clone, Copy)]
 pub struct Watch {
     /// The latest time that was trusted.
-    pub seen_at: Millis,
+    pub seen_at: Timestamp,
     /// Times from this one onwards need a person's confirmation.
-    pub doubted_from: Option<Millis>,
+    pub doubted_from: Option<Timestamp>,
 }
 
 /// Returns `None` if the clock is not being monitored.
@@ -35,14 +35,14 @@ pub fn load(conn: &mut Connection) -> Result<Option<Watch>> {
     Ok(dsl::clock.find(ROW_ID).select((dsl::seen_at, dsl::doubted_from)).first(conn).optional()?)
 }
 
-pub fn set_doubted_from(conn: &mut Connection, from: Millis) -> Result<()> {
+pub fn set_doubted_from(conn: &mut Connection, from: Timestamp) -> Result<()> {
     diesel::update(dsl::clock.find(ROW_ID)).set(dsl::doubted_from.eq(from)).execute(conn)?;
     Ok(())
 }
 
 /// Stores a trusted time, which ends any doubt.
-pub fn set_last_seen(conn: &mut Connection, now: Millis) -> Result<()> {
-    let change = (dsl::seen_at.eq(now), dsl::doubted_from.eq(None::<Millis>));
+pub fn set_last_seen(conn: &mut Connection, now: Timestamp) -> Result<()> {
+    let change = (dsl::seen_at.eq(now), dsl::doubted_from.eq(None::<Timestamp>));
     if diesel::update(dsl::clock.find(ROW_ID)).set(change).execute(conn)? == 0 {
         diesel::insert_into(dsl::clock)
             .values((dsl::id.eq(ROW_ID), dsl::seen_at.eq(now)))

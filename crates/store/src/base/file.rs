@@ -4,7 +4,7 @@ use crate::base::prelude::*;
 use crate::base::schema::{file_contents, files};
 use crate::base::stored_bytes;
 use crate::ids::{CommunityId, FileId};
-use crate::{Connection, Millis, Result, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum};
 
 column_enum! {
     /// The kind of object that a file belongs to.
@@ -44,9 +44,9 @@ pub struct File {
     pub bytes: i64,
     /// SHA-256 of the file's content, hexadecimal.
     pub digest: String,
-    pub created_at: Millis,
+    pub created_at: Timestamp,
     /// When the file will be deleted.
-    pub expires_at: Option<Millis>,
+    pub expires_at: Option<Timestamp>,
 }
 
 /// Inserts a file with its content. Returns `StoreError::Duplicate` if another file already has the
@@ -85,7 +85,7 @@ pub fn set_expiry(
     conn: &mut Connection,
     kind: OwnerKind,
     owner: &str,
-    at: Option<Millis>,
+    at: Option<Timestamp>,
 ) -> Result<()> {
     let rows = files::table.filter(files::owner_kind.eq(kind)).filter(files::owner_id.eq(owner));
     diesel::update(rows).set(files::expires_at.eq(at)).execute(conn)?;
@@ -93,7 +93,7 @@ pub fn set_expiry(
 }
 
 /// Records that a file was uploaded again.
-pub fn set_created_at(conn: &mut Connection, id: &FileId, at: Millis) -> Result<()> {
+pub fn set_created_at(conn: &mut Connection, id: &FileId, at: Timestamp) -> Result<()> {
     diesel::update(files::table.find(id)).set(files::created_at.eq(at)).execute(conn)?;
     Ok(())
 }

@@ -23,4 +23,5 @@ pub mod size;
 pub(super) mod storage;
 pub mod stored_bytes;
 pub(super) mod text;
+pub(crate) mod time;
 pub(super) mod together;

@@ -6,7 +6,7 @@ use yepiao_assembly::relay::Enterer;
 use crate::base::prelude::*;
 use crate::base::schema::board_entries;
 use crate::ids::{BoardEntryId, CommunityId};
-use crate::{Connection, Millis, Result, column_enum, load_where_in};
+use crate::{Connection, Result, Timestamp, column_enum, load_where_in};
 
 column_enum! {
     /// Whether an entry or its files were taken down.
@@ -30,8 +30,8 @@ pub struct BoardEntryRow {
     pub digest: String,
     /// The id of the entry that this one replaces.
     pub corrects: Option<BoardEntryId>,
-    pub posted_at: Millis,
-    pub taken_down_at: Option<Millis>,
+    pub posted_at: Timestamp,
+    pub taken_down_at: Option<Timestamp>,
     pub origin: Origin,
     /// The role that entered it on behalf of the issuing body (代录).
     pub relayed_by: Option<Enterer>,
@@ -69,7 +69,7 @@ pub fn list_digests(
     conn: &mut Connection,
     community: &CommunityId,
     last: i64,
-) -> Result<Vec<(i64, EntryKind, Millis, String)>> {
+) -> Result<Vec<(i64, EntryKind, Timestamp, String)>> {
     let rows = board_entries::table
         .filter(board_entries::community_id.eq(community))
         .filter(board_entries::number.le(last));
@@ -118,7 +118,7 @@ pub fn last_number(conn: &mut Connection, community: &CommunityId) -> Result<i64
 pub fn count_posted_after(
     conn: &mut Connection,
     community: &CommunityId,
-    after: Millis,
+    after: Timestamp,
 ) -> Result<i64> {
     let rows = board_entries::table.filter(board_entries::community_id.eq(community));
     Ok(rows.filter(board_entries::posted_at.gt(after)).count().get_result(conn)?)
@@ -129,7 +129,7 @@ pub fn page(
     conn: &mut Connection,
     community: &CommunityId,
     kind: Option<EntryKind>,
-    at: Millis,
+    at: Timestamp,
     number: i64,
     limit: i64,
 ) -> Result<Vec<BoardEntryRow>> {
@@ -191,7 +191,7 @@ pub fn list_by_ids(conn: &mut Connection, ids: &[&BoardEntryId]) -> Result<Vec<B
     ))
 }
 
-pub fn take_files_down(conn: &mut Connection, id: &BoardEntryId, at: Millis) -> Result<()> {
+pub fn take_files_down(conn: &mut Connection, id: &BoardEntryId, at: Timestamp) -> Result<()> {
     let change =
         (board_entries::state.eq(EntryState::FilesTakenDown), board_entries::taken_down_at.eq(at));
     diesel::update(board_entries::table.find(id)).set(change).execute(conn)?;
@@ -204,7 +204,7 @@ pub fn put_back(
     id: &BoardEntryId,
     title: &str,
     content: &str,
-    files_taken_down_at: Option<Millis>,
+    files_taken_down_at: Option<Timestamp>,
 ) -> Result<()> {
     let change = (
         board_entries::state
@@ -224,7 +224,7 @@ pub fn take_down(
     id: &BoardEntryId,
     title: &str,
     remainder: &str,
-    at: Millis,
+    at: Timestamp,
 ) -> Result<()> {
     let change = (
         board_entries::state.eq(EntryState::TakenDown),

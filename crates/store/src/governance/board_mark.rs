@@ -4,7 +4,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::board_marks;
 use crate::ids::CommunityId;
-use crate::{Connection, Millis, Result};
+use crate::{Connection, Result, Timestamp};
 
 #[derive(Queryable)]
 pub struct BoardMark {
@@ -12,7 +12,7 @@ pub struct BoardMark {
     pub next_number: i64,
     pub is_restore: bool,
     /// `None` until the service has opened the database.
-    pub at: Option<Millis>,
+    pub at: Option<Timestamp>,
 }
 
 /// The marks of a community's board, oldest first.
@@ -34,7 +34,7 @@ pub(crate) fn add_restores(conn: &mut Connection) -> Result<()> {
 }
 
 /// Sets the time of every undated marker to `now`.
-pub fn set_missing_times(conn: &mut Connection, now: Millis) -> Result<()> {
+pub fn set_missing_times(conn: &mut Connection, now: Timestamp) -> Result<()> {
     diesel::update(board_marks::table.filter(board_marks::at.is_null()))
         .set(board_marks::at.eq(now))
         .execute(conn)?;
@@ -45,7 +45,7 @@ pub fn set_missing_times(conn: &mut Connection, now: Millis) -> Result<()> {
 pub fn date_in_community(
     conn: &mut Connection,
     community: &CommunityId,
-    now: Millis,
+    now: Timestamp,
 ) -> Result<()> {
     let rows = board_marks::table
         .filter(board_marks::community_id.eq(community))

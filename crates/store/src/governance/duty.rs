@@ -13,7 +13,7 @@ use crate::governance::board::BoardEntryRow;
 use crate::governance::meeting::MeetingState;
 use crate::governance::named_list::{ListRow, StoredListState};
 use crate::ids::{CommunityId, MeetingId, NamedListId, PollId, TermId};
-use crate::{Connection, Millis, Result, StoredDate};
+use crate::{Connection, Result, StoredDate, Timestamp};
 
 const ABOUT_COMPANY: &str = r#"%"subject":"property_company"%"#;
 const ABOUT_RULES: [&str; 2] =
@@ -25,7 +25,7 @@ pub struct PollItemsRow {
     pub community_id: CommunityId,
     pub id: PollId,
     pub state: Phase,
-    pub public_since: Option<Millis>,
+    pub public_since: Option<Timestamp>,
     /// The questions, as JSON.
     pub items: String,
     /// Structured data about the purpose of the questions, as JSON.
@@ -48,7 +48,7 @@ pub struct MeetingPlanRow {
 pub fn list_polls(
     conn: &mut Connection,
     communities: &[&CommunityId],
-    filed_since: Millis,
+    filed_since: Timestamp,
 ) -> Result<Vec<PollItemsRow>> {
     let rows = polls::table
         .filter(polls::community_id.eq_any(communities))
@@ -112,7 +112,7 @@ pub fn list_answered_petitions(
 pub fn list_certificates(
     conn: &mut Connection,
     polls: &[&PollId],
-) -> Result<Vec<(PollId, Millis, String)>> {
+) -> Result<Vec<(PollId, Timestamp, String)>> {
     let rows = results::table.filter(results::poll_id.eq_any(polls));
     Ok(rows.select((results::poll_id, results::counted_at, results::certificate)).load(conn)?)
 }
@@ -180,7 +180,7 @@ pub fn list_entries(
 pub fn list_rules_postings(
     conn: &mut Connection,
     communities: &[&CommunityId],
-) -> Result<Vec<(CommunityId, Option<Millis>)>> {
+) -> Result<Vec<(CommunityId, Option<Timestamp>)>> {
     let rows = board_entries::table
         .filter(board_entries::community_id.eq_any(communities))
         .filter(board_entries::kind.eq(EntryKind::Rules))
@@ -192,7 +192,7 @@ pub fn list_rules_postings(
 pub fn list_company_admissions(
     conn: &mut Connection,
     communities: &[&CommunityId],
-) -> Result<Vec<(CommunityId, Option<Millis>)>> {
+) -> Result<Vec<(CommunityId, Option<Timestamp>)>> {
     let rows = company_staff::table
         .filter(company_staff::community_id.eq_any(communities))
         .group_by(company_staff::community_id);

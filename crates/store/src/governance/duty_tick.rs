@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::duty_ticks;
 use crate::ids::{AccountId, CommunityId};
-use crate::{Connection, Millis, Result, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum};
 
 column_enum! {
     /// The owner of a list of duties. The committee and the supervisor can each tick only their own
@@ -19,7 +19,7 @@ pub struct DutyTick {
     pub duty: String,
     pub subject: String,
     pub ticked_by: AccountId,
-    pub ticked_at: Millis,
+    pub ticked_at: Timestamp,
 }
 
 pub fn add(conn: &mut Connection, tick: &DutyTick) -> Result<()> {

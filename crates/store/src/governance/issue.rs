@@ -6,7 +6,7 @@ use crate::base::prelude::*;
 use crate::base::schema::{files, issues};
 use crate::ids::{CommunityId, IssueId, NamedListId};
 use crate::upkeep::task::Backlog;
-use crate::{Connection, Millis, Result, StoredDate, column_enum, load_where_in, plus_one};
+use crate::{Connection, Result, StoredDate, Timestamp, column_enum, load_where_in, plus_one};
 
 column_enum! {
     pub enum IssueState {
@@ -47,7 +47,7 @@ pub struct Issue {
     /// Row version, incremented on every update by staff and every addition.
     pub version: i64,
     /// When the issue was submitted.
-    pub at: Millis,
+    pub at: Timestamp,
     /// The reporter's masked name, such as `王**`.
     pub masked_name: String,
     /// The reporter's name, room and contact, as encrypted JSON.
@@ -66,7 +66,7 @@ pub struct Issue {
     /// as JSON.
     pub handling: String,
     /// When `person`, `text` and the photos will be erased. `None` after the erasure.
-    pub erase_at: Option<Millis>,
+    pub erase_at: Option<Timestamp>,
 }
 
 /// Selects which of a community's issues a query reads.
@@ -269,8 +269,8 @@ pub fn set_secret_digest(conn: &mut Connection, id: &IssueId, digest: &str) -> R
 pub fn list_expiring(
     conn: &mut Connection,
     community: &CommunityId,
-    cutoff: Millis,
-) -> Result<Vec<(IssueId, Millis)>> {
+    cutoff: Timestamp,
+) -> Result<Vec<(IssueId, Timestamp)>> {
     let rows = issues::table
         .filter(issues::community_id.eq(community))
         .filter(issues::erase_at.le(cutoff));
@@ -280,7 +280,7 @@ pub fn list_expiring(
         .load(conn)?)
 }
 
-pub fn postpone_erasure(conn: &mut Connection, id: &IssueId, until: Millis) -> Result<()> {
+pub fn postpone_erasure(conn: &mut Connection, id: &IssueId, until: Timestamp) -> Result<()> {
     diesel::update(issues::table.find(id)).set(issues::erase_at.eq(until)).execute(conn)?;
     Ok(())
 }
@@ -292,7 +292,7 @@ pub fn erase(conn: &mut Connection, id: &IssueId, person: &str, text: &str) -> R
         issues::text.eq(text),
         issues::masked_name.eq("**"),
         issues::secret_digest.eq(""),
-        issues::erase_at.eq(None::<Millis>),
+        issues::erase_at.eq(None::<Timestamp>),
     );
     diesel::update(issues::table.find(id)).set(change).execute(conn)?;
     Ok(())

@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::meetings;
 use crate::ids::{BoardEntryId, CommunityId, MeetingId, TermId};
-use crate::{Connection, Millis, Result, StoredDate, column_enum};
+use crate::{Connection, Result, StoredDate, Timestamp, column_enum};
 
 column_enum! {
     pub enum MeetingState {
@@ -37,7 +37,7 @@ pub struct MeetingRow {
     pub agenda_entry: Option<BoardEntryId>,
     /// The id of the board entry that announces the resolutions or the cancellation.
     pub notice_entry: Option<BoardEntryId>,
-    pub created_at: Millis,
+    pub created_at: Timestamp,
 }
 
 pub fn add(conn: &mut Connection, row: &MeetingRow) -> Result<()> {

@@ -8,7 +8,7 @@ use crate::base::prelude::*;
 use crate::base::schema::{list_comments, list_lines, list_tables, named_lists};
 use crate::ids::{AccountId, CommunityId, ListLineId, NamedListId, RollId};
 use crate::upkeep::task::Backlog;
-use crate::{BATCH_SIZE, Connection, Millis, Result, column_enum, load_where_in};
+use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, load_where_in};
 
 column_enum! {
     /// The state of a list in the database. There is no `Open`: a published list is open from
@@ -31,21 +31,21 @@ pub struct ListRow {
     /// The roll version at the time of publication. After closing, the version that was used for
     /// the count.
     pub roll_id: Option<RollId>,
-    pub opens_at: Option<Millis>,
+    pub opens_at: Option<Timestamp>,
     /// The deadline for responses. A response at exactly this time is too late.
-    pub closes_at: Option<Millis>,
+    pub closes_at: Option<Timestamp>,
     /// The staff account that created the list. `None` for a petition, which an owner opens.
     pub created_by: Option<AccountId>,
-    pub created_at: Millis,
-    pub published_at: Option<Millis>,
+    pub created_at: Timestamp,
+    pub published_at: Option<Timestamp>,
     /// When the list was closed or cancelled.
-    pub ended_at: Option<Millis>,
+    pub ended_at: Option<Timestamp>,
     /// The published totals, as JSON.
     pub figures: Option<String>,
     pub cancel_reason: Option<String>,
     /// When late entry ends and the list closes automatically. It is `None` for drafts and
     /// petitions. For a list published by an older release, it is 0 until the service sets it.
-    pub entry_ends_at: Option<Millis>,
+    pub entry_ends_at: Option<Timestamp>,
 }
 
 /// One response of one voter. The evidence column is left out because it is large.
@@ -63,8 +63,8 @@ pub struct LineRow {
     /// The staff account that entered the response. `None` if an owner or a petition's initiator
     /// sent it.
     pub entered_by: Option<AccountId>,
-    pub signed_at: Millis,
-    pub recorded_at: Millis,
+    pub signed_at: Timestamp,
+    pub recorded_at: Timestamp,
 }
 
 /// A comment on a draft. It has the same id and number as the response that contains its text.
@@ -76,7 +76,7 @@ pub struct CommentRow {
     pub community_id: CommunityId,
     pub number: i64,
     pub paragraph: Option<i64>,
-    pub created_at: Millis,
+    pub created_at: Timestamp,
     /// The staff's answer, as JSON.
     pub answer: Option<String>,
 }
@@ -139,7 +139,7 @@ pub fn remove(conn: &mut Connection, id: &NamedListId) -> Result<()> {
 }
 
 /// The community and id of each published list, of all communities, whose late entry has ended.
-pub fn list_due(conn: &mut Connection, now: Millis) -> Result<Vec<(CommunityId, NamedListId)>> {
+pub fn list_due(conn: &mut Connection, now: Timestamp) -> Result<Vec<(CommunityId, NamedListId)>> {
     let rows = named_lists::table
         .filter(named_lists::state.eq(StoredListState::Published))
         .filter(named_lists::entry_ends_at.le(now));
@@ -153,7 +153,7 @@ pub fn list_due(conn: &mut Connection, now: Millis) -> Result<Vec<(CommunityId, 
 pub fn load_overdue_backlog(
     conn: &mut Connection,
     community: &CommunityId,
-    now: Millis,
+    now: Timestamp,
 ) -> Result<Backlog> {
     let rows = named_lists::table
         .filter(named_lists::community_id.eq(community))

@@ -6,7 +6,7 @@ use yepiao_assembly::course::Phase;
 use crate::base::prelude::*;
 use crate::base::schema::{number_floors, poll_counters};
 use crate::ids::CommunityId;
-use crate::{Connection, Millis, Result, column_plus};
+use crate::{Connection, Result, Timestamp, column_plus};
 
 const MIN_JUMP: i64 = 1000;
 
@@ -32,8 +32,8 @@ pub fn last_entry(conn: &mut Connection, community: &CommunityId) -> Result<i64>
 
 /// Advances the issue, board entry and objection numbers of all communities by 1,000 to 9,990. The
 /// amount depends on the time, so restoring the same backup twice is unlikely to reuse numbers.
-pub(crate) fn raise_all(conn: &mut Connection, now: Millis) -> Result<()> {
-    let jump = now.div_euclid(1000).rem_euclid(900).saturating_mul(10).saturating_add(MIN_JUMP);
+pub(crate) fn raise_all(conn: &mut Connection, now: Timestamp) -> Result<()> {
+    let jump = now.as_seconds().rem_euclid(900).saturating_mul(10).saturating_add(MIN_JUMP);
 
     let add_missing = "INSERT INTO number_floors (community_id, last_issue, last_entry) SELECT \
         id, 0, 0 FROM communities WHERE NOT EXISTS (SELECT 1 FROM number_floors WHERE \

@@ -9,7 +9,7 @@ use crate::base::schema::{
     petition_phones, petition_readings, petition_tallies, petitions, poll_origins, polls,
 };
 use crate::ids::{AccountId, CommunityId, NamedListId, PollId};
-use crate::{Connection, Millis, Result, insert_many};
+use crate::{Connection, Result, Timestamp, insert_many};
 
 /// A petition. Its phone directory is left out because it is large.
 #[derive(Queryable, Selectable)]
@@ -26,9 +26,9 @@ pub struct PetitionRow {
     pub rules: String,
     /// Keyed digest of the initiator's phone. `None` once the names are erased.
     pub initiator: Option<String>,
-    pub handed_in_at: Option<Millis>,
+    pub handed_in_at: Option<Timestamp>,
     /// Tokens issued to the initiator before this time are invalid.
-    pub passes_from: Millis,
+    pub passes_from: Timestamp,
     /// Whether the cookie of the browser that started the petition no longer works.
     pub cookie_revoked: bool,
 }
@@ -118,7 +118,7 @@ pub fn list_handed_in(conn: &mut Connection, community: &CommunityId) -> Result<
         .collect())
 }
 
-pub fn mark_handed_in(conn: &mut Connection, id: &NamedListId, now: Millis) -> Result<()> {
+pub fn mark_handed_in(conn: &mut Connection, id: &NamedListId, now: Timestamp) -> Result<()> {
     diesel::update(petitions::table.find(id)).set(petitions::handed_in_at.eq(now)).execute(conn)?;
     Ok(())
 }
@@ -128,7 +128,7 @@ pub fn revoke_access(
     conn: &mut Connection,
     community: &CommunityId,
     initiator: &str,
-    now: Millis,
+    now: Timestamp,
 ) -> Result<()> {
     let rows = petitions::table
         .filter(petitions::community_id.eq(community))
@@ -143,14 +143,14 @@ pub fn revoke_access(
 #[derive(Clone, Copy)]
 pub struct UnknownNames {
     pub count: i64,
-    pub since: Millis,
+    pub since: Timestamp,
 }
 
 pub fn load_unknown_names(conn: &mut Connection, id: &NamedListId) -> Result<UnknownNames> {
     let row = petitions::table
         .find(id)
         .select((petitions::unknown_names, petitions::unknown_names_since));
-    let (count, since) = row.first::<(i64, Millis)>(conn)?;
+    let (count, since) = row.first::<(i64, Timestamp)>(conn)?;
     Ok(UnknownNames { count, since })
 }
 
@@ -170,7 +170,7 @@ pub fn record_name_access(
     conn: &mut Connection,
     id: &NamedListId,
     account: &AccountId,
-    now: Millis,
+    now: Timestamp,
 ) -> Result<()> {
     let row = petition_readings::table.find((id, account));
     if diesel::update(row).set(petition_readings::read_at.eq(now)).execute(conn)? == 0 {
@@ -188,7 +188,7 @@ pub fn record_name_access(
 pub fn list_name_accesses(
     conn: &mut Connection,
     id: &NamedListId,
-) -> Result<Vec<(AccountId, Millis)>> {
+) -> Result<Vec<(AccountId, Timestamp)>> {
     let rows = petition_readings::table
         .filter(petition_readings::petition_id.eq(id))
         .order(petition_readings::read_at);

@@ -5,7 +5,7 @@ use yepiao_assembly::relay::Enterer;
 use crate::base::prelude::*;
 use crate::base::schema::take_downs;
 use crate::ids::{AccountId, CommunityId, TakeDownId};
-use crate::{Connection, Millis, Result, column_enum, load_where_in};
+use crate::{Connection, Result, Timestamp, column_enum, load_where_in};
 
 column_enum! {
     /// The kind of a public text.
@@ -59,13 +59,13 @@ pub struct TakeDownRow {
     pub taken_by: Enterer,
     /// `None` if it was taken down before copies were kept.
     pub account_id: Option<AccountId>,
-    pub taken_at: Millis,
+    pub taken_at: Timestamp,
     /// The digests of the attachments that are kept with the copy, separated by spaces.
     pub files: String,
     /// When the copy is erased. `None` if there is no copy.
-    pub erase_at: Option<Millis>,
+    pub erase_at: Option<Timestamp>,
     /// When the text was put back, and in which role.
-    pub undone_at: Option<Millis>,
+    pub undone_at: Option<Timestamp>,
     pub undone_by: Option<Enterer>,
 }
 
@@ -81,7 +81,12 @@ pub fn set_copy(conn: &mut Connection, id: &TakeDownId, sealed_copy: &str) -> Re
     Ok(())
 }
 
-pub fn mark_undone(conn: &mut Connection, id: &TakeDownId, at: Millis, by: Enterer) -> Result<()> {
+pub fn mark_undone(
+    conn: &mut Connection,
+    id: &TakeDownId,
+    at: Timestamp,
+    by: Enterer,
+) -> Result<()> {
     diesel::update(take_downs::table.find(id))
         .set((take_downs::undone_at.eq(at), take_downs::undone_by.eq(by)))
         .execute(conn)?;
@@ -150,7 +155,7 @@ pub fn list_with_files(conn: &mut Connection, community: &CommunityId) -> Result
 pub fn list_expiring(
     conn: &mut Connection,
     community: &CommunityId,
-    until: Millis,
+    until: Timestamp,
 ) -> Result<Vec<TakeDownId>> {
     let rows = take_downs::table
         .filter(take_downs::community_id.eq(community))
@@ -158,7 +163,7 @@ pub fn list_expiring(
     Ok(rows.select(take_downs::id).load(conn)?)
 }
 
-pub fn postpone_erasure(conn: &mut Connection, id: &TakeDownId, until: Millis) -> Result<()> {
+pub fn postpone_erasure(conn: &mut Connection, id: &TakeDownId, until: Timestamp) -> Result<()> {
     diesel::update(take_downs::table.find(id)).set(take_downs::erase_at.eq(until)).execute(conn)?;
     Ok(())
 }
@@ -169,7 +174,7 @@ pub fn erase_copy(conn: &mut Connection, id: &TakeDownId) -> Result<()> {
     let change = (
         take_downs::sealed.eq(None::<String>),
         take_downs::files.eq(""),
-        take_downs::erase_at.eq(None::<Millis>),
+        take_downs::erase_at.eq(None::<Timestamp>),
     );
     diesel::update(take_downs::table.find(id)).set(change).execute(conn)?;
     Ok(())

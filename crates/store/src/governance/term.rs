@@ -5,7 +5,7 @@ use yepiao_assembly::course::Phase;
 use crate::base::prelude::*;
 use crate::base::schema::{polls, results, term_polls, terms};
 use crate::ids::{CommunityId, PollId, TermId};
-use crate::{Connection, Millis, Result, plus_one};
+use crate::{Connection, Result, Timestamp, plus_one};
 
 #[derive(Queryable, Selectable, Insertable)]
 #[diesel(table_name = terms, treat_none_as_default_value = false)]
@@ -16,7 +16,7 @@ pub struct TermRow {
     pub version: i64,
     /// Dates, members and events, as encrypted JSON.
     pub content: String,
-    pub created_at: Millis,
+    pub created_at: Timestamp,
 }
 
 pub fn add(conn: &mut Connection, row: &TermRow) -> Result<()> {

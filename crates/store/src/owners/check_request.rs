@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::check_requests;
 use crate::ids::{CommunityId, IdentityCheckId};
-use crate::{Connection, Millis, Result};
+use crate::{Connection, Result, Timestamp};
 
 #[derive(Queryable, Selectable, Insertable)]
 #[diesel(table_name = check_requests)]
@@ -14,7 +14,7 @@ pub struct CheckRequest {
     pub serial_digest: String,
     /// The flat and name as typed, encrypted.
     pub person: String,
-    pub expires_at: Millis,
+    pub expires_at: Timestamp,
 }
 
 pub fn add(conn: &mut Connection, request: &CheckRequest) -> Result<()> {
@@ -27,7 +27,7 @@ pub fn by_serial(conn: &mut Connection, digest: &str) -> Result<Option<CheckRequ
     Ok(row.select(CheckRequest::as_select()).first(conn).optional()?)
 }
 
-pub fn is_waiting(conn: &mut Connection, id: &IdentityCheckId, now: Millis) -> Result<bool> {
+pub fn is_waiting(conn: &mut Connection, id: &IdentityCheckId, now: Timestamp) -> Result<bool> {
     let row = check_requests::table.find(id).filter(check_requests::expires_at.gt(now));
     Ok(row.count().get_result::<i64>(conn)? > 0)
 }
@@ -37,7 +37,7 @@ pub fn delete(conn: &mut Connection, id: &IdentityCheckId) -> Result<()> {
     Ok(())
 }
 
-pub fn delete_expired(conn: &mut Connection, now: Millis) -> Result<()> {
+pub fn delete_expired(conn: &mut Connection, now: Timestamp) -> Result<()> {
     let rows = check_requests::table.filter(check_requests::expires_at.le(now));
     diesel::delete(rows).execute(conn)?;
     Ok(())

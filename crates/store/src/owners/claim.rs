@@ -4,7 +4,7 @@ use crate::base::file::OwnerKind;
 use crate::base::prelude::*;
 use crate::base::schema::{claims, filed_claims, files};
 use crate::ids::{ClaimId, CommunityId, OwnerId, RollId};
-use crate::{BATCH_SIZE, Connection, Millis, Result, column_enum, plus_one};
+use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, plus_one};
 
 column_enum! {
     pub enum ClaimStatus { Open, Confirmed, Rejected, Withdrawn }
@@ -66,15 +66,15 @@ pub struct Claim {
     /// Personal data as encrypted JSON; `None` once erased.
     pub person: Option<String>,
     /// When it arrived.
-    pub created_at: Millis,
+    pub created_at: Timestamp,
     /// When it was decided or withdrawn.
-    pub decided_at: Option<Millis>,
+    pub decided_at: Option<Timestamp>,
     /// Why it was rejected.
     pub reason: Option<RejectionReason>,
     /// The version of the roll that contains the confirmed claim.
     pub roll_id: Option<RollId>,
     /// When the personal data will be erased.
-    pub erase_at: Option<Millis>,
+    pub erase_at: Option<Timestamp>,
     /// Whether the claim only requests a change of phone number.
     pub is_phone_change: bool,
 }
@@ -94,7 +94,7 @@ pub struct NewClaim {
     pub room: String,
     pub basis: Basis,
     pub person: Option<String>,
-    pub created_at: Millis,
+    pub created_at: Timestamp,
     /// Keyed digest of the claimant's phone.
     pub phone_key: Option<String>,
     /// The right holder who is signed in.
@@ -106,7 +106,7 @@ pub struct NewClaim {
 #[diesel(table_name = claims)]
 pub struct Decision {
     pub state: ClaimStatus,
-    pub decided_at: Millis,
+    pub decided_at: Timestamp,
     /// Why it was rejected.
     pub reason: Option<RejectionReason>,
     /// The personal data, re-encrypted after the answer to the claim was added.
@@ -114,7 +114,7 @@ pub struct Decision {
     /// The version of the roll that contains the confirmed claim.
     pub roll_id: Option<RollId>,
     /// When the personal data will be erased.
-    pub erase_at: Option<Millis>,
+    pub erase_at: Option<Timestamp>,
 }
 
 /// Inserts a claim. Returns `StoreError::Duplicate` if its number is already taken.
@@ -221,7 +221,7 @@ pub fn by_ids(conn: &mut Connection, ids: &[&ClaimId]) -> Result<Vec<Claim>> {
 pub fn find_oldest_open_phone_change(
     conn: &mut Connection,
     community: &CommunityId,
-) -> Result<Option<Millis>> {
+) -> Result<Option<Timestamp>> {
     let rows = claims::table
         .filter(claims::community_id.eq(community))
         .filter(claims::state.eq(ClaimStatus::Open));
@@ -259,7 +259,7 @@ pub fn decide(
 pub fn reopen(conn: &mut Connection, id: &ClaimId) -> Result<()> {
     let change = (
         claims::state.eq(ClaimStatus::Open),
-        claims::decided_at.eq(None::<Millis>),
+        claims::decided_at.eq(None::<Timestamp>),
         claims::roll_id.eq(None::<&str>),
     );
     diesel::update(claims::table.find(id)).set(change).execute(conn)?;
@@ -278,7 +278,7 @@ pub fn list_confirmed(conn: &mut Connection, community: &CommunityId) -> Result<
 pub fn erase(conn: &mut Connection, id: &ClaimId) -> Result<()> {
     let keys = (filed_claims::phone_key.eq(None::<&str>), filed_claims::holder.eq(None::<&str>));
     diesel::update(filed_claims::table.find(id)).set(keys).execute(conn)?;
-    let change = (claims::person.eq(None::<&str>), claims::erase_at.eq(None::<Millis>));
+    let change = (claims::person.eq(None::<&str>), claims::erase_at.eq(None::<Timestamp>));
     diesel::update(claims::table.find(id)).set(change).execute(conn)?;
     Ok(())
 }
@@ -287,7 +287,7 @@ pub fn erase(conn: &mut Connection, id: &ClaimId) -> Result<()> {
 pub fn ids_due_for_erasure(
     conn: &mut Connection,
     community: &CommunityId,
-    cutoff: Millis,
+    cutoff: Timestamp,
 ) -> Result<Vec<ClaimId>> {
     let rows = claims::table
         .filter(claims::community_id.eq(community))
@@ -296,7 +296,7 @@ pub fn ids_due_for_erasure(
 }
 
 /// Sets when a claim's personal data are erased.
-pub fn postpone_erasure(conn: &mut Connection, id: &ClaimId, until: Millis) -> Result<()> {
+pub fn postpone_erasure(conn: &mut Connection, id: &ClaimId, until: Timestamp) -> Result<()> {
     diesel::update(claims::table.find(id)).set(claims::erase_at.eq(until)).execute(conn)?;
     Ok(())
 }

@@ -5,7 +5,7 @@ use crate::base::prelude::*;
 use crate::base::schema::code_limits::dsl as limits;
 use crate::base::schema::codes::{self, dsl};
 use crate::ids::CommunityId;
-use crate::{Connection, Millis, Result, StoreError, column_enum, plus_one};
+use crate::{Connection, Result, StoreError, TimeDelta, Timestamp, column_enum, plus_one};
 
 column_enum! {
     /// The action that a code authorises.
@@ -45,9 +45,9 @@ pub struct OneTimeCode {
     /// Number of attempts to enter the code.
     pub attempts: i64,
     /// When the last code was sent.
-    pub sent_at: Millis,
-    pub expires_at: Millis,
-    pub used_at: Option<Millis>,
+    pub sent_at: Timestamp,
+    pub expires_at: Timestamp,
+    pub used_at: Option<Timestamp>,
     /// The key of the phone's counter of entered codes. `None` if nothing was sent.
     pub entered_key: Option<String>,
 }
@@ -62,7 +62,11 @@ pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<OneTimeCode>> {
 }
 
 /// Returns the ids of the unused, unexpired codes for the given `subject_digest`, newest first.
-pub fn valid_ids(conn: &mut Connection, subject_digest: &str, now: Millis) -> Result<Vec<String>> {
+pub fn valid_ids(
+    conn: &mut Connection,
+    subject_digest: &str,
+    now: Timestamp,
+) -> Result<Vec<String>> {
     let rows =
         codes::table.filter(dsl::subject_digest.eq(subject_digest)).filter(dsl::used_at.is_null());
     Ok(rows
@@ -77,10 +81,10 @@ pub fn valid_ids(conn: &mut Connection, subject_digest: &str, now: Millis) -> Re
 pub fn add_second_code(
     conn: &mut Connection,
     id: &str,
-    now: Millis,
-    cutoff: Millis,
+    now: Timestamp,
+    cutoff: Timestamp,
     digest: &str,
-) -> Result<Option<Millis>> {
+) -> Result<Option<Timestamp>> {
     let row =
         dsl::codes.find(id).filter(dsl::again_digest.is_null()).filter(dsl::sent_at.le(cutoff));
     let row = row.filter(dsl::used_at.is_null()).filter(dsl::expires_at.gt(now));
@@ -93,7 +97,7 @@ pub fn add_second_code(
 pub fn increment_attempts(
     conn: &mut Connection,
     id: &str,
-    now: Millis,
+    now: Timestamp,
     max: i64,
 ) -> Result<Option<OneTimeCode>> {
     let row = dsl::codes.find(id).filter(dsl::attempts.lt(max)).filter(dsl::used_at.is_null());
@@ -105,12 +109,12 @@ pub fn increment_attempts(
 }
 
 /// Marks a code as used. If calls run concurrently, only one returns true.
-pub fn mark_used(conn: &mut Connection, id: &str, now: Millis) -> Result<bool> {
+pub fn mark_used(conn: &mut Connection, id: &str, now: Timestamp) -> Result<bool> {
     let row = dsl::codes.find(id).filter(dsl::used_at.is_null());
     Ok(diesel::update(row).set(dsl::used_at.eq(now)).execute(conn)? == 1)
 }
 
-pub fn delete_expired(conn: &mut Connection, cutoff: Millis) -> Result<()> {
+pub fn delete_expired(conn: &mut Connection, cutoff: Timestamp) -> Result<()> {
     diesel::delete(dsl::codes.filter(dsl::expires_at.lt(cutoff))).execute(conn)?;
     Ok(())
 }
@@ -119,10 +123,9 @@ pub fn delete_expired(conn: &mut Connection, cutoff: Millis) -> Result<()> {
 pub struct RateLimit {
     /// Maximum number of uses within the period.
     pub max: i64,
-    /// The period, in milliseconds.
-    pub period: Millis,
-    /// Minimum time between two uses, in milliseconds.
-    pub min_interval: Millis,
+    pub period: TimeDelta,
+    /// Minimum time between two uses.
+    pub min_interval: TimeDelta,
 }
 
 /// Counts one request against the rate limit for `key`. Returns `None` if it is allowed, otherwise
@@ -131,11 +134,11 @@ pub struct RateLimit {
 pub fn consume_rate_limit(
     conn: &mut Connection,
     key: &str,
-    now: Millis,
+    now: Timestamp,
     limit: RateLimit,
-) -> Result<Option<Millis>> {
-    let period_start = now.saturating_sub(limit.period);
-    let interval_start = now.saturating_sub(limit.min_interval);
+) -> Result<Option<Timestamp>> {
+    let period_start = now - limit.period;
+    let interval_start = now - limit.min_interval;
     // A clock that was put back ends the interval but keeps the count, so that two instances with
     // different clocks cannot reset it for each other.
     let has_waited =
@@ -160,7 +163,7 @@ pub fn consume_rate_limit(
         .find(key)
         .select((limits::began_at, limits::sent, limits::last_at))
         .first(conn);
-    let counter: Option<(Millis, i64, Millis)> = counter.optional()?;
+    let counter: Option<(Timestamp, i64, Timestamp)> = counter.optional()?;
     let Some((began_at, sent, last)) = counter else {
         let first = (
             limits::key.eq(key),
@@ -173,12 +176,11 @@ pub fn consume_rate_limit(
     };
 
     let is_last_credible = last <= latest_credible(now);
-    let next_allowed_at =
-        if is_last_credible { last.saturating_add(limit.min_interval) } else { now };
+    let next_allowed_at = if is_last_credible { last + limit.min_interval } else { now };
     Ok(Some(if sent < limit.max {
         next_allowed_at
     } else {
-        next_allowed_at.max(began_at.saturating_add(limit.period))
+        next_allowed_at.max(began_at + limit.period)
     }))
 }
 
@@ -186,13 +188,13 @@ pub fn consume_rate_limit(
 pub fn find_rate_limit_end(
     conn: &mut Connection,
     key: &str,
-    now: Millis,
+    now: Timestamp,
     limit: RateLimit,
-) -> Result<Option<Millis>> {
+) -> Result<Option<Timestamp>> {
     let row =
         limits::code_limits.find(key).filter(limits::sent.ge(limit.max)).select(limits::began_at);
-    let began_at: Option<Millis> = row.first(conn).optional()?;
-    Ok(began_at.map(|began_at| began_at.saturating_add(limit.period)).filter(|end| *end > now))
+    let began_at: Option<Timestamp> = row.first(conn).optional()?;
+    Ok(began_at.map(|began_at| began_at + limit.period).filter(|end| *end > now))
 }
 
 /// The counter of codes sent to one phone.
@@ -201,7 +203,7 @@ pub struct PhoneCodeCounter {
     pub sent: i64,
     /// The send time of the latest code. It is in the future if that code is scheduled but not sent
     /// yet.
-    pub last_at: Millis,
+    pub last_at: Timestamp,
     /// JSON array of the latest send times. `None` in rows written by older versions, which stored
     /// only the count.
     pub turns: Option<String>,
@@ -219,7 +221,7 @@ pub fn reserve_slot(
     conn: &mut Connection,
     key: &str,
     previous: Option<&PhoneCodeCounter>,
-    send_at: Millis,
+    send_at: Timestamp,
     slots: &str,
 ) -> Result<()> {
     let times =
@@ -242,14 +244,14 @@ pub fn reserve_slot(
 }
 
 /// Deletes the counters whose period began before `cutoff`.
-pub fn delete_old_counters(conn: &mut Connection, cutoff: Millis) -> Result<()> {
+pub fn delete_old_counters(conn: &mut Connection, cutoff: Timestamp) -> Result<()> {
     diesel::delete(limits::code_limits.filter(limits::began_at.lt(cutoff))).execute(conn)?;
     Ok(())
 }
 
 /// Restarts the periods that began before the clock was put back, which would otherwise last until
 /// the wrong date. A refused request cannot do this, because its transaction is rolled back.
-pub fn restart_future_periods(conn: &mut Connection, now: Millis) -> Result<()> {
+pub fn restart_future_periods(conn: &mut Connection, now: Timestamp) -> Result<()> {
     let rows = limits::code_limits.filter(limits::began_at.gt(latest_credible(now)));
     diesel::update(rows).set(limits::began_at.eq(now)).execute(conn)?;
     Ok(())
@@ -259,18 +261,21 @@ pub fn restart_future_periods(conn: &mut Connection, now: Millis) -> Result<()> 
 mod tests {
     use super::*;
 
-    const HOUR: Millis = 3_600_000;
+    fn hour(count: i64) -> Timestamp {
+        Timestamp::EPOCH + TimeDelta::hours(count)
+    }
 
     #[test]
     fn a_limit_reached_by_a_fast_clock_lasts_one_period_after_the_correction() {
         let conn = &mut Connection::open("sqlite::memory:").unwrap();
         crate::migrate(conn).unwrap();
-        let limit = RateLimit { max: 1, period: HOUR, min_interval: 0 };
-        assert_eq!(consume_rate_limit(conn, "key", 1000 * HOUR, limit).unwrap(), None);
+        let limit =
+            RateLimit { max: 1, period: TimeDelta::hours(1), min_interval: TimeDelta::ZERO };
+        assert_eq!(consume_rate_limit(conn, "key", hour(1000), limit).unwrap(), None);
 
-        restart_future_periods(conn, HOUR).unwrap();
+        restart_future_periods(conn, hour(1)).unwrap();
 
-        assert_eq!(consume_rate_limit(conn, "key", HOUR, limit).unwrap(), Some(2 * HOUR));
-        assert_eq!(consume_rate_limit(conn, "key", 2 * HOUR, limit).unwrap(), None);
+        assert_eq!(consume_rate_limit(conn, "key", hour(1), limit).unwrap(), Some(hour(2)));
+        assert_eq!(consume_rate_limit(conn, "key", hour(2), limit).unwrap(), None);
     }
 }

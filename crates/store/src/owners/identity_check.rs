@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::{cast_sessions, erasure_holds, identity_checks, polls_without_checks};
 use crate::ids::{AccountId, CastSessionId, CommunityId, IdentityCheckId, OwnerId, PollId};
-use crate::{Connection, Millis, Result, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum};
 
 column_enum! {
     /// Why a check was ended before it expired.
@@ -25,10 +25,10 @@ pub struct CheckRow {
     /// The account that had last reset the witness's password at the time of the check. Only
     /// version 0.5.0 wrote this, because later versions keep each account's history.
     pub reset_by: Option<AccountId>,
-    pub checked_at: Millis,
+    pub checked_at: Timestamp,
     pub ended: Option<CheckEnd>,
     pub ended_by: Option<AccountId>,
-    pub ended_at: Option<Millis>,
+    pub ended_at: Option<Timestamp>,
 }
 
 pub fn add(conn: &mut Connection, row: &CheckRow) -> Result<()> {
@@ -78,7 +78,7 @@ pub fn list_ids_by_witness(
     conn: &mut Connection,
     community: &CommunityId,
     witness: &AccountId,
-    since: Millis,
+    since: Timestamp,
 ) -> Result<Vec<IdentityCheckId>> {
     let rows = identity_checks::table
         .filter(identity_checks::community_id.eq(community))
@@ -91,7 +91,7 @@ pub fn list_ids_by_witness(
 pub fn list_first_and_last(
     conn: &mut Connection,
     community: &CommunityId,
-    since: Millis,
+    since: Timestamp,
 ) -> Result<Vec<CheckRow>> {
     let ranges: Vec<(Option<i64>, Option<i64>)> = identity_checks::table
         .filter(identity_checks::community_id.eq(community))
@@ -116,8 +116,8 @@ pub fn list_first_and_last(
 pub fn count_between(
     conn: &mut Connection,
     community: &CommunityId,
-    from: Millis,
-    until: Millis,
+    from: Timestamp,
+    until: Timestamp,
 ) -> Result<i64> {
     let numbers = || {
         identity_checks::table
@@ -141,7 +141,7 @@ pub fn end(
     id: &IdentityCheckId,
     reason: CheckEnd,
     account: Option<&AccountId>,
-    now: Millis,
+    now: Timestamp,
 ) -> Result<bool> {
     let row = identity_checks::table.find(id).filter(identity_checks::ended.is_null());
     let change = (
@@ -163,7 +163,8 @@ pub fn attach_session(
 ) -> Result<bool> {
     // This update only locks the row, so that a concurrent revocation cannot miss the session.
     let row = identity_checks::table.find(id).filter(identity_checks::ended.is_null());
-    if diesel::update(row).set(identity_checks::ended_at.eq(None::<Millis>)).execute(conn)? == 0 {
+    if diesel::update(row).set(identity_checks::ended_at.eq(None::<Timestamp>)).execute(conn)? == 0
+    {
         return Ok(false);
     }
 
@@ -179,7 +180,7 @@ pub fn predates_checks(conn: &mut Connection, poll: &PollId) -> Result<bool> {
 }
 
 /// Deletes the checks made before `cutoff`, except in communities where erasure is on hold.
-pub fn delete_older(conn: &mut Connection, cutoff: Millis) -> Result<()> {
+pub fn delete_older(conn: &mut Connection, cutoff: Timestamp) -> Result<()> {
     let on_hold = erasure_holds::table.select(erasure_holds::id);
     let rows = identity_checks::table
         .filter(identity_checks::checked_at.lt(cutoff))

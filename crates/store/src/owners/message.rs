@@ -11,7 +11,7 @@ use crate::base::prelude::*;
 use crate::base::schema::messages::{self, dsl};
 use crate::ids::{CommunityId, MessageId};
 use crate::{
-    BATCH_SIZE, Connection, Millis, Result, TextEnum, column_enum, insert_many, text_column,
+    BATCH_SIZE, Connection, Result, TextEnum, Timestamp, column_enum, insert_many, text_column,
 };
 
 column_enum! {
@@ -106,17 +106,17 @@ pub struct Message {
     pub failures: i64,
     /// For a waiting message, the earliest time to send it. For any other message, the time of its
     /// last state change.
-    pub at: Millis,
+    pub at: Timestamp,
     /// Why sending the message failed.
     pub because: Option<Failure>,
     /// Id of the current attempt.
     pub attempt: Option<String>,
     /// When the message expires and is no longer sent.
-    pub expires_at: Millis,
+    pub expires_at: Timestamp,
     /// When it was queued.
-    pub created_at: Millis,
+    pub created_at: Timestamp,
     /// The start of the latest attempt that got no response and may therefore have been accepted.
-    pub unsure_since: Option<Millis>,
+    pub unsure_since: Option<Timestamp>,
     /// Whether the message is left out of every list, count and task that staff see.
     pub unlisted: bool,
 }
@@ -128,7 +128,7 @@ pub struct State {
     pub failures: i64,
     /// For a waiting message, the earliest time to send it. For any other message, the time of its
     /// last state change.
-    pub at: Millis,
+    pub at: Timestamp,
     /// Why sending the message failed.
     pub reason: Option<Failure>,
 }
@@ -148,7 +148,7 @@ pub fn due_ids(
     conn: &mut Connection,
     topics: &[Topic],
     is_urgent: bool,
-    now: Millis,
+    now: Timestamp,
     limit: i64,
 ) -> Result<Vec<MessageId>> {
     if topics.is_empty() || limit == 0 {
@@ -171,7 +171,7 @@ pub fn due_ids(
 
 /// Reschedules to `at` the non-urgent messages that are due by `latest`. Messages that have failed
 /// keep their backoff.
-pub fn bring_forward(conn: &mut Connection, at: Millis, latest: Millis) -> Result<()> {
+pub fn bring_forward(conn: &mut Connection, at: Timestamp, latest: Timestamp) -> Result<()> {
     let rows =
         dsl::messages.filter(dsl::state.eq(MessageStatus::Waiting)).filter(dsl::urgent.eq(false));
     let rows = rows.filter(dsl::at.gt(at)).filter(dsl::at.le(latest)).filter(dsl::failures.eq(0));
@@ -187,7 +187,7 @@ pub fn bring_forward(conn: &mut Connection, at: Millis, latest: Millis) -> Resul
 pub fn claim(
     conn: &mut Connection,
     id: &MessageId,
-    now: Millis,
+    now: Timestamp,
     attempt: &str,
 ) -> Result<Option<Message>> {
     let is_waiting = dsl::state.concat("").eq(MessageStatus::Waiting);
@@ -206,7 +206,7 @@ pub fn claim(
 /// have no result.
 pub fn list_abandoned_attempts(
     conn: &mut Connection,
-    cutoff: Millis,
+    cutoff: Timestamp,
     limit: i64,
 ) -> Result<Vec<(MessageId, Option<String>)>> {
     let rows = dsl::messages
@@ -245,13 +245,13 @@ pub fn update_state(conn: &mut Connection, old: &Message, new: &State) -> Result
 }
 
 /// Notes that the attempt that began at `since` may have been accepted.
-pub fn mark_unsure(conn: &mut Connection, id: &MessageId, since: Millis) -> Result<()> {
+pub fn mark_unsure(conn: &mut Connection, id: &MessageId, since: Timestamp) -> Result<()> {
     diesel::update(dsl::messages.find(id)).set(dsl::unsure_since.eq(since)).execute(conn)?;
     Ok(())
 }
 
 /// Marks expired waiting messages as failed. Returns their number.
-pub fn mark_expired_as_failed(conn: &mut Connection, now: Millis) -> Result<usize> {
+pub fn mark_expired_as_failed(conn: &mut Connection, now: Timestamp) -> Result<usize> {
     let null_text: Option<&str> = None;
     let rows =
         dsl::messages.filter(dsl::state.eq(MessageStatus::Waiting)).filter(dsl::expires_at.le(now));
@@ -278,7 +278,7 @@ pub fn failed_ids(conn: &mut Connection, ids: &[&MessageId]) -> Result<Vec<Messa
 }
 
 /// Sets the expiry time of unsent messages to `now`. The next cleanup marks them as failed.
-pub fn cancel(conn: &mut Connection, ids: &[&MessageId], now: Millis) -> Result<()> {
+pub fn cancel(conn: &mut Connection, ids: &[&MessageId], now: Timestamp) -> Result<()> {
     for ids in ids.chunks(BATCH_SIZE) {
         let rows = dsl::messages
             .filter(dsl::id.eq_any(ids.iter().copied()))
@@ -291,7 +291,7 @@ pub fn cancel(conn: &mut Connection, ids: &[&MessageId], now: Millis) -> Result<
 }
 
 /// Whether a waiting message has expired, or an unfinished send attempt began before `cutoff`.
-pub fn needs_cleanup(conn: &mut Connection, now: Millis, cutoff: Millis) -> Result<bool> {
+pub fn needs_cleanup(conn: &mut Connection, now: Timestamp, cutoff: Timestamp) -> Result<bool> {
     let is_expired = dsl::state.eq(MessageStatus::Waiting).and(dsl::expires_at.le(now));
     let is_abandoned = dsl::state.eq(MessageStatus::Sending).and(dsl::at.le(cutoff));
     let row =
@@ -301,14 +301,14 @@ pub fn needs_cleanup(conn: &mut Connection, now: Millis, cutoff: Millis) -> Resu
 
 /// Deletes urgent messages queued before `cutoff`. They only concern one-time codes, so there is no
 /// need to keep them.
-pub fn delete_old_urgent(conn: &mut Connection, cutoff: Millis) -> Result<()> {
+pub fn delete_old_urgent(conn: &mut Connection, cutoff: Timestamp) -> Result<()> {
     let rows = dsl::messages.filter(dsl::urgent.eq(true)).filter(dsl::created_at.lt(cutoff));
     diesel::delete(rows).execute(conn)?;
     Ok(())
 }
 
 /// The number of messages that are waiting or being sent, and the due time of the most overdue one.
-pub fn backlog(conn: &mut Connection, now: Millis) -> Result<(i64, Option<Millis>)> {
+pub fn backlog(conn: &mut Connection, now: Timestamp) -> Result<(i64, Option<Timestamp>)> {
     let open =
         dsl::messages.filter(dsl::state.eq_any([MessageStatus::Waiting, MessageStatus::Sending]));
     let count = open.count().get_result(conn)?;
@@ -344,7 +344,7 @@ pub fn count_listed(conn: &mut Connection, community: &CommunityId) -> Result<i6
 }
 
 /// When the oldest waiting message was queued.
-pub fn oldest_waiting(conn: &mut Connection) -> Result<Option<Millis>> {
+pub fn oldest_waiting(conn: &mut Connection) -> Result<Option<Timestamp>> {
     Ok(dsl::messages
         .filter(dsl::state.eq(MessageStatus::Waiting))
         .select(diesel::dsl::min(dsl::created_at))

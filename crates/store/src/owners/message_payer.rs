@@ -5,7 +5,7 @@ use crate::base::schema::message_payers::{self, dsl};
 use crate::ids::{CommunityId, MessageId};
 use crate::owners::message::MessageStatus;
 use crate::owners::sms_count::Share;
-use crate::{BATCH_SIZE, Connection, Millis, Result};
+use crate::{BATCH_SIZE, Connection, Result, Timestamp};
 
 /// Sets the community and the share that pay for these messages.
 pub fn set(
@@ -35,7 +35,7 @@ pub fn count_unsent(
     community: Option<&CommunityId>,
     share: Share,
     states: &[MessageStatus],
-    now: Millis,
+    now: Timestamp,
 ) -> Result<i64> {
     let mut total = 0_i64;
     for &state in states {

@@ -5,7 +5,7 @@ use yepiao_election::roll::Counting;
 use crate::base::prelude::*;
 use crate::base::schema::rolls;
 use crate::ids::{AccountId, CommunityId, RollId};
-use crate::{BATCH_SIZE, Connection, Millis, Result, column_enum};
+use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum};
 
 column_enum! {
     /// How a version of the roll was made.
@@ -37,7 +37,7 @@ pub struct Version {
     /// The account that created it.
     pub made_by: AccountId,
     /// When it was created.
-    pub made_at: Millis,
+    pub made_at: Timestamp,
     /// Whether all of its units are written. Until then the version is hidden.
     pub complete: bool,
 }
@@ -72,7 +72,7 @@ pub fn publish(conn: &mut Connection, id: &RollId) -> Result<bool> {
 }
 
 /// Records that a version is still being written. Returns false if the version no longer exists.
-pub fn record_heartbeat(conn: &mut Connection, id: &RollId, now: Millis) -> Result<bool> {
+pub fn record_heartbeat(conn: &mut Connection, id: &RollId, now: Timestamp) -> Result<bool> {
     let row = rolls::table.find(id).filter(rolls::complete.eq(false));
     Ok(diesel::update(row).set(rolls::made_at.eq(now)).execute(conn)? == 1)
 }
@@ -85,7 +85,7 @@ pub fn is_being_written(conn: &mut Connection, community: &CommunityId) -> Resul
 }
 
 /// Finds an incomplete version that was last written to before `since`.
-pub fn find_abandoned_version(conn: &mut Connection, since: Millis) -> Result<Option<Version>> {
+pub fn find_abandoned_version(conn: &mut Connection, since: Timestamp) -> Result<Option<Version>> {
     let rows = rolls::table.filter(rolls::complete.eq(false)).filter(rolls::made_at.lt(since));
     Ok(rows.select(Version::as_select()).first(conn).optional()?)
 }
@@ -156,7 +156,7 @@ pub fn erase_reason(conn: &mut Connection, id: &RollId) -> Result<()> {
 pub fn find_latest_before(
     conn: &mut Connection,
     community: &CommunityId,
-    before: Millis,
+    before: Timestamp,
 ) -> Result<Option<Version>> {
     let rows = rolls::table
         .filter(rolls::community_id.eq(community))

@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::roll_contacts;
 use crate::ids::{CommunityId, OwnerId};
-use crate::{BATCH_SIZE, Connection, Millis, Result, insert_many};
+use crate::{BATCH_SIZE, Connection, Result, Timestamp, insert_many};
 
 /// The phone numbers of a right holder.
 #[derive(Queryable, Selectable, Insertable)]
@@ -17,12 +17,12 @@ pub struct Contact {
     /// The encrypted phone numbers.
     pub phones: String,
     /// When the contact was last changed.
-    pub changed_at: Millis,
+    pub changed_at: Timestamp,
     /// Incremented when the SMS number changes or the owner signs out everywhere. This invalidates
     /// their tokens.
     pub number_version: i64,
     /// When staff last set or changed the SMS number.
-    pub number_changed_at: Option<Millis>,
+    pub number_changed_at: Option<Timestamp>,
     /// JSON with keyed digests of the earlier numbers.
     pub number_history: Option<String>,
 }
@@ -88,8 +88,8 @@ pub fn holders(conn: &mut Connection, community: &CommunityId) -> Result<Vec<(St
 pub fn list_changed_since(
     conn: &mut Connection,
     community: &CommunityId,
-    since: Millis,
-) -> Result<Vec<(OwnerId, Millis)>> {
+    since: Timestamp,
+) -> Result<Vec<(OwnerId, Timestamp)>> {
     let rows = roll_contacts::table.filter(roll_contacts::community_id.eq(community));
     let rows = rows.filter(roll_contacts::number_changed_at.ge(since));
     Ok(rows

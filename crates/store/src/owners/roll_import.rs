@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::{roll_imports, roll_mappings};
 use crate::ids::{AccountId, CommunityId, ImportId, RollId};
-use crate::{Connection, Millis, Result, column_enum, plus_one};
+use crate::{Connection, Result, Timestamp, column_enum, plus_one};
 
 column_enum! {
     /// The state of an import.
@@ -32,9 +32,9 @@ pub struct Import {
     /// The account that started it.
     pub begun_by: AccountId,
     /// When it was started.
-    pub begun_at: Millis,
+    pub begun_at: Timestamp,
     /// When it was completed or discarded.
-    pub ended_at: Option<Millis>,
+    pub ended_at: Option<Timestamp>,
     /// The roll version that was the newest when the import was started.
     pub base_id: Option<RollId>,
 }
@@ -47,8 +47,8 @@ pub struct ImportSummary {
     pub state: ImportStatus,
     pub roll_id: Option<RollId>,
     pub begun_by: AccountId,
-    pub begun_at: Millis,
-    pub ended_at: Option<Millis>,
+    pub begun_at: Timestamp,
+    pub ended_at: Option<Timestamp>,
 }
 
 pub fn add(conn: &mut Connection, import: &Import) -> Result<()> {
@@ -103,7 +103,7 @@ pub fn open_ids(conn: &mut Connection, community: &CommunityId) -> Result<Vec<Im
 pub fn stale_ids(
     conn: &mut Connection,
     community: &CommunityId,
-    cutoff: Millis,
+    cutoff: Timestamp,
 ) -> Result<Vec<ImportId>> {
     let rows = roll_imports::table
         .filter(roll_imports::community_id.eq(community))
@@ -116,7 +116,7 @@ pub fn stale_ids(
 }
 
 /// Discards an open import without checking its row version.
-pub fn discard(conn: &mut Connection, id: &ImportId, at: Millis) -> Result<()> {
+pub fn discard(conn: &mut Connection, id: &ImportId, at: Timestamp) -> Result<()> {
     let row = roll_imports::table.find(id).filter(roll_imports::state.eq(ImportStatus::Open));
     let change = (
         roll_imports::state.eq(ImportStatus::Discarded),
@@ -175,7 +175,7 @@ pub fn finish(
     id: &ImportId,
     version: i64,
     roll: Option<&RollId>,
-    at: Millis,
+    at: Timestamp,
 ) -> Result<bool> {
     let row = roll_imports::table
         .find(id)
@@ -219,7 +219,7 @@ pub fn save_mapping(conn: &mut Connection, community: &CommunityId, mapping: &st
 pub fn list_open_imports(
     conn: &mut Connection,
     community: &CommunityId,
-) -> Result<Vec<(ImportId, Millis)>> {
+) -> Result<Vec<(ImportId, Timestamp)>> {
     let rows = roll_imports::table
         .filter(roll_imports::community_id.eq(community))
         .filter(roll_imports::state.eq(ImportStatus::Open));

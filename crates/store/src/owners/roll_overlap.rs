@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::roll_overlaps;
 use crate::ids::{AccountId, CommunityId};
-use crate::{Connection, Millis, Result};
+use crate::{Connection, Result, Timestamp};
 
 /// A decision about two voters who have right holders in common. Only the latest decision for a
 /// pair applies.
@@ -19,7 +19,7 @@ pub struct OverlapDecisionRow {
     pub reason: String,
     /// The account that decided it.
     pub decided_by: AccountId,
-    pub decided_at: Millis,
+    pub decided_at: Timestamp,
 }
 
 pub fn add(conn: &mut Connection, decision: &OverlapDecisionRow) -> Result<()> {

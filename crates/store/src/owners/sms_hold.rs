@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::sms_holds;
 use crate::owners::message::Topic;
-use crate::{Connection, Millis, Result, TextEnum as _, column_enum};
+use crate::{Connection, Result, TextEnum as _, Timestamp, column_enum};
 
 column_enum! {
     /// The problem that the operator must fix.
@@ -34,9 +34,9 @@ pub struct Hold {
     pub reason: HoldReason,
     /// The provider's error code; empty if the provider was not asked.
     pub code: String,
-    pub since: Millis,
+    pub since: Timestamp,
     /// When the next message is tried.
-    pub retry_at: Millis,
+    pub retry_at: Timestamp,
 }
 
 impl Hold {
@@ -50,7 +50,7 @@ impl Hold {
 }
 
 /// Returns the holds whose next try is after `cutoff`, the hold on all messages first.
-pub fn list(conn: &mut Connection, cutoff: Millis) -> Result<Vec<Hold>> {
+pub fn list(conn: &mut Connection, cutoff: Timestamp) -> Result<Vec<Hold>> {
     let rows = sms_holds::table.filter(sms_holds::retry_at.gt(cutoff)).order(sms_holds::template);
     Ok(rows.select(Hold::as_select()).load(conn)?)
 }

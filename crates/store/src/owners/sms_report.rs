@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::sms_reports;
 use crate::ids::{CommunityId, MessageId};
-use crate::{Connection, Millis, Result};
+use crate::{Connection, Result, Timestamp};
 
 /// A message that the provider accepted.
 #[derive(Queryable, Selectable, Insertable)]
@@ -16,9 +16,9 @@ pub struct Report {
     pub phone: Option<String>,
     /// The provider's own id of the message. It can be empty.
     pub reference: String,
-    pub sent_at: Millis,
+    pub sent_at: Timestamp,
     /// When to query the provider again or delete the row.
-    pub due_at: Millis,
+    pub due_at: Timestamp,
 }
 
 pub fn add(conn: &mut Connection, report: &Report) -> Result<()> {
@@ -27,26 +27,26 @@ pub fn add(conn: &mut Connection, report: &Report) -> Result<()> {
 }
 
 /// Returns the row that has been due the longest.
-pub fn first_due(conn: &mut Connection, now: Millis) -> Result<Option<Report>> {
+pub fn first_due(conn: &mut Connection, now: Timestamp) -> Result<Option<Report>> {
     let rows = sms_reports::table.filter(sms_reports::due_at.le(now)).order(sms_reports::due_at);
     Ok(rows.select(Report::as_select()).first(conn).optional()?)
 }
 
 /// Moves a row's due time. Returns false if another instance did so first.
-pub fn postpone(conn: &mut Connection, old: &Report, due_at: Millis) -> Result<bool> {
+pub fn postpone(conn: &mut Connection, old: &Report, due_at: Timestamp) -> Result<bool> {
     let row = sms_reports::table.find(&old.id).filter(sms_reports::due_at.eq(old.due_at));
     Ok(diesel::update(row).set(sms_reports::due_at.eq(due_at)).execute(conn)? == 1)
 }
 
 /// Deletes the phone number. The rest of the row is due for deletion at `due_at`.
-pub fn forget_phone(conn: &mut Connection, id: &MessageId, due_at: Millis) -> Result<()> {
+pub fn forget_phone(conn: &mut Connection, id: &MessageId, due_at: Timestamp) -> Result<()> {
     let change = (sms_reports::phone.eq(None::<&str>), sms_reports::due_at.eq(due_at));
     diesel::update(sms_reports::table.find(id)).set(change).execute(conn)?;
     Ok(())
 }
 
 /// Deletes the due rows of messages that were sent at `cutoff` or before.
-pub fn delete_old(conn: &mut Connection, now: Millis, cutoff: Millis) -> Result<()> {
+pub fn delete_old(conn: &mut Connection, now: Timestamp, cutoff: Timestamp) -> Result<()> {
     let rows = sms_reports::table
         .filter(sms_reports::due_at.le(now))
         .filter(sms_reports::sent_at.le(cutoff));

@@ -5,7 +5,7 @@ use diesel::dsl::min;
 use crate::base::prelude::*;
 use crate::base::schema::sms_results;
 use crate::ids::MessageId;
-use crate::{Connection, Millis, Result, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum};
 
 column_enum! {
     /// The stage of a message's journey: submission to the provider, or delivery by the carrier.
@@ -29,7 +29,7 @@ pub struct SmsResult {
     /// The message's id if the provider accepted it, so that the report finds this row.
     pub id: String,
     pub leg: Leg,
-    pub at: Millis,
+    pub at: Timestamp,
     pub outcome: LegOutcome,
     /// The provider's or the carrier's error code. It can be empty.
     pub code: String,
@@ -52,7 +52,7 @@ pub fn find_phone_tag(conn: &mut Connection, id: &MessageId) -> Result<Option<St
 pub fn list_latest(
     conn: &mut Connection,
     leg: Leg,
-    cutoff: Millis,
+    cutoff: Timestamp,
     limit: i64,
 ) -> Result<Vec<SmsResult>> {
     let rows =
@@ -62,19 +62,19 @@ pub fn list_latest(
 
 /// Returns when the current run of unanswered attempts began, or `None` if the latest attempt got a
 /// response.
-pub fn find_unresponsive_since(conn: &mut Connection) -> Result<Option<Millis>> {
+pub fn find_unresponsive_since(conn: &mut Connection) -> Result<Option<Timestamp>> {
     let attempts = sms_results::table.filter(sms_results::leg.eq(Leg::Sending));
     let answered = attempts.filter(sms_results::outcome.ne(LegOutcome::Unanswered));
-    let answered_at: Option<Millis> =
+    let answered_at: Option<Timestamp> =
         answered.order(sms_results::at.desc()).select(sms_results::at).first(conn).optional()?;
     Ok(attempts
-        .filter(sms_results::at.gt(answered_at.unwrap_or(0)))
+        .filter(sms_results::at.gt(answered_at.unwrap_or(Timestamp::EPOCH)))
         .select(min(sms_results::at))
         .first(conn)?)
 }
 
 /// Deletes the results up to `cutoff`.
-pub fn delete_old(conn: &mut Connection, cutoff: Millis) -> Result<()> {
+pub fn delete_old(conn: &mut Connection, cutoff: Timestamp) -> Result<()> {
     let rows = sms_results::table.filter(sms_results::leg.eq_any([Leg::Sending, Leg::Delivery]));
     diesel::delete(rows.filter(sms_results::at.le(cutoff))).execute(conn)?;
     Ok(())

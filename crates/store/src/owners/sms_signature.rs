@@ -3,7 +3,7 @@
 
 use crate::base::prelude::*;
 use crate::base::schema::sms_signatures;
-use crate::{Connection, Millis, Result};
+use crate::{Connection, Result, Timestamp};
 
 #[derive(Queryable, Selectable, Insertable)]
 #[diesel(table_name = sms_signatures, treat_none_as_default_value = false)]
@@ -12,7 +12,7 @@ pub struct SignatureState {
     /// A JSON list of the carriers that have not registered the signature.
     pub faults: String,
     /// When to query the provider again.
-    pub due_at: Millis,
+    pub due_at: Timestamp,
 }
 
 pub fn find(conn: &mut Connection) -> Result<Option<SignatureState>> {

@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use crate::base::schema::alerts;
-use crate::{Connection, Millis, Result, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum};
 
 column_enum! {
     /// A way to reach the operator.
@@ -13,7 +13,7 @@ pub fn find_due_time(
     conn: &mut Connection,
     channel: AlertChannel,
     subject: &str,
-) -> Result<Option<Millis>> {
+) -> Result<Option<Timestamp>> {
     Ok(alerts::table.find((channel, subject)).select(alerts::due_at).first(conn).optional()?)
 }
 
@@ -22,7 +22,7 @@ pub fn add(
     conn: &mut Connection,
     channel: AlertChannel,
     subject: &str,
-    due_at: Millis,
+    due_at: Timestamp,
 ) -> Result<()> {
     let row = (alerts::channel.eq(channel), alerts::subject.eq(subject), alerts::due_at.eq(due_at));
     diesel::insert_into(alerts::table).values(row).execute(conn)?;
@@ -35,8 +35,8 @@ pub fn postpone(
     conn: &mut Connection,
     channel: AlertChannel,
     subject: &str,
-    from: Millis,
-    to: Millis,
+    from: Timestamp,
+    to: Timestamp,
 ) -> Result<bool> {
     let row = alerts::table.find((channel, subject)).filter(alerts::due_at.eq(from));
     Ok(diesel::update(row).set(alerts::due_at.eq(to)).execute(conn)? == 1)
@@ -46,7 +46,7 @@ pub fn set_outcome(
     conn: &mut Connection,
     channel: AlertChannel,
     subject: &str,
-    due_at: Millis,
+    due_at: Timestamp,
     failure: Option<&str>,
 ) -> Result<()> {
     let change = (alerts::due_at.eq(due_at), alerts::failure.eq(failure));
@@ -65,7 +65,7 @@ pub fn clear_failures(conn: &mut Connection, channel: AlertChannel) -> Result<()
 pub fn find_failure(
     conn: &mut Connection,
     channel: AlertChannel,
-    since: Millis,
+    since: Timestamp,
 ) -> Result<Option<String>> {
     let rows =
         alerts::table.filter(alerts::channel.eq(channel)).filter(alerts::failure.is_not_null());

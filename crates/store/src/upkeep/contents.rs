@@ -1,7 +1,7 @@
 //! Summarises a database or a backup. The queries work with the schema of every release.
 
 use crate::base::catalog::{has_table, load_number, load_texts};
-use crate::{Connection, Millis, Result};
+use crate::{Connection, Result, Timestamp};
 
 /// The columns that [`read`] uses. To summarise a dump, they are copied to a temporary database.
 pub(super) const COLUMNS: [(&str, &[&str]); 7] = [
@@ -26,7 +26,7 @@ pub struct Contents {
     /// The number of electronic ballots, including those that were replaced or voided.
     pub ballot_count: i64,
     /// The time of the newest entry in any audit log or poll log.
-    pub last_change_at: Option<Millis>,
+    pub last_change_at: Option<Timestamp>,
     /// The digest of the first audit log entry, which all copies of a database share.
     pub database_id: Option<String>,
 }
@@ -58,7 +58,9 @@ pub fn read(conn: &mut Connection) -> Result<Contents> {
         unit_count: load_number(conn, "SELECT count(*) FROM roll_units WHERE until IS NULL")?,
         poll_count: load_number(conn, "SELECT count(*) FROM polls")?,
         ballot_count: load_number(conn, "SELECT count(*) FROM ballots")?,
-        last_change_at: Some(last_audit_at.max(last_log_at)).filter(|time| *time > 0),
+        last_change_at: Some(last_audit_at.max(last_log_at))
+            .filter(|time| *time > 0)
+            .map(Timestamp::from_millis),
         database_id: load_texts(conn, first_entry)?.pop(),
     })
 }

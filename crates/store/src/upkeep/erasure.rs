@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::{erasure_holds, erasures};
 use crate::ids::CommunityId;
-use crate::{Connection, Millis, Result, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum};
 
 column_enum! {
     /// The kinds of data to erase, in the order in which they must be erased.
@@ -28,8 +28,8 @@ pub struct Erasure {
     pub subject: String,
     pub community_id: CommunityId,
     pub kind: Kind,
-    pub due_at: Millis,
-    pub done_at: Option<Millis>,
+    pub due_at: Timestamp,
+    pub done_at: Option<Timestamp>,
 }
 
 /// A legal hold: during a dispute, none of the community's data is erased.
@@ -40,7 +40,7 @@ pub struct LegalHold {
     pub id: CommunityId,
     /// The reason for the hold, encrypted.
     pub reason: String,
-    pub placed_at: Millis,
+    pub placed_at: Timestamp,
     /// Whether a supervisor placed the hold or took it over. The committee can then neither change
     /// nor lift it.
     pub by_supervisor: bool,
@@ -71,7 +71,7 @@ pub fn is_erased(conn: &mut Connection, subject: &str) -> Result<bool> {
 }
 
 /// Marks an erasure as done.
-pub fn finish(conn: &mut Connection, subject: &str, now: Millis) -> Result<()> {
+pub fn finish(conn: &mut Connection, subject: &str, now: Timestamp) -> Result<()> {
     diesel::update(erasures::table.find(subject)).set(erasures::done_at.eq(now)).execute(conn)?;
     Ok(())
 }

@@ -20,7 +20,7 @@ use crate::ids::{AccountId, CommunityId, NamedListId, PollId};
 use crate::owners::roll::Version;
 use crate::voting::poll::Poll;
 use crate::voting::poll_agenda::PollAgenda;
-use crate::{Connection, Millis, Result, StoredDate};
+use crate::{Connection, Result, StoredDate, Timestamp};
 
 const IS_NEWEST_ROLL_SQL: &str = "rolls.number = (SELECT max(other.number) FROM rolls other WHERE other.community_id = rolls.community_id AND other.complete)";
 const IS_NEWEST_TERM_SQL: &str = "terms.number = (SELECT max(other.number) FROM terms other WHERE other.community_id = terms.community_id)";
@@ -110,7 +110,7 @@ pub fn list_communities_inviting(
     conn: &mut Connection,
     communities: &[&CommunityId],
     role: Role,
-    now: Millis,
+    now: Timestamp,
 ) -> Result<Vec<Option<CommunityId>>> {
     let rows = invitations::table
         .filter(invitations::community_id.eq_any(communities))

@@ -21,10 +21,10 @@ use crate::owners::roll_import::ImportStatus;
 use crate::voting::nomination::NominationStatus;
 use crate::voting::poll_step::StepAction;
 use crate::voting::ruling::RulingState;
-use crate::{Connection, Millis, Result};
+use crate::{Connection, Result, Timestamp};
 
 /// The number of open tasks, and the time since which the oldest one has been waiting.
-pub type Backlog = (i64, Option<Millis>);
+pub type Backlog = (i64, Option<Timestamp>);
 
 /// Counts the owners' claims that are not decided yet.
 pub fn claim_backlog(conn: &mut Connection, community: &CommunityId) -> Result<Backlog> {
@@ -47,7 +47,7 @@ pub fn import_backlog(conn: &mut Connection, community: &CommunityId) -> Result<
 pub fn expiring_claim_backlog(
     conn: &mut Connection,
     community: &CommunityId,
-    cutoff: Millis,
+    cutoff: Timestamp,
 ) -> Result<Backlog> {
     let rows = claims::table
         .filter(claims::community_id.eq(community))
@@ -60,7 +60,7 @@ pub fn expiring_claim_backlog(
 pub fn failed_message_backlog(
     conn: &mut Connection,
     community: &CommunityId,
-    since: Millis,
+    since: Timestamp,
 ) -> Result<Backlog> {
     let rows = messages::table
         .filter(messages::community_id.eq(community))
@@ -127,7 +127,7 @@ pub fn active_poll_ids(
 pub enum Filed {
     WithRulings,
     /// It was filed at or after this time.
-    Since(Millis),
+    Since(Timestamp),
 }
 
 /// The filed polls of this kind, except erased ones.
@@ -161,14 +161,14 @@ pub fn filed_poll_ids(
 pub struct Cancellation {
     pub poll: PollId,
     pub title: String,
-    pub at: Millis,
+    pub at: Timestamp,
 }
 
 /// Lists the public polls cancelled at or after `since`, oldest first.
 pub fn list_public_cancellations(
     conn: &mut Connection,
     community: &CommunityId,
-    since: Millis,
+    since: Timestamp,
 ) -> Result<Vec<Cancellation>> {
     let rows = polls::table
         .filter(polls::community_id.eq(community))
@@ -186,10 +186,10 @@ pub fn list_public_cancellations(
         .filter(poll_steps::poll_id.eq_any(ids))
         .filter(poll_steps::action.eq(StepAction::Cancel));
     let steps = steps.filter(poll_steps::at.ge(since)).order((poll_steps::at, poll_steps::poll_id));
-    let times: Vec<(PollId, Millis)> =
+    let times: Vec<(PollId, Timestamp)> =
         steps.select((poll_steps::poll_id, poll_steps::at)).load(conn)?;
 
-    let with_title = |(poll, at): (PollId, Millis)| {
+    let with_title = |(poll, at): (PollId, Timestamp)| {
         let (_, title) = titles.iter().find(|(id, _)| *id == poll)?;
         Some(Cancellation { poll, title: title.clone(), at })
     };
@@ -201,8 +201,8 @@ pub fn list_public_cancellations(
 pub fn list_manual_entries(
     conn: &mut Connection,
     community: &CommunityId,
-    since: Millis,
-) -> Result<Vec<(String, Millis, Option<String>)>> {
+    since: Timestamp,
+) -> Result<Vec<(String, Timestamp, Option<String>)>> {
     let rows = board_entries::table
         .filter(board_entries::community_id.eq(community))
         .filter(board_entries::posted_at.ge(since));
@@ -222,7 +222,7 @@ pub fn list_manual_entries(
 pub fn list_open_consultations(
     conn: &mut Connection,
     community: &CommunityId,
-    now: Millis,
+    now: Timestamp,
 ) -> Result<Vec<ListRow>> {
     let rows = named_lists::table
         .filter(named_lists::community_id.eq(community))
@@ -240,8 +240,8 @@ pub fn list_open_consultations(
 pub fn list_consultations_past_deadline(
     conn: &mut Connection,
     community: &CommunityId,
-    now: Millis,
-    since: Millis,
+    now: Timestamp,
+    since: Timestamp,
 ) -> Result<Vec<ListRow>> {
     let takes_late_entry =
         named_lists::state.eq(StoredListState::Published).and(named_lists::closes_at.le(now));
@@ -263,7 +263,7 @@ pub fn list_newest_ticks(
     community: &CommunityId,
     party: DutyHolder,
     limit: i64,
-) -> Result<Vec<(String, String, Millis)>> {
+) -> Result<Vec<(String, String, Timestamp)>> {
     let rows = duty_ticks::table
         .filter(duty_ticks::community_id.eq(community))
         .filter(duty_ticks::party.eq(party));

@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::{box_ticks, ticked_stairs};
 use crate::ids::PollId;
-use crate::{BATCH_SIZE, Connection, Millis, Result, insert_many};
+use crate::{BATCH_SIZE, Connection, Result, Timestamp, insert_many};
 
 #[derive(Insertable)]
 #[diesel(table_name = box_ticks, treat_none_as_default_value = false)]
@@ -11,7 +11,7 @@ pub struct Tick {
     pub poll_id: PollId,
     /// The voter's number.
     pub number: i64,
-    pub entered_at: Millis,
+    pub entered_at: Timestamp,
 }
 
 #[derive(Queryable, Selectable, Insertable)]
@@ -20,12 +20,12 @@ pub struct TickedStair {
     pub poll_id: PollId,
     pub building: String,
     pub stair: String,
-    pub first_entered_at: Millis,
-    pub last_entered_at: Millis,
+    pub first_entered_at: Timestamp,
+    pub last_entered_at: Timestamp,
 }
 
 /// Returns the number of each ticked voter, with the time at which the tick was entered.
-pub fn list(conn: &mut Connection, poll: &PollId) -> Result<Vec<(i64, Millis)>> {
+pub fn list(conn: &mut Connection, poll: &PollId) -> Result<Vec<(i64, Timestamp)>> {
     let rows = box_ticks::table.filter(box_ticks::poll_id.eq(poll));
     Ok(rows.select((box_ticks::number, box_ticks::entered_at)).load(conn)?)
 }

@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::candidate_draws;
 use crate::ids::PollId;
-use crate::{Connection, Millis, Result};
+use crate::{Connection, Result, Timestamp};
 
 /// A random draw. The announcement never changes; the seed is added once.
 #[derive(Queryable, Selectable, Insertable)]
@@ -16,11 +16,11 @@ pub struct Draw {
     pub entrants: String,
     pub source: String,
     /// The earliest time at which the seed can be known.
-    pub seed_from: Millis,
-    pub announced_at: Millis,
+    pub seed_from: Timestamp,
+    pub announced_at: Timestamp,
     pub seed: Option<String>,
     /// When the seed was entered.
-    pub seeded_at: Option<Millis>,
+    pub seeded_at: Option<Timestamp>,
 }
 
 /// Inserts a draw. Returns `StoreError::Duplicate` if its number is already taken.
@@ -41,7 +41,7 @@ pub fn set_seed(
     poll: &PollId,
     seq: i64,
     seed: &str,
-    at: Millis,
+    at: Timestamp,
 ) -> Result<bool> {
     let row = candidate_draws::table.find((poll, seq)).filter(candidate_draws::seed.is_null());
     let change = (candidate_draws::seed.eq(seed), candidate_draws::seeded_at.eq(at));

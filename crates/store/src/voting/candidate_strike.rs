@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::candidate_strikes;
 use crate::ids::{AccountId, PollId};
-use crate::{Connection, Millis, Result};
+use crate::{Connection, Result, Timestamp};
 
 /// The removal of a candidate from the list.
 #[derive(Debug, Clone, Queryable, Selectable, Insertable)]
@@ -14,7 +14,7 @@ pub struct CandidateRemoval {
     pub candidate: i64,
     /// The document that records the removal, as canonical JSON.
     pub document: String,
-    pub struck_at: Millis,
+    pub struck_at: Timestamp,
     /// The account that recorded the removal; `None` if the candidate withdrew.
     pub struck_by: Option<AccountId>,
     /// Index of the log entry with the document's digest; `None` until voting begins.

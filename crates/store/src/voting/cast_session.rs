@@ -7,7 +7,7 @@ use crate::base::prelude::*;
 use crate::base::schema::{cast_sessions, mandates, slips, used_nonces};
 use crate::ids::{CastSessionId, IdentityCheckId, MandateId, PollId, SlipId};
 use crate::voting::mandate::MandateKind;
-use crate::{Connection, Millis, Result, load_where_in, plus_one};
+use crate::{Connection, Result, Timestamp, load_where_in, plus_one};
 
 #[derive(Queryable, Selectable, Insertable, Clone)]
 #[diesel(table_name = cast_sessions, treat_none_as_default_value = false)]
@@ -23,8 +23,8 @@ pub struct CastSession {
     pub slip_id: SlipId,
     /// Digest of the slip's serial, in the form in which it appears in the poll's record.
     pub serial_digest: String,
-    pub begun_at: Millis,
-    pub expires_at: Millis,
+    pub begun_at: Timestamp,
+    pub expires_at: Timestamp,
     /// Keyed digest of the digits that the page shows to a witness.
     pub pairing: String,
     /// Number of attempts to enter the pairing digits or the last four characters of the ID number.
@@ -34,11 +34,11 @@ pub struct CastSession {
     /// JSON array of the witnesses' names.
     pub attested_by: String,
     /// When the voter was identified.
-    pub confirmed_at: Option<Millis>,
+    pub confirmed_at: Option<Timestamp>,
     /// Digest of the reference that identifies this session to the real-name service.
     pub reference: Option<String>,
     /// When the real-name service reported a person other than the voter.
-    pub another_at: Option<Millis>,
+    pub another_at: Option<Timestamp>,
     /// The in-person check, made in advance, by which the voter was identified.
     pub check_id: Option<IdentityCheckId>,
 }
@@ -57,13 +57,13 @@ pub fn is_nonce_used(conn: &mut Connection, digest: &str) -> Result<bool> {
 
 /// Marks a nonce as used. Returns `StoreError::Duplicate` if a concurrent request has already used
 /// it.
-pub fn mark_nonce_used(conn: &mut Connection, digest: &str, expires_at: Millis) -> Result<()> {
+pub fn mark_nonce_used(conn: &mut Connection, digest: &str, expires_at: Timestamp) -> Result<()> {
     let row = (used_nonces::digest.eq(digest), used_nonces::expires_at.eq(expires_at));
     diesel::insert_into(used_nonces::table).values(row).execute(conn)?;
     Ok(())
 }
 
-pub fn delete_expired(conn: &mut Connection, now: Millis) -> Result<()> {
+pub fn delete_expired(conn: &mut Connection, now: Timestamp) -> Result<()> {
     diesel::delete(used_nonces::table.filter(used_nonces::expires_at.lt(now))).execute(conn)?;
     diesel::delete(cast_sessions::table.filter(cast_sessions::expires_at.lt(now))).execute(conn)?;
     Ok(())
@@ -119,7 +119,7 @@ pub fn list_with_status(
         .single_value();
 
     let rows = cast_sessions::table.select((cast_sessions::all_columns, void_at, helper));
-    let rows: Vec<(CastSession, Option<Millis>, Option<MandateId>)> =
+    let rows: Vec<(CastSession, Option<Timestamp>, Option<MandateId>)> =
         load_where_in!(conn, rows, cast_sessions::id, ids);
 
     let sessions = rows.into_iter().map(|(session, void_at, helper)| SessionWithStatus {
@@ -140,7 +140,7 @@ pub fn by_reference(conn: &mut Connection, reference: &str) -> Result<Option<Cas
 pub fn list_unconfirmed(
     conn: &mut Connection,
     slip: &SlipId,
-    now: Millis,
+    now: Timestamp,
 ) -> Result<Vec<CastSession>> {
     let rows = cast_sessions::table
         .filter(cast_sessions::slip_id.eq(slip))
@@ -176,13 +176,17 @@ pub fn refund_attempt(conn: &mut Connection, id: &CastSessionId) -> Result<()> {
 pub fn set_reference(conn: &mut Connection, id: &CastSessionId, reference: &str) -> Result<bool> {
     let row = cast_sessions::table.find(id).filter(cast_sessions::confirmed_at.is_null());
     let change =
-        (cast_sessions::reference.eq(reference), cast_sessions::another_at.eq(None::<Millis>));
+        (cast_sessions::reference.eq(reference), cast_sessions::another_at.eq(None::<Timestamp>));
     Ok(diesel::update(row).set(change).execute(conn)? == 1)
 }
 
 /// Records that the real-name service identified somebody other than the session's voter. Returns
 /// false if the session has a new reference or was confirmed in the meantime.
-pub fn mark_identity_mismatch(conn: &mut Connection, reference: &str, now: Millis) -> Result<bool> {
+pub fn mark_identity_mismatch(
+    conn: &mut Connection,
+    reference: &str,
+    now: Timestamp,
+) -> Result<bool> {
     let row = cast_sessions::table
         .filter(cast_sessions::reference.eq(reference))
         .filter(cast_sessions::confirmed_at.is_null());
@@ -195,8 +199,8 @@ pub fn confirm(
     id: &CastSessionId,
     level: Identification,
     attested_by: &str,
-    now: Millis,
-    expires_at: Millis,
+    now: Timestamp,
+    expires_at: Timestamp,
 ) -> Result<bool> {
     let row = cast_sessions::table.find(id).filter(cast_sessions::confirmed_at.is_null());
     let change = (

@@ -5,7 +5,7 @@ use diesel::sql_types::{BigInt, Bool, Text};
 use crate::base::prelude::*;
 use crate::base::schema::{closing_signatures, counts, results, trustee_shares};
 use crate::ids::PollId;
-use crate::{Connection, Millis, Result, plus_one};
+use crate::{Connection, Result, Timestamp, plus_one};
 
 /// The progress of counting a poll's votes.
 #[derive(Debug, Clone, Queryable, Selectable, Insertable)]
@@ -16,7 +16,7 @@ pub struct Count {
     pub handed_in: i64,
     /// The tally sheet of the paper ballots, `paper.json`.
     pub sheet: String,
-    pub begun_at: Millis,
+    pub begun_at: Timestamp,
     /// The encrypted tally with one vote per voter, canonical JSON.
     pub people_tally: Option<String>,
     /// The encrypted tally weighted by area, canonical JSON.
@@ -28,11 +28,11 @@ pub struct Count {
     /// The closing statement that the trustees sign.
     pub statement: Option<String>,
     /// When the sums were computed.
-    pub(crate) tallied_at: Option<Millis>,
+    pub(crate) tallied_at: Option<Timestamp>,
     /// When the closing statement reached the required number of signatures.
-    pub signed_at: Option<Millis>,
+    pub signed_at: Option<Timestamp>,
     /// When the required number of trustees' shares was reached.
-    pub complete_at: Option<Millis>,
+    pub complete_at: Option<Timestamp>,
 }
 
 /// A trustee's submission.
@@ -42,7 +42,7 @@ pub struct SubmissionRow {
     pub place: i64,
     /// The trustee's signature or share, exactly as it was submitted.
     pub text: String,
-    pub at: Millis,
+    pub at: Timestamp,
 }
 
 /// The encrypted tallies (by people and by area), together with the closing statement.
@@ -76,7 +76,7 @@ pub struct Outcome {
     pub certificate: String,
     /// SHA-256 of the original record, hexadecimal.
     pub record: String,
-    pub counted_at: Millis,
+    pub counted_at: Timestamp,
     /// Whether the record has the revised README files, which explain what the totals can reveal.
     pub revised_readme: bool,
     /// The text of `rulings.jsonl`, if the result was corrected.
@@ -125,7 +125,7 @@ const DUE_COUNTS_SQL: &str = "
 /// Lists the closed polls that are not waiting for trustees or a tally sheet. If the log is still
 /// open for envelopes, the poll is listed only if it has no boxes and voting ended by `ended_by`.
 /// Also lists the polls whose corrected record has not been written.
-pub fn list_due(conn: &mut Connection, ended_by: Millis) -> Result<Vec<DueCount>> {
+pub fn list_due(conn: &mut Connection, ended_by: Timestamp) -> Result<Vec<DueCount>> {
     Ok(diesel::sql_query(DUE_COUNTS_SQL).bind::<BigInt, _>(ended_by).load(conn)?)
 }
 
@@ -148,7 +148,7 @@ pub fn list_misdated(conn: &mut Connection) -> Result<Vec<PollId>> {
 }
 
 /// Starts a count. Returns `StoreError::Duplicate` if the poll already has one.
-pub fn begin(conn: &mut Connection, poll: &PollId, sheet: &str, at: Millis) -> Result<()> {
+pub fn begin(conn: &mut Connection, poll: &PollId, sheet: &str, at: Timestamp) -> Result<()> {
     let row = (
         counts::poll_id.eq(poll),
         counts::handed_in.eq(0),
@@ -172,19 +172,24 @@ pub fn lock(conn: &mut Connection, poll: &PollId) -> Result<Option<Count>> {
 
 /// Stores the encrypted tallies (by people and by area). Returns false and changes nothing if they
 /// were already stored.
-pub fn save_tally(conn: &mut Connection, poll: &PollId, tally: &Tally, at: Millis) -> Result<bool> {
+pub fn save_tally(
+    conn: &mut Connection,
+    poll: &PollId,
+    tally: &Tally,
+    at: Timestamp,
+) -> Result<bool> {
     let row = counts::table.find(poll).filter(counts::statement.is_null());
     Ok(diesel::update(row).set((tally, counts::tallied_at.eq(at))).execute(conn)? == 1)
 }
 
 /// Records that enough trustees have signed the closing statement.
-pub fn mark_signed(conn: &mut Connection, poll: &PollId, at: Millis) -> Result<()> {
+pub fn mark_signed(conn: &mut Connection, poll: &PollId, at: Timestamp) -> Result<()> {
     diesel::update(counts::table.find(poll)).set(counts::signed_at.eq(at)).execute(conn)?;
     Ok(())
 }
 
 /// Records that enough trustees have submitted shares.
-pub fn mark_complete(conn: &mut Connection, poll: &PollId, at: Millis) -> Result<()> {
+pub fn mark_complete(conn: &mut Connection, poll: &PollId, at: Timestamp) -> Result<()> {
     diesel::update(counts::table.find(poll)).set(counts::complete_at.eq(at)).execute(conn)?;
     Ok(())
 }
@@ -231,7 +236,7 @@ pub fn outcome(conn: &mut Connection, poll: &PollId) -> Result<Option<Outcome>> 
 }
 
 /// When a poll's votes were counted. `None` until they are.
-pub fn find_counted_at(conn: &mut Connection, poll: &PollId) -> Result<Option<Millis>> {
+pub fn find_counted_at(conn: &mut Connection, poll: &PollId) -> Result<Option<Timestamp>> {
     Ok(results::table.find(poll).select(results::counted_at).first(conn).optional()?)
 }
 

@@ -4,7 +4,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::{box_scans, envelope_entries as entries, envelope_notes as notes};
 use crate::ids::{AccountId, PaperId, PollId};
-use crate::{Connection, Millis, Result, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum};
 
 column_enum! {
     /// The teller's judgement of an envelope before it goes into the box.
@@ -44,7 +44,7 @@ pub struct Entry {
     pub name: String,
     /// The teller's judgement.
     pub envelope: EnvelopeVerdict,
-    pub received_at: Millis,
+    pub received_at: Timestamp,
 }
 
 /// Stores a teller's entry. It replaces that teller's earlier entry for the same envelope.
@@ -92,7 +92,7 @@ pub struct BoxScan {
     pub box_name: String,
     /// Whether the envelope had already been recorded before it went into the box.
     pub was_recorded: bool,
-    pub scanned_at: Millis,
+    pub scanned_at: Timestamp,
 }
 
 pub fn add_scan(conn: &mut Connection, scan: &BoxScan) -> Result<()> {

@@ -5,7 +5,7 @@ use yepiao_election::roll::UnitAddress;
 use crate::base::prelude::*;
 use crate::base::schema::late_owners;
 use crate::ids::{AccountId, ClaimId, LateOwnerId, PollId};
-use crate::{BATCH_SIZE, Connection, Millis, Result, column_enum, insert_many, load_where_in};
+use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, insert_many, load_where_in};
 
 column_enum! {
     /// Whether a second person has agreed that the change applies to the poll.
@@ -29,10 +29,10 @@ pub struct LateOwner {
     pub state: LateOwnerState,
     /// The account that changed the roll or confirmed the claim.
     pub confirmed_by: AccountId,
-    pub confirmed_at: Millis,
+    pub confirmed_at: Timestamp,
     /// The account that approved or declined it afterwards.
     pub reviewed_by: Option<AccountId>,
-    pub reviewed_at: Option<Millis>,
+    pub reviewed_at: Option<Timestamp>,
 }
 
 impl LateOwner {

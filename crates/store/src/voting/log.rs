@@ -20,7 +20,7 @@ use crate::base::together::execute_together;
 use crate::ids::PollId;
 use crate::voting::ballot::{self, Ballot};
 use crate::{
-    BATCH_SIZE, Connection, Millis, Result, column_plus, insert_many, load_where_in, plus_one,
+    BATCH_SIZE, Connection, Result, Timestamp, column_plus, insert_many, load_where_in, plus_one,
 };
 
 #[derive(Queryable, Selectable, Insertable, Clone)]
@@ -38,21 +38,21 @@ pub struct Log {
     /// Whether electronic ballots are accepted.
     pub electronic: bool,
     /// End of the voting.
-    pub ends_at: Millis,
+    pub ends_at: Timestamp,
     /// The latest time to which voting may be extended; `None` if it cannot be extended.
-    pub extend_until: Option<Millis>,
+    pub extend_until: Option<Timestamp>,
     /// The new end time of the voting, if it was extended.
-    pub extended_to: Option<Millis>,
+    pub extended_to: Option<Timestamp>,
     /// Number of leaves.
     pub size: i64,
     /// Roots of the Merkle tree's complete subtrees, hexadecimal.
     pub parts: String,
     /// Time of the last leaf, or of a later tally or ruling. No new leaf gets an earlier time.
-    pub last_at: Millis,
+    pub last_at: Timestamp,
     /// Time of the `close` entry.
-    pub closed_at: Option<Millis>,
+    pub closed_at: Option<Timestamp>,
     /// Log index of the `sheet` entry. Despite the name and type, this is not a time.
-    pub sheet_at: Option<Millis>,
+    pub sheet_at: Option<i64>,
     /// The poll's last logged state.
     pub state: Option<LogState>,
     /// [`lock`] increments it, because SQLite has no `FOR UPDATE`. Nothing reads it.
@@ -113,7 +113,7 @@ pub struct Growth {
     /// The log's new [`Log::size`], [`Log::parts`] and [`Log::last_at`].
     pub size: i64,
     pub parts: String,
-    pub last_at: Millis,
+    pub last_at: Timestamp,
     /// The number and area (0.01 m²) of the voters who had not taken part before.
     pub people: i64,
     pub area: i64,
@@ -201,7 +201,7 @@ fn save_growths(conn: &mut Connection, growths: &[Growth]) -> Result<()> {
             .bind::<Array<Text>, _>(texts(|growth| &growth.poll_id))
             .bind::<Array<BigInt>, _>(numbers(|growth| growth.size))
             .bind::<Array<Text>, _>(texts(|growth| &growth.parts))
-            .bind::<Array<BigInt>, _>(numbers(|growth| growth.last_at))
+            .bind::<Array<BigInt>, _>(numbers(|growth| growth.last_at.as_millis()))
             .bind::<Array<BigInt>, _>(numbers(|growth| growth.people))
             .bind::<Array<BigInt>, _>(numbers(|growth| growth.area));
         diesel::RunQueryDsl::execute(query, inner)?;
@@ -242,7 +242,7 @@ pub fn find_obstacles(conn: &mut Connection, polls: &[&PollId]) -> Result<(bool,
     let seen_at = clock::table.select(clock::seen_at).single_value();
     let doubted_from = clock::table.select(clock::doubted_from).single_value();
 
-    let (is_waiting, seen_at, doubted_from): (bool, Option<Millis>, Option<Millis>) =
+    let (is_waiting, seen_at, doubted_from): (bool, Option<Timestamp>, Option<Timestamp>) =
         if let [poll] = polls {
             let is_waiting = exists(waiting.filter(restored_logs::poll_id.eq(poll)));
             diesel::select((is_waiting, seen_at, doubted_from)).get_result(conn)?

@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::{mandates, poll_voters};
 use crate::ids::{AccountId, MandateId, PollId};
-use crate::{Connection, Millis, Result, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum};
 
 column_enum! {
     /// The kind of mandate: proxy (委托), guardian (监护) or help (帮扶).
@@ -25,10 +25,10 @@ pub struct Mandate {
     /// The terms of the mandate, as encrypted JSON.
     pub terms: String,
     pub recorded_by: AccountId,
-    pub recorded_at: Millis,
+    pub recorded_at: Timestamp,
     /// When it was used to vote.
-    pub used_at: Option<Millis>,
-    pub withdrawn_at: Option<Millis>,
+    pub used_at: Option<Timestamp>,
+    pub withdrawn_at: Option<Timestamp>,
 }
 
 pub fn add(conn: &mut Connection, mandate: &Mandate) -> Result<()> {
@@ -95,13 +95,13 @@ pub fn list_by_kind(
 }
 
 /// Records that a mandate was used to vote.
-pub fn mark_used(conn: &mut Connection, id: &MandateId, now: Millis) -> Result<()> {
+pub fn mark_used(conn: &mut Connection, id: &MandateId, now: Timestamp) -> Result<()> {
     diesel::update(mandates::table.find(id)).set(mandates::used_at.eq(now)).execute(conn)?;
     Ok(())
 }
 
 /// Withdraws a mandate. Returns false if it was already used or withdrawn.
-pub fn withdraw(conn: &mut Connection, id: &MandateId, now: Millis) -> Result<bool> {
+pub fn withdraw(conn: &mut Connection, id: &MandateId, now: Timestamp) -> Result<bool> {
     let row = mandates::table
         .find(id)
         .filter(mandates::used_at.is_null())

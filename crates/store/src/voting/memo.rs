@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::memos;
 use crate::ids::{AccountId, MemoId, PollId};
-use crate::{Connection, Millis, Result, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum};
 
 column_enum! {
     /// What a memo records.
@@ -22,7 +22,7 @@ pub struct Memo {
     /// The memo's content, as encrypted JSON.
     pub content: String,
     pub recorded_by: AccountId,
-    pub recorded_at: Millis,
+    pub recorded_at: Timestamp,
 }
 
 pub fn add(conn: &mut Connection, memo: &Memo) -> Result<()> {

@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::{nominations, polls};
 use crate::ids::{AccountId, CommunityId, NominationId, OwnerId, PollId};
-use crate::{Connection, Millis, Result, column_enum, plus_one};
+use crate::{Connection, Result, Timestamp, column_enum, plus_one};
 
 column_enum! {
     pub enum NominationStatus { AwaitsConsent, InReview, Accepted, Rejected, Withdrawn }
@@ -41,7 +41,7 @@ pub struct Nomination {
     /// The nomination's content as encrypted JSON. `None` once it has been erased.
     pub content: Option<String>,
     /// When it arrived.
-    pub created_at: Millis,
+    pub created_at: Timestamp,
     /// Set until staff have checked who submitted the form. Until then, `holder` is empty.
     pub form_queue: Option<FormQueue>,
 }

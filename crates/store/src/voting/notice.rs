@@ -7,7 +7,7 @@ use yepiao_assembly::relay::Enterer;
 use crate::base::prelude::*;
 use crate::base::schema::{notices, polls, postings};
 use crate::ids::{AccountId, CommunityId, FileId, NoticeId, PollId, PostingId};
-use crate::{Connection, Millis, Result, plus_one};
+use crate::{Connection, Result, Timestamp, plus_one};
 
 #[derive(Debug, Queryable, Selectable, Insertable)]
 #[diesel(table_name = notices, treat_none_as_default_value = false)]
@@ -26,9 +26,9 @@ pub struct Notice {
     pub digest: Option<String>,
     /// Digest of the notice that this one corrects.
     pub corrects: Option<String>,
-    pub created_at: Millis,
+    pub created_at: Timestamp,
     pub created_by: AccountId,
-    pub frozen_at: Option<Millis>,
+    pub frozen_at: Option<Timestamp>,
     /// The account that froze it.
     pub frozen_by: Option<AccountId>,
     /// The role that froze the notice, if it did so on behalf of the issuing body (代录).
@@ -50,8 +50,8 @@ pub struct Posting {
     /// Whether the notice was found at this location.
     pub seen: Seen,
     /// When the location was checked.
-    pub at: Millis,
-    pub recorded_at: Millis,
+    pub at: Timestamp,
+    pub recorded_at: Timestamp,
     pub recorded_by: AccountId,
     /// The photo's file id.
     pub photo_id: FileId,
@@ -120,9 +120,9 @@ pub struct FrozenNotice {
     pub id: NoticeId,
     pub poll_id: PollId,
     pub digest: String,
-    pub frozen_at: Millis,
+    pub frozen_at: Timestamp,
     /// When its poll became public.
-    pub public_since: Option<Millis>,
+    pub public_since: Option<Timestamp>,
     pub poll_title: String,
     pub kind: NoticeKind,
     /// Digest of the notice that this one corrects.
@@ -214,7 +214,7 @@ pub fn freeze(
     conn: &mut Connection,
     notice: &Notice,
     digest: &str,
-    at: Millis,
+    at: Timestamp,
     account: &AccountId,
 ) -> Result<bool> {
     let row = notices::table

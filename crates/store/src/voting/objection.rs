@@ -7,7 +7,7 @@ use yepiao_assembly::course::Phase;
 use crate::base::prelude::*;
 use crate::base::schema::{objection_findings as findings, objections, poll_counters};
 use crate::ids::{ObjectionId, PollId};
-use crate::{Connection, Millis, Result, column_enum, plus_one};
+use crate::{Connection, Result, Timestamp, column_enum, plus_one};
 
 column_enum! {
     /// The answer to an objection.
@@ -44,7 +44,7 @@ pub struct Objection {
     /// The poll's state when the objection was received.
     pub state: Phase,
     /// When it arrived.
-    pub at: Millis,
+    pub at: Timestamp,
     /// The objector's masked name, such as `王**`.
     pub masked_name: String,
     /// Name, address and contact data as encrypted JSON.
@@ -52,7 +52,7 @@ pub struct Objection {
     /// The encrypted text.
     pub text: String,
     /// When the objection was last answered or withdrawn. Until then, it blocks the poll.
-    pub answered_at: Option<Millis>,
+    pub answered_at: Option<Timestamp>,
     pub decision: Option<ObjectionDecision>,
     /// A summary that can be published.
     pub summary: Option<String>,
@@ -75,7 +75,7 @@ pub struct FindingRow {
 
 impl Objection {
     /// When the objector withdrew it. Returns `None` if staff answered it anyway.
-    pub fn withdrawn_at(&self) -> Option<Millis> {
+    pub fn withdrawn_at(&self) -> Option<Timestamp> {
         self.answered_at.filter(|_| self.decision.is_none())
     }
 

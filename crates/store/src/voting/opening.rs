@@ -5,7 +5,7 @@ use crate::StoreError;
 use crate::base::prelude::*;
 use crate::base::schema::{announced_packages, openings};
 use crate::ids::{AccountId, PollId};
-use crate::{Connection, Millis, Result};
+use crate::{Connection, Result, Timestamp};
 
 /// The files that are fixed before voting starts, except for the credential lists.
 #[derive(Debug, Queryable, Selectable, Insertable)]
@@ -21,7 +21,7 @@ pub struct Opening {
     /// The election's fingerprint φ.
     pub phi: String,
     pub prepared_by: AccountId,
-    pub prepared_at: Millis,
+    pub prepared_at: Timestamp,
 }
 
 /// The credential lists of an opening. They are read one at a time and only where needed, because

@@ -4,7 +4,7 @@ use crate::base::guards;
 use crate::base::prelude::*;
 use crate::base::schema::{paper_counts, paper_tallies, papers};
 use crate::ids::{AccountId, PaperId, PollId};
-use crate::{Connection, Millis, Result, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum};
 
 column_enum! {
     /// The status of a returned paper ballot.
@@ -53,13 +53,13 @@ pub struct Paper {
     /// The voter's number; `None` until the paper ballot is issued.
     pub number: Option<i64>,
     pub issued_by: Option<AccountId>,
-    pub issued_at: Option<Millis>,
+    pub issued_at: Option<Timestamp>,
     /// The account that handed it to the voter.
     pub handed_by: Option<AccountId>,
-    pub handed_at: Option<Millis>,
+    pub handed_at: Option<Timestamp>,
     /// The account that received the returned paper ballot.
     pub returned_by: Option<AccountId>,
-    pub returned_at: Option<Millis>,
+    pub returned_at: Option<Timestamp>,
     pub fate: Option<PaperStatus>,
     /// Why the paper ballot is invalid.
     pub because: Option<InvalidReason>,
@@ -77,7 +77,7 @@ pub struct Paper {
 pub struct PaperReturn {
     /// The account that received the returned paper ballot.
     pub returned_by: AccountId,
-    pub returned_at: Millis,
+    pub returned_at: Timestamp,
     /// Why the paper ballot is invalid.
     pub because: Option<InvalidReason>,
     /// Index of the paper ballot's leaf in the log.
@@ -116,7 +116,7 @@ pub struct Count {
     /// The text of the tally sheet, `paper.json`.
     pub sheet: Option<String>,
     /// When the sheet was sealed and logged.
-    pub sealed_at: Option<Millis>,
+    pub sealed_at: Option<Timestamp>,
     /// The restarts of the count after two tellers had already agreed, as a JSON array.
     pub begun_anew: String,
 }
@@ -135,7 +135,7 @@ pub struct Tally {
     pub round: i64,
     pub account_id: AccountId,
     pub name: String,
-    pub entered_at: Millis,
+    pub entered_at: Timestamp,
     /// The totals as a JSON array, which is empty once the round has been superseded.
     pub content: String,
     pub method: CountMethod,
@@ -189,13 +189,13 @@ pub fn list_hand_overs(
     conn: &mut Connection,
     poll: &PollId,
     numbers: &[i64],
-) -> Result<Vec<(i64, Millis)>> {
+) -> Result<Vec<(i64, Timestamp)>> {
     if numbers.is_empty() {
         return Ok(Vec::new());
     }
     let rows =
         papers::table.filter(papers::poll_id.eq(poll)).filter(papers::number.eq_any(numbers));
-    let rows: Vec<(Option<i64>, Option<Millis>)> =
+    let rows: Vec<(Option<i64>, Option<Timestamp>)> =
         rows.select((papers::number, papers::handed_at)).load(conn)?;
     Ok(rows.into_iter().filter_map(|(number, handed_at)| number.zip(handed_at)).collect())
 }
@@ -215,7 +215,7 @@ pub fn issue(
     id: &PaperId,
     number: i64,
     account: &AccountId,
-    now: Millis,
+    now: Timestamp,
 ) -> Result<bool> {
     let row = papers::table.find(id).filter(papers::number.is_null());
     let change =
@@ -228,7 +228,7 @@ pub fn mark_handed_over(
     conn: &mut Connection,
     id: &PaperId,
     account: &AccountId,
-    now: Millis,
+    now: Timestamp,
 ) -> Result<bool> {
     let row = papers::table.find(id).filter(papers::handed_at.is_null());
     Ok(diesel::update(row)
@@ -264,7 +264,7 @@ pub fn set_aside(conn: &mut Connection, id: &PaperId, reason: InvalidReason) -> 
 }
 
 /// An issued paper's voter, and when it was issued and returned.
-pub type PaperTimes = (i64, Option<Millis>, Option<Millis>);
+pub type PaperTimes = (i64, Option<Timestamp>, Option<Timestamp>);
 
 pub fn list_times(conn: &mut Connection, poll: &PollId) -> Result<Vec<PaperTimes>> {
     let rows = papers::table.filter(papers::poll_id.eq(poll)).filter(papers::number.is_not_null());

@@ -9,7 +9,7 @@ use crate::base::prelude::*;
 use crate::base::schema::{communities, polls};
 use crate::base::search::{Pattern, matches_pattern};
 use crate::ids::{CommunityId, PollId, RollId};
-use crate::{Connection, Millis, Result, plus_one};
+use crate::{Connection, Result, Timestamp, plus_one};
 
 #[derive(Debug, Queryable, Selectable, Insertable)]
 #[diesel(table_name = polls, treat_none_as_default_value = false)]
@@ -36,14 +36,14 @@ pub struct Poll {
     /// The poll's state. It is copied from `course`, so that queries can filter by it.
     pub state: Phase,
     /// When the poll first became public.
-    pub public_since: Option<Millis>,
+    pub public_since: Option<Timestamp>,
     /// The published version of the roll.
     pub roll_version_id: Option<RollId>,
     /// SHA-256 of the published masked roll, hexadecimal.
     pub masked_digest: Option<String>,
     /// The number that the next step will get.
     pub next_step: i64,
-    pub created_at: Millis,
+    pub created_at: Timestamp,
 }
 
 pub fn add(conn: &mut Connection, poll: &Poll) -> Result<()> {
@@ -137,7 +137,7 @@ pub struct PublicPoll {
     pub id: PollId,
     pub title: String,
     pub state: Phase,
-    pub created_at: Millis,
+    pub created_at: Timestamp,
     pub community: String,
 }
 

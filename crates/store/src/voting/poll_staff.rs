@@ -5,7 +5,7 @@ use crate::base::cursor::StaffCursor;
 use crate::base::prelude::*;
 use crate::base::schema::{accounts, poll_offices, poll_staff, polls};
 use crate::ids::{AccountId, CommunityId, PollId};
-use crate::{Connection, Millis, Result};
+use crate::{Connection, Result, Timestamp};
 
 /// The appointment of an account to a role in a poll.
 #[derive(Debug, Queryable, Selectable, Insertable)]
@@ -16,7 +16,7 @@ pub struct Appointment {
     pub role: Role,
     /// The account that made the appointment.
     pub named_by: AccountId,
-    pub named_at: Millis,
+    pub named_at: Timestamp,
 }
 
 /// Inserts an appointment. The poll must be locked. Returns `StoreError::Duplicate` if the account

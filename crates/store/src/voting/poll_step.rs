@@ -5,7 +5,7 @@ use yepiao_assembly::course::{Action, Phase};
 use crate::base::prelude::*;
 use crate::base::schema::poll_steps;
 use crate::ids::{AccountId, PollId};
-use crate::{Connection, Millis, Result, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum};
 
 column_enum! {
     /// A step either runs an [`Action`] of the state machine, or grants an exception for a notice
@@ -55,7 +55,7 @@ pub struct Step {
     pub poll_id: PollId,
     /// Number of the step in its poll, from 0.
     pub seq: i64,
-    pub at: Millis,
+    pub at: Timestamp,
     /// The account that performed the step; `None` if a timer did. Not public.
     pub account_id: Option<AccountId>,
     /// The name of the action.
@@ -83,7 +83,7 @@ pub fn page(conn: &mut Connection, poll: &PollId, after: i64, limit: i64) -> Res
 }
 
 /// When a poll became final or was cancelled.
-pub fn ended_at(conn: &mut Connection, poll: &PollId) -> Result<Option<Millis>> {
+pub fn ended_at(conn: &mut Connection, poll: &PollId) -> Result<Option<Timestamp>> {
     let rows = poll_steps::table
         .filter(poll_steps::poll_id.eq(poll))
         .filter(poll_steps::state.eq_any([Phase::Final, Phase::Cancelled]));

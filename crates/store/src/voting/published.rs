@@ -4,7 +4,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::{announced_packages, published_rolls};
 use crate::ids::PollId;
-use crate::{Connection, Millis, Result};
+use crate::{Connection, Result, Timestamp};
 
 /// The masked roll of a poll.
 #[derive(Debug, Insertable)]
@@ -13,10 +13,10 @@ pub struct PublishedRoll {
     pub poll_id: PollId,
     /// The masked roll, as canonical JSON.
     pub masked: String,
-    pub published_at: Millis,
+    pub published_at: Timestamp,
     /// When the roll stops being public; `None` if it stays public until the poll leaves its
     /// current state.
-    pub shown_until: Option<Millis>,
+    pub shown_until: Option<Timestamp>,
 }
 
 #[derive(Debug, Queryable, Selectable, Insertable)]
@@ -50,7 +50,7 @@ pub fn correct_roll(conn: &mut Connection, poll: &PollId, masked: &str) -> Resul
 pub fn roll_publication_period(
     conn: &mut Connection,
     poll: &PollId,
-) -> Result<Option<(Millis, Option<Millis>)>> {
+) -> Result<Option<(Timestamp, Option<Timestamp>)>> {
     let row = published_rolls::table
         .find(poll)
         .select((published_rolls::published_at, published_rolls::shown_until));

@@ -4,7 +4,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::releases;
 use crate::ids::SlipId;
-use crate::{BATCH_SIZE, Connection, Millis, Result};
+use crate::{BATCH_SIZE, Connection, Result, Timestamp};
 
 /// The one-time secret issued with a credential.
 #[derive(Insertable)]
@@ -13,18 +13,18 @@ pub struct CredentialSecret<'r> {
     /// SHA-256 of the secret. The secret itself is kept by the voter's browser.
     pub id: String,
     pub slip_id: &'r SlipId,
-    pub expires_at: Millis,
+    pub expires_at: Timestamp,
 }
 
 /// Inserts a one-time secret and deletes expired ones.
-pub fn add(conn: &mut Connection, release: &CredentialSecret<'_>, now: Millis) -> Result<()> {
+pub fn add(conn: &mut Connection, release: &CredentialSecret<'_>, now: Timestamp) -> Result<()> {
     diesel::delete(releases::table.filter(releases::expires_at.le(now))).execute(conn)?;
     diesel::insert_into(releases::table).values(release).execute(conn)?;
     Ok(())
 }
 
 /// Consumes a slip's one-time secret. If calls run concurrently, only one returns true.
-pub fn consume(conn: &mut Connection, id: &str, slip: &SlipId, now: Millis) -> Result<bool> {
+pub fn consume(conn: &mut Connection, id: &str, slip: &SlipId, now: Timestamp) -> Result<bool> {
     let row = releases::table
         .find(id)
         .filter(releases::slip_id.eq(slip))

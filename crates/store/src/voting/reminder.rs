@@ -4,7 +4,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::{stair_reminders, voter_reminders};
 use crate::ids::PollId;
-use crate::{Connection, Millis, Result};
+use crate::{Connection, Result, Timestamp};
 
 /// A reminder that was sent to the voters of one stairwell (单元).
 #[derive(Queryable, Selectable, Insertable)]
@@ -14,7 +14,7 @@ pub struct StairReminder {
     pub building: String,
     pub stair: String,
     /// When the messages are sent.
-    pub sent_at: Millis,
+    pub sent_at: Timestamp,
 }
 
 pub fn add_stair_reminder(conn: &mut Connection, row: &StairReminder) -> Result<()> {
@@ -30,7 +30,7 @@ pub fn list_stair_reminders(conn: &mut Connection, poll: &PollId) -> Result<Vec<
     Ok(rows.select(StairReminder::as_select()).load(conn)?)
 }
 
-pub fn add(conn: &mut Connection, poll: &PollId, voter: i64, at: Millis) -> Result<()> {
+pub fn add(conn: &mut Connection, poll: &PollId, voter: i64, at: Timestamp) -> Result<()> {
     use voter_reminders::{done, due_at, number, poll_id};
     let row = (poll_id.eq(poll), number.eq(voter), due_at.eq(at), done.eq(false));
     diesel::insert_into(voter_reminders::table).values(row).execute(conn)?;
@@ -38,7 +38,11 @@ pub fn add(conn: &mut Connection, poll: &PollId, voter: i64, at: Millis) -> Resu
 }
 
 /// When a voter's reminder is or was due.
-pub fn find_due_time(conn: &mut Connection, poll: &PollId, voter: i64) -> Result<Option<Millis>> {
+pub fn find_due_time(
+    conn: &mut Connection,
+    poll: &PollId,
+    voter: i64,
+) -> Result<Option<Timestamp>> {
     Ok(voter_reminders::table
         .find((poll, voter))
         .select(voter_reminders::due_at)
@@ -71,7 +75,7 @@ pub fn count(conn: &mut Connection, poll: &PollId) -> Result<i64> {
 /// Up to `limit` due reminders, as poll id and voter number.
 pub fn list_due_reminders(
     conn: &mut Connection,
-    now: Millis,
+    now: Timestamp,
     limit: i64,
 ) -> Result<Vec<(PollId, i64)>> {
     let rows = voter_reminders::table

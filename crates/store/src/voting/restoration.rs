@@ -1,7 +1,6 @@
 //! Records of database restores, and the state of each restored log.
 
 use diesel::dsl::max;
-use yepiao_election::time::HOUR_MS;
 
 use crate::base::prelude::*;
 use crate::base::schema::{audit_entries, logs, poll_timers, restorations, restored_logs};
@@ -9,7 +8,7 @@ use crate::base::{clock, identity};
 use crate::ids::PollId;
 use crate::voting::log;
 use crate::voting::timer::TimerAction;
-use crate::{Connection, Millis, Result};
+use crate::{Connection, Result, TimeDelta, Timestamp};
 
 /// A log that was restored from a backup.
 #[derive(Queryable, Selectable, Insertable, Clone, Debug)]
@@ -20,10 +19,10 @@ pub struct RestoredLog {
     /// Number of log entries in the backup; 0 if voting began after the backup was made.
     pub kept: i64,
     /// Time of the last entry in the backup.
-    pub kept_until: Option<Millis>,
+    pub kept_until: Option<Timestamp>,
     /// When the log stopped waiting for its latest checkpoint, because the checkpoint was submitted
     /// or the wait was given up.
-    pub confirmed_at: Option<Millis>,
+    pub confirmed_at: Option<Timestamp>,
     /// Number of log entries that were signed before the restore. It is set only if the backup
     /// lacks some of them.
     pub lost_size: Option<i64>,
@@ -45,10 +44,10 @@ pub struct RestoredLog {
 #[derive(Queryable, Clone, Copy, Debug)]
 pub struct Restoration {
     /// The latest timestamp in the restored backup.
-    pub kept_until: Option<Millis>,
+    pub kept_until: Option<Timestamp>,
     /// When the restoration was finished, that is, when no restored log was waiting for its
     /// checkpoint any more.
-    pub cleared_at: Option<Millis>,
+    pub cleared_at: Option<Timestamp>,
 }
 
 /// Marks the database as restored. Some logs may have had more entries than the backup contains.
@@ -57,7 +56,7 @@ pub struct Restoration {
 pub fn mark_restored(
     conn: &mut Connection,
     id: &str,
-    now: Millis,
+    now: Timestamp,
     source_digest: &str,
 ) -> Result<()> {
     let row = (
@@ -114,22 +113,22 @@ pub fn mark_restored(
 }
 
 /// The latest time at which the service is known to have written to this database.
-fn last_write_time(conn: &mut Connection, now: Millis) -> Result<Option<Millis>> {
+fn last_write_time(conn: &mut Connection, now: Timestamp) -> Result<Option<Timestamp>> {
     // A quiet service may have written nothing else for weeks.
     let last_seen_at = clock::last_seen(conn)?.filter(|seen_at| *seen_at <= now);
     // Much later entries were dated by a clock that was ahead, and would hide the backup's age.
-    let limit = last_seen_at.map_or(Millis::MAX, |seen_at| seen_at.saturating_add(HOUR_MS));
+    let limit = last_seen_at.map_or(Timestamp::MAX, |seen_at| seen_at + TimeDelta::hours(1));
 
     let entries = audit_entries::table.filter(audit_entries::at.le(limit));
-    let last_audit_at: Option<Millis> = entries.select(max(audit_entries::at)).first(conn)?;
-    let last_log_at: Option<Millis> =
+    let last_audit_at: Option<Timestamp> = entries.select(max(audit_entries::at)).first(conn)?;
+    let last_log_at: Option<Timestamp> =
         logs::table.filter(logs::last_at.le(limit)).select(max(logs::last_at)).first(conn)?;
 
     Ok(last_audit_at.max(last_log_at).max(last_seen_at))
 }
 
 /// The latest time in each restored backup, and when it was restored, oldest first.
-pub fn list_times(conn: &mut Connection) -> Result<Vec<(Option<Millis>, Millis)>> {
+pub fn list_times(conn: &mut Connection) -> Result<Vec<(Option<Timestamp>, Timestamp)>> {
     let rows = restorations::table.order((restorations::at, restorations::id));
     Ok(rows.select((restorations::kept_until, restorations::at)).load(conn)?)
 }
@@ -142,7 +141,7 @@ pub fn latest(conn: &mut Connection) -> Result<Option<Restoration>> {
 
 /// Returns the time of the oldest restoration whose logs are still waiting for checkpoints; `None`
 /// if there is none.
-pub fn oldest_pending_time(conn: &mut Connection) -> Result<Option<Millis>> {
+pub fn oldest_pending_time(conn: &mut Connection) -> Result<Option<Timestamp>> {
     let rows =
         restorations::table.filter(restorations::cleared_at.is_null()).order(restorations::at);
     Ok(rows.select(restorations::at).first(conn).optional()?)
@@ -158,7 +157,7 @@ pub fn is_pending_from(conn: &mut Connection, source_digest: &str) -> Result<boo
 }
 
 /// Marks all restorations as finished by setting `cleared_at`.
-pub fn mark_all_cleared(conn: &mut Connection, now: Millis) -> Result<()> {
+pub fn mark_all_cleared(conn: &mut Connection, now: Timestamp) -> Result<()> {
     let rows = restorations::table.filter(restorations::cleared_at.is_null());
     diesel::update(rows).set(restorations::cleared_at.eq(now)).execute(conn)?;
     Ok(())
@@ -189,7 +188,7 @@ pub fn list(conn: &mut Connection, poll: &PollId) -> Result<Vec<RestoredLog>> {
 }
 
 /// Marks a poll's restored log as confirmed, so that it no longer waits for a checkpoint.
-pub fn confirm(conn: &mut Connection, poll: &PollId, now: Millis) -> Result<()> {
+pub fn confirm(conn: &mut Connection, poll: &PollId, now: Timestamp) -> Result<()> {
     let rows = restored_logs::table
         .filter(restored_logs::poll_id.eq(poll))
         .filter(restored_logs::confirmed_at.is_null());

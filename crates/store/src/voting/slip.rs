@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::{slip_printers, slips};
 use crate::ids::{AccountId, MessageId, PollId, SlipId};
-use crate::{BATCH_SIZE, Connection, Millis, Result, column_enum, insert_many, load_where_in};
+use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, insert_many, load_where_in};
 
 column_enum! {
     /// Why a slip is replaced or voided.
@@ -33,11 +33,11 @@ pub struct Slip {
     pub serial: String,
     /// The account that issued it.
     pub issued_by: AccountId,
-    pub issued_at: Millis,
+    pub issued_at: Timestamp,
     /// The account that voided it.
     pub void_by: Option<AccountId>,
     /// When it was voided.
-    pub void_at: Option<Millis>,
+    pub void_at: Option<Timestamp>,
     /// Why the slip was voided.
     pub because: Option<VoidReason>,
     /// A keyed digest of the serial, computed without the poll's id. It is set only if the slip was
@@ -143,7 +143,7 @@ pub fn void(
     number: i64,
     account: &AccountId,
     reason: VoidReason,
-    now: Millis,
+    now: Timestamp,
 ) -> Result<Option<Slip>> {
     let row = slips::table
         .filter(slips::poll_id.eq(poll))

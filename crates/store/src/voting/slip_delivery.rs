@@ -4,7 +4,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::{papers, slip_deliveries, slip_deliveries_taken_back, slips};
 use crate::ids::{AccountId, DeliveryId, PollId, SlipId};
-use crate::{BATCH_SIZE, Connection, Millis, Result, column_enum, load_where_in};
+use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, load_where_in};
 
 /// An SQL condition that is true if `slip` has an unretracted delivery. It is a macro so that it
 /// works in `concat!`.
@@ -61,10 +61,10 @@ pub struct Delivery {
     /// The account that delivered it.
     pub handed_by: AccountId,
     /// When it was handed out.
-    pub handed_at: Millis,
+    pub handed_at: Timestamp,
     /// The account that recorded it.
     pub recorded_by: AccountId,
-    pub recorded_at: Millis,
+    pub recorded_at: Timestamp,
 }
 
 /// A row that marks a delivery record as wrong.
@@ -78,7 +78,7 @@ pub struct Retraction {
     pub because: CorrectionReason,
     /// The account that recorded it.
     pub recorded_by: AccountId,
-    pub recorded_at: Millis,
+    pub recorded_at: Timestamp,
 }
 
 pub fn add(conn: &mut Connection, delivery: &Delivery) -> Result<()> {

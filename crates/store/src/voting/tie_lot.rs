@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::tie_lots;
 use crate::ids::PollId;
-use crate::{Connection, Millis, Result};
+use crate::{Connection, Result, Timestamp};
 
 /// A random draw that breaks a tie. The announcement never changes; the seed is added once.
 #[derive(Debug, Queryable, Selectable, Insertable)]
@@ -13,13 +13,13 @@ pub struct TieDraw {
     /// The announcement of the draw, as canonical JSON.
     pub announcement: String,
     /// The earliest time at which the seed can be known.
-    pub seed_from: Millis,
-    pub announced_at: Millis,
+    pub seed_from: Timestamp,
+    pub announced_at: Timestamp,
     /// Index of the log entry that contains the announcement's digest.
     pub announced_index: i64,
     pub seed: Option<String>,
     /// When the seed was entered.
-    pub seeded_at: Option<Millis>,
+    pub seeded_at: Option<Timestamp>,
     /// Index of the log entry that contains one digest of the announcement together with the seed.
     pub seeded_index: Option<i64>,
 }
@@ -45,7 +45,7 @@ pub fn set_seed(
     conn: &mut Connection,
     poll: &PollId,
     seed: &str,
-    at: Millis,
+    at: Timestamp,
     index: i64,
 ) -> Result<bool> {
     let row = tie_lots::table.find(poll).filter(tie_lots::seed.is_null());

@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use crate::base::prelude::*;
 use crate::base::schema::time_stamps;
 use crate::ids::{CommunityId, PollId};
-use crate::{Connection, Millis, Result, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum};
 
 column_enum! {
     /// The kind of text that is stamped.
@@ -24,9 +24,9 @@ pub struct StampRequest {
     pub poll_id: Option<PollId>,
     /// The size of a board's checkpoint.
     pub board_size: Option<i64>,
-    pub requested_at: Millis,
+    pub requested_at: Timestamp,
     /// When to send the next request to the timestamp authority.
-    pub due_at: Option<Millis>,
+    pub due_at: Option<Timestamp>,
 }
 
 pub fn add(conn: &mut Connection, request: &StampRequest) -> Result<()> {
@@ -51,22 +51,27 @@ pub fn delete_untried_checkpoints(conn: &mut Connection, community: &CommunityId
 pub fn find_last_board_attempt(
     conn: &mut Connection,
     community: &CommunityId,
-) -> Result<Option<Millis>> {
+) -> Result<Option<Timestamp>> {
     let rows = time_stamps::table
         .filter(time_stamps::community_id.eq(community))
         .filter(time_stamps::kind.eq(StampedKind::Board));
-    Ok(rows.select(diesel::dsl::max(time_stamps::tried_at)).first::<Option<Millis>>(conn)?)
+    Ok(rows.select(diesel::dsl::max(time_stamps::tried_at)).first::<Option<Timestamp>>(conn)?)
 }
 
 /// Returns the most recently due digest, so that a backlog does not delay new requests.
-pub fn find_due(conn: &mut Connection, now: Millis) -> Result<Option<String>> {
+pub fn find_due(conn: &mut Connection, now: Timestamp) -> Result<Option<String>> {
     let rows =
         time_stamps::table.filter(time_stamps::due_at.le(now)).order(time_stamps::due_at.desc());
     Ok(rows.select(time_stamps::digest).first(conn).optional()?)
 }
 
 /// Records an attempt and schedules the next. Returns false if another instance claimed it first.
-pub fn claim(conn: &mut Connection, digest: &str, now: Millis, retry_at: Millis) -> Result<bool> {
+pub fn claim(
+    conn: &mut Connection,
+    digest: &str,
+    now: Timestamp,
+    retry_at: Timestamp,
+) -> Result<bool> {
     let row = time_stamps::table.find(digest).filter(time_stamps::due_at.le(now));
     Ok(diesel::update(row)
         .set((time_stamps::tried_at.eq(now), time_stamps::due_at.eq(retry_at)))
@@ -79,7 +84,7 @@ pub fn save_reply(conn: &mut Connection, digest: &str, reply: &str) -> Result<()
     let row = time_stamps::table.find(digest).filter(time_stamps::reply.is_null());
     let change = (
         time_stamps::reply.eq(reply),
-        time_stamps::due_at.eq(None::<Millis>),
+        time_stamps::due_at.eq(None::<Timestamp>),
         time_stamps::failure.eq(None::<String>),
     );
     diesel::update(row).set(change).execute(conn)?;
@@ -140,7 +145,7 @@ pub fn count_waiting(conn: &mut Connection) -> Result<i64> {
 }
 
 /// Returns the request time and error of the oldest pending digest whose last attempt failed.
-pub fn find_oldest_failure(conn: &mut Connection) -> Result<Option<(Millis, String)>> {
+pub fn find_oldest_failure(conn: &mut Connection) -> Result<Option<(Timestamp, String)>> {
     let rows = time_stamps::table
         .filter(time_stamps::due_at.is_not_null())
         .filter(time_stamps::failure.is_not_null());

@@ -4,7 +4,7 @@ use crate::base::cursor::TimeCursor;
 use crate::base::prelude::*;
 use crate::base::schema::poll_timers::{self, dsl};
 use crate::ids::PollId;
-use crate::{Connection, Millis, Result, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum};
 
 column_enum! {
     /// What a timer does to its poll.
@@ -18,15 +18,15 @@ pub struct Timer {
     pub poll_id: PollId,
     pub action: TimerAction,
     /// The earliest time at which the action may run.
-    pub due_at: Millis,
+    pub due_at: Timestamp,
     /// The time of the next attempt.
-    pub try_at: Millis,
+    pub try_at: Timestamp,
     /// Error code of the last refusal.
     pub refused: Option<String>,
-    pub done_at: Option<Millis>,
+    pub done_at: Option<Timestamp>,
 }
 
-pub fn set(conn: &mut Connection, poll: &PollId, action: TimerAction, at: Millis) -> Result<()> {
+pub fn set(conn: &mut Connection, poll: &PollId, action: TimerAction, at: Timestamp) -> Result<()> {
     let timer = Timer {
         poll_id: poll.to_owned(),
         action,
@@ -44,7 +44,7 @@ pub fn postpone(
     conn: &mut Connection,
     poll: &PollId,
     action: TimerAction,
-    at: Millis,
+    at: Timestamp,
 ) -> Result<bool> {
     let row = dsl::poll_timers.find((poll, action)).filter(dsl::done_at.is_null());
     Ok(diesel::update(row).set((dsl::due_at.eq(at), dsl::try_at.eq(at))).execute(conn)? == 1)
@@ -53,7 +53,7 @@ pub fn postpone(
 /// Returns the timers that are due to run, earliest first, beginning after this time and poll.
 pub fn list_due_timers(
     conn: &mut Connection,
-    now: Millis,
+    now: Timestamp,
     after: TimeCursor<'_>,
     limit: i64,
 ) -> Result<Vec<Timer>> {
@@ -71,7 +71,7 @@ pub fn claim(
     conn: &mut Connection,
     poll: &PollId,
     action: TimerAction,
-    now: Millis,
+    now: Timestamp,
 ) -> Result<bool> {
     let row = dsl::poll_timers
         .find((poll, action))
@@ -80,7 +80,7 @@ pub fn claim(
     let update = diesel::update(row)
         .set((dsl::done_at.eq(now), dsl::refused.eq(None::<String>)))
         .returning(dsl::due_at);
-    Ok(update.get_result::<Millis>(conn).optional()?.is_some())
+    Ok(update.get_result::<Timestamp>(conn).optional()?.is_some())
 }
 
 /// Records that the timer's action was refused, and when to try again.
@@ -88,7 +88,7 @@ pub fn record_refusal(
     conn: &mut Connection,
     timer: &Timer,
     code: &str,
-    try_at: Millis,
+    try_at: Timestamp,
 ) -> Result<()> {
     let row = dsl::poll_timers.find((&timer.poll_id, &timer.action)).filter(dsl::done_at.is_null());
     diesel::update(row).set((dsl::try_at.eq(try_at), dsl::refused.eq(code))).execute(conn)?;
@@ -96,7 +96,7 @@ pub fn record_refusal(
 }
 
 /// Makes a poll's refused timers due now.
-pub fn retry_refused(conn: &mut Connection, poll: &PollId, now: Millis) -> Result<()> {
+pub fn retry_refused(conn: &mut Connection, poll: &PollId, now: Timestamp) -> Result<()> {
     let rows = dsl::poll_timers
         .filter(dsl::poll_id.eq(poll))
         .filter(dsl::done_at.is_null())

@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::{trustee_boards, trustee_messages, trustee_seats};
 use crate::ids::{AccountId, PollId};
-use crate::{Connection, Millis, Result, plus_one};
+use crate::{Connection, Result, Timestamp, plus_one};
 
 /// The state of a poll's key ceremony.
 #[derive(Debug, Queryable, Selectable, Insertable)]
@@ -17,7 +17,7 @@ pub struct KeyCeremony {
     /// The account that appointed the trustees.
     pub named_by: AccountId,
     /// When the trustees were appointed.
-    pub named_at: Millis,
+    pub named_at: Timestamp,
     /// `trustees.json`; set once all messages are submitted.
     pub list: Option<String>,
 }
@@ -49,7 +49,7 @@ pub struct Message {
     /// The message as submitted.
     pub message: String,
     /// When the message was submitted.
-    pub at: Millis,
+    pub at: Timestamp,
 }
 
 /// Appoints the trustees of a poll that has none.

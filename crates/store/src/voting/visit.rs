@@ -4,7 +4,7 @@ use crate::base::prelude::*;
 use crate::base::schema::{door_photos, door_visits, photo_rules};
 use crate::ids::{AccountId, DeliveryId, PollId, SlipId, VisitId};
 use crate::voting::slip_delivery::DeliveryMethod;
-use crate::{BATCH_SIZE, Connection, Millis, Result, column_enum, load_where_in};
+use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, load_where_in};
 
 column_enum! {
     /// The outcome of a visit.
@@ -77,15 +77,15 @@ pub struct Visit {
     /// Whether the visit has a photo.
     pub has_photo: bool,
     /// When the owner expects the next visit.
-    pub come_back_at: Option<Millis>,
+    pub come_back_at: Option<Timestamp>,
     /// The visitor's account.
     pub visited_by: AccountId,
     /// When it took place.
-    pub visited_at: Millis,
+    pub visited_at: Timestamp,
     /// When the service received the record of the visit.
-    pub recorded_at: Millis,
+    pub recorded_at: Timestamp,
     /// When the record of the visit was withdrawn because it was wrong.
-    pub withdrawn_at: Option<Millis>,
+    pub withdrawn_at: Option<Timestamp>,
 }
 
 pub fn add(conn: &mut Connection, visit: &Visit, photo: Option<&str>) -> Result<()> {
@@ -137,7 +137,7 @@ pub fn list_by_outcomes(
 }
 
 /// Marks the record of a visit as wrong.
-pub fn withdraw(conn: &mut Connection, id: &VisitId, now: Millis) -> Result<()> {
+pub fn withdraw(conn: &mut Connection, id: &VisitId, now: Timestamp) -> Result<()> {
     diesel::update(door_visits::table.find(id))
         .set(door_visits::withdrawn_at.eq(now))
         .execute(conn)?;

@@ -10,7 +10,7 @@ use crate::StoreError;
 use crate::base::prelude::*;
 use crate::base::schema::{poll_voters, slips, voter_lists};
 use crate::ids::{AccountId, Entity, PollId, RollId, VoterId};
-use crate::{BATCH_SIZE, Connection, Millis, Result, insert_many, load_where_in};
+use crate::{BATCH_SIZE, Connection, Result, Timestamp, insert_many, load_where_in};
 
 /// The frozen voter list of a poll.
 #[derive(Debug, Queryable, Selectable, Insertable)]
@@ -24,7 +24,7 @@ pub struct VoterList {
     pub because: Option<String>,
     /// The account that froze the voter list.
     pub frozen_by: AccountId,
-    pub frozen_at: Millis,
+    pub frozen_at: Timestamp,
     /// Number of voters.
     pub people: i64,
     /// Total area of the voters, in 0.01 m².
@@ -123,20 +123,20 @@ pub fn is_being_written(conn: &mut Connection, poll: &PollId) -> Result<bool> {
 }
 
 /// Records that a list is still being written. Returns false if the list no longer exists.
-pub fn record_heartbeat(conn: &mut Connection, poll: &PollId, now: Millis) -> Result<bool> {
+pub fn record_heartbeat(conn: &mut Connection, poll: &PollId, now: Timestamp) -> Result<bool> {
     let row = voter_lists::table.find(poll).filter(voter_lists::complete.eq(false));
     Ok(diesel::update(row).set(voter_lists::frozen_at.eq(now)).execute(conn)? == 1)
 }
 
 /// Makes a list visible once all its voters are written. Returns false if it no longer exists.
-pub fn mark_complete(conn: &mut Connection, poll: &PollId, now: Millis) -> Result<bool> {
+pub fn mark_complete(conn: &mut Connection, poll: &PollId, now: Timestamp) -> Result<bool> {
     let row = voter_lists::table.find(poll).filter(voter_lists::complete.eq(false));
     let change = (voter_lists::complete.eq(true), voter_lists::frozen_at.eq(now));
     Ok(diesel::update(row).set(change).execute(conn)? == 1)
 }
 
 /// Returns the poll id of an incomplete voter list that has not been written to since `since`.
-pub fn find_abandoned_list(conn: &mut Connection, since: Millis) -> Result<Option<PollId>> {
+pub fn find_abandoned_list(conn: &mut Connection, since: Timestamp) -> Result<Option<PollId>> {
     let rows = voter_lists::table
         .filter(voter_lists::complete.eq(false))
         .filter(voter_lists::frozen_at.lt(since));

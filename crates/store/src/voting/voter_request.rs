@@ -9,7 +9,7 @@ use crate::base::schema::{poll_voters, polls, voter_requests};
 use crate::ids::{CommunityId, OwnerId, PollId, VoterRequestId};
 use crate::voting::slip_delivery::is_delivered_sql;
 use crate::voting::voter::VoterSummary;
-use crate::{Connection, Millis, Result, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum};
 
 column_enum! {
     /// What a voter asks for.
@@ -35,9 +35,9 @@ pub struct VoterRequest {
     /// since the column is `NOT NULL` without a default.
     pub ends_with_vote: bool,
     /// When the voter first made the request.
-    pub asked_at: Millis,
+    pub asked_at: Timestamp,
     /// When it was fulfilled or marked as done.
-    pub ended_at: Option<Millis>,
+    pub ended_at: Option<Timestamp>,
     /// Callback numbers left by absent owners, as encrypted JSON.
     pub callbacks: Option<String>,
     /// Whether the request came only from owners who are away.
@@ -87,7 +87,11 @@ pub fn renew(conn: &mut Connection, request: &VoterRequest) -> Result<()> {
 }
 
 /// Closes a request, or reopens it if `ended_at` is `None`.
-pub fn set_end(conn: &mut Connection, id: &VoterRequestId, ended_at: Option<Millis>) -> Result<()> {
+pub fn set_end(
+    conn: &mut Connection,
+    id: &VoterRequestId,
+    ended_at: Option<Timestamp>,
+) -> Result<()> {
     diesel::update(voter_requests::table.find(id))
         .set(voter_requests::ended_at.eq(ended_at))
         .execute(conn)?;

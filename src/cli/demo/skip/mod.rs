@@ -144,7 +144,7 @@ impl<'s> Skip<'s> {
         let Some(end) = period.and_then(|period| parse_rfc3339(&text(period, "ends"))) else {
             return Ok(());
         };
-        self.stage.advance_clock_to(end.saturating_add(UNTIL_MORNING_MS))?;
+        self.stage.advance_clock_to(end.as_millis().saturating_add(UNTIL_MORNING_MS))?;
         self.report_date()
     }
 
@@ -227,7 +227,7 @@ impl<'s> Skip<'s> {
         }
 
         let opens = poll.pointer("/meeting/opens").and_then(Value::as_str).and_then(parse_rfc3339);
-        stage.advance_clock_to(opens.unwrap_or_default())?;
+        stage.advance_clock_to(opens.unwrap_or_default().as_millis())?;
         self.report_date()?;
         stage.wait_for_phase(Phase::Open)
     }

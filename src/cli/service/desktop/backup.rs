@@ -13,7 +13,7 @@ use yepiao_api::BackupFolder;
 use yepiao_election::language::Language;
 use yepiao_platform::desktop::Drive;
 use yepiao_platform::files::{TEMP_PREFIX, folder_of, shared_temp_file_in, sync_folder};
-use yepiao_store::Millis;
+use yepiao_store::{TimeDelta, Timestamp};
 
 use super::data_folder::DataFolder;
 use super::dialogue::OnEnter;
@@ -153,7 +153,12 @@ fn confirm_external_disk(desktop: &Desktop) -> bool {
 
 /// Copies the database last, so that every backup on the drive has its secrets. Nothing here needs
 /// links, permissions or file names that FAT32 lacks.
-fn copy_to_drive(data: &DataFolder, backup: &Path, drive: &Drive, now: Millis) -> io::Result<()> {
+fn copy_to_drive(
+    data: &DataFolder,
+    backup: &Path,
+    drive: &Drive,
+    now: Timestamp,
+) -> io::Result<()> {
     // Do not recreate the mount point of a stick that has been pulled out.
     fs::metadata(&drive.root)?;
 
@@ -169,7 +174,7 @@ fn copy_to_drive(data: &DataFolder, backup: &Path, drive: &Drive, now: Millis) -
 
     // The new backup must sort last, even if the clock has been set back.
     let earlier = folder.list_backups()?;
-    let made_at = earlier.last().map_or(now, |last| now.max(last.made_at.saturating_add(1000)));
+    let made_at = earlier.last().map_or(now, |last| now.max(last.made_at + TimeDelta::seconds(1)));
     copy_verified(backup, &folder.backup_path(made_at, true))?;
 
     for old in earlier.iter().rev().skip(KEEP_COUNT.saturating_sub(1)) {

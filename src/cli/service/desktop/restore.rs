@@ -10,7 +10,6 @@ use std::path::Path;
 use yepiao_api::{Service, describe_time};
 use yepiao_election::language::{Language, Text};
 use yepiao_platform::desktop::Drive;
-use yepiao_store::Millis;
 use yepiao_store::upkeep::contents::{self, Contents};
 use yepiao_store::voting::{log, poll, restoration};
 
@@ -19,9 +18,10 @@ use super::dialogue::OnEnter;
 use super::history::History;
 use super::home::Draft;
 use super::{Desktop, Explain as _, backup, drives, launch, secrets};
+use crate::cli::CommandError;
+use crate::cli::service::backup::read_system_clock;
 use crate::cli::service::restore::{Request, restore};
 use crate::cli::terminal::printable;
-use crate::cli::{CommandError, unix_seconds};
 
 /// A backup that has been restored into a draft and checked, so its stick is no longer needed.
 struct Candidate {
@@ -188,7 +188,7 @@ pub(super) fn warn_of_better_backup(desktop: &Desktop, drive: &Drive) -> Result<
 
 fn explain_consequences(desktop: &Desktop, is_in_use: bool) -> Result<(), CommandError> {
     // A restored database trusts the clock, and would close its polls if the date were too late.
-    let now = Millis::try_from(unix_seconds(desktop.lang)?).unwrap_or(0).saturating_mul(1000);
+    let now = read_system_clock(desktop.lang)?;
     let [zh_now, en_now] = describe_time(now);
 
     desktop.dialogue.say([

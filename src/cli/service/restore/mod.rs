@@ -18,7 +18,7 @@ use yepiao_api::BackupFolder;
 use yepiao_election::language::Language;
 use yepiao_flows::upkeep::restoring::{self, Existing, RestoreMark};
 use yepiao_store::upkeep::contents::Contents;
-use yepiao_store::{self as store, Connection, Millis};
+use yepiao_store::{self as store, Connection, Timestamp};
 
 pub(super) use self::lost_polls::LostPolls;
 use self::source::{Data, Source};
@@ -85,7 +85,7 @@ pub(in crate::cli) struct Restored {
     /// What that database contained, if it was intact and had data that the backup lacks.
     newer_contents: Option<Contents>,
     /// Changes after this time may have been lost.
-    pub(in crate::cli) since: Option<Millis>,
+    pub(in crate::cli) since: Option<Timestamp>,
     /// Whether an earlier run had already done the work.
     pub(in crate::cli) is_repeat: bool,
 }
@@ -103,7 +103,7 @@ trait Engine {
         &mut self,
         source: &Source,
         mark: &RestoreMark,
-    ) -> Result<Option<Millis>, CommandError>;
+    ) -> Result<Option<Timestamp>, CommandError>;
 }
 
 /// Restores a backup without printing anything.
@@ -184,7 +184,8 @@ fn create_mark(source: &str, lang: Language) -> Result<RestoreMark, CommandError
     let at = read_clock(lang)?;
     let mut bytes = [0; 10];
     random(lang)?.fill_bytes(&mut bytes);
-    let id = uuid::Builder::from_unix_timestamp_millis(at.unsigned_abs(), &bytes).into_uuid();
+    let id = uuid::Builder::from_unix_timestamp_millis(at.as_millis().unsigned_abs(), &bytes)
+        .into_uuid();
 
     Ok(RestoreMark { id: id.to_string(), at, source: source.to_owned() })
 }

@@ -5,7 +5,7 @@ use std::path::Path;
 use yepiao_election::language::Language;
 use yepiao_flows::upkeep::restoring::{self, Existing, RestoreError, RestoreMark};
 use yepiao_store::upkeep::dump::{self, Dump};
-use yepiao_store::{self as store, Connection, Millis};
+use yepiao_store::{self as store, Connection, Timestamp};
 
 use super::source::Source;
 use super::{Engine, words};
@@ -55,7 +55,7 @@ impl Engine for Postgres<'_> {
         &mut self,
         source: &Source,
         mark: &RestoreMark,
-    ) -> Result<Option<Millis>, CommandError> {
+    ) -> Result<Option<Timestamp>, CommandError> {
         let result: Result<_, RestoreError> = store::write(&mut self.connection, |connection| {
             self.dump.load(connection)?;
             restoring::adopt(connection, mark)

@@ -7,9 +7,9 @@ use std::path::{Path, PathBuf};
 use tempfile::TempDir;
 use yepiao_api::BackupFolder;
 use yepiao_election::language::Language;
-use yepiao_election::time::HOUR_MS;
 use yepiao_platform::private;
 use yepiao_store as store;
+use yepiao_store::TimeDelta;
 use yepiao_store::upkeep::contents::{self, Contents};
 use yepiao_store::upkeep::dump::Dump;
 
@@ -118,7 +118,7 @@ pub(in crate::cli) fn find_newest(
         .map_err(|error| cannot_read(folder, &error, lang))?;
 
     // A backup from the future was made while the clock was wrong, unless the clock is wrong now.
-    let limit = read_clock(lang)?.saturating_add(HOUR_MS);
+    let limit = read_clock(lang)? + TimeDelta::hours(1);
     if let Some(backup) = backups.last().filter(|backup| backup.made_at > limit) {
         return Err(CommandError(format!(
             "{}: {}",

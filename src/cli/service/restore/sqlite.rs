@@ -8,7 +8,7 @@ use yepiao_election::language::Language;
 use yepiao_flows::upkeep::restoring::{self, Existing, RestoreMark};
 use yepiao_platform::{files, private};
 use yepiao_store::upkeep::transfer;
-use yepiao_store::{self as store, Connection, Millis, StoreError};
+use yepiao_store::{self as store, Connection, StoreError, Timestamp};
 
 use super::source::Source;
 use super::{Engine, words};
@@ -96,7 +96,7 @@ impl Engine for Sqlite<'_> {
         &mut self,
         source: &Source,
         mark: &RestoreMark,
-    ) -> Result<Option<Millis>, CommandError> {
+    ) -> Result<Option<Timestamp>, CommandError> {
         let url = format!("sqlite:{}", self.copy.display());
         let mut copy = Connection::open(&url)
             .map_err(|error| words::describe_target_error(error, self.lang))?;

@@ -7,7 +7,7 @@ use yepiao_api::describe_time;
 use yepiao_election::language::{Language, Text};
 use yepiao_flows::upkeep::restoring::{Existing, RestoreError};
 use yepiao_store::upkeep::contents::Contents;
-use yepiao_store::{self as store, DumpError, MigrationError, StoreError};
+use yepiao_store::{self as store, DumpError, MigrationError, StoreError, Timestamp};
 
 use super::Restored;
 use crate::cli::CommandError;
@@ -208,7 +208,7 @@ pub(super) fn describe_fault(file: &Path, fault: RestoreError, lang: Language) -
 
 /// Describes which changes after `since`, other than votes, a restore may have undone, and how to
 /// redo each.
-pub(in crate::cli) fn describe_undone_changes(since: Option<i64>, lang: Language) -> String {
+pub(in crate::cli) fn describe_undone_changes(since: Option<Timestamp>, lang: Language) -> String {
     let Some([local_since, since]) = since.map(describe_time) else { return String::new() };
     match lang {
         Language::Chinese => format!(

@@ -9,6 +9,7 @@ use yepiao_election::language::Text;
 use yepiao_flows::base::secrets::Secrets;
 use zeroize::Zeroizing;
 
+use crate::cli::service::backup::read_system_clock;
 use crate::cli::service::describe_start_fault;
 use crate::cli::service::setup::dialogue::Dialogue;
 use crate::cli::service::setup::install::SetupPlan;
@@ -16,7 +17,7 @@ use crate::cli::service::setup::machine::Machine;
 use crate::cli::service::setup::settings_file::SettingsFile;
 use crate::cli::service::setup::typed;
 use crate::cli::terminal::{print, printable};
-use crate::cli::{CommandError, files, unix_seconds};
+use crate::cli::{CommandError, files};
 
 const LATER_LABEL: Text = ["以后再说", "later"];
 const PROVIDER_CHOICES: [(&str, Text); 5] = [
@@ -240,7 +241,7 @@ fn ask_keys_until_accepted(
     provider: Provider,
 ) -> Result<(), CommandError> {
     let question = ["重新填写密钥？y 是，n 先这样", "Enter the keys again? y or n"];
-    let now = current_time(dialogue)?;
+    let now = read_system_clock(dialogue.lang)?;
     // Other errors in the settings are reported later, when all answers are in.
     while open_sender(dialogue, plan).is_ok_and(|sender| sender.has_refused_keys(now)) {
         dialogue.warn([
@@ -254,10 +255,6 @@ fn ask_keys_until_accepted(
         ask_keys(dialogue, plan, provider, false)?;
     }
     Ok(())
-}
-
-fn current_time(dialogue: &Dialogue<'_>) -> Result<i64, CommandError> {
-    Ok(i64::try_from(unix_seconds(dialogue.lang)?).unwrap_or(0).saturating_mul(1000))
 }
 
 fn read_key(dialogue: &Dialogue<'_>, label: &str) -> Result<Zeroizing<String>, CommandError> {
@@ -469,7 +466,7 @@ fn open_sender(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<SmsSender, C
 /// Checks the keys, signature and templates with the provider, and prints the findings. Returns
 /// false if any check failed.
 fn check_account(dialogue: &Dialogue<'_>, sender: &SmsSender) -> Result<bool, CommandError> {
-    let findings = sender.check_account(current_time(dialogue)?);
+    let findings = sender.check_account(read_system_clock(dialogue.lang)?);
     for finding in &findings {
         let words = finding.words.each_ref().map(String::as_str);
         if finding.level == SmsLevel::Good { dialogue.say(words) } else { dialogue.warn(words) }?;

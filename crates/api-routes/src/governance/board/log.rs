@@ -4,7 +4,8 @@ use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::{
-    Answer, Call, CommunityPath, PathParams, PendingAnswer, Public, Router, add_routes, to_rfc3339,
+    Answer, Call, CommunityPath, PathParams, PendingAnswer, Public, Rfc3339, Router, add_routes,
+    to_rfc3339,
 };
 use yepiao_election::evidence::file::Contents;
 use yepiao_election::evidence::fingerprint;
@@ -38,8 +39,7 @@ struct BoardCheckpoint {
     /// The checkpoint, in signed note format.
     checkpoint: String,
     /// When the signed log began. Older entries were added to the log at this time.
-    #[schema(format = DateTime)]
-    proved_from: String,
+    proved_from: Rfc3339,
 }
 
 impl BoardCheckpoint {

@@ -9,8 +9,8 @@ use yepiao_api::render::print::board::render_entry;
 use yepiao_api::views::rolls::{VotersFilter, VotersQuery};
 use yepiao_api::views::shares::Shares;
 use yepiao_api::{
-    Answer, Call, CommunityPath, Page, PathParams, PendingAnswer, Public, QueryParams, Router,
-    SearchQuery, add_routes, to_rfc3339,
+    Answer, Call, CommunityPath, Page, PathParams, PendingAnswer, Public, QueryParams, Rfc3339,
+    Router, SearchQuery, add_routes, to_rfc3339,
 };
 use yepiao_assembly::course::Phase;
 use yepiao_flows::Error;
@@ -95,10 +95,8 @@ struct PublicCommunity {
 /// board entries from this period may be lost.
 #[derive(Serialize, ToSchema)]
 struct LostPeriod {
-    #[schema(format = DateTime)]
-    from: String,
-    #[schema(format = DateTime)]
-    until: String,
+    from: Rfc3339,
+    until: Rfc3339,
     /// Whether it ended within the last 30 days.
     recent: bool,
 }
@@ -123,12 +121,12 @@ struct CommunityPoll {
     state: Phase,
     /// When voting begins. Missing until the date is announced.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    opens: Option<String>,
+    #[schema(nullable = false)]
+    opens: Option<Rfc3339>,
     /// When voting ends. Missing until the date is announced.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    closes: Option<String>,
+    #[schema(nullable = false)]
+    closes: Option<Rfc3339>,
     /// Whether the voting period passed without the poll being opened. The state stays `announced`
     /// until the poll is cancelled.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
@@ -201,8 +199,8 @@ fn show_community(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer 
             id: poll.row.id.to_string(),
             title: poll.title_with_scope(),
             state: poll.phase(),
-            opens: poll.course.announced().map(|announcement| to_rfc3339(announcement.opens)),
-            closes: poll.course.ends().map(to_rfc3339),
+            opens: poll.announcement().map(|announcement| to_rfc3339(announcement.opens)),
+            closes: poll.ends_at().map(to_rfc3339),
             never_began: poll.has_lapsed(now),
             start_delayed: poll.is_start_delayed(now),
             expected_start: poll.find_expected_start(now).map(|day| day.to_string()),

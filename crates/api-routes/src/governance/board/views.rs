@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::views::agenda::{Annex, convert_all};
 use yepiao_api::views::take_downs::TakeDownMark;
-use yepiao_api::{Page, PageQuery, Result, parse_cursor_key, to_rfc3339};
+use yepiao_api::{Page, PageQuery, Result, Rfc3339, parse_cursor_key, to_rfc3339};
 use yepiao_assembly::board::{Accounts, Content, EntryKind, Origin, Remainder, Settlement};
 use yepiao_assembly::notice::Window;
 use yepiao_assembly::relay::Enterer;
@@ -13,7 +13,7 @@ use yepiao_flows::base::fields;
 use yepiao_flows::governance::board::feed::{self, FeedItem, FeedSource};
 use yepiao_flows::governance::board::{self, PostedEntry};
 use yepiao_flows::{Context, Error};
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::board::EntryState;
 use yepiao_store::ids::{BoardEntryId, CommunityId};
@@ -60,7 +60,10 @@ impl BoardQuery {
             .map(|word| fields::parse_enum("kind", word))
             .transpose()
             .map_err(Error::from)?;
-        let before = TimeCursor { at: parse_cursor_key(&at, Millis::MAX)?, id: &tie_breaker };
+        let before = TimeCursor {
+            at: Timestamp::from_millis(parse_cursor_key(&at, i64::MAX)?),
+            id: &tie_breaker,
+        };
 
         let items = feed::list_feed_page(
             ctx,
@@ -72,7 +75,7 @@ impl BoardQuery {
         Ok(Page::new(
             items,
             limit,
-            |line| [line.key.0.to_string(), line.key.1.clone()],
+            |line| [line.key.0.as_millis().to_string(), line.key.1.clone()],
             BoardFeedItem::from,
         ))
     }
@@ -103,8 +106,7 @@ pub(super) struct BoardFeedItem {
     /// Whether the entry reports a final cost above the approved amount.
     above_vote: bool,
     digest: String,
-    #[schema(format = DateTime)]
-    posted_at: String,
+    posted_at: Rfc3339,
     /// Whether a later correction replaces this item.
     corrected: bool,
     /// Who wrote the entry. Missing for a poll's notice.
@@ -379,11 +381,10 @@ pub(super) struct BoardEntry {
     state: EntryState,
     /// SHA-256 of the entry's content as it was posted.
     digest: String,
-    #[schema(format = DateTime)]
-    posted_at: String,
+    posted_at: Rfc3339,
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    taken_down_at: Option<String>,
+    #[schema(nullable = false)]
+    taken_down_at: Option<Rfc3339>,
     /// The id of the entry that this one replaces.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]

@@ -8,7 +8,7 @@ use yepiao_api::http::reply;
 use yepiao_api::views::law::DueDay;
 use yepiao_api::{
     Access, Answer, Body, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer,
-    QueryParams, Result, Router, StaffCall, add_routes, parse_cursor_key, to_rfc3339,
+    QueryParams, Result, Rfc3339, Router, StaffCall, add_routes, parse_cursor_key, to_rfc3339,
 };
 use yepiao_flows::accounts::access::IssueAccess;
 use yepiao_flows::accounts::idempotency::Reply;
@@ -78,8 +78,8 @@ struct StaffIssue {
     name: Option<String>,
     /// When the reporter last added to the text, if they did.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    added_at: Option<String>,
+    #[schema(nullable = false)]
+    added_at: Option<Rfc3339>,
     /// The current version. Put it in quotation marks when you send it in `If-Match`.
     version: i64,
 }

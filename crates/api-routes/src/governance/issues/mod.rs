@@ -11,7 +11,7 @@ mod public;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::views::take_downs::TakeDownMark;
-use yepiao_api::{Page, Router, to_rfc3339};
+use yepiao_api::{Page, Rfc3339, Router, to_rfc3339};
 use yepiao_assembly::relay::Enterer;
 use yepiao_flows::governance::issues::links::{Link, LinkKind, LinkStage, LinkTarget};
 use yepiao_flows::governance::issues::{self, IssueCount, IssueProgress, PublishedReply};
@@ -51,16 +51,15 @@ struct PublicIssue {
     #[schema(nullable = false)]
     list: Option<String>,
     /// When the issue was raised.
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
     /// `new` until staff accept the issue. An objection to a consultation is unresolved until it is
     /// `closed`.
     state: IssueState,
     /// When the objection was withdrawn. A withdrawn objection is `closed`, and has no `summary` or
     /// `party` if it was never accepted.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    withdrawn_at: Option<String>,
+    #[schema(nullable = false)]
+    withdrawn_at: Option<Rfc3339>,
     /// A summary written by staff. Missing while the issue is `new`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -94,8 +93,7 @@ struct PublicIssue {
 #[derive(Serialize, ToSchema)]
 struct IssueReply {
     /// When the reply was recorded.
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
     party: Party,
     /// Whether staff entered the reply on behalf of another party (代录).
     relayed: bool,

@@ -6,7 +6,7 @@ use yepiao_api::http::reply;
 use yepiao_api::views::lists::ListPath;
 use yepiao_api::views::take_downs::TakeDownMark;
 use yepiao_api::{
-    Access, Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Public, Router,
+    Access, Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Public, Rfc3339, Router,
     StaffCall, add_routes, to_rfc3339,
 };
 use yepiao_flows::governance::lists;
@@ -26,8 +26,7 @@ pub(super) struct ListComment {
     /// The staff and the author get the original text. Everybody else gets the published text.
     text: String,
     /// When the comment was made.
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     answer: Option<ListCommentAnswer>,
@@ -48,8 +47,7 @@ struct ListCommentAnswer {
     /// The published text of the comment.
     text: String,
     /// When the comment was answered.
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
 }
 
 impl From<Comment> for ListComment {

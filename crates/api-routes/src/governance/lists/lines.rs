@@ -13,8 +13,8 @@ use yepiao_api::views::lists::{ListPath, parse_answers, to_answer_fields};
 use yepiao_api::views::receipts::ListReceipt;
 use yepiao_api::views::rolls::Address;
 use yepiao_api::{
-    Access, Answer, Body, CommunityPath, PathParams, PendingAnswer, QueryParams, Router, StaffCall,
-    add_routes, to_rfc3339,
+    Access, Answer, Body, CommunityPath, PathParams, PendingAnswer, QueryParams, Rfc3339, Router,
+    StaffCall, add_routes, to_rfc3339,
 };
 use yepiao_assembly::list::{LineMark, Status, Way};
 use yepiao_flows::base::{fields, files};
@@ -24,7 +24,7 @@ use yepiao_flows::governance::lists::lines::{
 };
 use yepiao_flows::governance::lists::{self, scans};
 use yepiao_flows::{Error, Permission};
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::base::file::{File, StoredMediaType};
 use yepiao_store::ids::{FileId, NamedListId};
 
@@ -105,7 +105,7 @@ struct NewListLine {
 
 impl NewListLine {
     /// Returns the voter's key and the response.
-    fn parse(self, now: Millis) -> Result<(String, NewLine), Error> {
+    fn parse(self, now: Timestamp) -> Result<(String, NewLine), Error> {
         let Self {
             id,
             voter,
@@ -169,8 +169,8 @@ struct ListHousehold {
     way: Option<Way>,
     /// When the voter's valid response was signed.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    at: Option<String>,
+    #[schema(nullable = false)]
+    at: Option<Rfc3339>,
     /// How the withdrawal was collected, if the voter's latest response is a withdrawal.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -218,8 +218,7 @@ struct HouseholdQuery {
 #[derive(Serialize, ToSchema)]
 struct ListHouseholds {
     /// The server's current time, so that a phone can correct for a wrong clock.
-    #[schema(format = DateTime)]
-    now: String,
+    now: Rfc3339,
     items: Vec<ListHousehold>,
 }
 
@@ -266,11 +265,9 @@ struct ListLine {
     comment: Option<ListRemark>,
     way: Way,
     /// When the owner signed.
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
     /// When the service received the response.
-    #[schema(format = DateTime)]
-    recorded_at: String,
+    recorded_at: Rfc3339,
     /// Whether the response counts. `replaced` means that another response from the voter counts
     /// instead. `lapsed` means that the signer no longer owns the flat.
     status: Status,
@@ -340,8 +337,7 @@ struct ListScan {
     id: String,
     media: StoredMediaType,
     bytes: i64,
-    #[schema(format = DateTime)]
-    created_at: String,
+    created_at: Rfc3339,
 }
 
 impl From<File> for ListScan {

@@ -9,8 +9,8 @@ use yepiao_api::views::lists::{ListPath, ListView, parse_answers, to_answer_fiel
 use yepiao_api::views::receipts::ListReceipt;
 use yepiao_api::views::rolls::Address;
 use yepiao_api::{
-    Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Public, Router, add_routes,
-    to_rfc3339,
+    Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Public, Rfc3339, Router,
+    add_routes, to_rfc3339,
 };
 use yepiao_assembly::list::{LineMark, Way};
 use yepiao_flows::governance::lists;
@@ -96,8 +96,7 @@ struct MyResponse {
     comment: Option<ListRemark>,
     way: Way,
     /// When the owner signed.
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
     withdrawn: bool,
     /// `kept_over_changed_number`: a response from a changed phone number did not replace this one.
     marks: Vec<LineMark>,

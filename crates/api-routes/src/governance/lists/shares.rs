@@ -8,8 +8,8 @@ use yepiao_api::views::agenda::convert_all;
 use yepiao_api::views::lists::ListPath;
 use yepiao_api::views::rolls::{Address, Unit};
 use yepiao_api::{
-    Access, Answer, Body, Call, PathParams, PendingAnswer, Public, Router, StaffCall, add_routes,
-    to_rfc3339,
+    Access, Answer, Body, Call, PathParams, PendingAnswer, Public, Rfc3339, Router, StaffCall,
+    add_routes, to_rfc3339,
 };
 use yepiao_assembly::agreed_shares::{FloorShare, Payer};
 use yepiao_assembly::spelling::sum::find_only_sum;
@@ -55,8 +55,7 @@ struct PublicListShares {
     agreed: bool,
     /// The floors with at least one paying flat, lowest first.
     floors: Vec<ListFloorShare>,
-    #[schema(format = DateTime)]
-    saved_at: String,
+    saved_at: Rfc3339,
 }
 
 /// The lowest and the highest amount that a paying flat on one floor pays, in fen (0.01 yuan).

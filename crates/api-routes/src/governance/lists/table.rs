@@ -8,12 +8,13 @@ use yepiao_api::http::reply;
 use yepiao_api::views::agenda::convert_all;
 use yepiao_api::views::lists::{ListPath, to_answer_fields};
 use yepiao_api::views::rolls::Address;
-use yepiao_api::{Access, Answer, PathParams, Router, StaffCall, add_routes, to_rfc3339};
+use yepiao_api::{Access, Answer, PathParams, Rfc3339, Router, StaffCall, add_routes, to_rfc3339};
 use yepiao_assembly::list::table::TableRow;
 use yepiao_assembly::list::{LineMark, Way};
 use yepiao_flows::Permission;
 use yepiao_flows::governance::lists;
 use yepiao_flows::governance::lists::table::{self, FinalTable};
+use yepiao_store::Timestamp;
 
 /// The voters with a valid response, in the order of the roll.
 #[derive(Serialize, ToSchema)]
@@ -36,8 +37,7 @@ struct ListTableRow {
     /// option.
     choices: Vec<Vec<usize>>,
     /// When the owner signed.
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
     way: Way,
     marks: Vec<LineMark>,
 }
@@ -51,7 +51,7 @@ impl From<TableRow> for ListTableRow {
             area,
             answers,
             choices,
-            at: to_rfc3339(at),
+            at: to_rfc3339(Timestamp::from_millis(at)),
             way,
             marks,
         }

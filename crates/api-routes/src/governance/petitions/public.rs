@@ -11,8 +11,8 @@ use yepiao_api::views::receipts::ListReceipt;
 use yepiao_api::views::rolls::{Address, Unit};
 use yepiao_api::views::sms::SmsUnavailable;
 use yepiao_api::{
-    Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Public, Router, add_routes,
-    to_rfc3339,
+    Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Public, Rfc3339, Router,
+    add_routes, to_rfc3339,
 };
 use yepiao_assembly::list::Way;
 use yepiao_assembly::message::set::CodeUse;
@@ -167,8 +167,7 @@ struct LatestSignatureAction {
     /// it.
     way: Way,
     /// When the owner signed or withdrew.
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
 }
 
 impl SignatureStatus {

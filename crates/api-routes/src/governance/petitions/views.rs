@@ -2,7 +2,6 @@
 
 use serde::Serialize;
 use utoipa::ToSchema;
-use yepiao_api::to_rfc3339;
 use yepiao_api::views::PeopleAndArea;
 use yepiao_api::views::agenda::convert_all;
 use yepiao_api::views::law::{Citation, DueDay};
@@ -11,6 +10,7 @@ use yepiao_api::views::receipts::ListSignedEnd;
 use yepiao_api::views::rolls::Address;
 use yepiao_api::views::sms::SmsUnavailable;
 use yepiao_api::views::take_downs::TakeDownMark;
+use yepiao_api::{Rfc3339, to_rfc3339};
 use yepiao_assembly::duties::{Measure, Threshold};
 use yepiao_assembly::list::Way;
 use yepiao_assembly::petition::{PetitionKind, round_area};
@@ -23,7 +23,7 @@ use yepiao_flows::governance::petitions::{
     Petition, PetitionState, disclosure, evidence, initiator, signatures, supervision,
 };
 use yepiao_flows::{Context, Result};
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use zeroize::Zeroizing;
 
 /// The reply to a request for a code. It does not reveal whether a code was sent.
@@ -43,12 +43,11 @@ pub(super) struct PetitionPass {
     /// Send this value in the header `Yepiao-Secret`.
     #[schema(value_type = String)]
     secret: Zeroizing<String>,
-    #[schema(format = DateTime)]
-    expires_at: String,
+    expires_at: Rfc3339,
 }
 
 impl PetitionPass {
-    pub(super) fn new(secret: Zeroizing<String>, until: Millis) -> Self {
+    pub(super) fn new(secret: Zeroizing<String>, until: Timestamp) -> Self {
         Self { secret, expires_at: to_rfc3339(until) }
     }
 }
@@ -114,11 +113,9 @@ pub(super) struct PetitionView {
     #[schema(nullable = false)]
     taken_down: Option<TakeDownMark>,
     state: PetitionState,
-    #[schema(format = DateTime)]
-    opened_at: String,
+    opened_at: Rfc3339,
     /// When the petition expires, unless it is submitted earlier.
-    #[schema(format = DateTime)]
-    closes_at: String,
+    closes_at: Rfc3339,
     /// False if the community had no roll when the petition began. All figures are then
     /// self-declared and unverified (未核对).
     has_roll: bool,
@@ -149,8 +146,8 @@ pub(super) struct PetitionView {
     #[schema(nullable = false)]
     reached: Option<bool>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    handed_in_at: Option<String>,
+    #[schema(nullable = false)]
+    handed_in_at: Option<Rfc3339>,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     due: Option<DueDay>,
@@ -270,8 +267,7 @@ struct PetitionSignature {
     area: u64,
     way: Way,
     /// When the owner signed.
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
     /// Whether the initiator may remove this signature.
     may_strike: bool,
     /// Whether the newest roll lists this name for this flat. Only supervisors get it, and only
@@ -315,8 +311,7 @@ struct PetitionRecount {
 struct PetitionReader {
     name: String,
     /// When the supervisor last read the names.
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
 }
 
 /// A petition with the signers' names.

@@ -17,7 +17,7 @@ use yepiao_api::views::polls::{Poll, poll_reply};
 use yepiao_api::views::rolls::Unit;
 use yepiao_api::{
     Access, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams,
-    Result, Router, StaffCall, add_routes, parse_cursor_key, to_rfc3339,
+    Result, Rfc3339, Router, StaffCall, add_routes, parse_cursor_key, to_rfc3339,
 };
 use yepiao_assembly::ballot_kind::BallotKind;
 use yepiao_assembly::term::proposal::Settings;
@@ -190,8 +190,7 @@ struct NewTermInvitation {
 struct TermInvitation {
     /// Send the link privately, so that only the invited person can read it.
     link: String,
-    #[schema(format = DateTime)]
-    expires_at: String,
+    expires_at: Rfc3339,
 }
 
 #[derive(Deserialize, ToSchema)]

@@ -8,7 +8,7 @@ mod second_review;
 
 use serde::Serialize;
 use utoipa::ToSchema;
-use yepiao_api::{Router, to_rfc3339};
+use yepiao_api::{Rfc3339, Router, to_rfc3339};
 use yepiao_store::base::file::{File, StoredMediaType};
 
 pub(crate) fn routes(router: &mut Router) {
@@ -29,8 +29,7 @@ pub(crate) struct StoredFile {
     bytes: i64,
     /// SHA-256 of the stored file.
     digest: String,
-    #[schema(format = DateTime)]
-    created_at: String,
+    created_at: Rfc3339,
 }
 
 impl From<File> for StoredFile {

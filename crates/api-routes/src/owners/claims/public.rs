@@ -10,7 +10,7 @@ use yepiao_api::state::uploads::Uploader;
 use yepiao_api::views::claims::to_claimed_unit;
 use yepiao_api::views::rolls::Unit;
 use yepiao_api::{
-    Answer, Body, Call, CommunityPath, PathParams, Public, Router, add_routes, to_rfc3339,
+    Answer, Body, Call, CommunityPath, PathParams, Public, Rfc3339, Router, add_routes, to_rfc3339,
 };
 use yepiao_flows::base::fields;
 use yepiao_flows::base::files::Kind;
@@ -93,11 +93,10 @@ struct ClaimState {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(format = Date, nullable = false)]
     due_on: Option<String>,
-    #[schema(format = DateTime)]
-    created_at: String,
+    created_at: Rfc3339,
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(format = DateTime, nullable = false)]
-    decided_at: Option<String>,
+    #[schema(nullable = false)]
+    decided_at: Option<Rfc3339>,
     /// Reason for a rejection.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]

@@ -9,8 +9,8 @@ use yepiao_api::http::body::{Body, LARGE_BODY_LIMIT};
 use yepiao_api::http::reply;
 use yepiao_api::views::rolls::{Address, serde_name};
 use yepiao_api::{
-    Access, Answer, Code, Page, PageQuery, PathParams, QueryParams, Router, StaffCall, add_routes,
-    parse_cursor_key, to_rfc3339,
+    Access, Answer, Code, Page, PageQuery, PathParams, QueryParams, Rfc3339, Router, StaffCall,
+    add_routes, parse_cursor_key, to_rfc3339,
 };
 use yepiao_assembly::roll_import::{Field, Preview, RowPosition, Topic};
 use yepiao_flows::owners::rolls::decide_batch::{self, NewBatchDecision};
@@ -188,8 +188,7 @@ struct DecisionListItem {
     reason: String,
     /// The account that made the decision.
     by: String,
-    #[schema(format = DateTime)]
-    decided_at: String,
+    decided_at: Rfc3339,
 }
 
 /// An action that was applied to a row.
@@ -437,6 +436,6 @@ fn build_decision_item(
         names: accepted.map(|entry| names.owner_name(&entry.row.name)).collect(),
         reason: first.map(|recorded| recorded.reason.clone()).unwrap_or_default(),
         by: first.map(|recorded| recorded.by.to_string()).unwrap_or_default(),
-        decided_at: first.map(|recorded| to_rfc3339(recorded.at)).unwrap_or_default(),
+        decided_at: to_rfc3339(first.map(|recorded| recorded.at).unwrap_or_default()),
     }
 }

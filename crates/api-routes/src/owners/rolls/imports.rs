@@ -11,7 +11,7 @@ use yepiao_api::http::reply;
 use yepiao_api::views::rolls::Weights;
 use yepiao_api::{
     Access, Answer, Body, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer,
-    QueryParams, Result, Router, StaffCall, add_routes, to_rfc3339,
+    QueryParams, Result, Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
 };
 use yepiao_assembly::roll_import::{self, Note, Preview, RowPosition as Row};
 use yepiao_election::roll::Finding;
@@ -64,11 +64,9 @@ struct ImportListItem {
     state: ImportStatus,
     /// The account that started the import.
     begun_by: String,
-    #[schema(format = DateTime)]
-    begun_at: String,
+    begun_at: Rfc3339,
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(format = DateTime)]
-    ended_at: Option<String>,
+    ended_at: Option<Rfc3339>,
     /// The roll version that was created from this import.
     #[serde(skip_serializing_if = "Option::is_none")]
     roll: Option<String>,
@@ -83,8 +81,7 @@ pub(super) struct RollImport {
     file_digest: String,
     /// The account that started the import.
     begun_by: String,
-    #[schema(format = DateTime)]
-    begun_at: String,
+    begun_at: Rfc3339,
     /// The newest version of the roll when the file was uploaded; missing if there was none.
     #[serde(skip_serializing_if = "Option::is_none")]
     base: Option<String>,

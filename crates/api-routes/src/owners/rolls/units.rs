@@ -6,8 +6,8 @@ use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::views::rolls::Address;
 use yepiao_api::{
-    Access, Body, CommunityPath, PathParams, PendingAnswer, QueryParams, Router, StaffCall,
-    add_routes, to_rfc3339,
+    Access, Body, CommunityPath, PathParams, PendingAnswer, QueryParams, Rfc3339, Router,
+    StaffCall, add_routes, to_rfc3339,
 };
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
@@ -152,8 +152,8 @@ struct UnitOwner {
     /// When staff last added or changed the SMS number. Missing if the number came from the first
     /// roll, or if the caller is a canvasser.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    phone_changed_at: Option<String>,
+    #[schema(nullable = false)]
+    phone_changed_at: Option<Rfc3339>,
 }
 
 pub(super) fn routes(router: &mut Router) {

@@ -6,7 +6,7 @@ use yepiao_api::http::reply;
 use yepiao_api::views::rolls::{RollChange, RollVoter, Weights};
 use yepiao_api::{
     Access, Body, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result,
-    Router, StaffCall, add_routes, parse_cursor_key, to_rfc3339,
+    Rfc3339, Router, StaffCall, add_routes, parse_cursor_key, to_rfc3339,
 };
 use yepiao_election::language::Text;
 use yepiao_election::roll::{Change, Finding};
@@ -83,8 +83,7 @@ pub(super) struct RollVersion {
     masked_digest: String,
     /// The account that created this version.
     made_by: String,
-    #[schema(format = DateTime)]
-    made_at: String,
+    made_at: Rfc3339,
 }
 
 impl RollVersion {
@@ -162,8 +161,7 @@ struct OverlapDecision {
     reason: String,
     /// The account that made the decision.
     by: String,
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
 }
 
 impl From<overlaps::Overlap> for Overlap {

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_api::to_rfc3339;
 use yepiao_api::views::rolls::serde_name;
+use yepiao_api::{Rfc3339, to_rfc3339};
 use yepiao_assembly::roll_import::{Action, Column, Field, Layout, RowPosition};
 use yepiao_enums::inline_schemas;
 use yepiao_flows::owners::rolls::effects::Effects;
@@ -157,8 +157,7 @@ pub(super) struct DecisionView {
     reason: String,
     /// The account that made the decision.
     by: String,
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
 }
 
 impl From<&RecordedDecision> for DecisionView {

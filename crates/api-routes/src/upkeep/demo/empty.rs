@@ -20,7 +20,7 @@ use yepiao_api::http::problem::Problem;
 use yepiao_api::state::shortcut::{Shortcut, SkipError, SkipRequest};
 use yepiao_api::{Answer, Body, Call, Code, Router};
 use yepiao_flows::Explanation;
-use yepiao_flows::owners::codes::CODE_TTL_MS;
+use yepiao_flows::owners::codes::CODE_TTL;
 
 /// How long a request waits for a code, or for the demo to start.
 const TIMEOUT: Duration = Duration::from_secs(60);
@@ -47,7 +47,7 @@ async fn redirect_to_reference(_: Call) -> Answer {
 async fn wait_for_code(call: Call) -> Answer {
     let service = call.service();
     let phone = call.path_param("phone").unwrap_or_default();
-    let since = service.now().saturating_sub(CODE_TTL_MS);
+    let since = service.now() - CODE_TTL;
 
     let started = Instant::now();
     while started.elapsed() < TIMEOUT {

@@ -5,7 +5,8 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::outside::signature::SignedRequest;
 use yepiao_api::{
-    Answer, Body, Call, Code, PathParams, Public, PublicPollPath, Router, add_routes, to_rfc3339,
+    Answer, Body, Call, Code, PathParams, Public, PublicPollPath, Rfc3339, Router, add_routes,
+    to_rfc3339,
 };
 use yepiao_flows::Refusal;
 use yepiao_flows::voting::casting::official::{self, IdentifiedPerson};
@@ -28,8 +29,7 @@ struct IdentityLinkView {
     #[schema(value_type = String)]
     address: Zeroizing<String>,
     /// When the reference in the URL expires.
-    #[schema(format = DateTime)]
-    expires_at: String,
+    expires_at: Rfc3339,
 }
 
 /// A person identified by a real-name service.

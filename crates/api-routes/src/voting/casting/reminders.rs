@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::{
     Access, Answer, Body, Call, PathParams, PendingAnswer, PollPath, Public, PublicPollPath,
-    Router, StaffCall, add_routes, to_rfc3339,
+    Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
 };
 use yepiao_flows::Permission;
 use yepiao_flows::voting::casting::reminders;
@@ -17,8 +17,7 @@ use crate::voting::casting::sessions::SessionBody;
 #[derive(Serialize, ToSchema)]
 struct VoterReminder {
     /// When the reminder will be sent.
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
 }
 
 /// The stairwell (单元) whose voters should be reminded. Write its name exactly as in the turnout
@@ -36,8 +35,7 @@ struct StairReminder {
     building: String,
     stair: String,
     /// When the messages are sent.
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
 }
 
 impl From<reminders::StairReminder> for StairReminder {

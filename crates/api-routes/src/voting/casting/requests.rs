@@ -6,7 +6,7 @@ use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::{
     Access, Answer, Body, Call, CommunityPath, NO_BODY, PathParams, PendingAnswer, PollPath,
-    Public, PublicPollPath, QueryParams, Router, StaffCall, add_routes, to_rfc3339,
+    Public, PublicPollPath, QueryParams, Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
 };
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
@@ -71,11 +71,9 @@ struct VoterRequest {
     /// Whether the request was made with the voter's slip. If not, anybody could have typed the
     /// address, so ask the owner before replacing the slip.
     with_slip: bool,
-    #[schema(format = DateTime)]
-    since: String,
+    since: Rfc3339,
     /// The time by which the owner was promised a visit or a call.
-    #[schema(format = DateTime)]
-    due: String,
+    due: Rfc3339,
     /// The kinds of help that the household asked for. Requests for `sms`, `post` and `proxy`
     /// include a phone number.
     ways: Vec<Way>,

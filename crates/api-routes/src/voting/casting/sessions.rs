@@ -9,7 +9,7 @@ use yepiao_api::views::rolls::Address;
 use yepiao_api::views::shares::OwnShare;
 use yepiao_api::views::sms::SmsUnavailable;
 use yepiao_api::{
-    Answer, Body, Call, HandlerError, PathParams, Public, PublicPollPath, Result, Router,
+    Answer, Body, Call, HandlerError, PathParams, Public, PublicPollPath, Result, Rfc3339, Router,
     add_routes, to_rfc3339,
 };
 use yepiao_assembly::message::set::CodeUse;
@@ -20,6 +20,7 @@ use yepiao_flows::Context;
 use yepiao_flows::owners::codes::SentCode;
 use yepiao_flows::voting::casting::session::{IdentifiedVoter, PossessionProofInput};
 use yepiao_flows::voting::casting::{self, advance_check, factor, session};
+use yepiao_store::TimeDelta;
 use yepiao_store::ids::PollId;
 use zeroize::Zeroizing;
 
@@ -40,8 +41,7 @@ struct Challenge {
     /// 32 bytes in hexadecimal.
     nonce: String,
     /// When the nonce expires.
-    #[schema(format = DateTime)]
-    expires_at: String,
+    expires_at: Rfc3339,
 }
 
 /// A Schnorr proof of possession. Both numbers are decimal strings.
@@ -100,8 +100,7 @@ struct VotingSession {
     #[schema(required = false)]
     is_owner_change_pending: bool,
     /// When the session expires if no second factor is confirmed.
-    #[schema(format = DateTime)]
-    expires_at: String,
+    expires_at: Rfc3339,
     voter: SlipVoter,
     /// The voter's currently valid ballot. Missing if there is none.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -158,8 +157,7 @@ struct SlipVoter {
 #[schema(as = CountsNow)]
 struct CurrentBallot {
     on_paper: bool,
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
     /// The tracker (查票码) of an electronic ballot. Missing for a paper ballot.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -184,14 +182,12 @@ pub(super) struct CodeSent {
     /// The masked phone number.
     #[schema(example = "138****5678")]
     phone: String,
-    #[schema(format = DateTime)]
-    expires_at: String,
+    expires_at: Rfc3339,
     /// Seconds until the code is sent. This is more than 0 if the phone has just received another
     /// code, for example for a family member, because carriers deliver only one code per minute.
     wait_seconds: i64,
     /// When the code will be sent.
-    #[schema(format = DateTime)]
-    sends_at: String,
+    sends_at: Rfc3339,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     sms_unavailable: Option<SmsUnavailable>,
@@ -207,7 +203,7 @@ impl CodeSent {
             challenge: sent.challenge.to_string(),
             phone,
             expires_at: to_rfc3339(sent.expires_at),
-            wait_seconds: sent.delay_ms.saturating_add(999).div_euclid(1000),
+            wait_seconds: (sent.delay + TimeDelta::millis(999)).as_seconds(),
             sends_at: to_rfc3339(sent.sent_at),
             sms_unavailable,
         }
@@ -272,13 +268,11 @@ struct CastToken {
     /// The token to send in the header `Authorization: Bearer …`.
     access_token: String,
     /// When the token expires.
-    #[schema(format = DateTime)]
-    expires_at: String,
+    expires_at: Rfc3339,
     /// How the voter was identified.
     level: Identification,
     /// The time until which the token can be renewed with a new proof of possession.
-    #[schema(format = DateTime)]
-    renewable_until: String,
+    renewable_until: Rfc3339,
 }
 
 fn parse_possession_proof(

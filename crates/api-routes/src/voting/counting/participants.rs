@@ -5,8 +5,8 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::views::rolls::{RollVoter, VotersFilter, VotersQuery, Weights};
 use yepiao_api::{
-    Call, Page, PathParams, PendingAnswer, Public, PublicPollPath, QueryParams, Router, add_routes,
-    to_rfc3339,
+    Call, Page, PathParams, PendingAnswer, Public, PublicPollPath, QueryParams, Rfc3339, Router,
+    add_routes, to_rfc3339,
 };
 use yepiao_flows::Error;
 use yepiao_flows::voting::casting::participants;
@@ -35,12 +35,11 @@ struct PublicVoterPath {
 #[schema(as = Participants)]
 struct ParticipantsView {
     /// When the result was published.
-    #[schema(format = DateTime)]
-    published_at: String,
+    published_at: Rfc3339,
     /// The deadline for objections to the result. The list is removed once the result is final.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    until: Option<String>,
+    #[schema(nullable = false)]
+    until: Option<Rfc3339>,
     /// The number of participants and their total area in 0.01 m², as stated on the certificate.
     took_part: Weights,
     /// The participants, in the order of the roll.

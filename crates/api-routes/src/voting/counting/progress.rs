@@ -4,7 +4,8 @@ use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::{
-    Call, PathParams, PendingAnswer, Public, PublicPollPath, Router, add_routes, to_rfc3339,
+    Call, PathParams, PendingAnswer, Public, PublicPollPath, Rfc3339, Router, add_routes,
+    to_rfc3339,
 };
 use yepiao_assembly::course::Phase;
 use yepiao_crypto::hash::Digest;
@@ -80,8 +81,8 @@ struct TrusteeStatus {
     name: String,
     /// When the trustee signed the statement.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    signed_at: Option<String>,
+    #[schema(nullable = false)]
+    signed_at: Option<Rfc3339>,
     /// The exact text of the signed statement. It saves the other trustees from loading and
     /// checking the record again.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -89,8 +90,8 @@ struct TrusteeStatus {
     signature: Option<String>,
     /// When the trustee submitted the shares of both sums.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    shared_at: Option<String>,
+    #[schema(nullable = false)]
+    shared_at: Option<Rfc3339>,
 }
 
 impl From<TrusteeProgress> for TrusteeStatus {

@@ -7,7 +7,7 @@ use yepiao_api::http::reply;
 use yepiao_api::views::rolls::Unit;
 use yepiao_api::views::sms::SmsUnavailable;
 use yepiao_api::{
-    Answer, Body, Call, PathParams, Public, PublicPollPath, Router, add_routes, to_rfc3339,
+    Answer, Body, Call, PathParams, Public, PublicPollPath, Rfc3339, Router, add_routes, to_rfc3339,
 };
 use yepiao_assembly::message::set::CodeUse;
 use yepiao_flows::owners::claimed_identity::ClaimedIdentity;
@@ -32,8 +32,7 @@ struct RecordCodeSent {
     /// The client has to send this value back together with the code.
     #[schema(value_type = String)]
     challenge: Zeroizing<String>,
-    #[schema(format = DateTime)]
-    expires_at: String,
+    expires_at: Rfc3339,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     sms_unavailable: Option<SmsUnavailable>,
@@ -62,8 +61,7 @@ struct RecordPass {
     /// Send this value in the header `Yepiao-Secret`.
     #[schema(value_type = String)]
     secret: Zeroizing<String>,
-    #[schema(format = DateTime)]
-    expires_at: String,
+    expires_at: Rfc3339,
 }
 
 pub(super) fn routes(router: &mut Router) {

@@ -14,8 +14,8 @@ use yepiao_api::views::disclosure::{ResultDisclosure, ResultSecondTally};
 use yepiao_api::views::polls::BilingualText;
 use yepiao_api::views::rulings::ResultRuling;
 use yepiao_api::{
-    Answer, Call, PathParams, Public, PublicPollPath, QueryParams, Result, Router, add_routes,
-    to_rfc3339,
+    Answer, Call, PathParams, Public, PublicPollPath, QueryParams, Result, Rfc3339, Router,
+    add_routes, to_rfc3339,
 };
 use yepiao_assembly::caveat::Caveat;
 use yepiao_assembly::course::Phase;
@@ -56,17 +56,16 @@ struct PollResult {
     title: String,
     /// `counted`, `published`, `final` or `filed`.
     state: Phase,
-    #[schema(format = DateTime)]
-    counted_at: String,
+    counted_at: Rfc3339,
     /// When the result was published (公示).
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    published_at: Option<String>,
+    #[schema(nullable = false)]
+    published_at: Option<Rfc3339>,
     /// The deadline for objections. After it, the result becomes final automatically if all
     /// objections are answered.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    comments_until: Option<String>,
+    #[schema(nullable = false)]
+    comments_until: Option<Rfc3339>,
     /// Number of objections to this poll, on any topic, that the preparatory group has not answered
     /// yet.
     objections_unanswered: u32,
@@ -486,7 +485,7 @@ impl PollResult {
 
         Ok(Self {
             state: poll.phase(),
-            published_at: poll.course.result().map(|result| to_rfc3339(result.at)),
+            published_at: poll.result_published_at().map(to_rfc3339),
             comments_until: comments_until.map(to_rfc3339),
             objections_unanswered,
             counted_at: to_rfc3339(counted_at),

@@ -4,12 +4,14 @@ use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::{
-    Answer, Call, PathParams, PendingAnswer, Public, PublicPollPath, Router, add_routes, to_rfc3339,
+    Answer, Call, PathParams, PendingAnswer, Public, PublicPollPath, Rfc3339, Router, add_routes,
+    to_rfc3339,
 };
 use yepiao_election::stamp::Stamp;
 use yepiao_flows::voting::polls::{self, Poll};
 use yepiao_flows::voting::time_stamps;
 use yepiao_flows::{Context, Error, ResultExt as _};
+use yepiao_store::Timestamp;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::time_stamp::StampedKind;
 
@@ -40,8 +42,7 @@ struct PollTimeStamp {
     /// SHA-256 of the file, hexadecimal.
     digest: String,
     /// The time certified by the time-stamping authority.
-    #[schema(format = DateTime)]
-    time: String,
+    time: Rfc3339,
 }
 
 fn find_stamp(
@@ -52,7 +53,10 @@ fn find_stamp(
     let Some(bytes) = time_stamps::find_poll_reply(ctx, poll, kind)? else { return Ok(None) };
     let Stamp { digest, time } =
         Stamp::parse(&bytes).or_internal("a stored time stamp that cannot be read")?;
-    Ok(Some(PollTimeStamp { digest: digest.to_string(), time: to_rfc3339(time) }))
+    Ok(Some(PollTimeStamp {
+        digest: digest.to_string(),
+        time: to_rfc3339(Timestamp::from_millis(time)),
+    }))
 }
 
 /// Get a poll's time stamps.

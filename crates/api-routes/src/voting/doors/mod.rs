@@ -11,8 +11,8 @@ use views::{FlatView, HouseholdView};
 use yepiao_api::http::reply;
 use yepiao_api::outside::gateway::host;
 use yepiao_api::{
-    Access, Body, NO_BODY, PathParams, PendingAnswer, PollPath, Router, StaffCall, add_routes,
-    to_rfc3339,
+    Access, Body, NO_BODY, PathParams, PendingAnswer, PollPath, Rfc3339, Router, StaffCall,
+    add_routes, to_rfc3339,
 };
 use yepiao_flows::Permission;
 use yepiao_flows::voting::casting::estimate;
@@ -27,8 +27,7 @@ use yepiao_store::voting::visit::PhotoRule;
 #[schema(as = DoorList)]
 struct HouseholdList {
     /// The server time, which a phone uses to correct its own clock.
-    #[schema(format = DateTime)]
-    now: String,
+    now: Rfc3339,
     photo_rule: PhotoRule,
     /// Whether the poll is on paper only. Visits then cannot record a delivery.
     #[serde(skip_serializing_if = "std::ops::Not::not")]

@@ -8,13 +8,15 @@ use yepiao_api::http::reply;
 use yepiao_api::render::print;
 use yepiao_api::render::print::frame::Frame;
 use yepiao_api::{
-    Access, Body, PathParams, PendingAnswer, PollPath, Router, StaffCall, add_routes, to_rfc3339,
+    Access, Body, PathParams, PendingAnswer, PollPath, Rfc3339, Router, StaffCall, add_routes,
+    to_rfc3339,
 };
 use yepiao_flows::Permission;
 use yepiao_flows::voting::casting::estimate;
 use yepiao_flows::voting::doors::flats::{self, Flat, Stairwell};
 use yepiao_flows::voting::doors::ticks::{self, TickEntry, TickStage};
 use yepiao_flows::voting::polls;
+use yepiao_store::Timestamp;
 
 use crate::voting::doors::views::FlatView;
 
@@ -42,8 +44,8 @@ struct StairTicks {
     stair: String,
     /// When its ticks were last entered.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    entered_at: Option<String>,
+    #[schema(nullable = false)]
+    entered_at: Option<Rfc3339>,
     /// Whether the estimate is incomplete until its ticks are entered.
     is_awaited: bool,
     flats: Vec<FlatView>,
@@ -92,7 +94,7 @@ fn list_ticks(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
         let flats = flats::list_visible(ctx, access, &poll)?;
         let tick_times = ticks::load(ctx, &path.poll)?;
         let awaited = estimate::find(ctx, &poll)?.map(|found| found.awaited).unwrap_or_default();
-        let entry_times: HashMap<Stairwell, i64> = ticks::list_entered_stairs(ctx, &poll)?
+        let entry_times: HashMap<Stairwell, Timestamp> = ticks::list_entered_stairs(ctx, &poll)?
             .into_iter()
             .map(|row| ((row.building, row.stair), row.last_entered_at))
             .collect();

@@ -2,8 +2,8 @@
 
 use serde::Serialize;
 use utoipa::ToSchema;
-use yepiao_api::to_rfc3339;
 use yepiao_api::views::rolls::Address;
+use yepiao_api::{Rfc3339, to_rfc3339};
 use yepiao_flows::owners::rolls::unknown;
 use yepiao_flows::voting::casting::request_states::RequestState;
 use yepiao_flows::voting::casting::requests::RequestKind;
@@ -59,8 +59,7 @@ struct DoorRequest {
     /// Whether the owner is away and expects a call instead of a visit.
     away: bool,
     /// The time by which the owner was promised a visit or a call.
-    #[schema(format = DateTime)]
-    due: String,
+    due: Rfc3339,
 }
 
 impl From<doors::DoorRequest> for DoorRequest {
@@ -79,15 +78,14 @@ impl From<doors::DoorRequest> for DoorRequest {
 struct Visit {
     id: String,
     outcome: Outcome,
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
     /// The account of the person who made the visit.
     by: String,
     /// The name of the person who made the visit.
     visitor: String,
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    come_back_at: Option<String>,
+    #[schema(nullable = false)]
+    come_back_at: Option<Rfc3339>,
     has_photo: bool,
     /// Whether this visit contradicts the recorded delivery, because it reports a second handover
     /// or a later refusal.

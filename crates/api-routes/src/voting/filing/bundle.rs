@@ -31,6 +31,7 @@ use yepiao_flows::voting::{
     annexes, counting, documents, filing, mandates, notices, paper, shares,
 };
 use yepiao_flows::{Context, Error, InternalError, Permission, write_error};
+use yepiao_store::{TimeDelta, Timestamp};
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, DateTime, ZipWriter};
 
@@ -224,11 +225,9 @@ fn render_sample_ballot(
 
 /// Returns the timestamp for zip entries. Zip uses local time without a zone and cannot store dates
 /// before 1980.
-fn zip_timestamp(calendar: &Calendar, now: i64) -> Option<DateTime> {
-    let local_millis =
-        now.checked_add(i64::from(calendar.utc_offset_minutes).checked_mul(60_000)?)?;
-    let time =
-        jiff::tz::Offset::UTC.to_datetime(jiff::Timestamp::from_millisecond(local_millis).ok()?);
+fn zip_timestamp(calendar: &Calendar, now: Timestamp) -> Option<DateTime> {
+    let local_time = now + TimeDelta::minutes(calendar.utc_offset_minutes.into());
+    let time = jiff::tz::Offset::UTC.to_datetime(local_time.to_jiff()?);
     let [month, day, hour, minute] =
         [time.month(), time.day(), time.hour(), time.minute()].map(i8::unsigned_abs);
     DateTime::from_date_and_time(time.year().unsigned_abs(), month, day, hour, minute, 0).ok()
@@ -249,7 +248,7 @@ struct BundleWriter {
 }
 
 impl BundleWriter {
-    fn new(source: &SheetContext<'_>, now: i64) -> Result<Self, Error> {
+    fn new(source: &SheetContext<'_>, now: Timestamp) -> Result<Self, Error> {
         let created_at =
             zip_timestamp(&source.poll.rules.rules().calendar.value, now).unwrap_or_default();
         let mut combined = tempfile::tempfile().map_err(write_error)?;

@@ -8,8 +8,8 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::state::uploads::Uploader;
 use yepiao_api::{
-    Access, Answer, Callers, CommunityPath, NO_BODY, PathParams, PendingAnswer, Router, StaffCall,
-    add_routes, to_rfc3339,
+    Access, Answer, Callers, CommunityPath, NO_BODY, PathParams, PendingAnswer, Rfc3339, Router,
+    StaffCall, add_routes, to_rfc3339,
 };
 use yepiao_flows::accounts::audit::{self, Action};
 use yepiao_flows::base::files;
@@ -72,8 +72,7 @@ struct PollDocument {
     bytes: i64,
     /// SHA-256 of the file.
     digest: String,
-    #[schema(format = DateTime)]
-    added_at: String,
+    added_at: Rfc3339,
     /// Present and true if a recount, an annulment or a draw has since changed what the document
     /// states. The checklist and the filing bundle leave it out.
     #[serde(skip_serializing_if = "std::ops::Not::not")]

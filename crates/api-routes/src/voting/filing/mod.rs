@@ -12,14 +12,15 @@ use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_api::{
-    Access, Body, CommunityPath, NO_BODY, PathParams, PendingAnswer, PollPath, Router, StaffCall,
-    add_routes,
+    Access, Body, CommunityPath, NO_BODY, PathParams, PendingAnswer, PollPath, Rfc3339, Router,
+    StaffCall, add_routes,
 };
 use yepiao_flows::voting::documents::{list as list_documents, list_all};
 use yepiao_flows::voting::filing::{self, ChecklistItem, OfficeEvent, OfficeExchange, Revisions};
 use yepiao_flows::voting::memos::Memo;
 use yepiao_flows::voting::{chronology, polls};
 use yepiao_flows::{FieldError, Permission, Refusal};
+use yepiao_store::Timestamp;
 use yepiao_store::ids::{MemoId, PollId};
 
 /// The keys that can appear in `gaps`. Clients consider the filing complete if `gaps` is empty, so
@@ -137,8 +138,7 @@ struct NewOfficeContact {
 struct OfficeContactView {
     id: String,
     event: OfficeEvent,
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
     office: String,
     text: String,
     /// The name of the person who recorded the contact.
@@ -161,7 +161,7 @@ struct OfficeContactView {
 impl OfficeContactView {
     fn new(
         memo: Memo<OfficeExchange>,
-        counted_at: Option<i64>,
+        counted_at: Option<Timestamp>,
         revisions: &Revisions,
         later: &HashSet<String>,
     ) -> Self {

@@ -15,6 +15,7 @@ use yepiao_election::roll::masked_name;
 use yepiao_flows::Permission;
 use yepiao_flows::owners::identity_checks::{self, Check, CheckState, RevocationScope};
 use yepiao_flows::voting::casting::ballot_access;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::IdentityCheckId;
 use yepiao_store::owners::identity_check;
 
@@ -117,7 +118,12 @@ struct RevokedChecks {
 )]
 fn list_checks(call: StaffCall, query: QueryParams<ListQuery<Check>>) -> PendingAnswer {
     send_list(call, query.into_inner(), CheckedOwner::from, move |ctx, access, list| {
-        let total = identity_check::count_between(ctx.conn, access.community(), 0, i64::MAX)?;
+        let total = identity_check::count_between(
+            ctx.conn,
+            access.community(),
+            Timestamp::EPOCH,
+            Timestamp::MAX,
+        )?;
         list.read_with_total(ctx, access, Some(total), |ctx, access, [after], rows| {
             // The key is empty on the first page.
             let before = after.parse::<i64>().unwrap_or(i64::MAX);

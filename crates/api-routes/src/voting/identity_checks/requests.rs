@@ -7,8 +7,8 @@ use yepiao_api::http::visitor_cookie::VisitorCookie;
 use yepiao_api::views::polls::PollContact;
 use yepiao_api::views::rolls::Unit;
 use yepiao_api::{
-    Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Public, Router, add_routes,
-    to_rfc3339,
+    Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Public, Rfc3339, Router,
+    add_routes, to_rfc3339,
 };
 use yepiao_flows::owners::claimed_identity::ClaimedIdentity;
 use yepiao_flows::owners::identity_checks::requests;
@@ -57,8 +57,7 @@ struct CheckRequest {
     /// Needed to collect the result. Do not display it.
     #[schema(value_type = String)]
     secret: Zeroizing<String>,
-    #[schema(format = DateTime)]
-    expires_at: String,
+    expires_at: Rfc3339,
 }
 
 /// The secret that was returned with a request.

@@ -6,7 +6,7 @@ use yepiao_api::http::reply;
 use yepiao_api::views::polls::{Poll, WarningView, poll_reply};
 use yepiao_api::views::{NewLot, NewSeed};
 use yepiao_api::{
-    Access, Body, CommunityPath, PathParams, PendingAnswer, PollPath, Router, StaffCall,
+    Access, Body, CommunityPath, PathParams, PendingAnswer, PollPath, Rfc3339, Router, StaffCall,
     add_routes, to_rfc3339,
 };
 use yepiao_assembly::nomination::order::Doubt;
@@ -80,16 +80,14 @@ pub(super) struct Lot {
     /// The source of the seed. It is announced before anybody can know the seed.
     source: String,
     /// The earliest time at which the seed can be known.
-    #[schema(format = DateTime)]
-    seed_from: String,
-    #[schema(format = DateTime)]
-    announced_at: String,
+    seed_from: Rfc3339,
+    announced_at: Rfc3339,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     seed: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    seeded_at: Option<String>,
+    #[schema(nullable = false)]
+    seeded_at: Option<Rfc3339>,
     /// The entrants in the drawn order; missing until the seed is entered.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]

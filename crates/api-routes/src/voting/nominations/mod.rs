@@ -13,7 +13,7 @@ mod unchecked;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
-use yepiao_api::{Result, Router, to_rfc3339};
+use yepiao_api::{Result, Rfc3339, Router, to_rfc3339};
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::voting::nominations::{self, StoredNomination};
 use yepiao_store::ids::{NominationId, PollId};
@@ -49,8 +49,7 @@ struct Nomination {
     number: String,
     origin: OriginKind,
     standing: NominationStatus,
-    #[schema(format = DateTime)]
-    created_at: String,
+    created_at: Rfc3339,
     /// The current version. Put it in quotation marks when you send it in `If-Match`.
     version: i64,
     /// The nominee's name. Present only in lists requested with `names=true`, and only until the

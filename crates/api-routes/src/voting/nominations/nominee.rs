@@ -9,7 +9,8 @@ use yepiao_api::state::uploads::Uploader;
 use yepiao_api::views::rolls::Unit;
 use yepiao_api::views::sms::SmsUnavailable;
 use yepiao_api::{
-    Answer, Body, Call, PathParams, Public, PublicPollPath, Result, Router, add_routes, to_rfc3339,
+    Answer, Body, Call, PathParams, Public, PublicPollPath, Result, Rfc3339, Router, add_routes,
+    to_rfc3339,
 };
 use yepiao_assembly::message::set::CodeUse;
 use yepiao_assembly::nomination::review::Reason;
@@ -64,11 +65,9 @@ struct CodeSent {
     /// Identifies this request. Send it back together with the code.
     #[schema(value_type = String)]
     challenge: Zeroizing<String>,
-    #[schema(format = DateTime)]
-    expires_at: String,
+    expires_at: Rfc3339,
     /// The earliest time at which the code can be resent. It can be resent only once.
-    #[schema(format = DateTime)]
-    again_at: String,
+    again_at: Rfc3339,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     sms_unavailable: Option<SmsUnavailable>,
@@ -141,8 +140,7 @@ struct OwnNomination {
     /// The number of staff members who still have to check the nominee's ID in person.
     id_checks_needed: usize,
     /// When the form was received.
-    #[schema(format = DateTime)]
-    created_at: String,
+    created_at: Rfc3339,
     /// Whether the nominee withdrew after the announcement. The name then stays on the ballot; the
     /// notice board explains this.
     stays_on_ballot: bool,

@@ -6,9 +6,11 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::views::polls::{Candidate, WarningView, candidate_view};
 use yepiao_api::{
-    Answer, Call, PathParams, PendingAnswer, Public, PublicPollPath, Router, add_routes, to_rfc3339,
+    Answer, Call, PathParams, PendingAnswer, Public, PublicPollPath, Rfc3339, Router, add_routes,
+    to_rfc3339,
 };
 use yepiao_flows::voting::nominations::{self, order};
+use yepiao_store::Timestamp;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::candidate_order::OrderRule;
 use yepiao_store::voting::nomination::NominationStatus;
@@ -47,8 +49,7 @@ impl From<nominations::DroppedCandidate> for DroppedCandidate {
 /// The published list of candidates.
 #[derive(Serialize, ToSchema)]
 struct CandidateList {
-    #[schema(format = DateTime)]
-    published_at: String,
+    published_at: Rfc3339,
     /// SHA-256 of the candidates' canonical JSON. The announced package contains the same
     /// candidates.
     digest: String,
@@ -111,7 +112,7 @@ fn list_candidates(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswe
     call.query_anonymous(move |ctx| {
         let list = nominations::list(ctx, &path.poll)?;
         let view = CandidateList {
-            published_at: to_rfc3339(list.publication.at),
+            published_at: to_rfc3339(Timestamp::from_millis(list.publication.at)),
             digest: list.publication.digest.to_string(),
             candidates: list.candidates.iter().map(candidate_view).collect(),
             dropped: list.dropped.into_iter().map(DroppedCandidate::from).collect(),

@@ -6,7 +6,7 @@ use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::{
     Access, Answer, Body, CommunityPath, NO_BODY, PathParams, PendingAnswer, PollPath, QueryParams,
-    Router, StaffCall, add_routes, to_rfc3339,
+    Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
 };
 use yepiao_assembly::nomination::review::{Reason, Review, Verdict};
 use yepiao_assembly::role::Role as Office;
@@ -17,7 +17,7 @@ use yepiao_flows::owners::claims::Approval;
 use yepiao_flows::voting::nominations::{self, Content, ReviewInput};
 use yepiao_flows::voting::polls;
 use yepiao_flows::{Context, Error, Permission};
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::membership::Role;
 use yepiao_store::ids::{FileId, NominationId, PollId};
 use yepiao_store::voting::nomination::Nomination as Row;
@@ -79,8 +79,7 @@ enum NewVerdict {
 struct ReviewView {
     /// The reviewer's account.
     by: String,
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
     accepts: bool,
     /// Reasons for a rejection.
     reasons: Vec<Reason>,
@@ -95,7 +94,7 @@ impl From<&Review> for ReviewView {
         };
         Self {
             by: review.by.0.clone(),
-            at: to_rfc3339(review.at),
+            at: to_rfc3339(Timestamp::from_millis(review.at)),
             accepts: review.verdict == Verdict::Accept,
             reasons,
             note: review.note.clone(),
@@ -118,8 +117,7 @@ struct NomineeRegistration {
     /// The name of the staff member who approved it.
     approved_by: String,
     /// When it was approved, which is at most 90 days before the nomination.
-    #[schema(format = DateTime)]
-    approved_at: String,
+    approved_at: Rfc3339,
 }
 
 impl From<Approval> for NomineeRegistration {
@@ -142,8 +140,8 @@ struct Nominee {
     /// that was after the nomination or up to 90 days before it, in which case someone else may
     /// have received the code. A number that the nominee registered has `registration` instead.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    phone_changed_at: Option<String>,
+    #[schema(nullable = false)]
+    phone_changed_at: Option<Rfc3339>,
     /// Present if the nominee registered as an owner shortly before the nomination.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -171,7 +169,7 @@ struct Nominee {
 impl Nominee {
     fn new(
         content: Content,
-        phone_changed_at: Option<Millis>,
+        phone_changed_at: Option<Timestamp>,
         registration: Option<Approval>,
     ) -> Self {
         Self {

@@ -10,7 +10,7 @@ use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_api::state::uploads::Uploader;
 use yepiao_api::{
     Access, Answer, CommunityPath, HandlerError, Page, PageQuery, PathParams, PendingAnswer,
-    QueryParams, Router, StaffCall, add_routes,
+    QueryParams, Rfc3339, Router, StaffCall, add_routes,
 };
 use yepiao_assembly::notice::posting::Seen;
 use yepiao_flows::base::files;
@@ -59,10 +59,8 @@ struct Posting {
     id: String,
     place: String,
     seen: Seen,
-    #[schema(format = DateTime)]
-    at: String,
-    #[schema(format = DateTime)]
-    recorded_at: String,
+    at: Rfc3339,
+    recorded_at: Rfc3339,
     /// The account that created this record.
     recorded_by: String,
     /// SHA-256 of the photo, hexadecimal.

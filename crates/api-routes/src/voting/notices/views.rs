@@ -3,13 +3,14 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_api::views::{NoticePart, to_notice_parts};
-use yepiao_api::{Result, to_rfc3339};
+use yepiao_api::{Result, Rfc3339, to_rfc3339};
 use yepiao_assembly::notice;
 use yepiao_assembly::notice::Kind as NoticeKind;
 use yepiao_assembly::notice::posting::PostingSummary;
 use yepiao_assembly::relay::Enterer;
 use yepiao_flows::voting::{notices, polls};
 use yepiao_flows::{Context, InvalidField};
+use yepiao_store::Timestamp;
 
 /// A range of days in local time, including the first and the last day.
 #[derive(Serialize, ToSchema)]
@@ -40,8 +41,8 @@ pub(super) struct NoticeListItem {
     #[schema(nullable = false)]
     digest: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(format = DateTime, nullable = false)]
-    frozen_at: Option<String>,
+    #[schema(nullable = false)]
+    frozen_at: Option<Rfc3339>,
 }
 
 /// A reason why a draft cannot be frozen yet.
@@ -72,8 +73,8 @@ pub(super) struct PostingStatus {
     /// The time from which the notice has been on display at all required locations. Omitted if it
     /// is missing from any of them.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(format = DateTime, nullable = false)]
-    since: Option<String>,
+    #[schema(nullable = false)]
+    since: Option<Rfc3339>,
     /// The places for which no photo of the posted notice has been uploaded.
     missing: Vec<String>,
     /// Places where the notice disappeared or was taken down, and has not been seen since.
@@ -83,7 +84,7 @@ pub(super) struct PostingStatus {
 impl From<PostingSummary> for PostingStatus {
     fn from(summary: PostingSummary) -> Self {
         Self {
-            since: summary.since.map(to_rfc3339),
+            since: summary.since.map(Timestamp::from_millis).map(to_rfc3339),
             missing: summary.missing,
             interrupted: summary.interrupted,
         }
@@ -96,8 +97,7 @@ struct DroppedPlace {
     place: String,
     /// The chair's reason.
     reason: String,
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
 }
 
 fn list_dropped_places(notice: &notices::Notice) -> Vec<DroppedPlace> {
@@ -147,11 +147,10 @@ pub(super) struct Notice {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     digest: Option<String>,
-    #[schema(format = DateTime)]
-    created_at: String,
+    created_at: Rfc3339,
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(format = DateTime, nullable = false)]
-    frozen_at: Option<String>,
+    #[schema(nullable = false)]
+    frozen_at: Option<Rfc3339>,
     /// What has to be completed before the draft can be frozen.
     missing: Vec<DraftProblem>,
     /// Warnings about periods that are too short, in Chinese and English.
@@ -251,8 +250,7 @@ pub(super) struct PublicNotice {
     #[schema(nullable = false)]
     corrects: Option<String>,
     corrected_by: Vec<String>,
-    #[schema(format = DateTime)]
-    frozen_at: String,
+    frozen_at: Rfc3339,
     /// The places where the notice has to be posted.
     places: Vec<String>,
     /// The places that the chair dropped after the notice was frozen.

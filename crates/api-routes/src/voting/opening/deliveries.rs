@@ -8,7 +8,7 @@ use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_api::views::rolls::Address;
 use yepiao_api::views::voters::SlipListItem;
 use yepiao_api::{
-    Access, Body, CommunityPath, PathParams, PendingAnswer, PollPath, QueryParams, Router,
+    Access, Body, CommunityPath, PathParams, PendingAnswer, PollPath, QueryParams, Rfc3339, Router,
     StaffCall, add_routes, parse_cursor_key,
 };
 use yepiao_assembly::search::Search;
@@ -56,8 +56,7 @@ struct CreatedDelivery {
     name: String,
     /// The account that delivered the slip.
     handed_by: String,
-    #[schema(format = DateTime)]
-    handed_at: String,
+    handed_at: Rfc3339,
 }
 
 /// Path parameters of a delivery record.
@@ -139,7 +138,7 @@ impl ListRow for SlipSummary {
     const ORDERS: &'static [Order<Self>] = &[
         Order::Natural("voter"),
         Order::Desc("newest", |slip| {
-            pad_for_sorting(slip.delivery().map_or(0, |record| record.row.handed_at))
+            pad_for_sorting(slip.delivery().map_or(0, |record| record.row.handed_at.as_millis()))
         }),
     ];
     const COLUMNS: &'static [Column<Self>] = &[

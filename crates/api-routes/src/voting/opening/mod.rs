@@ -15,8 +15,8 @@ use yepiao_api::background::counting::readers;
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_api::{
-    Access, Answer, Body, Call, PathParams, PendingAnswer, PollPath, Public, Result, Router,
-    StaffCall, add_routes,
+    Access, Answer, Body, Call, PathParams, PendingAnswer, PollPath, Public, Result, Rfc3339,
+    Router, StaffCall, add_routes,
 };
 use yepiao_crypto::hash::Digest;
 use yepiao_flows::voting::opening::schedule;
@@ -64,8 +64,7 @@ struct OpeningView {
     digest: String,
     /// The election's fingerprint φ.
     phi: String,
-    #[schema(format = DateTime)]
-    prepared_at: String,
+    prepared_at: Rfc3339,
     /// The scheduled times at which the poll automatically opens, closes and becomes final.
     due: Vec<ScheduledStep>,
     /// Whether the service is the poll's trustee.
@@ -78,11 +77,10 @@ struct OpeningView {
 #[schema(as = Due)]
 struct ScheduledStep {
     action: TimerAction,
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(format = DateTime, nullable = false)]
-    done_at: Option<String>,
+    #[schema(nullable = false)]
+    done_at: Option<Rfc3339>,
     /// The error code, if the step failed at its scheduled time.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -101,8 +99,7 @@ struct NewEnd {
 #[derive(Serialize, ToSchema)]
 #[schema(as = EndShown)]
 struct VotingEnd {
-    #[schema(format = DateTime)]
-    ends: String,
+    ends: Rfc3339,
 }
 
 pub(crate) fn routes(router: &mut Router) {

@@ -227,10 +227,9 @@ async fn print_sheet(
         // The start date is printed without the year, like the end date. If the start is delayed,
         // print the expected date instead, when there is one.
         let from = poll
-            .course
-            .begins()
+            .begins_at()
             .filter(|_| !poll.is_start_delayed(ctx.now))
-            .and_then(|at| beginning(calendar, at));
+            .and_then(|at| beginning(calendar, at.as_millis()));
         let from = from.and_then(|from| Some(from.split_once('年')?.1.replace(' ', "")));
         let from = from.or_else(|| {
             poll.find_expected_start(ctx.now)

@@ -4,7 +4,8 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::{
-    Access, Body, PathParams, PendingAnswer, PollPath, Router, StaffCall, add_routes, to_rfc3339,
+    Access, Body, PathParams, PendingAnswer, PollPath, Rfc3339, Router, StaffCall, add_routes,
+    to_rfc3339,
 };
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::polls::{self, Poll};
@@ -39,14 +40,12 @@ struct StaffQuestion {
     /// The name under which the account acts in this poll.
     name: String,
     /// When the reset link or invitation was used.
-    #[schema(format = DateTime)]
     #[serde(skip_serializing_if = "Option::is_none")]
-    since: Option<String>,
+    since: Option<Rfc3339>,
     /// When a posted notice lets the account work without a confirmation, except in rulings. For a
     /// reset that preceded the meeting notice, this is when the meeting was announced.
-    #[schema(format = DateTime)]
     #[serde(skip_serializing_if = "Option::is_none")]
-    announced_from: Option<String>,
+    announced_from: Option<Rfc3339>,
     /// Whether the question currently prevents any step other than a ruling.
     is_blocking: bool,
     /// The names of the people who can confirm.

@@ -5,8 +5,8 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::state::service::Service;
 use yepiao_api::{
-    Access, Body, CommunityPath, NO_BODY, PathParams, PendingAnswer, PollPath, Router, StaffCall,
-    add_routes, to_rfc3339,
+    Access, Body, CommunityPath, NO_BODY, PathParams, PendingAnswer, PollPath, Rfc3339, Router,
+    StaffCall, add_routes, to_rfc3339,
 };
 use yepiao_flows::accounts::invite::InvitationLink;
 use yepiao_flows::voting::polls;
@@ -108,8 +108,7 @@ struct TeamInvitations {
 struct TeamInvitation {
     place: i64,
     link: String,
-    #[schema(format = DateTime)]
-    expires_at: String,
+    expires_at: Rfc3339,
 }
 
 /// Path parameters of a team member.

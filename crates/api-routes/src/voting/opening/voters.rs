@@ -10,7 +10,7 @@ use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::{
     Access, Answer, Body, HandlerError, NO_BODY, PathParams, PendingAnswer, PollPath, Result,
-    Router, StaffCall, add_routes, to_rfc3339,
+    Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
 };
 use yepiao_election::log::opening::Maker as CredentialMaker;
 use yepiao_election::participants::registrar::Points;
@@ -57,8 +57,7 @@ struct VoterListView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     because: Option<String>,
-    #[schema(format = DateTime)]
-    frozen_at: String,
+    frozen_at: Rfc3339,
     voters: i64,
     /// Number of voters without a credential.
     waiting: i64,

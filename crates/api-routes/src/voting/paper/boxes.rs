@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_api::{
-    Access, Body, PathParams, PendingAnswer, PollPath, Router, StaffCall, add_routes,
+    Access, Body, PathParams, PendingAnswer, PollPath, Rfc3339, Router, StaffCall, add_routes,
 };
 use yepiao_assembly::course::Phase;
 use yepiao_flows::Permission;
@@ -101,8 +101,7 @@ struct NewBoxSeal {
 struct BoxSeal {
     #[serde(rename = "box")]
     name: String,
-    #[schema(format = DateTime)]
-    sealed_at: String,
+    sealed_at: Rfc3339,
     /// The number of envelopes in the box.
     envelopes: u32,
     /// The tellers who recorded the sealing of this box. The box is confirmed once two tellers have
@@ -157,8 +156,7 @@ struct BoxPiles {
 /// What one or two people stated about a box.
 #[derive(Serialize, ToSchema)]
 struct BoxStatement {
-    #[schema(format = DateTime)]
-    sealed_at: String,
+    sealed_at: Rfc3339,
     envelopes: u32,
     /// Whether the box is excluded because it was sealed after voting ended.
     late: bool,
@@ -215,7 +213,7 @@ fn show_boxes(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
             let boxes::BoxOpening { opened_at, place, boxes, witnesses, seals_intact, remark } =
                 opening.content;
             BoxOpening {
-                opened_at: to_rfc3339(opened_at),
+                opened_at: to_rfc3339(opened_at).to_string(),
                 place,
                 boxes,
                 witnesses,

@@ -14,7 +14,7 @@ use yepiao_api::render::print::frame::Frame;
 use yepiao_api::state::uploads::Uploader;
 use yepiao_api::views::rulings::RulingObstacle;
 use yepiao_api::{
-    Access, Answer, HandlerError, PathParams, PendingAnswer, PollPath, Router, StaffCall,
+    Access, Answer, HandlerError, PathParams, PendingAnswer, PollPath, Rfc3339, Router, StaffCall,
     add_routes, to_rfc3339,
 };
 use yepiao_election::paper::{Pile, QuestionTotals, Serials, Teller};
@@ -24,6 +24,7 @@ use yepiao_flows::accounts::audit::{self, Action};
 use yepiao_flows::base::files;
 use yepiao_flows::voting::paper::{CountMethod, CountStep, counters, drafts, recount};
 use yepiao_flows::voting::{paper, polls};
+use yepiao_store::Timestamp;
 
 /// The state of a poll's paper ballots.
 #[derive(Serialize, ToSchema)]
@@ -71,8 +72,8 @@ struct Papers {
     scan: Option<String>,
     /// When the sheet was sealed.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(format = DateTime, nullable = false)]
-    sealed_at: Option<String>,
+    #[schema(nullable = false)]
+    sealed_at: Option<Rfc3339>,
     /// The serials of envelopes that were lost or disowned, and replaced. Take them out of the box,
     /// keep them sealed and count them as void. Missing if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -102,8 +103,7 @@ impl From<counters::Partner> for PaperPartner {
 /// A restart of the count before its sheet was sealed.
 #[derive(Serialize, ToSchema)]
 struct PaperRestart {
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
     /// The teller who restarted the count.
     by: String,
     reason: String,
@@ -172,15 +172,14 @@ impl From<Serials> for PaperBalance {
 #[derive(Serialize, ToSchema)]
 struct PaperTeller {
     name: String,
-    #[schema(format = DateTime)]
-    entered: String,
+    entered: Rfc3339,
 }
 
 impl From<Teller> for PaperTeller {
     fn from(teller: Teller) -> Self {
         Self {
             name: teller.name,
-            entered: to_rfc3339(i64::try_from(teller.entered).unwrap_or(i64::MAX)),
+            entered: to_rfc3339(Timestamp::try_from(teller.entered).unwrap_or(Timestamp::MAX)),
         }
     }
 }

@@ -5,7 +5,8 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::to_rfc3339;
 use yepiao_api::{
-    Access, Body, PathParams, PendingAnswer, PollPath, QueryParams, Router, StaffCall, add_routes,
+    Access, Body, PathParams, PendingAnswer, PollPath, QueryParams, Rfc3339, Router, StaffCall,
+    add_routes,
 };
 use yepiao_flows::Permission;
 use yepiao_flows::voting::paper::hand_out_lists::{self, Addressee};
@@ -65,8 +66,7 @@ struct HandOutList {
     flats: usize,
     /// The name of the person who confirmed the list.
     by: String,
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
     /// The number of photos in the folder.
     photos: usize,
 }

@@ -5,7 +5,8 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_api::{
-    Access, Body, NO_BODY, PathParams, PendingAnswer, PollPath, Router, StaffCall, add_routes,
+    Access, Body, NO_BODY, PathParams, PendingAnswer, PollPath, Rfc3339, Router, StaffCall,
+    add_routes,
 };
 use yepiao_flows::Permission;
 use yepiao_flows::voting::paper::offline::{self, EntryOutcome};
@@ -31,8 +32,8 @@ struct OfflineState {
     /// The deadline for entering envelopes. Present only between the end of voting and the opening
     /// of the boxes.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    until: Option<String>,
+    #[schema(nullable = false)]
+    until: Option<Rfc3339>,
     waiting: Vec<PendingEnvelope>,
 }
 

@@ -6,7 +6,7 @@ use yepiao_api::http::reply;
 use yepiao_api::state::clock::to_rfc3339;
 use yepiao_api::views::rolls::Address;
 use yepiao_api::{
-    Access, Body, PathParams, PendingAnswer, PollPath, Router, StaffCall, add_routes,
+    Access, Body, PathParams, PendingAnswer, PollPath, Rfc3339, Router, StaffCall, add_routes,
 };
 use yepiao_flows::voting::paper::EnvelopeVerdict;
 use yepiao_flows::voting::paper::disputes::{self, Dispute, Stage};
@@ -147,8 +147,7 @@ struct DoubleEnvelope {
     serial: String,
     /// The name of the teller who issued the ballot.
     issued_by: String,
-    #[schema(format = DateTime)]
-    issued_at: String,
+    issued_at: Rfc3339,
     /// Whether it was issued after another of these envelopes.
     replacement: bool,
     /// Whether this is the envelope that currently counts.

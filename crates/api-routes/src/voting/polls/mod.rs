@@ -37,6 +37,7 @@ use yepiao_election::package::{AgendaMatter, ChoiceItem};
 use yepiao_flows::accounts::access::CommunityAccess;
 use yepiao_flows::voting::polls;
 use yepiao_flows::{Context, Permission};
+use yepiao_store::Timestamp;
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::ids::NamedListId;
 
@@ -306,14 +307,15 @@ fn lock_for_update(
 }
 
 /// Parses the pagination cursor: the creation time and id of the last poll on the previous page.
-fn parse_cursor(page: &PageQuery) -> Result<(i64, String), Code> {
+fn parse_cursor(page: &PageQuery) -> Result<(Timestamp, String), Code> {
     let [at, id] = page.after_key()?;
-    let at = parse_cursor_key(&at, 0)?;
+    let at = Timestamp::from_millis(parse_cursor_key(&at, 0)?);
     Ok((at, id))
 }
 
-fn to_poll_page(items: Vec<polls::Poll>, limit: i64, now: i64) -> Page<PollListItem> {
-    let key = |poll: &polls::Poll| [poll.row.created_at.to_string(), poll.row.id.to_string()];
+fn to_poll_page(items: Vec<polls::Poll>, limit: i64, now: Timestamp) -> Page<PollListItem> {
+    let key =
+        |poll: &polls::Poll| [poll.row.created_at.as_millis().to_string(), poll.row.id.to_string()];
     Page::new(items, limit, key, |poll| PollListItem {
         title: poll.title_with_scope(),
         never_began: poll.has_lapsed(now),

@@ -9,8 +9,8 @@ use yepiao_api::state::limits::Submission;
 use yepiao_api::views::rolls::{Address, RollVoter, Unit, Weights};
 use yepiao_api::{
     Access, Answer, Body, Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer,
-    PollPath, Public, PublicPollPath, QueryParams, Router, StaffCall, add_routes, parse_cursor_key,
-    to_rfc3339,
+    PollPath, Public, PublicPollPath, QueryParams, Rfc3339, Router, StaffCall, add_routes,
+    parse_cursor_key, to_rfc3339,
 };
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::search::Search;
@@ -105,8 +105,7 @@ struct PublicObjection {
     about: ObjectionTopic,
     /// The poll's state when the objection was submitted.
     state: Phase,
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
     /// The objector's masked name, for example `王**`.
     name: String,
     /// The answer. Missing until the objection is answered.
@@ -116,8 +115,8 @@ struct PublicObjection {
     /// When the objection was withdrawn. A withdrawn objection needs no answer. If staff answer it
     /// anyway, this field is omitted.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    withdrawn_at: Option<String>,
+    #[schema(nullable = false)]
+    withdrawn_at: Option<Rfc3339>,
 }
 
 /// An objection in the staff's list.
@@ -152,8 +151,7 @@ struct AnswerView {
     /// A summary of the objection.
     summary: String,
     text: String,
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
     /// How many people and how much area the objection could affect at most. Only for objections
     /// after the announcement.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -204,8 +202,7 @@ struct ObjectedVoter {
 struct ObjectedBallot {
     /// When the ballot was cast, to the minute. For a paper ballot, this is when the tellers
     /// recorded its envelope.
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
     channel: Channel,
     /// How the voter was identified.
     level: Identification,

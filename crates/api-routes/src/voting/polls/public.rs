@@ -7,7 +7,7 @@ use yepiao_api::views::polls::PublicPoll;
 use yepiao_api::views::rolls::{RollChange, RollVoter, VotersFilter, VotersQuery, Weights};
 use yepiao_api::{
     Call, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, Public, PublicPollPath,
-    QueryParams, Router, SearchQuery, add_routes, parse_cursor_key, to_rfc3339,
+    QueryParams, Rfc3339, Router, SearchQuery, add_routes, parse_cursor_key, to_rfc3339,
 };
 use yepiao_assembly::course::Phase;
 use yepiao_election::roll::Change;
@@ -17,6 +17,7 @@ use yepiao_flows::voting::check_offer;
 use yepiao_flows::voting::late_owners;
 use yepiao_flows::voting::opening::voters;
 use yepiao_flows::voting::{log, polls, repeat};
+use yepiao_store::Timestamp;
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::voting::poll;
 
@@ -65,7 +66,7 @@ fn list_all_polls(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer 
         let page = query.page();
         let limit = page.fetch_limit()?;
         let [at, id] = page.after_key()?;
-        let at = parse_cursor_key(&at, i64::MAX)?;
+        let at = Timestamp::from_millis(parse_cursor_key(&at, i64::MAX)?);
 
         let rows = polls::list_all_public_polls(
             ctx,
@@ -79,8 +80,12 @@ fn list_all_polls(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer 
             state: row.state,
             community_name: row.community,
         };
-        let page =
-            Page::new(rows, limit, |row| [row.created_at.to_string(), row.id.to_string()], to_item);
+        let page = Page::new(
+            rows,
+            limit,
+            |row| [row.created_at.as_millis().to_string(), row.id.to_string()],
+            to_item,
+        );
         Ok(reply::with_one_minute_cache(reply::json(200, &page)?))
     })
 }
@@ -219,12 +224,11 @@ fn download_package(call: Call, path: PathParams<PublicPollPath>) -> PendingAnsw
 #[derive(Serialize, ToSchema)]
 #[schema(as = RollHanging)]
 struct PublicRoll {
-    #[schema(format = DateTime)]
-    published_at: String,
+    published_at: Rfc3339,
     /// When the publication ends. Missing if the rule set has no holiday calendar for that year.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    until: Option<String>,
+    #[schema(nullable = false)]
+    until: Option<Rfc3339>,
     /// SHA-256 of the whole list, including corrections. Until the meeting is announced, the poll
     /// object still has the digest of the list as it was first published.
     masked_digest: String,

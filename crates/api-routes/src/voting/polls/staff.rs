@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::{
     Access, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath,
-    QueryParams, Router, StaffCall, add_routes, to_rfc3339,
+    QueryParams, Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
 };
 use yepiao_flows::Permission;
 use yepiao_flows::voting::polls;
@@ -37,8 +37,7 @@ struct PollStaffMember {
     role: Role,
     /// The account that made the appointment.
     named_by: String,
-    #[schema(format = DateTime)]
-    named_at: String,
+    named_at: Rfc3339,
 }
 
 pub(super) fn routes(router: &mut Router) {

@@ -8,7 +8,7 @@ use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_api::views::polls::{Poll, poll_reply};
 use yepiao_api::{
     Access, Body, Code, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath, QueryParams,
-    Router, StaffCall, add_routes, parse_cursor_key,
+    Rfc3339, Router, StaffCall, add_routes, parse_cursor_key,
 };
 use yepiao_assembly::course::Phase;
 use yepiao_flows::Permission;
@@ -119,8 +119,7 @@ struct Cancellation {
 #[derive(Serialize, ToSchema)]
 #[schema(as = StepTaken)]
 pub(super) struct StepView {
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
     /// What the step did.
     action: StepAction,
     /// The poll's state after the step.

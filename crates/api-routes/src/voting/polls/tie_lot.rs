@@ -5,8 +5,8 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::views::{NewLot, NewSeed};
 use yepiao_api::{
-    Access, Body, Call, PathParams, PendingAnswer, PollPath, Public, PublicPollPath, Router,
-    StaffCall, add_routes, to_rfc3339,
+    Access, Body, Call, PathParams, PendingAnswer, PollPath, Public, PublicPollPath, Rfc3339,
+    Router, StaffCall, add_routes, to_rfc3339,
 };
 use yepiao_flows::Permission;
 use yepiao_flows::voting::ties::{TieDrawState, TieResult};
@@ -48,10 +48,8 @@ struct TieLot {
     /// Where the seed comes from. This was announced before the seed could be known.
     source: String,
     /// The earliest time at which the seed can be known.
-    #[schema(format = DateTime)]
-    seed_from: String,
-    #[schema(format = DateTime)]
-    announced_at: String,
+    seed_from: Rfc3339,
+    announced_at: Rfc3339,
     /// The exact text of the announcement. Its SHA-256 is in the poll's log.
     announcement: String,
     /// The index of the `notice` log entry that contains the SHA-256 of `announcement`.
@@ -60,8 +58,8 @@ struct TieLot {
     #[schema(nullable = false)]
     seed: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    seeded_at: Option<String>,
+    #[schema(nullable = false)]
+    seeded_at: Option<Rfc3339>,
     /// The index of the `notice` log entry that records the seed. That entry holds the SHA-256 of
     /// the canonical JSON (RFC 8785) of `{"announcement":…,"seed":…}`.
     #[serde(skip_serializing_if = "Option::is_none")]

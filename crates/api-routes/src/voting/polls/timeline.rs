@@ -8,7 +8,7 @@ use yepiao_api::views::estimate::TurnoutEstimate;
 use yepiao_api::views::plan::{PlanStage, StepWarning};
 use yepiao_api::views::polls::BilingualText;
 use yepiao_api::{
-    Access, PathParams, PendingAnswer, PollPath, Router, StaffCall, add_routes, to_rfc3339,
+    Access, PathParams, PendingAnswer, PollPath, Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
 };
 use yepiao_assembly::course::{LegalPeriod, Obstacle, Phase};
 use yepiao_flows::voting::casting::turnout::Turnout;
@@ -18,6 +18,7 @@ use yepiao_flows::voting::review::ReviewOptions;
 use yepiao_flows::voting::timeline::{PhaseProgress, Timeline, UpcomingStep};
 use yepiao_flows::voting::{polls, review, timeline};
 use yepiao_flows::{Permission, Refusal};
+use yepiao_store::Timestamp;
 use yepiao_store::voting::poll_step::StepAction;
 
 /// The timeline of a poll.
@@ -80,10 +81,8 @@ struct PollTimeline {
 /// Voting dates that leave enough time to post the notice and to reach a turnout of two thirds.
 #[derive(Serialize, ToSchema)]
 struct ProposedVoting {
-    #[schema(format = DateTime)]
-    opens: String,
-    #[schema(format = DateTime)]
-    closes: String,
+    opens: Rfc3339,
+    closes: Rfc3339,
 }
 
 /// The turnout during voting.
@@ -100,8 +99,8 @@ struct VotingProgress {
     /// The latest time to which voting can be extended. Missing if extensions are not allowed or
     /// voting has already been extended.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    extend_until: Option<String>,
+    #[schema(nullable = false)]
+    extend_until: Option<Rfc3339>,
 }
 
 /// The progress of the count: paper ballots and trustees.
@@ -114,8 +113,8 @@ struct CountingProgress {
     /// The deadline for entering envelopes from ballot boxes. Present only while the count waits
     /// for these envelopes.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    entries_until: Option<String>,
+    #[schema(nullable = false)]
+    entries_until: Option<Rfc3339>,
     /// How many trustees are needed.
     trustees_needed: usize,
     /// How many trustees have signed the closing statement.
@@ -132,8 +131,8 @@ struct TimelineMilestone {
     name: BilingualText,
     /// When the poll reached this state. Missing if the state has not been reached yet.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    reached_at: Option<String>,
+    #[schema(nullable = false)]
+    reached_at: Option<Rfc3339>,
 }
 
 /// The poll's next step.
@@ -147,17 +146,17 @@ struct NextStep {
     /// The earliest time for the step if all open tasks are done now. Missing if it cannot be
     /// computed.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    earliest: Option<String>,
+    #[schema(nullable = false)]
+    earliest: Option<Rfc3339>,
     /// The earliest start of voting if the meeting is announced at `earliest`. Unlike
     /// `proposed_voting`, this does not allow an extra day for posting the notice.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    opens: Option<String>,
+    #[schema(nullable = false)]
+    opens: Option<Rfc3339>,
     /// The earliest end of voting if the meeting is announced at `earliest`.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    closes: Option<String>,
+    #[schema(nullable = false)]
+    closes: Option<Rfc3339>,
     /// The id of the community's newest roll version. Present only if the next step is to publish
     /// the roll.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -177,8 +176,8 @@ struct Blocker {
     period: Option<LegalPeriod>,
     /// The time at which this condition stops blocking the step.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    until: Option<String>,
+    #[schema(nullable = false)]
+    until: Option<Rfc3339>,
     /// Whether the chair may override the blocker by giving a public reason.
     can_be_set_aside: bool,
 }
@@ -198,7 +197,12 @@ impl Blocker {
     fn new(poll: &Poll, Obstacle { refusal, until, can_be_set_aside }: Obstacle) -> Self {
         let base = Self::from_refusal(poll, Refusal::Course(refusal));
         let period = polls::refused_period(poll, refusal);
-        Self { period, until: until.map(to_rfc3339), can_be_set_aside, ..base }
+        Self {
+            period,
+            until: until.map(Timestamp::from_millis).map(to_rfc3339),
+            can_be_set_aside,
+            ..base
+        }
     }
 }
 
@@ -294,8 +298,8 @@ fn show_next_steps(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer
         let CalendarPlan { stages, voting: proposed } = polls::plan_calendar(ctx, &poll)?;
         let plan = stages.into_iter().map(PlanStage::from).collect();
         let proposed_voting = proposed.map(|period| ProposedVoting {
-            opens: to_rfc3339(period.opens),
-            closes: to_rfc3339(period.closes),
+            opens: to_rfc3339(Timestamp::from_millis(period.opens)),
+            closes: to_rfc3339(Timestamp::from_millis(period.closes)),
         });
 
         let options = ReviewOptions { meeting: None, origin: Some(service.web_origin()) };
@@ -308,8 +312,10 @@ fn show_next_steps(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer
 
         let state = poll.phase();
         let stops = milestones;
-        let extension_ends =
-            timeline::list_extension_ends(&poll).into_iter().map(to_rfc3339).collect();
+        let extension_ends = timeline::list_extension_ends(&poll)
+            .into_iter()
+            .map(|end| to_rfc3339(end).to_string())
+            .collect();
         let start_delayed = poll.is_start_delayed(ctx.now);
         let (can_repeat, repeated_by) = match repeat::find_repeat(ctx, &poll)? {
             Repeat::Impossible => (false, None),

@@ -10,11 +10,10 @@ use std::time::Duration;
 
 use actix_web::web;
 pub(crate) use start::check_before_serving;
-use yepiao_election::time::HOUR_MS;
 use yepiao_flows::Error;
 use yepiao_flows::owners::sms_health;
-use yepiao_store::Millis;
 use yepiao_store::voting::restoration;
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::background::alerts::push::AlertSender;
 use crate::background::checks::{self, Level};
@@ -23,17 +22,17 @@ use crate::state::transaction;
 
 /// How often to poll the service's clock.
 const TICK: Duration = Duration::from_secs(1);
-const GAUGE_INTERVAL_MS: Millis = 5000;
+const GAUGE_INTERVAL: TimeDelta = TimeDelta::seconds(5);
 /// The first check is delayed by this interval too, so that `yepiao setup` can finish its first
 /// backup.
-const BRIEF_INTERVAL_MS: Millis = 60_000;
-const FULL_INTERVAL_MS: Millis = HOUR_MS;
+const BRIEF_INTERVAL: TimeDelta = TimeDelta::minutes(1);
+const FULL_INTERVAL: TimeDelta = TimeDelta::hours(1);
 
 /// Tracks when each periodic job last ran.
 struct HealthMonitor {
-    gauges_at: Millis,
-    brief_check_at: Millis,
-    full_check_at: Millis,
+    gauges_at: Timestamp,
+    brief_check_at: Timestamp,
+    full_check_at: Timestamp,
     sender: AlertSender,
 }
 
@@ -42,7 +41,7 @@ struct HealthMonitor {
 pub(crate) fn watch(service: web::Data<Service>) -> impl Future<Output = ()> {
     let now = service.now();
     let mut watch = HealthMonitor {
-        gauges_at: 0,
+        gauges_at: Timestamp::EPOCH,
         brief_check_at: now,
         full_check_at: now,
         sender: AlertSender::default(),
@@ -63,8 +62,8 @@ pub(crate) fn watch(service: web::Data<Service>) -> impl Future<Output = ()> {
 }
 
 /// Starts a new interval and returns true if the current one has elapsed or the clock was set back.
-fn begin_next_interval(began_at: &mut Millis, interval: Millis, now: Millis) -> bool {
-    let is_over = !(0..interval).contains(&now.saturating_sub(*began_at));
+fn begin_next_interval(began_at: &mut Timestamp, interval: TimeDelta, now: Timestamp) -> bool {
+    let is_over = !(TimeDelta::ZERO..interval).contains(&(now - *began_at));
     if is_over {
         *began_at = now;
     }
@@ -74,19 +73,19 @@ fn begin_next_interval(began_at: &mut Millis, interval: Millis, now: Millis) -> 
 impl HealthMonitor {
     fn run_due(&mut self, service: &Service) {
         let now = service.now();
-        if begin_next_interval(&mut self.gauges_at, GAUGE_INTERVAL_MS, now) {
+        if begin_next_interval(&mut self.gauges_at, GAUGE_INTERVAL, now) {
             // Errors are ignored, because the scheduler already logs an unreachable database.
             drop(update_gauges(service));
             self.sender.refresh_phones(service);
         }
 
-        if !begin_next_interval(&mut self.brief_check_at, BRIEF_INTERVAL_MS, now)
+        if !begin_next_interval(&mut self.brief_check_at, BRIEF_INTERVAL, now)
             || !self.sender.has_channel(service)
         {
             return;
         }
 
-        let mut findings = if begin_next_interval(&mut self.full_check_at, FULL_INTERVAL_MS, now) {
+        let mut findings = if begin_next_interval(&mut self.full_check_at, FULL_INTERVAL, now) {
             checks::report(service, true).findings
         } else {
             checks::run_brief(service)

@@ -6,9 +6,9 @@ use yepiao_assembly::message::set::StaffText;
 use yepiao_election::language::Text;
 use yepiao_flows::owners::sms_budget::{self, Share};
 use yepiao_flows::owners::sms_health;
-use yepiao_flows::upkeep::alerts::{self, AlertChannel, REPEAT_MS, RETRY_MS};
+use yepiao_flows::upkeep::alerts::{self, AlertChannel, REPEAT, RETRY};
 use yepiao_flows::{Context, Error};
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::upkeep::moving;
 use zeroize::Zeroizing;
 
@@ -29,7 +29,7 @@ const ALL_CLEAR: &str =
 pub(super) struct AlertSender {
     phones: Vec<Zeroizing<String>>,
     /// When this instance may try each alert again, by channel and subject.
-    due_times: HashMap<(&'static str, String), Millis>,
+    due_times: HashMap<(&'static str, String), Timestamp>,
     /// Whether SMS were held or failing at the last check.
     was_sms_down: bool,
 }
@@ -145,7 +145,7 @@ impl AlertSender {
             return false;
         }
 
-        self.due_times.insert(key, now.saturating_add(RETRY_MS));
+        self.due_times.insert(key, now + RETRY);
         transaction::write(service, |ctx| alerts::claim(ctx, channel, subject)).unwrap_or(true)
     }
 
@@ -185,8 +185,7 @@ impl AlertSender {
             }
         }
 
-        let due_at =
-            service.now().saturating_add(if failure.is_some() { RETRY_MS } else { REPEAT_MS });
+        let due_at = service.now() + (if failure.is_some() { RETRY } else { REPEAT });
         self.due_times.extend(subjects.iter().map(|subject| ((name, subject.clone()), due_at)));
         if let Err(error) = transaction::write(service, |ctx| {
             alerts::record_outcome(ctx, channel, subjects, due_at, failure)

@@ -11,11 +11,10 @@ use std::path::{Path, PathBuf};
 
 pub(crate) use checkpoints::{SavedHeads, save_checkpoints, save_checkpoints_once};
 use tempfile::NamedTempFile;
-use yepiao_election::time::HOUR_MS;
 use yepiao_flows::accounts::audit;
 use yepiao_store::ids::PollId;
 use yepiao_store::upkeep::moving;
-use yepiao_store::{Connection, Millis};
+use yepiao_store::{Connection, TimeDelta, Timestamp};
 
 const BACKUP_PREFIX: &str = "yepiao-auto-";
 /// A backup of an unused database shows that backups work. It has another name, so that neither
@@ -41,7 +40,7 @@ pub struct BackupFolder(PathBuf);
 #[derive(Debug)]
 pub struct Backup {
     pub path: PathBuf,
-    pub made_at: Millis,
+    pub made_at: Timestamp,
 }
 
 impl BackupFolder {
@@ -54,28 +53,28 @@ impl BackupFolder {
     }
 
     /// The path of the backup that is made at this time.
-    pub fn backup_path(&self, made_at: Millis, is_sqlite: bool) -> PathBuf {
+    pub fn backup_path(&self, made_at: Timestamp, is_sqlite: bool) -> PathBuf {
         self.build_path(BACKUP_PREFIX, made_at, is_sqlite)
     }
 
     /// Like [`Self::backup_path`], for a database that nobody has used yet.
-    pub fn unused_path(&self, made_at: Millis, is_sqlite: bool) -> PathBuf {
+    pub fn unused_path(&self, made_at: Timestamp, is_sqlite: bool) -> PathBuf {
         self.find_free_path(UNUSED_PREFIX, made_at, is_sqlite)
     }
 
     /// The path at which a restore saves the database that it replaces.
-    pub fn replaced_path(&self, made_at: Millis, is_sqlite: bool) -> PathBuf {
+    pub fn replaced_path(&self, made_at: Timestamp, is_sqlite: bool) -> PathBuf {
         self.find_free_path(REPLACED_PREFIX, made_at, is_sqlite)
     }
 
-    fn build_path(&self, prefix: &str, made_at: Millis, is_sqlite: bool) -> PathBuf {
+    fn build_path(&self, prefix: &str, made_at: Timestamp, is_sqlite: bool) -> PathBuf {
         let extension = if is_sqlite { SQLITE_EXTENSION } else { POSTGRES_EXTENSION };
         self.0.join(format!("{prefix}{}.{extension}", format_time(made_at)))
     }
 
-    fn find_free_path(&self, prefix: &str, mut made_at: Millis, is_sqlite: bool) -> PathBuf {
+    fn find_free_path(&self, prefix: &str, mut made_at: Timestamp, is_sqlite: bool) -> PathBuf {
         while self.build_path(prefix, made_at, is_sqlite).exists() {
-            made_at = made_at.saturating_add(1000);
+            made_at = made_at + TimeDelta::seconds(1);
         }
 
         self.build_path(prefix, made_at, is_sqlite)
@@ -109,13 +108,13 @@ impl BackupFolder {
 
     /// Lists the backups, except those dated in the future by a wrong clock, which could otherwise
     /// count as recent for years. Until its first night, a new service has only an unused backup.
-    pub fn list_past_backups(&self, now: Millis) -> io::Result<Vec<Backup>> {
+    pub fn list_past_backups(&self, now: Timestamp) -> io::Result<Vec<Backup>> {
         let mut backups = self.list_backups()?;
         if backups.is_empty() {
             backups = self.list_unused()?;
         }
 
-        backups.retain(|backup| backup.made_at < now.saturating_add(HOUR_MS));
+        backups.retain(|backup| backup.made_at < now + TimeDelta::hours(1));
         Ok(backups)
     }
 
@@ -159,12 +158,20 @@ impl BackupFolder {
     }
 
     /// Records that a backup made at this time has been copied off the computer.
-    pub fn save_copy_time(&self, time: Millis) -> io::Result<()> {
-        write_atomically(&self.0, &self.0.join(COPY_TIME_FILE), time.to_string().as_bytes())
+    pub fn save_copy_time(&self, time: Timestamp) -> io::Result<()> {
+        write_atomically(
+            &self.0,
+            &self.0.join(COPY_TIME_FILE),
+            time.as_millis().to_string().as_bytes(),
+        )
     }
 
-    pub(crate) fn read_copy_time(&self) -> Option<Millis> {
-        std::fs::read_to_string(self.0.join(COPY_TIME_FILE)).ok()?.parse().ok()
+    pub(crate) fn read_copy_time(&self) -> Option<Timestamp> {
+        std::fs::read_to_string(self.0.join(COPY_TIME_FILE))
+            .ok()?
+            .parse()
+            .ok()
+            .map(Timestamp::from_millis)
     }
 
     pub fn checkpoint_folder(&self) -> PathBuf {
@@ -211,16 +218,16 @@ fn write_atomically(folder: &Path, path: &Path, bytes: &[u8]) -> io::Result<()> 
     file.persist(path).map(drop).map_err(|error| error.error)
 }
 
-fn format_time(time: Millis) -> String {
-    jiff::Timestamp::from_millisecond(time)
-        .map_or_else(|_| String::new(), |time| time.strftime(TIME_FORMAT).to_string())
+fn format_time(time: Timestamp) -> String {
+    time.to_jiff().map_or_else(String::new, |time| time.strftime(TIME_FORMAT).to_string())
 }
 
 /// Returns the time in the name of an automatic backup, or `None` for any other name.
-fn parse_backup_name(name: &str, prefix: &str) -> Option<Millis> {
+fn parse_backup_name(name: &str, prefix: &str) -> Option<Timestamp> {
     let (text, extension) = name.strip_prefix(prefix)?.split_once('.')?;
     let time = jiff::civil::DateTime::strptime(TIME_FORMAT, text).ok()?;
-    let time = jiff::tz::Offset::UTC.to_timestamp(time).ok()?.as_millisecond();
+    let time =
+        Timestamp::from_millis(jiff::tz::Offset::UTC.to_timestamp(time).ok()?.as_millisecond());
 
     // The parser also accepts forms that are never written, such as a missing zero.
     (matches!(extension, SQLITE_EXTENSION | POSTGRES_EXTENSION) && format_time(time) == text)

@@ -3,9 +3,8 @@
 use std::io;
 
 use yepiao_election::language::Text;
-use yepiao_election::time::HOUR_MS;
 use yepiao_flows::accounts::audit;
-use yepiao_store::{Connection, Millis};
+use yepiao_store::{Connection, TimeDelta};
 
 use crate::background::backups::room;
 use crate::background::checks::finding::Subject;
@@ -13,7 +12,7 @@ use crate::background::checks::{Finding, Level, Setup, Topic};
 use crate::state::clock::describe_time;
 
 /// Allows for one missed nightly backup.
-const MAX_BACKUP_AGE_MS: Millis = 48 * HOUR_MS;
+const MAX_BACKUP_AGE: TimeDelta = TimeDelta::hours(48);
 
 const BACK_UP_NOW: Text = [
     "请运行 yepiao backup --rotate，不成功的话它会说明原因；再看看每晚的自动备份开着没有",
@@ -75,7 +74,7 @@ pub(super) fn check(setup: &Setup<'_>) -> Finding {
 
     let [local_time, time] = describe_time(last.made_at);
     let count = backups.len();
-    if setup.now.saturating_sub(last.made_at) > MAX_BACKUP_AGE_MS {
+    if setup.now - last.made_at > MAX_BACKUP_AGE {
         let state = [
             format!("最近一份是{local_time} 的，已经超过两天；"),
             format!("the last good one, of {time}, is older than two days; "),

@@ -13,8 +13,8 @@ use rustls::pki_types::{CertificateDer, ServerName, UnixTime};
 use rustls::time_provider::TimeProvider;
 use rustls::{CertificateError, ClientConfig, ClientConnection, RootCertStore};
 use yepiao_election::language::Text;
-use yepiao_election::time::DAY_MS;
 use yepiao_store as store;
+use yepiao_store::TimeDelta;
 
 use crate::background::checks::finding::Subject;
 use crate::background::checks::{CORRECT_SETTING, Finding, Level, Setup, Topic};
@@ -23,7 +23,7 @@ const SUBJECT: Subject<'static> = Subject(Topic::Certificate, ["HTTPS 证书", "
 const TIMEOUT: Duration = Duration::from_secs(5);
 /// How many of a host's addresses are tried.
 const MAX_ADDRESSES: usize = 3;
-const DAY_SECS: u64 = DAY_MS.unsigned_abs() / 1000;
+const DAY_SECS: u64 = TimeDelta::days(1).as_seconds().unsigned_abs();
 
 const RENEW: Text = [
     "自动申请的证书：请检查域名解析到本机、80 和 443 端口开着。自己的证书：请换上新的",
@@ -73,7 +73,7 @@ pub(super) fn check(setup: &Setup<'_>) -> Finding {
         Err(cause) => return SUBJECT.failed(&format!("--https-ca-file: {cause}"), CORRECT_SETTING),
     };
 
-    let now = u64::try_from(setup.now.div_euclid(1000)).unwrap_or(0);
+    let now = u64::try_from(setup.now.as_seconds()).unwrap_or(0);
     match fetch_validity(host, port, roots, now) {
         Ok(validity) => describe_validity(&validity, now, setup.https_ca_file.is_some()),
         Err(error) => describe_failure(url, &error),

@@ -1,11 +1,10 @@
 //! Adapts the health checks to `yepiao desktop`, whose user has a menu instead of a command line.
 
 use yepiao_election::language::Text;
-use yepiao_election::time::HOUR_MS;
 use yepiao_flows::Error;
 use yepiao_flows::accounts::audit::SERVICE_CHAIN;
 use yepiao_store::accounts::audit;
-use yepiao_store::{Connection, Millis};
+use yepiao_store::{Connection, TimeDelta, Timestamp};
 
 use crate::BackupFolder;
 use crate::background::checks::finding::Subject;
@@ -15,7 +14,7 @@ use crate::state::service::Service;
 use crate::state::transaction;
 
 /// Short enough that yesterday evening's work raises an alert in the morning.
-const MAX_UNCOPIED_AGE_MS: Millis = 8 * HOUR_MS;
+const MAX_UNCOPIED_AGE: TimeDelta = TimeDelta::hours(8);
 
 const BACK_UP: Text = [
     "请插上 U 盘，在屏幕最下面的任务栏里点开业票的黑色窗口，输入 2（备份到 U 盘），按回车键",
@@ -67,13 +66,14 @@ fn check_stick(service: &Service) -> Option<Finding> {
     };
 
     let [zh, en] = describe_time(copied_at);
-    let age = service.now().saturating_sub(copied_at);
+    let age = service.now() - copied_at;
     // A time in the future comes from a wrong clock, and says nothing about what was copied.
-    if changed_at <= copied_at && age >= 0 {
+    if changed_at <= copied_at && age >= TimeDelta::ZERO {
         return Some(subject.good([format!("上次是{zh}"), format!("last made at {en}")]));
     }
 
-    let level = if (0..MAX_UNCOPIED_AGE_MS).contains(&age) { Level::Note } else { Level::Bad };
+    let level =
+        if (TimeDelta::ZERO..MAX_UNCOPIED_AGE).contains(&age) { Level::Note } else { Level::Bad };
     let state = [
         format!("{zh} 以后办的事还没有备份。"),
         format!("work done since {en} has not been backed up. "),
@@ -82,7 +82,7 @@ fn check_stick(service: &Service) -> Option<Finding> {
 }
 
 /// When staff last did something in any community.
-fn last_change_time(conn: &mut Connection) -> Result<Option<Millis>, Error> {
+fn last_change_time(conn: &mut Connection) -> Result<Option<Timestamp>, Error> {
     let mut latest = None;
     for (chain, next_number, _) in audit::list_heads(conn)? {
         if chain != SERVICE_CHAIN {

@@ -35,7 +35,7 @@ use yepiao_flows::base::budgets::Limits;
 use yepiao_flows::base::clock::Tolerance;
 use yepiao_flows::base::vault::Vault;
 use yepiao_flows::voting::log::continuity::Replication;
-use yepiao_store::{Connection, Link, Millis};
+use yepiao_store::{Connection, Link, Timestamp};
 
 use crate::background::checks::finding::Subject;
 use crate::background::disk::{DiskSpace, FreeSpace};
@@ -47,7 +47,7 @@ const CORRECT_SETTING: Text = ["请改正这项设置", "correct this setting"];
 
 /// The settings of the service that is checked. An `Err` says why a setting cannot be used.
 pub struct Setup<'s> {
-    pub now: Millis,
+    pub now: Timestamp,
     /// `None` for a test clock, which is not watched.
     pub clock_tolerance: Option<Tolerance>,
     /// Whether the checks run inside the service, which is then known to be running.

@@ -2,7 +2,7 @@
 
 use std::sync::Mutex;
 
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 
 use crate::background::checks::finding::Finding;
 use crate::background::checks::holiday_gaps::HolidayGaps;
@@ -10,7 +10,7 @@ use crate::background::checks::holiday_gaps::HolidayGaps;
 /// The findings of one run.
 #[derive(Debug, Clone)]
 pub struct Report {
-    pub checked_at: Millis,
+    pub checked_at: Timestamp,
     pub findings: Vec<Finding>,
 }
 

@@ -4,14 +4,14 @@ use std::sync::PoisonError;
 use std::time::Duration;
 
 use yepiao_flows::base::clock::Tolerance;
-use yepiao_store::{self as store, Connection, Millis};
+use yepiao_store::{self as store, Connection, TimeDelta, Timestamp};
 
 use crate::background::checks::report_cache::Report;
 use crate::background::checks::{Finding, KeyedSetup, Setup, desktop, run_all};
 use crate::state::service::Service;
 
 /// How long a report is cached. The checks are slow because they make network requests.
-const MAX_REPORT_AGE_MS: Millis = 5 * 60_000;
+const MAX_REPORT_AGE: TimeDelta = TimeDelta::minutes(5);
 const STATEMENT_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Returns a recent report, or a new one if `force_refresh` is set. This can block for seconds.
@@ -19,7 +19,7 @@ pub fn report(service: &Service, force_refresh: bool) -> Report {
     let mut latest = service.reports().latest.lock().unwrap_or_else(PoisonError::into_inner);
     let now = service.now();
     let is_recent =
-        |report: &&Report| (0..MAX_REPORT_AGE_MS).contains(&now.saturating_sub(report.checked_at));
+        |report: &&Report| (TimeDelta::ZERO..MAX_REPORT_AGE).contains(&(now - report.checked_at));
     // A desktop's checks are quick, and its backup reminder must follow what the user just did.
     let may_reuse = !force_refresh && !service.is_desktop();
     if let Some(report) = latest.as_ref().filter(is_recent).filter(|_| may_reuse) {
@@ -35,13 +35,13 @@ pub(crate) fn run_brief(service: &Service) -> Vec<Finding> {
     run(service, service.now(), true)
 }
 
-fn run(service: &Service, now: Millis, is_brief: bool) -> Vec<Finding> {
+fn run(service: &Service, now: Timestamp, is_brief: bool) -> Vec<Finding> {
     let findings = run_server_checks(service, now, is_brief);
 
     if service.is_desktop() { desktop::adapt(findings, service) } else { findings }
 }
 
-fn run_server_checks(service: &Service, now: Millis, is_brief: bool) -> Vec<Finding> {
+fn run_server_checks(service: &Service, now: Timestamp, is_brief: bool) -> Vec<Finding> {
     let setup = Setup {
         now,
         clock_tolerance: (!service.clock().is_movable())

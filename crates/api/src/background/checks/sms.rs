@@ -3,12 +3,11 @@
 use yepiao_assembly::message::set::StaffText;
 use yepiao_assembly::message::signature;
 use yepiao_election::language::Text;
-use yepiao_election::time::MINUTE_MS;
 use yepiao_flows::Error;
 use yepiao_flows::owners::phone_changes::notices;
 use yepiao_flows::owners::{sending, sms_health, sms_holds, sms_signature};
 use yepiao_store::accounts::second_factor;
-use yepiao_store::{Connection, Millis};
+use yepiao_store::{Connection, TimeDelta};
 
 use crate::background::checks::database::CHECK_DATABASE_ADVICE;
 use crate::background::checks::finding::Subject;
@@ -16,7 +15,7 @@ use crate::background::checks::{CORRECT_SETTING, Finding, Level, Setup, Topic};
 use crate::{Provider, SmsFinding, SmsLevel, SmsSender, Way};
 
 /// A message that has been due for this long counts as stuck.
-const OVERDUE_MS: Millis = 10 * MINUTE_MS;
+const OVERDUE: TimeDelta = TimeDelta::minutes(10);
 
 const SUBJECT: Subject<'static> = Subject(Topic::Messages, ["短信", "messages to phones"]);
 const TEMPLATES: Subject<'static> = Subject(Topic::Messages, ["短信模板", "message templates"]);
@@ -182,7 +181,7 @@ fn list_sending_findings(conn: &mut Connection, setup: &Setup<'_>) -> Result<Vec
     }
 
     if let Some(accepted_at) = health.last_accepted_at().filter(|_| findings.is_empty()) {
-        let minutes = setup.now.saturating_sub(accepted_at).max(0).div_euclid(MINUTE_MS);
+        let minutes = (setup.now - accepted_at).max(TimeDelta::ZERO).as_minutes();
         findings.push(RECENT.good(match (minutes, minutes.div_euclid(60)) {
             (0, _) => ["刚刚发出了一条".to_owned(), "one has just been sent".to_owned()],
             (_, 0) => {
@@ -231,8 +230,8 @@ pub(super) fn drop_contradicted(findings: &mut Vec<Finding>) {
 
 /// Describes the message backlog. `has_cause` is true if another finding explains why messages are
 /// not being sent.
-fn describe_queue(waiting: i64, overdue: Millis, has_cause: bool) -> Finding {
-    let minutes = overdue.div_euclid(MINUTE_MS);
+fn describe_queue(waiting: i64, overdue: TimeDelta, has_cause: bool) -> Finding {
+    let minutes = overdue.as_minutes();
     let state = [
         format!("{waiting} 条，已经 {minutes} 分钟没有发出；"),
         format!("{waiting}, {minutes} minutes overdue; "),
@@ -242,7 +241,7 @@ fn describe_queue(waiting: i64, overdue: Millis, has_cause: bool) -> Finding {
         "fix the other SMS problems and these messages will be sent",
     ];
 
-    let finding = match (overdue >= OVERDUE_MS, has_cause) {
+    let finding = match (overdue >= OVERDUE, has_cause) {
         (true, true) => QUEUE.bad(state, see_cause),
         (true, false) => QUEUE.bad(
             state,
@@ -262,7 +261,7 @@ fn describe_queue(waiting: i64, overdue: Millis, has_cause: bool) -> Finding {
         1 => ["有 1 条短信等待发送", "One message is waiting"].map(String::from),
         _ => [format!("有 {waiting} 条短信等待发送"), format!("{waiting} messages are waiting")],
     };
-    if overdue >= OVERDUE_MS {
+    if overdue >= OVERDUE {
         zh.push_str(&format!("，已经 {minutes} 分钟没有发出"));
         en.push_str(&format!(", and sending is {minutes} minutes behind"));
     }

@@ -1,9 +1,8 @@
 //! Checks whether the timestamp authority responds. It uses the results of recent requests, because
 //! a test request would cost money.
 
-use yepiao_election::time::DAY_MS;
 use yepiao_store::voting::time_stamp;
-use yepiao_store::{self as store, Connection, Millis};
+use yepiao_store::{self as store, Connection, TimeDelta, Timestamp};
 
 use crate::background::checks::database::CHECK_DATABASE_ADVICE;
 use crate::background::checks::finding::Subject;
@@ -38,7 +37,7 @@ pub(super) fn check_password(setup: &Setup<'_>) -> Option<Finding> {
     })
 }
 
-fn describe_queue(conn: &mut Connection, now: Millis) -> store::Result<Finding> {
+fn describe_queue(conn: &mut Connection, now: Timestamp) -> store::Result<Finding> {
     let count = time_stamp::count_waiting(conn)?;
     let Some((since, failure)) = time_stamp::find_oldest_failure(conn)? else {
         return Ok(SUBJECT
@@ -51,7 +50,7 @@ fn describe_queue(conn: &mut Connection, now: Millis) -> store::Result<Finding> 
 
     Ok(SUBJECT.finding(
         // Only failed checks alert the operator, and a short outage needs no action.
-        if now.saturating_sub(since) < DAY_MS { Level::Note } else { Level::Bad },
+        if now - since < TimeDelta::days(1) { Level::Note } else { Level::Bad },
         [
             format!("时间戳机构没有签发（{failure}），{count} 个在排队。"),
             format!("the authority gave none ({failure}), {count} waiting. "),

@@ -13,7 +13,7 @@ use actix_web::web;
 use yepiao_flows::Error;
 use yepiao_flows::owners::sending::{self, OutgoingMessage, SendCapacity, SendOutcome, SendResult};
 use yepiao_store as store;
-use yepiao_store::TextEnum;
+use yepiao_store::{TextEnum, TimeDelta};
 
 use crate::background::failures::{self, Subject};
 use crate::outside::gateway::{Gateway, Way, outcome_label, reports};
@@ -157,8 +157,8 @@ impl<'s> Dispatcher<'s> {
                 Ok::<_, Error>((sending::needs_cleanup(conn, now)?, sending::backlog(conn, now)?))
             })
         })?;
-        let (waiting_count, overdue_ms) = backlog;
-        service.metrics().set_backlog(waiting_count, overdue_ms);
+        let (waiting_count, overdue) = backlog;
+        service.metrics().set_backlog(waiting_count, overdue);
 
         // Old records are deleted only while there is work, so that an idle service causes no
         // writes.
@@ -253,7 +253,7 @@ fn send_message(
         Ok(found) => found.unwrap_or_else(|| service.sms().send(gateway, &message, service.now())),
         Err(fault) => {
             tracing::error!(%fault, "a message cannot be looked up");
-            SendOutcome::Unreachable { pause: 0 }.into()
+            SendOutcome::Unreachable { pause: TimeDelta::ZERO }.into()
         }
     };
 

@@ -13,6 +13,7 @@ use yepiao_assembly::message::text::Values;
 use yepiao_flows::base::fields;
 use yepiao_flows::owners::codes;
 use yepiao_flows::owners::sending::SendOutcome;
+use yepiao_store::Timestamp;
 use zeroize::Zeroizing;
 
 use crate::outside::gateway::{GatewayMessage, SmsError, SmsSender};
@@ -66,7 +67,7 @@ impl SmsSender {
         text: StaffText,
         phone: &str,
         code: Option<&str>,
-        now: i64,
+        now: Timestamp,
     ) -> Result<(), SmsError> {
         self.check_can_send(text)?;
 
@@ -80,7 +81,7 @@ impl SmsSender {
 
     /// Sends a made-up code and returns it. It uses the template of the voting code, because that
     /// one matters most and every provider has it. It blocks until the provider has answered.
-    pub(crate) fn send_test(&self, phone: &str, now: i64) -> Result<String, SmsError> {
+    pub(crate) fn send_test(&self, phone: &str, now: Timestamp) -> Result<String, SmsError> {
         let code = codes::generate_code(&mut transaction::system_rng().map_err(to_fault)?);
         let values = [
             ("code".to_owned(), code.clone()),
@@ -102,7 +103,7 @@ impl SmsSender {
         name: &'static str,
         template: &Template,
         values: &Values,
-        now: i64,
+        now: Timestamp,
     ) -> Result<(), SmsError> {
         let phone = fields::phone(phone.trim())
             .ok()

@@ -8,7 +8,7 @@ use ureq::tls::{Certificate, PemItem, RootCerts, TlsConfig, parse_pem};
 use crate::outside::gateway::{MAX_CALLS, SmsError};
 
 /// The request timeout. A send attempt, including any lookups before it, must finish within
-/// `LEASE_MS` in [`yepiao_flows::owners::sending`].
+/// `LEASE` in [`yepiao_flows::owners::sending`].
 const TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Builds a client that trusts these authorities.

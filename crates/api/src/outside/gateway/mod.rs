@@ -50,6 +50,7 @@ use yepiao_flows::base::secrets::{Secrets, SmsKeys};
 use yepiao_flows::owners::messages::{Coverage, Topic};
 use yepiao_flows::owners::sending::{OutgoingMessage, SendOutcome, SendResult};
 use yepiao_flows::owners::sms_health::Outage;
+use yepiao_store::Timestamp;
 use zeroize::Zeroizing;
 
 use crate::outside::signature::{SignatureKeys, SignatureSubject, SignedRequest};
@@ -189,8 +190,7 @@ struct GatewayMessage<'l> {
     values: &'l Values,
     /// The complete text.
     text: &'l str,
-    /// The current time, in milliseconds UTC.
-    now: i64,
+    now: Timestamp,
 }
 
 /// Sends messages to phones.
@@ -363,14 +363,14 @@ impl SmsSender {
     }
 
     /// Whether a report carries the gateway's valid and recent signature.
-    pub fn is_report_authentic(&self, report: &SignedRequest<'_>, now: i64) -> bool {
+    pub fn is_report_authentic(&self, report: &SignedRequest<'_>, now: Timestamp) -> bool {
         self.signature_keys
             .as_ref()
             .is_some_and(|keys| report.is_valid(SignatureSubject::Report, keys, now))
     }
 
     /// Fills in the template and hands the message to the gateway.
-    fn send(&self, gateway: &dyn Gateway, message: &OutgoingMessage, now: i64) -> SendResult {
+    fn send(&self, gateway: &dyn Gateway, message: &OutgoingMessage, now: Timestamp) -> SendResult {
         // Template and values were checked before, so this fails only for a message queued by
         // another version of the program.
         let Some((template, values, text)) = self.render(message) else {

@@ -5,6 +5,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use serde::Serialize;
 use yepiao_flows::owners::sending::{SendOutcome, SendResult};
+use yepiao_store::Timestamp;
 
 use crate::outside::gateway::{Gateway, GatewayMessage};
 
@@ -18,8 +19,8 @@ pub struct TestMessage {
     template: &'static str,
     phone: String,
     pub text: String,
-    /// When the message was sent, in milliseconds UTC.
-    at: i64,
+    /// When the message was sent.
+    at: Timestamp,
 }
 
 impl TestMessage {
@@ -43,7 +44,7 @@ impl Outbox {
     }
 
     /// The newest one-time code that was sent to a phone after `since`.
-    pub fn latest_code(&self, phone: &str, since: i64) -> Option<String> {
+    pub fn latest_code(&self, phone: &str, since: Timestamp) -> Option<String> {
         let messages = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         messages
             .iter()

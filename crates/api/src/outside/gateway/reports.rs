@@ -5,6 +5,7 @@ use yepiao_flows::Error;
 use yepiao_flows::owners::sending::{OutgoingMessage, SendOutcome, SendResult};
 use yepiao_flows::owners::{sms_reports, sms_signature};
 use yepiao_store as store;
+use yepiao_store::TimeDelta;
 
 use crate::outside::gateway::provider::ErrorClass;
 use crate::state::service::Service;
@@ -79,7 +80,7 @@ pub(super) fn look_up(
         Ok(sent) => sent,
         Err(error) if matches!(error.class, ErrorClass::Temporary | ErrorClass::Unknown) => {
             return Ok(Some(SendResult {
-                outcome: SendOutcome::Unreachable { pause: 0 },
+                outcome: SendOutcome::Unreachable { pause: TimeDelta::ZERO },
                 code: error.code,
             }));
         }

@@ -23,6 +23,7 @@ use serde::Serialize;
 use ureq::Agent;
 use ureq::http::{HeaderMap, StatusCode, header};
 use yepiao_flows::owners::sending::{SendOutcome, SendResult};
+use yepiao_store::TimeDelta;
 
 use crate::outside::gateway::{Gateway, GatewayMessage, SecretBytes, SmsError, Values, http};
 use crate::outside::signature::{
@@ -81,11 +82,11 @@ impl Gateway for Webhook {
             return SendOutcome::Refused.into();
         };
 
-        let seconds = now.div_euclid(1000);
+        let seconds = now.as_seconds();
         let Some((key, signature)) =
             self.signature_keys.sign(SignatureSubject::Send, seconds, &body)
         else {
-            return SendOutcome::Unreachable { pause: 0 }.into();
+            return SendOutcome::Unreachable { pause: TimeDelta::ZERO }.into();
         };
 
         let request = self
@@ -112,7 +113,7 @@ impl Gateway for Webhook {
                 // secret of the provider.
                 tracing::warn!(kind = http::error_kind(&error), "the SMS gateway is unreachable");
                 SendResult {
-                    outcome: SendOutcome::Unreachable { pause: 0 },
+                    outcome: SendOutcome::Unreachable { pause: TimeDelta::ZERO },
                     code: http::error_kind(&error).to_owned(),
                 }
             }
@@ -129,7 +130,7 @@ fn classify_response(status: StatusCode, headers: &HeaderMap) -> SendOutcome {
             let seconds = headers
                 .get(header::RETRY_AFTER)
                 .and_then(|value| value.to_str().ok()?.trim().parse::<u32>().ok());
-            SendOutcome::Unreachable { pause: i64::from(seconds.unwrap_or(0)).saturating_mul(1000) }
+            SendOutcome::Unreachable { pause: TimeDelta::seconds(seconds.unwrap_or(0).into()) }
         }
     };
 
@@ -151,7 +152,7 @@ mod tests {
                 200..=299 => SendOutcome::Accepted,
                 400 | 422 => SendOutcome::Refused,
                 409 => SendOutcome::InProgress,
-                _ => SendOutcome::Unreachable { pause: 0 },
+                _ => SendOutcome::Unreachable { pause: TimeDelta::ZERO },
             };
             assert_eq!(classify(status), expected, "{status}");
         }
@@ -169,7 +170,7 @@ mod tests {
             let headers = HeaderMap::from_iter([(header::RETRY_AFTER, value.parse().unwrap())]);
             assert_eq!(
                 classify_response(StatusCode::TOO_MANY_REQUESTS, &headers),
-                SendOutcome::Unreachable { pause },
+                SendOutcome::Unreachable { pause: TimeDelta::millis(pause) },
                 "{value}"
             );
         }

@@ -8,6 +8,7 @@ use yepiao_assembly::notice::draft::spoken;
 use yepiao_election::evidence::{fingerprint, to_link_parameter};
 use yepiao_flows::governance::board::{self, PostedEntry, log};
 use yepiao_flows::{Context, Error, Refusal};
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::community::Community;
 use yepiao_store::governance::board::{BoardEntryRow, EntryState};
 use yepiao_store::ids::CommunityId;
@@ -192,8 +193,10 @@ pub fn render_stair_poster(
         html! { p.how { "本系统没有公开网址，业主的手机打不开，所以没有二维码。这一张不要张贴。" } }
     };
 
-    let frame =
-        Frame { closing: Closing::Omitted, ..Frame::new(service, community, &community.name, 0) };
+    let frame = Frame {
+        closing: Closing::Omitted,
+        ..Frame::new(service, community, &community.name, Timestamp::EPOCH)
+    };
     let page = frame.render(&Sheet {
         class: "stair",
         title: "小区的事，扫这个码",

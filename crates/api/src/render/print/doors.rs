@@ -17,6 +17,7 @@ use yepiao_flows::voting::doors::visits::Outcome;
 use yepiao_flows::voting::doors::{Household, Visit};
 use yepiao_flows::voting::opening::deliveries::{DeliveryMethod, State};
 use yepiao_flows::voting::polls::Poll;
+use yepiao_store::Timestamp;
 
 use crate::render::print::frame::{Frame, Sheet};
 use crate::render::print::{Document, PAGE_NUMBER_STYLE};
@@ -34,11 +35,11 @@ fn render_table(headings: &[&str], rows: impl Iterator<Item = Markup>) -> Markup
 }
 
 /// Formats a time in the local time zone, like `2026-05-03 19:20`.
-fn format_time(calendar: &Calendar, at: i64) -> String {
+fn format_time(calendar: &Calendar, at: Timestamp) -> String {
     let to_text = |(day, minutes): (_, i64)| {
         format!("{day} {:02}:{:02}", minutes.div_euclid(60), minutes.rem_euclid(60))
     };
-    calendar.end_at(at).map(to_text).unwrap_or_default()
+    calendar.end_at(at.as_millis()).map(to_text).unwrap_or_default()
 }
 
 const fn outcome_label(outcome: Outcome) -> &'static str {
@@ -70,14 +71,14 @@ const fn state_label(state: State) -> &'static str {
 
 /// If the slip was not delivered, returns the time from which a posted public notice counts as its
 /// delivery.
-fn notice_delivery_time(row: &RegisterRow) -> Option<i64> {
+fn notice_delivery_time(row: &RegisterRow) -> Option<Timestamp> {
     row.notice_posted_since
         .filter(|_| matches!(row.household.summary.state, State::NotSent | State::Waiting))
 }
 
 /// If the voter got a paper ballot but no slip, returns when the ballot was handed over and by
 /// whom.
-fn paper_ballot_delivery(row: &RegisterRow) -> Option<&(i64, String)> {
+fn paper_ballot_delivery(row: &RegisterRow) -> Option<&(Timestamp, String)> {
     row.paper_handover.as_ref().filter(|_| !has_received_slip(row))
 }
 
@@ -195,7 +196,12 @@ fn render_register_row(calendar: &Calendar, row: &RegisterRow, has_slips: bool) 
 }
 
 /// Renders the register of deliveries as of `now`.
-pub fn render_register(frame: &Frame, poll: &Poll, now: i64, rows: &[RegisterRow]) -> Document {
+pub fn render_register(
+    frame: &Frame,
+    poll: &Poll,
+    now: Timestamp,
+    rows: &[RegisterRow],
+) -> Document {
     const SERIAL_HEADING: &str = "通知单编号";
     const HEADINGS: [&str; 11] = [
         "序号",

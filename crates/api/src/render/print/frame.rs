@@ -14,7 +14,7 @@ use yepiao_flows::accounts::communities;
 use yepiao_flows::accounts::rehearsal::TITLE_PREFIX as REHEARSAL_MARK;
 use yepiao_flows::voting::polls::Poll;
 use yepiao_flows::{Context, Error};
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::community::{self, Community};
 
 use crate::render::print::{QrLink, heading};
@@ -118,7 +118,12 @@ pub(super) fn strip_rehearsal_mark(text: &str) -> String {
 
 impl Frame {
     /// The frame of a sheet that `issuer` stamps, dated `at`.
-    pub(super) fn new(service: &Service, community: &Community, issuer: &str, at: Millis) -> Self {
+    pub(super) fn new(
+        service: &Service,
+        community: &Community,
+        issuer: &str,
+        at: Timestamp,
+    ) -> Self {
         let trial_mark = service.title_for_print(if community.rehearsal_of.is_some() {
             REHEARSAL_MARK
         } else {
@@ -129,7 +134,7 @@ impl Frame {
         Self {
             letterhead: Letterhead { issuer: strip_rehearsal_mark(issuer), trial_mark },
             subject: String::new(),
-            date: calendar.date_at(at).map(spoken).unwrap_or_default(),
+            date: calendar.date_at(at.as_millis()).map(spoken).unwrap_or_default(),
             closing: Closing::Seal,
             qr: None,
             has_links: service.has_public_address(),
@@ -142,7 +147,7 @@ impl Frame {
         service: &Service,
         community: &Community,
         body: Convener,
-        at: Millis,
+        at: Timestamp,
     ) -> Self {
         Self::new(service, community, &body.signature(&community.name), at)
     }

@@ -4,6 +4,7 @@ use yepiao_assembly::convener::Convener;
 use yepiao_assembly::meeting::{Attendee, Minutes, words};
 use yepiao_assembly::notice::draft::spoken;
 use yepiao_flows::governance::meetings::Meeting;
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::community::Community;
 
 use crate::render::print::Document;
@@ -91,6 +92,7 @@ pub fn render_minutes(
             .collect(),
     );
 
-    let frame = Frame::for_community(service, community, Convener::OwnersCommittee, 0);
+    let frame =
+        Frame::for_community(service, community, Convener::OwnersCommittee, Timestamp::EPOCH);
     sheet.to_document(&Frame { date: spoken(meeting.day), ..frame })
 }

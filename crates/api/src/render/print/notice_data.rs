@@ -237,17 +237,18 @@ pub fn render_poster(
 ) -> Result<Document, Error> {
     let result = notices::read_result(ctx, poll)?;
     let calendar = &poll.rules.rules().calendar.value;
-    let remark =
-        match polls::objection_deadline(poll).and_then(|until| calendar.end_in_words(until).ok()) {
-            _ if poll.course.result().is_none() => "结果还没有公布，这一张不能张贴。".to_owned(),
-            Some([until, _]) => format!(
-                "对结果有异议的，请在 {until} 前{}向{}书面提出。",
-                if service.has_public_address() { "扫码提出，或者" } else { "" },
-                poll.origin.convener.name()
-            ),
-            // After a correction, the deadline depends on when its notice is posted.
-            None => SEE_RESULT_NOTICE.to_owned(),
-        };
+    let remark = match polls::objection_deadline(poll)
+        .and_then(|until| calendar.end_in_words(until.as_millis()).ok())
+    {
+        _ if poll.course.result().is_none() => "结果还没有公布，这一张不能张贴。".to_owned(),
+        Some([until, _]) => format!(
+            "对结果有异议的，请在 {until} 前{}向{}书面提出。",
+            if service.has_public_address() { "扫码提出，或者" } else { "" },
+            poll.origin.convener.name()
+        ),
+        // After a correction, the deadline depends on when its notice is posted.
+        None => SEE_RESULT_NOTICE.to_owned(),
+    };
 
     let poster = Poster {
         frame: &Frame::for_poll(ctx, service, poll)?

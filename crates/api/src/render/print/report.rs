@@ -185,7 +185,7 @@ fn render_cell(cell: &Cell, calendar: &Calendar) -> Markup {
         Cell::Area(area) => html! { td.n { (SquareMetres(*area)) } },
         Cell::Money(fen) => html! { td.n { (Yuan(*fen)) } },
         Cell::Time(at) => {
-            html! { td { (calendar.end_in_words(*at).map(|[zh, _]| zh).unwrap_or_default()) } }
+            html! { td { (calendar.end_in_words(at.as_millis()).map(|[zh, _]| zh).unwrap_or_default()) } }
         }
     }
 }

@@ -133,6 +133,6 @@ impl Service {
     /// the service has seen.
     pub fn confirm_clock(&self) -> Result<String, StartFault> {
         self.run_flow(flows::upkeep::clock_check::accept)?;
-        Ok(to_rfc3339(self.now()))
+        Ok(to_rfc3339(self.now()).to_string())
     }
 }

@@ -20,7 +20,7 @@ use yepiao_flows::base::budgets;
 use yepiao_flows::base::vault::Vault;
 use yepiao_flows::upkeep::failed_jobs::FailedJobs;
 use yepiao_flows::voting::log::continuity::{Replication, WrittenHeads};
-use yepiao_store::{Connection, Pool, StoreError};
+use yepiao_store::{Connection, Pool, StoreError, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::background::backups::BackupFolder;
@@ -241,7 +241,7 @@ impl Service {
     pub(crate) fn context<'w>(
         &'w self,
         conn: &'w mut Connection,
-        now: i64,
+        now: Timestamp,
         rng: &'w mut ChaCha20Rng,
     ) -> Context<'w> {
         Context {
@@ -293,8 +293,7 @@ impl Service {
         host.to_ascii_lowercase()
     }
 
-    /// The current time in milliseconds UTC.
-    pub fn now(&self) -> i64 {
+    pub fn now(&self) -> Timestamp {
         self.clock.now()
     }
 

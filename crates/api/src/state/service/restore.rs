@@ -3,6 +3,7 @@
 use yepiao_election::log::note::Note;
 use yepiao_flows::voting::log::RestoreVerdict;
 use yepiao_flows::{self as flows, Context, Error, Refusal};
+use yepiao_store::Timestamp;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::restoration;
 
@@ -52,7 +53,7 @@ impl Service {
     }
 
     /// If a restore is unfinished, returns the time from which changes may have been lost.
-    pub fn possible_loss_since(&self) -> Result<Option<i64>, StartFault> {
+    pub fn possible_loss_since(&self) -> Result<Option<Timestamp>, StartFault> {
         let latest = self.run_flow(|ctx| Ok(restoration::latest(ctx.conn)?))?;
         Ok(latest.filter(|row| row.cleared_at.is_none()).and_then(|row| row.kept_until))
     }

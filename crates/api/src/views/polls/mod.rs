@@ -19,13 +19,14 @@ use yepiao_election::strike::{Strike, StrikeCause};
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::voting::polls;
 use yepiao_flows::voting::polls::Contact;
+use yepiao_store::Timestamp;
 
-use crate::Result;
 use crate::http::reply;
 use crate::state::clock::to_rfc3339;
 use crate::views::agenda::{Annex, Offer, ScopePart, convert_all};
 use crate::views::disclosure::RemarkLevel;
 use crate::views::meaning::ItemMeaning;
+use crate::{Result, Rfc3339};
 
 /// A human-readable text in Chinese and English.
 #[derive(Serialize, ToSchema)]
@@ -254,8 +255,7 @@ struct PublishedRoll {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     masked_digest: Option<String>,
-    #[schema(format = DateTime)]
-    published_at: String,
+    published_at: Rfc3339,
 }
 
 /// The published candidates.
@@ -264,8 +264,7 @@ struct PublishedRoll {
 struct PublishedCandidates {
     /// SHA-256 of the candidates' canonical JSON.
     digest: String,
-    #[schema(format = DateTime)]
-    published_at: String,
+    published_at: Rfc3339,
 }
 
 /// The announced meeting.
@@ -274,13 +273,10 @@ struct PublishedCandidates {
 struct AnnouncedMeeting {
     /// SHA-256 of `package.json`.
     package: String,
-    #[schema(format = DateTime)]
-    announced_at: String,
-    #[schema(format = DateTime)]
-    opens: String,
+    announced_at: Rfc3339,
+    opens: Rfc3339,
     /// The end of the voting period (exclusive).
-    #[schema(format = DateTime)]
-    closes: String,
+    closes: Rfc3339,
 }
 
 /// A legal period that has begun.
@@ -289,8 +285,7 @@ struct AnnouncedMeeting {
 pub struct PeriodView {
     period: LegalPeriod,
     name: BilingualText,
-    #[schema(format = DateTime)]
-    began: String,
+    began: Rfc3339,
     /// The last day of the period, in local time. The whole day is included, except for
     /// `vote_window`, which ends at `ends`. Missing if the rule set has no holiday calendar for
     /// that year, or if the notice is not posted yet.
@@ -299,8 +294,8 @@ pub struct PeriodView {
     last_day: Option<String>,
     /// When the period ends (exclusive).
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    ends: Option<String>,
+    #[schema(nullable = false)]
+    ends: Option<Rfc3339>,
     /// Whether the notice still has to be posted at some places. If so, the end of the period is
     /// not known yet.
     waits_for_notice: bool,
@@ -321,10 +316,9 @@ struct OverrideView {
     /// When the period would have ended. Missing if the rule set has no holiday calendar for that
     /// year.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    due: Option<String>,
-    #[schema(format = DateTime)]
-    at: String,
+    #[schema(nullable = false)]
+    due: Option<Rfc3339>,
+    at: Rfc3339,
     /// The chair's reason.
     reason: String,
 }
@@ -334,10 +328,8 @@ struct OverrideView {
 #[schema(as = LateShown)]
 struct MissedDeadlineView {
     period: LegalPeriod,
-    #[schema(format = DateTime)]
-    due: String,
-    #[schema(format = DateTime)]
-    at: String,
+    due: Rfc3339,
+    at: Rfc3339,
 }
 
 /// A candidate who was removed from the election after the announcement.
@@ -356,8 +348,7 @@ struct RemovedCandidateView {
     reason: Option<String>,
     /// Who decided to remove the candidate. For a withdrawal, this is the candidate.
     authority: String,
-    #[schema(format = DateTime)]
-    at: String,
+    at: Rfc3339,
     /// The index of the log entry that records the removal's digest. Missing until voting begins.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -480,8 +471,7 @@ pub struct PollSummary {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     contact: Option<PollContact>,
-    #[schema(format = DateTime)]
-    created_at: String,
+    created_at: Rfc3339,
 }
 
 fn period_view(poll: &polls::Poll, dates: PeriodDates) -> PeriodView {
@@ -495,9 +485,9 @@ fn period_view(poll: &polls::Poll, dates: PeriodDates) -> PeriodView {
     PeriodView {
         period: dates.period,
         name: dates.period.names().into(),
-        began: to_rfc3339(dates.began),
+        began: to_rfc3339(Timestamp::from_millis(dates.began)),
         last_day: ends.map(|(day, _)| day.to_string()),
-        ends: ends.map(|(_, end)| to_rfc3339(end)),
+        ends: ends.map(|(_, end)| to_rfc3339(Timestamp::from_millis(end))),
         waits_for_notice,
         lacks_photos: poll.lacks_photos(dates.period),
         lacks_holidays_of,
@@ -510,22 +500,22 @@ impl From<&polls::Poll> for PollSummary {
         let course = &poll.course;
         let rules = poll.rules.rules();
 
-        let to_meeting = |meeting: yepiao_assembly::course::Announcement| AnnouncedMeeting {
+        let to_meeting = |meeting: polls::Announcement| AnnouncedMeeting {
             package: meeting.package.to_string(),
             announced_at: to_rfc3339(meeting.at),
             opens: to_rfc3339(meeting.opens),
-            closes: to_rfc3339(course.ends().unwrap_or(meeting.closes)),
+            closes: to_rfc3339(poll.ends_at().unwrap_or(meeting.closes)),
         };
         let overrides = course.overrides().iter().map(|entry| OverrideView {
             period: entry.period,
-            due: entry.due.map(to_rfc3339),
-            at: to_rfc3339(entry.at),
+            due: entry.due.map(Timestamp::from_millis).map(to_rfc3339),
+            at: to_rfc3339(Timestamp::from_millis(entry.at)),
             reason: entry.reason.clone(),
         });
         let late = course.late().iter().map(|late| MissedDeadlineView {
             period: late.period,
-            due: to_rfc3339(late.due),
-            at: to_rfc3339(late.at),
+            due: to_rfc3339(Timestamp::from_millis(late.due)),
+            at: to_rfc3339(Timestamp::from_millis(late.at)),
         });
 
         Self {
@@ -567,13 +557,13 @@ impl From<&polls::Poll> for PollSummary {
             roll: course.roll().map(|roll| PublishedRoll {
                 digest: roll.digest.to_string(),
                 masked_digest: row.masked_digest.clone(),
-                published_at: to_rfc3339(roll.at),
+                published_at: to_rfc3339(Timestamp::from_millis(roll.at)),
             }),
             candidates: course.candidates().map(|list| PublishedCandidates {
                 digest: list.digest.to_string(),
-                published_at: to_rfc3339(list.at),
+                published_at: to_rfc3339(Timestamp::from_millis(list.at)),
             }),
-            meeting: course.announced().map(to_meeting),
+            meeting: poll.announcement().map(to_meeting),
             periods: poll.timetable().into_iter().map(|dates| period_view(poll, dates)).collect(),
             overrides: overrides.collect(),
             late: late.collect(),

@@ -5,8 +5,10 @@ use utoipa::ToSchema;
 use yepiao_election::log::loss::Loss;
 use yepiao_flows::upkeep::retention::record::Audience;
 use yepiao_flows::voting::polls;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::PollId;
 
+use crate::Rfc3339;
 use crate::state::clock::to_rfc3339;
 use crate::views::polls::PollSummary;
 use crate::views::rolls::LateOwner;
@@ -76,8 +78,8 @@ pub struct PublicPoll {
     record_access: RecordAccess,
     /// The time until which the record is public. Missing until the poll is final or cancelled.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    record_public_until: Option<String>,
+    #[schema(nullable = false)]
+    record_public_until: Option<Rfc3339>,
     /// Lists every time the log was restored from a backup or a standby, even if no loss is known.
     /// Anyone who voted after `since` should check their ballot.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -87,8 +89,8 @@ pub struct PublicPoll {
     /// `roll_published` and `nominating`. Even after this deadline, nominations are accepted until
     /// the candidates are published.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    nomination_ends: Option<String>,
+    #[schema(nullable = false)]
+    nomination_ends: Option<Rfc3339>,
     /// Whether owners can request a new slip or a paper ballot. This is possible from when the
     /// slips are generated until voting ends.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
@@ -107,12 +109,12 @@ pub struct LogRestoration {
     entries: i64,
     /// The time of the last restored entry. Missing if the restored log was empty.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    since: Option<String>,
+    #[schema(nullable = false)]
+    since: Option<Rfc3339>,
     /// When the log was resumed; missing while it is paused.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    resumed_at: Option<String>,
+    #[schema(nullable = false)]
+    resumed_at: Option<Rfc3339>,
 }
 
 /// Who can download a record: anybody, the community's staff and owners, or nobody.
@@ -133,8 +135,8 @@ pub struct LostEntries {
     entries: u64,
     /// The time of the last entry before the loss. Missing if the whole log was lost.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    since: Option<String>,
+    #[schema(nullable = false)]
+    since: Option<Rfc3339>,
 }
 
 impl PublicPoll {
@@ -142,12 +144,12 @@ impl PublicPoll {
     pub fn new(
         poll: &polls::Poll,
         community: &yepiao_store::accounts::community::Community,
-        losses: &[(Loss, Option<i64>)],
+        losses: &[(Loss, Option<Timestamp>)],
         lost_receipts: u64,
         audience: Audience,
-        public_until: Option<i64>,
+        public_until: Option<Timestamp>,
     ) -> Self {
-        let to_lost_entries = |(loss, since): &(Loss, Option<i64>)| LostEntries {
+        let to_lost_entries = |(loss, since): &(Loss, Option<Timestamp>)| LostEntries {
             index: loss.index,
             entries: loss.size.saturating_sub(loss.kept),
             since: since.map(to_rfc3339),
@@ -181,7 +183,7 @@ impl PublicPoll {
     }
 
     /// Adds the deadline for nominations.
-    pub fn with_nomination_end(self, end: Option<i64>) -> Self {
+    pub fn with_nomination_end(self, end: Option<Timestamp>) -> Self {
         Self { nomination_ends: end.map(to_rfc3339), ..self }
     }
 
@@ -190,7 +192,7 @@ impl PublicPoll {
     }
 
     /// Sets whether voting is delayed, and whether the voting period ended before it was opened.
-    pub fn with_delay(self, poll: &polls::Poll, now: i64) -> Self {
+    pub fn with_delay(self, poll: &polls::Poll, now: Timestamp) -> Self {
         let expected_start = poll.find_expected_start(now).map(|day| day.to_string());
         Self {
             never_began: poll.has_lapsed(now),

@@ -37,7 +37,7 @@ text_enum! {
 fn entry_digest(entry: &Entry) -> String {
     let mut text = String::from("yepiao/audit/v1");
     let seq = entry.seq.to_string();
-    let at = entry.at.to_string();
+    let at = entry.at.as_millis().to_string();
     let account = entry.account_id.as_deref().unwrap_or("");
     for part in [
         &entry.chain,

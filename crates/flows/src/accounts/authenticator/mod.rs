@@ -9,12 +9,11 @@ use rand_core::Rng as _;
 use serde::{Deserialize, Serialize};
 use subtle::ConstantTimeEq as _;
 use yepiao_election::serial::typed_characters;
-use yepiao_election::time::DAY_MS;
-use yepiao_store::Millis;
 use yepiao_store::accounts::session::SessionEndReason;
 use yepiao_store::accounts::{account, authenticator};
 use yepiao_store::base::clock::latest_credible;
 use yepiao_store::ids::AccountId;
+use yepiao_store::{TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::accounts::access::Caller;
@@ -39,7 +38,7 @@ struct Authenticator {
     recovery_digests: Vec<String>,
     /// The number of wrong codes in a row. Entering or resetting the password does not clear it.
     failures: i64,
-    locked_until: Millis,
+    locked_until: Timestamp,
 }
 
 impl Authenticator {
@@ -62,23 +61,23 @@ impl Authenticator {
     }
 
     /// Six digits are easier to guess than a password, so this lock grows much longer.
-    fn lock_duration(&self) -> Millis {
-        sign_in::lock_duration(self.failures, DAY_MS)
+    fn lock_duration(&self) -> TimeDelta {
+        sign_in::lock_duration(self.failures, TimeDelta::days(1))
     }
 
     /// Forgets a lock or a used code that dates from before the clock was put back.
-    fn forget_future(&mut self, now: Millis) {
+    fn forget_future(&mut self, now: Timestamp) {
         let latest = latest_credible(now);
 
-        if self.locked_until.saturating_sub(self.lock_duration()) > latest {
-            self.locked_until = 0;
+        if self.locked_until - self.lock_duration() > latest {
+            self.locked_until = Timestamp::EPOCH;
         }
         if self.last_step > totp::last_accepted_step(latest) {
             self.last_step = 0;
         }
     }
 
-    fn consume_app_code(&mut self, code: &str, now: Millis) -> Result<(), Refusal> {
+    fn consume_app_code(&mut self, code: &str, now: Timestamp) -> Result<(), Refusal> {
         self.forget_future(now);
         if now < self.locked_until {
             return Err(Refusal::Locked { until: self.locked_until });
@@ -90,7 +89,7 @@ impl Authenticator {
 
         self.failures = self.failures.saturating_add(1);
         if self.failures > sign_in::ALLOWED_FAILURES {
-            self.locked_until = now.saturating_add(self.lock_duration());
+            self.locked_until = now + self.lock_duration();
         }
         Err(Refusal::AuthenticatorCodeWrong)
     }
@@ -134,7 +133,7 @@ pub(super) fn check_code(
     };
     if verdict.is_ok() {
         app.failures = 0;
-        app.locked_until = 0;
+        app.locked_until = Timestamp::EPOCH;
     }
 
     let sealed = app.seal(ctx, account)?;
@@ -172,7 +171,13 @@ pub fn add(
     let codes: RecoveryCodes =
         (0..RECOVERY_CODE_COUNT).map(|_| generate_recovery_code(ctx)).collect();
     let recovery_digests = codes.iter().map(|code| token::sha256_hex(&normalize(code))).collect();
-    let app = Authenticator { key, last_step, recovery_digests, failures: 0, locked_until: 0 };
+    let app = Authenticator {
+        key,
+        last_step,
+        recovery_digests,
+        failures: 0,
+        locked_until: Timestamp::EPOCH,
+    };
     let sealed = app.seal(ctx, account)?;
     authenticator::add(ctx.conn, account, &sealed)?;
 

@@ -4,17 +4,17 @@
 use ring::hmac;
 use serde::{Deserialize, Serialize};
 use subtle::ConstantTimeEq as _;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use zeroize::Zeroizing;
 
-const STEP_MS: Millis = 30_000;
+const STEP_SECONDS: i64 = 30;
 const BASE32_ALPHABET: &[u8; 32] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 /// This many Base32 characters hold 160 bits, as RFC 4226 recommends in section 4.
 const KEY_TEXT_LEN: usize = 32;
 
 /// The latest time step whose code is accepted at `now`.
-pub(super) const fn last_accepted_step(now: Millis) -> i64 {
-    now.div_euclid(STEP_MS).saturating_add(1)
+pub(super) const fn last_accepted_step(now: Timestamp) -> i64 {
+    now.as_seconds().div_euclid(STEP_SECONDS).saturating_add(1)
 }
 
 /// The secret that an app shares with the service.
@@ -55,8 +55,8 @@ impl Key {
 
     /// Returns the latest time step that has this code. One step either side of `now` is accepted,
     /// to allow for slow typing and inexact clocks.
-    pub(super) fn find_step(&self, code: &str, now: Millis) -> Option<i64> {
-        let current = now.div_euclid(STEP_MS);
+    pub(super) fn find_step(&self, code: &str, now: Timestamp) -> Option<i64> {
+        let current = now.as_seconds().div_euclid(STEP_SECONDS);
 
         [last_accepted_step(now), current, current.saturating_sub(1)].into_iter().find(|step| {
             self.compute_code(*step)
@@ -86,7 +86,11 @@ mod tests {
 
         // The RFC lists eight digits, of which a six-digit code is the end.
         for (seconds, code) in vectors {
-            assert_eq!(key.find_step(&code[2..], seconds * 1000), Some(seconds / 30), "{code}");
+            assert_eq!(
+                key.find_step(&code[2..], Timestamp::from_millis(seconds * 1000)),
+                Some(seconds / 30),
+                "{code}"
+            );
         }
     }
 
@@ -96,7 +100,7 @@ mod tests {
         // These are the codes for the counters 0 to 4 in RFC 4226, appendix D.
         let codes = ["755224", "287082", "359152", "969429", "338314"];
 
-        let steps = codes.map(|code| key.find_step(code, 60_000));
+        let steps = codes.map(|code| key.find_step(code, Timestamp::from_millis(60_000)));
         assert_eq!(steps, [None, Some(1), Some(2), Some(3), None]);
     }
 

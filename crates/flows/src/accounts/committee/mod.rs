@@ -26,7 +26,7 @@ pub use running_polls::{PollPurpose, RunningPoll, list_running_polls};
 pub(crate) use titles::{Titles, is_link_to_committee, load_titles};
 use yepiao_assembly::duties::Law;
 use yepiao_assembly::term::Term;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::term::{self, TermRow};
 use yepiao_store::ids::{CommunityId, TermId};
@@ -74,7 +74,7 @@ impl StoredTerm {
 pub(crate) fn load_law_and_day(
     ctx: &mut Context<'_>,
     community: &CommunityId,
-    at: Millis,
+    at: Timestamp,
 ) -> Result<(&'static Law, Date)> {
     let community = community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
     Ok((law::of_community(&community)?, communities::local_date(&community, at)?))

@@ -8,7 +8,6 @@ use std::collections::BTreeSet;
 use jiff::civil::Date;
 use yepiao_assembly::role::Role as Office;
 use yepiao_assembly::term::SuspendedRole;
-use yepiao_store::TextEnum as _;
 use yepiao_store::accounts::audit as audit_rows;
 use yepiao_store::accounts::community;
 use yepiao_store::accounts::event::EventKind;
@@ -16,6 +15,7 @@ use yepiao_store::accounts::invitation::{self, Grant};
 use yepiao_store::accounts::membership::{self, Membership};
 use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::ids::{AccountId, CommunityId};
+use yepiao_store::{TextEnum as _, Timestamp};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::committee::roles::{self, COMMITTEE_ROLES};
@@ -145,7 +145,7 @@ pub(crate) fn suspend_roles(
             buildings: parse_buildings(&held.buildings)?,
             is_property_staff: held.property_staff,
             granted_by: held.granted_by.map(String::from),
-            granted_at: held.granted_at,
+            granted_at: held.granted_at.as_millis(),
         });
     }
     stored_term.term.suspended_roles.get_or_insert_default().extend(suspended);
@@ -277,7 +277,7 @@ pub(crate) fn reinstate(
             buildings: column::to_json("memberships.buildings", &suspended.buildings)?,
             property_staff: suspended.is_property_staff,
             granted_by: suspended.granted_by.map(AccountId::new),
-            granted_at: suspended.granted_at,
+            granted_at: Timestamp::from_millis(suspended.granted_at),
         };
         membership::add(ctx.conn, &row)?;
 

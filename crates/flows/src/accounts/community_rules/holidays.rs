@@ -10,7 +10,7 @@ use yepiao_assembly::english::english_date;
 use yepiao_election::rules::{Calendar, Holiday, HolidayTable, RuleSet};
 use yepiao_store::accounts::holiday_year;
 use yepiao_store::ids::Entity;
-use yepiao_store::{Connection, Millis};
+use yepiao_store::{Connection, Timestamp};
 
 use crate::accounts::access::{self, Caller};
 use crate::accounts::audit::{self, Action};
@@ -65,18 +65,18 @@ pub struct KnownYears {
 }
 
 /// Returns the date in Beijing time, which the State Council's announcements use.
-fn to_beijing_date(now: Millis) -> Option<Date> {
-    Some(yepiao_election::time::to_beijing_time(now)?.date())
+fn to_beijing_date(now: Timestamp) -> Option<Date> {
+    Some(now.to_beijing()?.date())
 }
 
 /// Whether `now` is in or after the given month of the year before `year`.
-fn is_near(year: i16, month: i8, now: Millis) -> bool {
+fn is_near(year: i16, month: i8, now: Timestamp) -> bool {
     to_beijing_date(now)
         .is_some_and(|today| (today.year(), today.month()) >= (year.saturating_sub(1), month))
 }
 
 /// Whether to remind the operator about a missing year. Reminders start the previous December.
-pub fn is_urgent(year: i16, now: Millis) -> bool {
+pub fn is_urgent(year: i16, now: Timestamp) -> bool {
     is_near(year, 12, now)
 }
 

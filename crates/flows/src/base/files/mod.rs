@@ -11,7 +11,7 @@ pub mod room;
 
 pub use media::MediaType;
 use ring::digest::{SHA256, digest};
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::base::file::{self, File, OwnerKind, StoredMediaType};
 use yepiao_store::ids::{CommunityId, FileId};
 use zeroize::Zeroizing;
@@ -200,7 +200,7 @@ pub fn save(
     community: &CommunityId,
     Owner(kind, owner): Owner<'_>,
     upload: &SanitisedFile,
-    expires_at: Option<Millis>,
+    expires_at: Option<Timestamp>,
 ) -> Result<File> {
     if upload.kind != kind {
         return Err(inconsistent(
@@ -293,7 +293,7 @@ pub(crate) fn delete_all(ctx: &mut Context<'_>, Owner(kind, owner): Owner<'_>) -
 pub(crate) fn set_expiry(
     ctx: &mut Context<'_>,
     Owner(kind, owner): Owner<'_>,
-    at: Option<Millis>,
+    at: Option<Timestamp>,
 ) -> Result<()> {
     Ok(file::set_expiry(ctx.conn, kind.owner_kind(), owner, at)?)
 }

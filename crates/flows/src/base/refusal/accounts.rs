@@ -13,7 +13,7 @@ refusal_table! {
     /// There were too many attempts, so further attempts are blocked for a while.
     Locked {
         /// When the next attempt is possible.
-        until: Millis,
+        until: Timestamp,
     } => (429, "locked", ["试的次数太多，请稍后再试", "Too many attempts. Try again later"]),
     /// The second factor is on, and the request has no code.
     CodeRequired => (

@@ -27,7 +27,7 @@ use yepiao_assembly::nomination::review::ReviewRefusal;
 use yepiao_assembly::roll_import::{AnswersFault, ImportRefusal};
 use yepiao_election::language::Text;
 use yepiao_election::record::MAX_VOTERS;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 
 pub use self::fields::{FieldError, InvalidField};
 pub use self::samples::Samples;
@@ -113,7 +113,7 @@ pub struct Explanation {
     /// The message in Chinese and English. It replaces the refusal's default text.
     pub messages: Text<String>,
     /// The latest time that is allowed, if a time was refused.
-    pub latest: Option<Millis>,
+    pub latest: Option<Timestamp>,
     /// The fields to correct so that the request can succeed.
     pub fields: Vec<InvalidField>,
 }

@@ -186,7 +186,7 @@ refusal_table! {
     /// The last code was requested too recently, or too many codes were requested.
     CodeTooSoon {
         /// When the next request is possible.
-        until: Millis,
+        until: Timestamp,
     } => (
         429,
         "code_too_soon",
@@ -199,7 +199,7 @@ refusal_table! {
     /// of codes.
     PhoneBusy {
         /// When the next code can be sent to this phone.
-        until: Millis,
+        until: Timestamp,
     } => (
         429,
         "phone_busy",
@@ -212,7 +212,7 @@ refusal_table! {
     /// The community or the service has used up today's SMS quota.
     SmsBudgetSpent {
         /// When the next day begins.
-        until: Millis,
+        until: Timestamp,
     } => (
         429,
         "sms_budget_spent",
@@ -226,7 +226,7 @@ refusal_table! {
     /// error code is the same as for [`Self::CodeTooSoon`].
     TypedCodesSpent {
         /// When the next day begins.
-        until: Millis,
+        until: Timestamp,
     } => (
         429,
         "code_too_soon",
@@ -238,7 +238,7 @@ refusal_table! {
     /// This network address has reached its hourly limit of codes for manually entered numbers.
     AddressCodesSpent {
         /// When the next code can be asked for.
-        until: Millis,
+        until: Timestamp,
     } => (
         429,
         "address_codes_spent",
@@ -251,7 +251,7 @@ refusal_table! {
     /// uses the same error code.
     TestMessagesSpent {
         /// When the next test message can be sent.
-        until: Millis,
+        until: Timestamp,
     } => (
         429,
         "too_many_requests",

@@ -7,7 +7,7 @@ use yepiao_assembly::nomination::review::ReviewRefusal;
 use yepiao_assembly::roll_import::{AnswersFault, Bound, ImportRefusal};
 use yepiao_election::rules::CalendarFault;
 use yepiao_election::text::TextFault;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 
 /// Example values of a type, from which the API builds its list of all errors.
 pub trait Samples: Sized {
@@ -25,7 +25,7 @@ macro_rules! samples {
 }
 
 samples!(&'static str: "name");
-samples!(Millis: 0);
+samples!(Timestamp: Timestamp::EPOCH);
 samples!(u64: 0);
 samples!(AnswersFault: Self::NoQuestions, Self::OtherFile, Self::Empty);
 samples!(

@@ -50,6 +50,6 @@ pub fn find_list(
 
 /// Packs a file and signs it with the community's key.
 pub fn pack(ctx: &Context<'_>, community: &CommunityId, contents: Contents) -> Result<Vec<u8>> {
-    Ok(file::pack(contents, &derive_signer(ctx.vault, community)?, ctx.now)
+    Ok(file::pack(contents, &derive_signer(ctx.vault, community)?, ctx.now.as_millis())
         .or_internal("evidence that cannot be packed")?)
 }

@@ -8,7 +8,7 @@ use yepiao_assembly::notice::{Kind, Part};
 use yepiao_assembly::relay::Enterer;
 use yepiao_assembly::scope::add_to_title;
 use yepiao_election::package;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::board::{self, BoardEntryRow};
 use yepiao_store::ids::{BoardEntryId, CommunityId, PollId};
@@ -23,7 +23,7 @@ use crate::{Context, Error, Result};
 /// One item on the board: an entry or a poll's notice.
 pub struct FeedItem {
     /// The sort key: the time of posting, then a string that breaks ties.
-    pub key: (Millis, String),
+    pub key: (Timestamp, String),
     pub kind: EntryKind,
     pub title: String,
     /// The title of a notice's poll, once the poll is public. The notices of different polls often

@@ -11,7 +11,7 @@ use yepiao_election::log::note::{KeyKind, Note, NoteSigner};
 use yepiao_store::accounts::community;
 use yepiao_store::governance::{board, board_mark};
 use yepiao_store::ids::CommunityId;
-use yepiao_store::{Millis, TextEnum as _};
+use yepiao_store::{TextEnum as _, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::base::vault::Vault;
@@ -21,7 +21,7 @@ use crate::{Context, Error, OptionExt, Result, ResultExt as _};
 pub struct BoardLog {
     pub leaves: Vec<BoardLeaf>,
     /// The time of the start leaf.
-    pub proved_from: Millis,
+    pub proved_from: Timestamp,
 }
 
 impl BoardLog {
@@ -71,10 +71,11 @@ pub fn load_log_until(
 
     // A restore is only dated once an entry follows it, so dating it keeps the log append-only.
     let restores = marks.iter().filter(|mark| mark.is_restore && mark.next_number <= last);
-    let mut restores = restores.filter_map(|mark| Some((mark.at?, mark.next_number))).peekable();
+    let mut restores =
+        restores.filter_map(|mark| Some((mark.at?.as_millis(), mark.next_number))).peekable();
     let to_leaf = |(at, next)| BoardLeaf::Restore { at, next };
 
-    let mut leaves = vec![BoardLeaf::Start { at: proved_from, next }];
+    let mut leaves = vec![BoardLeaf::Start { at: proved_from.as_millis(), next }];
     for (number, kind, posted_at, digest) in board::list_digests(ctx.conn, community, last)? {
         while let Some(restore) = restores.next_if(|(_, next_number)| *next_number <= number) {
             leaves.push(to_leaf(restore));
@@ -82,7 +83,12 @@ pub fn load_log_until(
         // A corrupt digest must appear as a rewritten entry, and must not prevent lists from
         // closing.
         let digest = digest.parse().unwrap_or_else(|_| Digest::of(digest.as_bytes()));
-        leaves.push(BoardLeaf::Entry { number, kind: kind.as_str().to_owned(), posted_at, digest });
+        leaves.push(BoardLeaf::Entry {
+            number,
+            kind: kind.as_str().to_owned(),
+            posted_at: posted_at.as_millis(),
+            digest,
+        });
     }
     leaves.extend(restores.map(to_leaf));
     Ok(BoardLog { leaves, proved_from })

@@ -9,7 +9,7 @@ use yepiao_assembly::pasted::{clean_document, clean_line};
 use yepiao_assembly::relay::Enterer;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::package::Annex;
-use yepiao_election::time::DAY_MS;
+use yepiao_store::TimeDelta;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::board::{self, BoardEntryRow, EntryState};
 use yepiao_store::governance::{board_mark, number_floor};
@@ -216,7 +216,7 @@ pub fn post_staff_entry(
     access: &CommunityAccess,
     entry: NewEntry,
 ) -> Result<PostedEntry> {
-    let since = ctx.now.saturating_sub(DAY_MS);
+    let since = ctx.now - TimeDelta::days(1);
     if usize::try_from(board::count_posted_after(ctx.conn, access.community(), since)?)?
         >= MAX_BOARD_ENTRIES_PER_DAY
     {

@@ -10,7 +10,7 @@ use yepiao_assembly::notice::Window;
 use yepiao_assembly::notice::draft::spoken;
 use yepiao_election::outcome::{MatterVerdict, Subject};
 use yepiao_election::package::AgendaItem;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 
 use crate::Result;
 use crate::governance::duties::facts::{Facts, PollFacts};
@@ -31,7 +31,7 @@ struct Decision<'f> {
     /// The position of the item, if its cost is split among the owners.
     cost_item: Option<usize>,
     /// When the votes were counted.
-    at: Millis,
+    at: Timestamp,
 }
 
 impl Decision<'_> {
@@ -164,7 +164,7 @@ fn list_company_duties(
     let is_signed = named.is_none_or(|named| has_contract_since(facts, named.at));
     // Ignore contracts that were posted before the owners last chose a company.
     let contract =
-        find_contract(facts, named.map_or(Millis::MIN, |named| named.at)).filter(|_| is_signed);
+        find_contract(facts, named.map_or(Timestamp::MIN, |named| named.at)).filter(|_| is_signed);
     if let Some(named) = named.filter(|_| !is_signed) {
         open_duties.extend(named.to_duty(day, Duty::SignContract)?);
     }
@@ -244,14 +244,14 @@ fn find_vote_duty(
 }
 
 /// Whether a new contract was posted at or after `since`. Corrections do not count as new.
-fn has_contract_since(facts: &Facts, since: Millis) -> bool {
+fn has_contract_since(facts: &Facts, since: Timestamp) -> bool {
     facts
         .list_entries(EntryKind::ServiceContract)
         .any(|(row, _)| row.corrects.is_none() && row.posted_at >= since)
 }
 
 /// Returns the latest-ending period among the contracts posted at or after `since`.
-fn find_contract(facts: &Facts, since: Millis) -> Option<Window> {
+fn find_contract(facts: &Facts, since: Timestamp) -> Option<Window> {
     let contracts = facts
         .list_current_entries(EntryKind::ServiceContract)
         .filter(|(row, _)| row.posted_at >= since);

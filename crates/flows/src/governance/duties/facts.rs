@@ -8,12 +8,11 @@ use yepiao_assembly::course::Phase;
 use yepiao_assembly::filing::MEMBERS_FOLDER;
 use yepiao_assembly::meaning::PollMeaning;
 use yepiao_election::package::{AgendaItem, Scope};
-use yepiao_election::time::DAY_MS;
-use yepiao_store::Millis;
 use yepiao_store::accounts::community::Community;
 use yepiao_store::governance::board::BoardEntryRow;
 use yepiao_store::governance::duty::{self, MeetingPlanRow, PollItemsRow};
 use yepiao_store::ids::{BoardEntryId, CommunityId, PollId, TermId};
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::committee::StoredTerm;
 use crate::base::column;
@@ -27,7 +26,7 @@ use crate::{Context, Result};
 
 /// How long after its creation a filed poll can still cause a duty. Decisions about the company
 /// have no such limit, because they say which contract is in force.
-const FOLLOW_UP_MS: Millis = 3 * 365 * DAY_MS;
+const FOLLOW_UP: TimeDelta = TimeDelta::days(3 * 365);
 
 /// The data needed to derive one community's duties.
 #[derive(Default)]
@@ -38,9 +37,9 @@ pub(super) struct Facts {
     /// The meetings of the newest term.
     pub(super) meetings: Vec<MeetingPlanRow>,
     entries: Vec<(BoardEntryRow, Remainder)>,
-    pub(super) rules_posted_at: Option<Millis>,
+    pub(super) rules_posted_at: Option<Timestamp>,
     /// When the oldest account of the property company was admitted.
-    pub(super) company_admitted_at: Option<Millis>,
+    pub(super) company_admitted_at: Option<Timestamp>,
 }
 
 pub(super) struct PollFacts {
@@ -58,9 +57,9 @@ pub(super) struct PollFacts {
 }
 
 pub(super) struct PollResult {
-    pub(super) counted_at: Millis,
+    pub(super) counted_at: Timestamp,
     /// When the winners became known, which is later than the count if a recount changed them.
-    pub(super) elected_at: Millis,
+    pub(super) elected_at: Timestamp,
     /// The outcome of each agenda item.
     pub(super) outcomes: Vec<ItemDecision>,
 }
@@ -127,7 +126,7 @@ pub(super) fn load_facts(
         communities.iter().filter_map(|(_, term)| term.map(|term| &term.id)).collect();
 
     let mut facts: HashMap<CommunityId, Facts> = HashMap::new();
-    let poll_rows = duty::list_polls(ctx.conn, &ids, ctx.now.saturating_sub(FOLLOW_UP_MS))?;
+    let poll_rows = duty::list_polls(ctx.conn, &ids, ctx.now - FOLLOW_UP)?;
     for (community, poll) in load_polls(ctx, poll_rows)? {
         facts.entry(community).or_default().polls.push(poll);
     }

@@ -28,7 +28,7 @@ use yepiao_store::governance::petition::{self, PetitionRow};
 use yepiao_store::ids::PollId;
 use yepiao_store::upkeep::overview::TickRow;
 use yepiao_store::upkeep::task;
-use yepiao_store::{Millis, TextEnum as _};
+use yepiao_store::{TextEnum as _, Timestamp};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::committee::{self, StoredTerm};
@@ -128,7 +128,7 @@ struct CommunityDay<'e> {
 }
 
 impl<'e> CommunityDay<'e> {
-    fn new(community: &'e Community, now: Millis) -> Result<Self> {
+    fn new(community: &'e Community, now: Timestamp) -> Result<Self> {
         Ok(Self {
             community,
             law: law::of_community(community)?,
@@ -136,7 +136,7 @@ impl<'e> CommunityDay<'e> {
         })
     }
 
-    fn date_at(&self, at: Millis) -> Result<Date> {
+    fn date_at(&self, at: Timestamp) -> Result<Date> {
         communities::local_date(self.community, at)
     }
 }

@@ -4,7 +4,7 @@
 use yepiao_assembly::term::length::read_years;
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::AgendaItem;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::governance::duty;
 use yepiao_store::ids::CommunityId;
 
@@ -17,7 +17,7 @@ const TITLES: [(Subject, &str); 2] =
 struct AdoptedText {
     subject: Subject,
     text: String,
-    counted_at: Millis,
+    counted_at: Timestamp,
 }
 
 /// Lists the texts of the proposals that passed in polls on the rules, oldest first.
@@ -46,7 +46,7 @@ fn list_adopted_texts(ctx: &mut Context<'_>, community: &CommunityId) -> Result<
 pub(crate) fn find_term_years(
     ctx: &mut Context<'_>,
     community: &CommunityId,
-    at: Millis,
+    at: Timestamp,
 ) -> Result<Option<u8>> {
     let texts = list_adopted_texts(ctx, community)?;
     let rules = texts.iter().rev().filter(|document| {

@@ -7,6 +7,7 @@ use yepiao_assembly::petition::PetitionRules;
 use yepiao_assembly::plan::Planner;
 use yepiao_election::package::Scope;
 use yepiao_election::rules::{Basis, Period, Ruled};
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::community::Community;
 use yepiao_store::governance::petition::PetitionRow;
 use yepiao_store::ids::PollId;
@@ -30,7 +31,7 @@ pub(crate) fn list_poll_duties(law: &Law, poll: &Poll) -> Result<Vec<OpenDuty>> 
     let rules = poll.rules.rules();
     let id = &poll.row.id;
     let title = Some(poll.title_with_scope());
-    let counted_on = polls::local_day(poll, filing.began)?;
+    let counted_on = polls::local_day(poll, Timestamp::from_millis(filing.began))?;
     let by_rule = |duty: Duty, rule: &Ruled<Period>, is_statutory: bool| {
         // If the year's holidays are unknown, this is the earliest day on which the period can end.
         let last_day = Planner::new(rules).last_day(counted_on, rule.value).ok()?;

@@ -9,13 +9,12 @@ use serde_json::Value;
 use yepiao_assembly::message::set::Decision;
 use yepiao_assembly::relay::Body;
 use yepiao_election::rules::Ruled;
-use yepiao_election::time::DAY_MS;
-use yepiao_store::StoredDate;
 use yepiao_store::accounts::community;
 use yepiao_store::base::file::File;
 use yepiao_store::governance::issue::{self, Issue, IssueState, Party};
 use yepiao_store::ids::FileId;
 use yepiao_store::owners::code::{self, RateLimit};
+use yepiao_store::{StoredDate, TimeDelta};
 use zeroize::Zeroizing;
 
 use crate::accounts::access::IssueAccess;
@@ -37,7 +36,8 @@ use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 const MAX_REPLIES: usize = 50;
 /// Limits the SMS notifications for one issue, because anybody could have entered the phone number.
 /// The interval is negative, so that an instance whose clock is behind still sends them.
-const NOTICE_LIMIT: RateLimit = RateLimit { max: 3, period: DAY_MS, min_interval: -DAY_MS };
+const NOTICE_LIMIT: RateLimit =
+    RateLimit { max: 3, period: TimeDelta::days(1), min_interval: TimeDelta::days(-1) };
 
 /// The decrypted part of an issue, limited to what the caller may see.
 pub struct IssueDetails {

@@ -27,7 +27,7 @@ use yepiao_store::accounts::community;
 use yepiao_store::governance::issue::{self, Issue, IssueScope, IssueState, Party};
 use yepiao_store::ids::{CommunityId, IssueId, NamedListId};
 use yepiao_store::owners::raiser;
-use yepiao_store::{Millis, TextEnum as _, text_enum};
+use yepiao_store::{TextEnum as _, Timestamp, text_enum};
 
 use crate::accounts::access::IssueAccess;
 use crate::accounts::communities;
@@ -49,7 +49,7 @@ text_enum! {
 /// A public progress report or the final answer.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct PublishedReply {
-    pub at: Millis,
+    pub at: Timestamp,
     /// The party that gave the reply.
     pub party: Party,
     /// Whether staff entered the reply on behalf of another party (代录).
@@ -77,11 +77,11 @@ pub struct HandlingRecord {
     pub first_due: Option<StoredDate>,
     /// When the reporter last added to the text.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub added_at: Option<Millis>,
+    pub added_at: Option<Timestamp>,
     /// When the reporter withdrew the objection, which closes it permanently.
     /// [`issue::count_withdrawn`] depends on this field's serialized name.
     #[serde(default, rename = "withdrawn", skip_serializing_if = "Option::is_none")]
-    pub withdrawn_at: Option<Millis>,
+    pub withdrawn_at: Option<Timestamp>,
 }
 
 impl HandlingRecord {
@@ -102,8 +102,8 @@ pub struct IssueProgress {
     pub is_past_first_due: bool,
     /// The deadline that the issue had when it was raised, if staff have changed it.
     pub first_due: Option<Date>,
-    pub added_at: Option<Millis>,
-    pub withdrawn_at: Option<Millis>,
+    pub added_at: Option<Timestamp>,
+    pub withdrawn_at: Option<Timestamp>,
     /// The take-downs, keyed by reply position. Key 0 refers to the summary.
     pub take_downs: HashMap<i64, Mark>,
     pub replies: Vec<PublishedReply>,

@@ -6,7 +6,7 @@ use std::collections::HashMap;
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::list::Purpose;
 use yepiao_assembly::spelling::mention::Person;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::governance::named_list::{self, CommentRow};
 
 use crate::accounts::audit::Action;
@@ -28,7 +28,7 @@ pub struct CommentAnswer {
     /// The published text of the comment: the original, or a summary if the original names a
     /// person.
     pub text: String,
-    pub at: Millis,
+    pub at: Timestamp,
 }
 
 pub struct Comment {

@@ -4,13 +4,12 @@ use yepiao_assembly::board::{EntryKind, Origin};
 use yepiao_assembly::list::disclosure::{Ending, HeadCount};
 use yepiao_assembly::list::result::{write_cancellation, write_result};
 use yepiao_assembly::list::{Purpose, State};
-use yepiao_election::time::HOUR_MS;
-use yepiao_store::Millis;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::list_end;
 use yepiao_store::governance::named_list::{self, ListRow, StoredListState};
 use yepiao_store::ids::{AccountId, CommunityId, NamedListId};
 use yepiao_store::upkeep::erasure;
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::audit::{self, Action};
 use crate::base::limits::ENVELOPE_GRACE_HOURS;
@@ -25,19 +24,19 @@ use crate::{CommunityAccess, Context, Error, Refusal, Result, inconsistent};
 const MAX_REASON_LEN: usize = 500;
 /// How long after the deadline staff can enter responses that were signed in time. A poll's
 /// envelopes have the same grace period.
-const LATE_ENTRY_MS: Millis = ENVELOPE_GRACE_HOURS.saturating_mul(HOUR_MS);
+const LATE_ENTRY: TimeDelta = TimeDelta::hours(ENVELOPE_GRACE_HOURS);
 /// The `entry_ends_at` placeholder that the migration sets for lists that were already running.
-const NOT_YET_SET: Millis = 0;
+const NOT_YET_SET: Timestamp = Timestamp::EPOCH;
 const ERASED_REASON: &str = "一直没有人结束，答复已过保存期限并已删除，无法统计。";
 
 /// Returns when late entry ends for a list with this deadline. If the deadline passed before an
 /// upgrade, the period starts at `now`.
-pub(super) fn schedule_entry_end(closes_at: Millis, now: Millis) -> Millis {
-    closes_at.max(now).saturating_add(LATE_ENTRY_MS)
+pub(super) fn schedule_entry_end(closes_at: Timestamp, now: Timestamp) -> Timestamp {
+    closes_at.max(now) + LATE_ENTRY
 }
 
 /// When a published list closes automatically. `None` if it ended under an earlier release.
-pub fn find_entry_end(list: &NamedList, now: Millis) -> Option<Millis> {
+pub fn find_entry_end(list: &NamedList, now: Timestamp) -> Option<Timestamp> {
     let (at, closes_at) = list.row.entry_ends_at.zip(list.row.closes_at)?;
     Some(if at == NOT_YET_SET { schedule_entry_end(closes_at, now) } else { at })
 }
@@ -60,7 +59,7 @@ pub fn close_due_list(
 }
 
 /// Whether a list is still open although its late entry period has ended.
-pub(super) fn is_due(row: &ListRow, now: Millis) -> bool {
+pub(super) fn is_due(row: &ListRow, now: Timestamp) -> bool {
     row.state == StoredListState::Published && row.entry_ends_at.is_some_and(|at| at <= now)
 }
 

@@ -10,7 +10,7 @@ use yepiao_assembly::list::{Purpose, Status, Way};
 use yepiao_assembly::search::Search;
 use yepiao_assembly::spelling::address;
 use yepiao_election::roll::UnitAddress;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::OwnerId;
 
 use crate::accounts::audit::Action;
@@ -33,7 +33,7 @@ pub struct Household {
     pub area: u64,
     pub has_phone: bool,
     /// How and when the voter's valid response was given, if there is one.
-    pub answered: Option<(Way, Millis)>,
+    pub answered: Option<(Way, Timestamp)>,
     /// How the withdrawal was submitted, if the voter's latest response is a withdrawal.
     pub withdrawn: Option<Way>,
 }

@@ -3,9 +3,8 @@
 
 use yepiao_election::evidence::file::{Contents, FullListFiles, ListFiles};
 use yepiao_election::log::note::Note;
-use yepiao_election::time::MINUTE_MS;
-use yepiao_store::Millis;
 use yepiao_store::ids::{CommunityId, NamedListId};
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::audit::Action;
 use crate::base::cache::Cached;
@@ -22,7 +21,7 @@ const MIN_CACHED_BYTES: usize = 128 << 10;
 struct PackedFile {
     /// The list's version, which a take-down changes.
     version: i64,
-    packed_at: Millis,
+    packed_at: Timestamp,
     bytes: Vec<u8>,
 }
 
@@ -80,7 +79,7 @@ pub fn load_public_form(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<u
     let now = ctx.now;
     if let Some(file) = ctx.cache.get::<PackedFile>(id)
         && file.version == version
-        && (0..MINUTE_MS).contains(&now.saturating_sub(file.packed_at))
+        && (TimeDelta::ZERO..TimeDelta::minutes(1)).contains(&(now - file.packed_at))
     {
         return Ok(file.bytes.clone());
     }

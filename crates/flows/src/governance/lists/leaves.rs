@@ -56,8 +56,8 @@ pub(super) fn build_opening(NamedList { row, content, figures }: &NamedList) -> 
         subject: content.subject,
         scope: content.scope.clone(),
         questions: content.questions.iter().map(to_shape).collect(),
-        opens_at,
-        closes_at,
+        opens_at: opens_at.as_millis(),
+        closes_at: closes_at.as_millis(),
         text: figures.published_wording.map_or_else(|| digest_wording(content), Ok)?,
     })
 }
@@ -132,8 +132,8 @@ fn to_leaf(
             .map(|OwnerComment { paragraph, text }| LineComment { paragraph, text }),
         is_withdrawal: statement.is_withdrawal,
         way,
-        signed_at: row.signed_at,
-        recorded_at: row.recorded_at,
+        signed_at: row.signed_at.as_millis(),
+        recorded_at: row.recorded_at.as_millis(),
         entered_by: row.entered_by.clone().map(String::from),
         corrects,
         sender: sender.map(|Sender { holder, name, phone, is_number_changed, .. }| LineSender {

@@ -8,7 +8,7 @@ use yepiao_assembly::list::{
 };
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::weight::Weight;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::account;
 use yepiao_store::governance::named_list::{self, CommentRow, LineRow};
 use yepiao_store::ids::{AccountId, FileId, IdentityCheckId, ListLineId, NamedListId, OwnerId};
@@ -97,7 +97,7 @@ pub struct NewLine {
     pub id: String,
     pub way: Way,
     /// When the owner signed.
-    pub at: Millis,
+    pub at: Timestamp,
     pub statement: Response,
     pub evidence: Evidence,
     /// The staff account that entered the response.
@@ -187,7 +187,7 @@ impl RankedLine {
             signer: self.voter.map_or(Signer::Gone(&self.row.voter), Signer::Voter),
             // The date itself may be the typing error, so treat this response as older than all the
             // voter's other responses.
-            signed_at: if self.is_mistyped { Millis::MIN } else { self.row.signed_at },
+            signed_at: if self.is_mistyped { i64::MIN } else { self.row.signed_at.as_millis() },
             number: self.row.number,
             answers: (!statement.is_withdrawal).then_some(statement.answers.as_slice()),
             source,
@@ -230,7 +230,7 @@ pub(crate) fn append_response(
     if let Some(signature) = &evidence.signature {
         room::check_disk(ctx, signature.len())?;
     }
-    let signed_at = at.min(ctx.now).max(list.row.opens_at.unwrap_or(Millis::MIN));
+    let signed_at = at.min(ctx.now).max(list.row.opens_at.unwrap_or(Timestamp::MIN));
     if !list.accepts_responses(signed_at) {
         return Err(Refusal::ListEnded.into());
     }

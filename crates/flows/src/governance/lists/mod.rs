@@ -36,7 +36,7 @@ use yepiao_assembly::list::{Content, Purpose, State, Totals};
 use yepiao_assembly::relay::Enterer;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::weight::Weight;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::community;
 use yepiao_store::base::file::File;
 use yepiao_store::governance::list_share;
@@ -114,7 +114,7 @@ impl NamedList {
         })
     }
 
-    pub fn state(&self, now: Millis) -> State {
+    pub fn state(&self, now: Timestamp) -> State {
         match self.row.state {
             StoredListState::Draft => State::Draft,
             StoredListState::Published if self.row.opens_at.is_some_and(|at| at <= now) => {
@@ -127,7 +127,7 @@ impl NamedList {
     }
 
     /// Whether an owner can answer now.
-    pub fn accepts_responses(&self, now: Millis) -> bool {
+    pub fn accepts_responses(&self, now: Timestamp) -> bool {
         self.state(now) == State::Open && self.row.closes_at.is_some_and(|at| now < at)
     }
 

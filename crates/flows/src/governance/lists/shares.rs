@@ -14,7 +14,7 @@ use yepiao_assembly::list::{Answer, Purpose, State};
 use yepiao_assembly::spelling::floor::find_floors;
 use yepiao_election::outcome::MatterVerdict;
 use yepiao_election::roll::{UnitAddress, UnitUse};
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::governance::list_share::{self, ListShares};
 
 use crate::accounts::audit::Action;
@@ -43,7 +43,7 @@ pub struct ShareSummary {
     /// Whether the shares were saved after the vote had passed. Otherwise they are an estimate.
     pub is_agreed: bool,
     pub floors: Vec<FloorShare>,
-    pub saved_at: Millis,
+    pub saved_at: Timestamp,
 }
 
 /// A flat that the list covers, with its saved weight or, if there is none, a suggested weight.
@@ -78,7 +78,7 @@ impl Cached for AmountsByUnit {
 }
 
 /// Whether the list can have cost shares: it is a recorded vote that is running or has passed.
-fn can_have_shares(list: &NamedList, now: Millis) -> bool {
+fn can_have_shares(list: &NamedList, now: Timestamp) -> bool {
     match list.state(now) {
         State::Published | State::Open => list.row.purpose == Purpose::SignedVote,
         State::Closed => {
@@ -119,7 +119,7 @@ pub(super) fn find_share_of(
     let Some(summary) = find_summary(ctx, list)? else { return Ok(None) };
 
     let cache = ctx.cache;
-    let name = format!("{} {} {}", list.row.id, summary.saved_at, summary.amount);
+    let name = format!("{} {} {}", list.row.id, summary.saved_at.as_millis(), summary.amount);
     let amounts = cache.get_or_load(&name, || -> Result<AmountsByUnit> {
         let payers = load_payers(ctx, list)?;
         let amounts = split(summary.amount, &payers);

@@ -12,7 +12,7 @@ use yepiao_election::evidence::list::{
     End, EndState, LineHashes, Opening, Restore, Voter, Voters, build_tree,
 };
 use yepiao_election::weight::Weight;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::board_mark;
 use yepiao_store::governance::list_end::{self, EndRow};
@@ -37,7 +37,7 @@ pub struct EndSummary {
     pub digest: Digest,
     /// The start of the period that the evidence covers. This is the publication time, or the
     /// upgrade time if an older release published the list.
-    pub proved_from: Millis,
+    pub proved_from: Timestamp,
 }
 
 pub(super) struct StoredEnd {
@@ -128,12 +128,12 @@ pub(super) fn list_restores(ctx: &mut Context<'_>, list: &NamedList) -> Result<V
         // The service and `yepiao restore` may both have noted the same restore. The later time
         // covers the earlier.
         restores.retain(|earlier| earlier.kept != kept);
-        restores.push(Restore { at, kept });
+        restores.push(Restore { at: at.as_millis(), kept });
     }
     Ok(restores)
 }
 
-fn find_proof_start_time(ctx: &mut Context<'_>, list: &NamedList) -> Result<Millis> {
+fn find_proof_start_time(ctx: &mut Context<'_>, list: &NamedList) -> Result<Timestamp> {
     let upgraded_at = board_mark::list(ctx.conn, &list.row.community_id)?
         .into_iter()
         .find(|mark| !mark.is_restore);
@@ -168,11 +168,11 @@ pub(super) fn sign_end(
         list: list.row.id.to_string(),
         estate: community.name,
         state: if count.is_some() { EndState::Closed } else { EndState::Cancelled },
-        ended_at: ctx.now,
+        ended_at: ctx.now.as_millis(),
         opening: opening_hash,
         size,
         root,
-        proved_from,
+        proved_from: proved_from.as_millis(),
         joined: lines
             .iter()
             .filter(|(_, content)| content.salt.is_none())

@@ -4,7 +4,7 @@ use yepiao_assembly::duties::PhoneVotes;
 use yepiao_assembly::list::{self, Purpose, State, Totals};
 use yepiao_election::outcome::MatterVerdict;
 use yepiao_election::rules::RuleSet;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::named_list::StoredListState;
 
@@ -19,13 +19,15 @@ use crate::{CommunityAccess, Context, Error, Faults, Refusal, Result, ResultExt 
 
 /// Returns the times at which a list opens and closes. For a draft, it assumes that the list is
 /// published now.
-pub fn find_schedule(ctx: &mut Context<'_>, list: &NamedList) -> Result<(Millis, Millis)> {
+pub fn find_schedule(ctx: &mut Context<'_>, list: &NamedList) -> Result<(Timestamp, Timestamp)> {
     if let Some(schedule) = list.row.opens_at.zip(list.row.closes_at) {
         return Ok(schedule);
     }
     let rules = load_rules(ctx, list)?;
-    Ok(list::schedule(rules.rules(), list.row.purpose, list.content.days, ctx.now)
-        .or_internal("a list beyond the calendar")?)
+    let (opens, closes) =
+        list::schedule(rules.rules(), list.row.purpose, list.content.days, ctx.now.as_millis())
+            .or_internal("a list beyond the calendar")?;
+    Ok((Timestamp::from_millis(opens), Timestamp::from_millis(closes)))
 }
 
 /// Whether owners can respond by phone, given the rules and the service's configuration.
@@ -92,8 +94,8 @@ pub fn publish_list(
 pub(crate) fn mark_published(
     ctx: &mut Context<'_>,
     list: &mut NamedList,
-    opens_at: Millis,
-    closes_at: Millis,
+    opens_at: Timestamp,
+    closes_at: Timestamp,
     electorate: Option<&Electorate>,
 ) -> Result<()> {
     list.row.state = StoredListState::Published;
@@ -147,7 +149,7 @@ pub(super) fn decide(list: &NamedList, totals: &Totals) -> Result<Option<MatterV
     Ok(verdict.or_internal("a signed vote whose totals do not add up")?)
 }
 
-pub(super) fn check_is_open(list: &NamedList, now: Millis) -> Result<(), Refusal> {
+pub(super) fn check_is_open(list: &NamedList, now: Timestamp) -> Result<(), Refusal> {
     match list.state(now) {
         State::Open => Ok(()),
         State::Draft | State::Published => Err(Refusal::ListNotOpen),

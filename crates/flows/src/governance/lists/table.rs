@@ -9,6 +9,7 @@ use yepiao_assembly::list::{Purpose, Status};
 use yepiao_assembly::scope::add_to_title;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::roll::UnitAddress;
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::named_list;
 
@@ -51,7 +52,7 @@ pub(super) fn store_table(
             name: voter.names.join("、"),
             area: voter.area,
             answers: line.content.statement.answers.clone(),
-            at: line.row.signed_at,
+            at: line.row.signed_at.as_millis(),
             way: line.content.way,
             marks: line.marks.clone(),
         })
@@ -61,7 +62,7 @@ pub(super) fn store_table(
     let community = community::by_id(ctx.conn, &list.row.community_id)?.ok_or(Error::NotFound)?;
     let rows_with_dates = rows
         .iter()
-        .map(|row| Ok((row, communities::local_date(&community, row.at)?)))
+        .map(|row| Ok((row, communities::local_date(&community, Timestamp::from_millis(row.at))?)))
         .collect::<Result<Vec<_>>>()?;
     let title =
         format!("{} {}", community.name, add_to_title(&list.content.title, &list.content.scope));

@@ -4,6 +4,7 @@
 use serde_json::Value;
 use yepiao_assembly::list::Purpose;
 use yepiao_assembly::message::set::Decision;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::OwnerId;
 
 use crate::accounts::audit::{self, Action};
@@ -78,7 +79,7 @@ fn notify_holders(
             phone: Some(phone),
             values: &[],
             recipient: None,
-            not_before: 0,
+            not_before: Timestamp::EPOCH,
             expires_at: None,
         })
         .collect();

@@ -9,6 +9,7 @@ use yepiao_election::evidence::signers::{People, VoterIndex};
 use yepiao_election::package::{Part, extent_covers};
 use yepiao_election::roll::{Roll, UnitAddress, masked_name};
 use yepiao_election::weight::Weight;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::{CommunityId, OwnerId, RollId};
 use yepiao_store::owners::roll;
 
@@ -63,8 +64,12 @@ fn find_current_version(ctx: &mut Context<'_>, list: &NamedList) -> Result<RollI
     let version = if row.purpose == Purpose::Petition || row.ended_at.is_some() {
         row.roll_id.clone()
     } else {
-        roll::find_latest_before(ctx.conn, &row.community_id, row.closes_at.unwrap_or(i64::MAX))?
-            .map(|version| version.id)
+        roll::find_latest_before(
+            ctx.conn,
+            &row.community_id,
+            row.closes_at.unwrap_or(Timestamp::MAX),
+        )?
+        .map(|version| version.id)
     };
     Ok(version.ok_or(Refusal::NoRoll)?)
 }

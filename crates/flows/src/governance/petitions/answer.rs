@@ -47,10 +47,10 @@ pub fn load_answer(
             answer.cancelled_poll = Some(id);
         } else {
             // If voting does not start on time, it no longer has a fixed date.
-            let begins = poll.course.begins().filter(|_| !poll.is_start_delayed(ctx.now));
+            let begins = poll.begins_at().filter(|_| !poll.is_start_delayed(ctx.now));
             answer.voting_day = begins.map(|at| polls::local_day(&poll, at)).transpose()?;
             let announced_day =
-                poll.course.begins().map(|at| polls::local_day(&poll, at)).transpose()?;
+                poll.begins_at().map(|at| polls::local_day(&poll, at)).transpose()?;
             earliest_day = poll.find_expected_start(ctx.now).or(announced_day);
             answer.poll = Some(id);
         }

@@ -28,7 +28,7 @@ const HOLDERS_PER_PART: usize = 64;
 pub(super) struct Numbers {
     /// The phone numbers, by the right holder's lookup key.
     phones: BTreeMap<OwnerId, Zeroizing<String>>,
-    /// The right holders whose phone number staff changed within [`phone_changes::MARKED_FOR_MS`]
+    /// The right holders whose phone number staff changed within [`phone_changes::MARKED_FOR`]
     /// before the petition.
     #[serde(default)]
     changed_holders: BTreeSet<OwnerId>,
@@ -85,7 +85,7 @@ impl PhoneDirectory {
             }
         }
 
-        let since = ctx.now.saturating_sub(phone_changes::MARKED_FOR_MS);
+        let since = ctx.now - phone_changes::MARKED_FOR;
         for holder in phone_changes::list_changes_since(ctx, community, since)?.into_keys() {
             if let Some(part) =
                 find_part_index(&holder, part_count).and_then(|index| parts.get_mut(index))

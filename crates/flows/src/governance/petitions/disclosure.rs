@@ -5,7 +5,7 @@
 //! changes would reveal each signer's area.
 
 use yepiao_assembly::list::LineMark;
-use yepiao_election::time::DAY_MS;
+use yepiao_store::TimeDelta;
 use yepiao_store::governance::petition::{self, UnknownNames};
 
 use crate::governance::lists::lines::RankedLine;
@@ -60,7 +60,7 @@ pub fn reduce_for_initiator(petition: &Petition, lines: &mut [RankedLine]) -> bo
 
 fn load_todays_unknown_names(ctx: &mut Context<'_>, petition: &Petition) -> Result<UnknownNames> {
     let stored = petition::load_unknown_names(ctx.conn, &petition.row.id)?;
-    Ok(if ctx.now < stored.since.saturating_add(DAY_MS) {
+    Ok(if ctx.now < stored.since + TimeDelta::days(1) {
         stored
     } else {
         UnknownNames { count: 0, since: ctx.now }

@@ -1,7 +1,7 @@
 //! Expires and erases petitions. Erasure is announced only to supervisors and is not logged, so
 //! that the committee does not learn of the petition.
 
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::governance::named_list::{self, ListRow, StoredListState};
 use yepiao_store::governance::petition;
 use yepiao_store::ids::{CommunityId, NamedListId};
@@ -11,11 +11,11 @@ use crate::governance::lists;
 use crate::{Context, Result};
 
 /// When the personal data of the petition with this list expire.
-pub(crate) fn find_expiry(list: &ListRow) -> Millis {
+pub(crate) fn find_expiry(list: &ListRow) -> Timestamp {
     match list.ended_at.or(list.closes_at) {
         Some(at) if list.state == StoredListState::Closed => add_years(at, LIST_RETENTION_YEARS),
         Some(at) => add_days(at, PETITION_RETENTION_DAYS),
-        None => Millis::MAX,
+        None => Timestamp::MAX,
     }
 }
 

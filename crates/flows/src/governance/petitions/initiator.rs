@@ -11,13 +11,12 @@ use serde::{Deserialize, Serialize};
 use yepiao_assembly::list::Way;
 use yepiao_assembly::message::set::Decision;
 use yepiao_assembly::spelling::flat;
-use yepiao_election::time::{DAY_MS, HOUR_MS};
-use yepiao_store::Millis;
 use yepiao_store::accounts::account;
 use yepiao_store::accounts::office::{self, Office};
 use yepiao_store::governance::named_list::StoredListState;
 use yepiao_store::governance::petition::{self, PetitionRow};
 use yepiao_store::ids::{AccountId, CommunityId, ListLineId, NamedListId};
+use yepiao_store::{TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::accounts::communities;
@@ -36,7 +35,7 @@ use crate::{Context, Error, Refusal, Result};
 
 /// The lifetime of a returning initiator's pass: enough for a day of collecting signatures, but
 /// short because the computer may be borrowed.
-pub(super) const PASS_TTL_MS: Millis = 12 * HOUR_MS;
+pub(super) const PASS_TTL: TimeDelta = TimeDelta::hours(12);
 /// The lifetime in days of the pass issued when a petition is opened: the petition's whole period,
 /// plus a month to print its table.
 pub(super) const OPENING_PASS_DAYS: u16 = OPEN_DAYS + 30;
@@ -76,7 +75,7 @@ impl Initiator {
         &self,
         ctx: &mut Context<'_>,
         community: &CommunityId,
-    ) -> Result<Option<Millis>> {
+    ) -> Result<Option<Timestamp>> {
         let rows = petition::list_by_community(ctx.conn, community)?;
 
         Ok(rows.iter().filter(|row| self.has_opened(row)).map(|row| row.passes_from).max())
@@ -92,7 +91,7 @@ impl Initiator {
         Ok(petition::revoke_access(ctx.conn, community, self.digest(), ctx.now)?)
     }
 
-    fn to_claims(&self, issued_at: Millis) -> Claims {
+    fn to_claims(&self, issued_at: Timestamp) -> Claims {
         Claims::Dated { phone_digest: self.0.clone(), issued_at }
     }
 
@@ -101,8 +100,8 @@ impl Initiator {
         &self,
         ctx: &Context<'_>,
         community: &CommunityId,
-    ) -> Result<(Zeroizing<String>, Millis)> {
-        let until = ctx.now.saturating_add(PASS_TTL_MS);
+    ) -> Result<(Zeroizing<String>, Timestamp)> {
+        let until = ctx.now + PASS_TTL;
         Ok((pass::write_pass(ctx, &pass_scope(community), &self.to_claims(ctx.now), until)?, until))
     }
 
@@ -113,8 +112,8 @@ impl Initiator {
         &self,
         ctx: &Context<'_>,
         community: &CommunityId,
-    ) -> Result<(Zeroizing<String>, Millis)> {
-        let until = ctx.now.saturating_add(DAY_MS.saturating_mul(OPENING_PASS_DAYS.into()));
+    ) -> Result<(Zeroizing<String>, Timestamp)> {
+        let until = ctx.now + TimeDelta::days(OPENING_PASS_DAYS.into());
         Ok((pass::write_pass(ctx, &pass_scope(community), &self.to_claims(ctx.now), until)?, until))
     }
 }
@@ -125,7 +124,7 @@ impl Initiator {
 enum Claims {
     Dated {
         phone_digest: String,
-        issued_at: Millis,
+        issued_at: Timestamp,
     },
     /// Passes from version 0.4.0 or earlier have only the digest.
     Undated(String),
@@ -150,7 +149,7 @@ impl PetitionAccess {
         };
         let (initiator, issued_at) = match claims {
             Claims::Dated { phone_digest, issued_at } => (Initiator(phone_digest), issued_at),
-            Claims::Undated(phone_digest) => (Initiator(phone_digest), 0),
+            Claims::Undated(phone_digest) => (Initiator(phone_digest), Timestamp::EPOCH),
         };
 
         if initiator.find_token_cutoff(ctx, community)?.is_some_and(|from| issued_at < from) {
@@ -236,7 +235,10 @@ pub fn find_street_office(ctx: &mut Context<'_>, petition: &Petition) -> Result<
 
 /// The name of each supervisor who has read the signers' names, with the time of their latest
 /// access.
-pub fn list_readers(ctx: &mut Context<'_>, petition: &Petition) -> Result<Vec<(String, Millis)>> {
+pub fn list_readers(
+    ctx: &mut Context<'_>,
+    petition: &Petition,
+) -> Result<Vec<(String, Timestamp)>> {
     let accesses = petition::list_name_accesses(ctx.conn, &petition.row.id)?;
     let accounts: Vec<&AccountId> = accesses.iter().map(|(account, _)| account).collect();
     let names: HashMap<AccountId, String> =
@@ -333,7 +335,7 @@ fn notify_owner(
             phone: Some(phone),
             values: &[],
             recipient: None,
-            not_before: 0,
+            not_before: Timestamp::EPOCH,
             expires_at: None,
         };
         messages::queue_unlisted(ctx, &petition.row.community_id, &new_message)?;

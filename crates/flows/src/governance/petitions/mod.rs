@@ -37,7 +37,7 @@ use yepiao_store::accounts::community;
 use yepiao_store::governance::named_list::StoredListState;
 use yepiao_store::governance::petition::{self, PetitionRow};
 use yepiao_store::ids::{CommunityId, NamedListId};
-use yepiao_store::{Millis, text_enum};
+use yepiao_store::{Timestamp, text_enum};
 
 use crate::accounts::communities;
 use crate::base::column;
@@ -74,7 +74,7 @@ impl Petition {
         Ok(Self { list: lists::load_unchecked(ctx, &row.community_id, &row.id)?, row, rules })
     }
 
-    pub fn state(&self, now: Millis) -> PetitionState {
+    pub fn state(&self, now: Timestamp) -> PetitionState {
         match self.list.row.state {
             StoredListState::Closed => PetitionState::HandedIn,
             StoredListState::Cancelled => PetitionState::Abandoned,
@@ -126,7 +126,7 @@ impl Petition {
         Ok(self.rules.due(communities::local_date(&community, at)?))
     }
 
-    fn check_is_open(&self, now: Millis) -> Result<(), Refusal> {
+    fn check_is_open(&self, now: Timestamp) -> Result<(), Refusal> {
         if self.state(now) == PetitionState::Open { Ok(()) } else { Err(Refusal::PetitionEnded) }
     }
 

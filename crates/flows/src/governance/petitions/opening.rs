@@ -5,8 +5,8 @@ use std::net::IpAddr;
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::list::{Content, Purpose, Way};
 use yepiao_assembly::petition::{PetitionKind, PetitionRules};
-use yepiao_election::time::{DAY_MS, HOUR_MS};
 use yepiao_election::weight::Weight;
+use yepiao_store::TimeDelta;
 use yepiao_store::governance::petition::{self, PetitionRow};
 use yepiao_store::ids::{CommunityId, RollId};
 use zeroize::Zeroizing;
@@ -184,8 +184,8 @@ pub fn open_petition(
     };
     let mut list = lists::insert_draft(ctx, community_id, Purpose::Petition, content, None)?;
     // Backdate the opening to tolerate clock skew between instances.
-    let opens_at = ctx.now.saturating_sub(HOUR_MS);
-    let closes_at = ctx.now.saturating_add(DAY_MS.saturating_mul(OPEN_DAYS.into()));
+    let opens_at = ctx.now - TimeDelta::hours(1);
+    let closes_at = ctx.now + TimeDelta::days(OPEN_DAYS.into());
     steps::mark_published(ctx, &mut list, opens_at, closes_at, Some(&electorate))?;
 
     let id = list.row.id.clone();

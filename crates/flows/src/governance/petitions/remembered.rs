@@ -2,14 +2,13 @@
 //! quota, so each petition has a cookie that grants access without a code. The cookie identifies
 //! the petition rather than the phone, so it gives no access to the same person's other petitions.
 
-use yepiao_election::time::DAY_MS;
-use yepiao_store::Millis;
 use yepiao_store::governance::petition;
 use yepiao_store::ids::{CommunityId, NamedListId};
+use yepiao_store::{TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::accounts::communities;
-use crate::governance::petitions::initiator::{OPENING_PASS_DAYS, PASS_TTL_MS};
+use crate::governance::petitions::initiator::{OPENING_PASS_DAYS, PASS_TTL};
 use crate::owners::pass;
 use crate::owners::remembered::{NewCookie, SEPARATOR};
 use crate::{Context, Refusal, Result};
@@ -46,7 +45,7 @@ pub fn remember(
     community: &CommunityId,
     petition: &NamedListId,
 ) -> Result<NewCookie> {
-    let until = ctx.now.saturating_add(DAY_MS.saturating_mul(OPENING_PASS_DAYS.into()));
+    let until = ctx.now + TimeDelta::days(OPENING_PASS_DAYS.into());
     let value = pass::write_pass(ctx, &cookie_scope(community), &petition, until)?;
     Ok(NewCookie { value, until, ..build_expired_cookie(petition) })
 }
@@ -57,10 +56,10 @@ pub fn resume(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     cookies: &str,
-) -> Result<Option<(Zeroizing<String>, Millis)>> {
+) -> Result<Option<(Zeroizing<String>, Timestamp)>> {
     let ids = read_cookies(ctx, community, cookies)?;
     let ids = drop_revoked(ctx, community, ids)?;
-    let until = ctx.now.saturating_add(PASS_TTL_MS);
+    let until = ctx.now + PASS_TTL;
     if ids.is_empty() {
         return Ok(None);
     }

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use yepiao_assembly::list::Way;
 use yepiao_assembly::spelling::flat;
 use yepiao_election::roll::UnitAddress;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use zeroize::Zeroizing;
 
 use crate::governance::lists::lines::{Evidence, PetitionNote, RankedLine};
@@ -116,7 +116,7 @@ pub fn issue_pass(
     claimant: &Claimant,
     challenge: &str,
     code: &str,
-) -> Result<Result<(Zeroizing<String>, Millis), Refusal>> {
+) -> Result<Result<(Zeroizing<String>, Timestamp), Refusal>> {
     let community = &petition.row.community_id;
     let identity = claimant.identity.validate()?;
 
@@ -157,7 +157,7 @@ pub fn issue_pass(
         Signer::Stated { phone, unit: identity.unit, name: identity.name, area }
     };
 
-    let until = ctx.now.saturating_add(pass::PASS_TTL_MS);
+    let until = ctx.now + pass::PASS_TTL;
     Ok(Ok((pass::write_pass(ctx, &pass_scope(petition), &signer, until)?, until)))
 }
 

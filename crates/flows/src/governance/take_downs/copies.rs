@@ -7,7 +7,7 @@ use yepiao_store::base::file::File;
 use yepiao_store::governance::take_down::{self, Subject, TakeDownRow};
 use yepiao_store::ids::{AccountId, CommunityId, TakeDownId};
 use yepiao_store::upkeep::erasure;
-use yepiao_store::{Millis, TextEnum as _};
+use yepiao_store::{TextEnum as _, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
@@ -45,7 +45,7 @@ pub struct RetainedCopy {
     pub reason: String,
     /// Each account that has read the copy, and when it last did. For a petition, this is the only
     /// log.
-    pub readers: Vec<(AccountId, Millis)>,
+    pub readers: Vec<(AccountId, Timestamp)>,
 }
 
 fn seal(ctx: &mut Context<'_>, id: &TakeDownId, copy: &RetainedCopy) -> Result<()> {

@@ -16,7 +16,7 @@ use std::collections::HashMap;
 
 use yepiao_assembly::relay::Enterer;
 use yepiao_election::package::Annex;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::governance::issue::Issue;
 use yepiao_store::governance::take_down::{self, Ground, Scope, Subject, TakeDownRow};
 use yepiao_store::ids::{BoardEntryId, NamedListId};
@@ -207,7 +207,7 @@ pub struct Mark {
     /// all were undone, this is the newest of them.
     pub row: TakeDownRow,
     /// When a take-down of this text was last undone, and in which role.
-    pub last_undoing: Option<(Millis, Enterer)>,
+    pub last_undoing: Option<(Timestamp, Enterer)>,
     /// The roles that can currently undo the take-down.
     pub undoers: Vec<Enterer>,
 }
@@ -215,7 +215,7 @@ pub struct Mark {
 impl Mark {
     /// Returns the deadline for the chair and members to undo the take-down, or `None` if they
     /// cannot.
-    pub fn find_staff_limit(&self) -> Option<Millis> {
+    pub fn find_staff_limit(&self) -> Option<Timestamp> {
         self.undoers.contains(&Enterer::Chair).then(|| undo::find_staff_limit(&self.row))
     }
 }

@@ -7,7 +7,7 @@
 use yepiao_assembly::board::Content;
 use yepiao_assembly::list;
 use yepiao_assembly::relay::Enterer;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::take_down::{self, Scope, Subject, TakeDownRow};
 use yepiao_store::governance::{board as board_rows, named_list};
@@ -25,11 +25,11 @@ use crate::governance::{board, issues, lists};
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
 /// The first moment at which the chair and the members can no longer undo their own take-down.
-pub(super) fn find_staff_limit(row: &TakeDownRow) -> Millis {
+pub(super) fn find_staff_limit(row: &TakeDownRow) -> Timestamp {
     add_days(row.taken_at, UNDO_TAKE_DOWN_DAYS)
 }
 
-fn may_undo(role: Enterer, row: &TakeDownRow, now: Millis) -> bool {
+fn may_undo(role: Enterer, row: &TakeDownRow, now: Timestamp) -> bool {
     match role {
         // The operator may not read the copies, and so publishes only what an operator took down.
         Enterer::Operator => row.taken_by == Enterer::Operator,
@@ -54,7 +54,7 @@ fn is_reversible(row: &TakeDownRow) -> bool {
 }
 
 /// Lists the roles that can undo a take-down now, assuming that it is the latest one in effect.
-pub(super) fn list_who_may_undo(row: &TakeDownRow, now: Millis) -> Vec<Enterer> {
+pub(super) fn list_who_may_undo(row: &TakeDownRow, now: Timestamp) -> Vec<Enterer> {
     let is_possible = row.undone_at.is_none() && row.erase_at.is_some() && is_reversible(row);
     let roles = [Enterer::Chair, Enterer::Member, Enterer::Supervisor, Enterer::Operator];
     roles.into_iter().filter(|role| is_possible && may_undo(*role, row, now)).collect()

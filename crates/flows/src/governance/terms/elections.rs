@@ -9,7 +9,7 @@ use yepiao_assembly::term::{
     Candidacy, Event, EventKind, Member, Standing, Term, TiedSeats, add_years,
 };
 use yepiao_election::package::Scope;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::term;
 use yepiao_store::ids::{CommunityId, PollId};
@@ -90,7 +90,7 @@ pub(crate) fn apply_tie_draw(ctx: &mut Context<'_>, poll: &PollId) -> Result<()>
     Ok(())
 }
 
-pub(super) fn find_final_time(ctx: &mut Context<'_>, poll: &Poll) -> Result<Millis> {
+pub(super) fn find_final_time(ctx: &mut Context<'_>, poll: &Poll) -> Result<Timestamp> {
     let final_at = poll_step::ended_at(ctx.conn, &poll.row.id)?;
     final_at.or_inconsistent(poll, "is final but has no final step")
 }

@@ -1,6 +1,6 @@
 //! Finds out who approved an owner's registration.
 
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::{account, audit};
 use yepiao_store::ids::{ClaimId, CommunityId, OwnerId};
 use yepiao_store::owners::claim;
@@ -15,7 +15,7 @@ const MAX_CLAIMS: i64 = 50;
 pub struct Approval {
     /// The staff member's name.
     pub by: String,
-    pub at: Millis,
+    pub at: Timestamp,
 }
 
 /// Returns the approval, if one of this right holder's claims was confirmed at exactly this time.
@@ -23,7 +23,7 @@ pub(crate) fn find_approval_at(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     holder: &OwnerId,
-    at: Millis,
+    at: Timestamp,
 ) -> Result<Option<Approval>> {
     let filed = claim::list_by_holder(ctx.conn, community, holder, MAX_CLAIMS)?;
     let ids: Vec<&ClaimId> = filed.iter().map(|(id, _)| id).collect();

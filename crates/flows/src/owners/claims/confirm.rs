@@ -11,7 +11,7 @@ use zeroize::Zeroizing;
 use crate::accounts::audit::{self, Action};
 use crate::base::{fields, files};
 use crate::owners::claims::review::{address, get, load_undecided_claim, save_decision};
-use crate::owners::claims::{PersonalData, RETENTION_MS, late};
+use crate::owners::claims::{PersonalData, RETENTION, late};
 use crate::owners::messages;
 use crate::owners::phone_changes::{self, Cause, PhoneUpdate};
 use crate::owners::rolls::contact::{GivenNumbers, GivenPhones};
@@ -143,7 +143,7 @@ pub fn confirm(
         reason: None,
         person: Some(person.with_answer(answer)?.seal(ctx, id)?),
         roll_id: Some(roll_id.clone()),
-        erase_at: Some(ctx.now.saturating_add(RETENTION_MS)),
+        erase_at: Some(ctx.now + RETENTION),
     };
     save_decision(ctx, &claim, &decision)?;
     claim::set_holder(ctx.conn, id, &holder)?;

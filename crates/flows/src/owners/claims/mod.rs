@@ -33,12 +33,11 @@ pub use undo::undo;
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::serial::Serial;
-use yepiao_election::time::DAY_MS;
 use yepiao_store::accounts::community;
 use yepiao_store::base::file::File;
 use yepiao_store::ids::{ClaimId, CommunityId, FileId};
 use yepiao_store::owners::claim::{self, Basis, Claim, ClaimStatus, Decision, NewClaim};
-use yepiao_store::{Millis, StoreError};
+use yepiao_store::{StoreError, TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::accounts::audit;
@@ -49,8 +48,8 @@ use crate::{Context, Error, Refusal, Result, StorageLocation};
 
 /// The column that stores a claimant's encrypted personal data.
 const PERSON_COLUMN: &str = "claims.person";
-/// How long a decided claim is kept, in milliseconds.
-const RETENTION_MS: Millis = expiry::CLAIM_RETENTION_DAYS * DAY_MS;
+/// How long a decided claim is kept.
+const RETENTION: TimeDelta = TimeDelta::days(expiry::CLAIM_RETENTION_DAYS);
 /// Maximum number of undecided claims in one community ([`Submitter::may_submit`]). It is more than
 /// the number of units sold per year in the largest community.
 const MAX_PENDING_CLAIMS: i64 = 2000;
@@ -272,7 +271,11 @@ pub(crate) fn erase(ctx: &mut Context<'_>, id: &ClaimId) -> Result<()> {
 }
 
 /// Postpones the erasure of a decided claim's personal data and documents.
-pub(crate) fn postpone_erasure(ctx: &mut Context<'_>, id: &ClaimId, until: Millis) -> Result<()> {
+pub(crate) fn postpone_erasure(
+    ctx: &mut Context<'_>,
+    id: &ClaimId,
+    until: Timestamp,
+) -> Result<()> {
     claim::postpone_erasure(ctx.conn, id, until)?;
     files::set_expiry(ctx, Owner(Kind::Claim, id), Some(until))
 }

@@ -8,21 +8,20 @@ use jiff::civil::{Date, DateTime};
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::name;
 use yepiao_election::serial::Serial;
-use yepiao_election::time::{DAY_MS, to_beijing_time};
-use yepiao_store::Millis;
 use yepiao_store::ids::{ClaimId, CommunityId, OwnerId};
 use yepiao_store::owners::claim::{self, Claim, ClaimStatus, Holders};
+use yepiao_store::{TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::base::{fields, token};
 use crate::owners::claims::PersonalData;
 use crate::owners::codes::{self, CodeScope, Purpose, SentCode};
-use crate::owners::pass::{self, Owner, PASS_TTL_MS};
+use crate::owners::pass::{self, Owner, PASS_TTL};
 use crate::owners::rolls;
 use crate::{Context, Error, Refusal, Result};
 
 /// Staff have three days to answer a request to change a phone number.
-const PHONE_CHANGE_DUE_MS: Millis = 3 * DAY_MS;
+const PHONE_CHANGE_DUE: TimeDelta = TimeDelta::days(3);
 /// Maximum number of claims listed for one person. The limit is needed because a stranger can file
 /// many claims with someone else's phone number.
 const MAX_LISTED: u8 = 50;
@@ -113,12 +112,7 @@ pub fn issue_pass(
     rows.extend(claim::list_without_phone_key(ctx.conn, community)?);
     let claims = select_own(ctx, rows, |_, person| person.phone == phone)?;
 
-    let secret = pass::write_pass(
-        ctx,
-        &phone_pass_scope(community),
-        &key,
-        ctx.now.saturating_add(PASS_TTL_MS),
-    )?;
+    let secret = pass::write_pass(ctx, &phone_pass_scope(community), &key, ctx.now + PASS_TTL)?;
     Ok(Ok(PhonePass { secret, claims }))
 }
 
@@ -219,8 +213,8 @@ pub fn find_to_erase(ctx: &mut Context<'_>, number: &str, secret: &str) -> Resul
 }
 
 /// Returns the deadline for answering a phone number change requested at `filed_at`.
-pub fn to_due_day(filed_at: Millis) -> Option<Date> {
-    to_beijing_time(filed_at.saturating_add(PHONE_CHANGE_DUE_MS)).map(DateTime::date)
+pub fn to_due_day(filed_at: Timestamp) -> Option<Date> {
+    (filed_at + PHONE_CHANGE_DUE).to_beijing().map(DateTime::date)
 }
 
 /// Returns the deadline for answering a claim. Only pending phone number changes have one.

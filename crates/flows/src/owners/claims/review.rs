@@ -11,7 +11,7 @@ use zeroize::Zeroizing;
 use crate::accounts::audit::{self, Action};
 use crate::base::fields;
 use crate::base::files::{self, Kind, Owner};
-use crate::owners::claims::{PersonalData, RETENTION_MS};
+use crate::owners::claims::{PersonalData, RETENTION};
 use crate::owners::messages;
 use crate::owners::rolls::{self, UnitContent, amend};
 use crate::{CommunityAccess, Context, Error, OptionExt, Refusal, Result};
@@ -153,7 +153,7 @@ pub fn reject(
         reason: Some(reason),
         person: Some(person.with_answer(answer)?.seal(ctx, id)?),
         roll_id: None,
-        erase_at: Some(ctx.now.saturating_add(RETENTION_MS)),
+        erase_at: Some(ctx.now + RETENTION),
     };
     save_decision(ctx, &claim, &decision)?;
 

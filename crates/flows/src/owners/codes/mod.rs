@@ -37,33 +37,33 @@ use subtle::ConstantTimeEq as _;
 use yepiao_assembly::message::kind::Kind;
 use yepiao_assembly::message::phone::takes_sms;
 use yepiao_assembly::message::text::COMMUNITY_PURPOSE;
-use yepiao_assembly::message::turn::{KEPT, next_turn};
+use yepiao_assembly::message::turn::KEPT;
 use yepiao_election::serial::typed_characters;
-use yepiao_election::time::DAY_MS;
-use yepiao_store::Millis;
 use yepiao_store::accounts::community::{self, Community};
 use yepiao_store::ids::CommunityId;
 use yepiao_store::owners::code::{self, OneTimeCode, PhoneCodeCounter, RateLimit};
+use yepiao_store::{TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::base::{column, fields, token};
 use crate::owners::messages::{self, NewMessage};
+use crate::owners::send_times::next_turn;
 use crate::owners::sms_budget::{self, Share};
 use crate::{Context, Error, Refusal};
 
-/// How long a code is valid, in milliseconds. The message template states the same time.
-pub const CODE_TTL_MS: Millis = 10 * 60_000;
+/// How long a code is valid. The message template states the same time.
+pub const CODE_TTL: TimeDelta = TimeDelta::minutes(10);
 /// Maximum number of attempts per code request.
 const MAX_ATTEMPTS: i64 = 5;
-/// Minimum time between two codes for the same subject, in milliseconds.
-const MIN_INTERVAL_MS: Millis = 60_000;
+/// Minimum time between two codes for the same subject.
+const MIN_INTERVAL: TimeDelta = TimeDelta::minutes(1);
 /// The rate limit for codes per subject. Exceeding it can be reported to the caller, because that
 /// reveals nothing about the roll.
 const SUBJECT_RATE_LIMIT: RateLimit =
-    RateLimit { max: 10, period: DAY_MS, min_interval: MIN_INTERVAL_MS };
-/// Maximum time that a code may wait until it can be sent to the phone, in milliseconds. Users
-/// would not wait longer.
-const MAX_SEND_DELAY_MS: Millis = 5 * 60_000;
+    RateLimit { max: 10, period: TimeDelta::days(1), min_interval: MIN_INTERVAL };
+/// Maximum time that a code may wait until it can be sent to the phone. Users would not wait
+/// longer.
+const MAX_SEND_DELAY: TimeDelta = TimeDelta::minutes(5);
 /// Maximum number of codes per phone per day for callers without a slip. Carriers deliver at most
 /// ten a day.
 const MAX_DAILY_CODES_WITHOUT_SLIP: usize = 7;
@@ -146,14 +146,14 @@ pub struct SentCode {
     /// A secret that the client must send back with the code, so that nobody can use up another
     /// person's attempts.
     pub challenge: Zeroizing<String>,
-    pub expires_at: Millis,
+    pub expires_at: Timestamp,
     /// The earliest time for a resend. Only one resend is allowed.
-    pub resend_at: Millis,
+    pub resend_at: Timestamp,
     /// The send time that is reported to the caller. A delay due to throttling is included only if
     /// the caller has a slip.
-    pub sent_at: Millis,
-    /// Milliseconds until the code is sent.
-    pub delay_ms: Millis,
+    pub sent_at: Timestamp,
+    /// The time until the code is sent.
+    pub delay: TimeDelta,
 }
 
 /// Generates a uniformly random six-digit code.
@@ -224,12 +224,12 @@ fn send_from_share(
     let entered_key =
         recipient.as_ref().map(|(phone, _)| derive_entered_key(ctx, scope.purpose, phone));
 
-    let delay_ms = recipient
+    let delay = recipient
         .as_ref()
         .filter(|_| requires_slip(scope.purpose))
-        .map_or(0, |(_, send_at)| send_at.saturating_sub(ctx.now));
-    let sent_at = ctx.now.saturating_add(delay_ms);
-    let expires_at = sent_at.saturating_add(CODE_TTL_MS);
+        .map_or(TimeDelta::ZERO, |(_, send_at)| *send_at - ctx.now);
+    let sent_at = ctx.now + delay;
+    let expires_at = sent_at + CODE_TTL;
 
     let code = generate_and_send_code(ctx, scope, recipient, expires_at, share)?;
     let digest = code_digest(ctx, scope.purpose, &id, phone, &code);
@@ -250,13 +250,7 @@ fn send_from_share(
     delete_expired(ctx)?;
     code::add(ctx.conn, &row)?;
     Ok((
-        SentCode {
-            challenge,
-            expires_at,
-            resend_at: sent_at.saturating_add(MIN_INTERVAL_MS),
-            sent_at,
-            delay_ms,
-        },
+        SentCode { challenge, expires_at, resend_at: sent_at + MIN_INTERVAL, sent_at, delay },
         is_queued,
     ))
 }
@@ -264,7 +258,7 @@ fn send_from_share(
 /// Deletes expired codes, and rate limit counters that are older than a day.
 pub fn delete_expired(ctx: &mut Context<'_>) -> Result<(), Error> {
     code::delete_expired(ctx.conn, ctx.now)?;
-    Ok(code::delete_old_counters(ctx.conn, ctx.now.saturating_sub(DAY_MS))?)
+    Ok(code::delete_old_counters(ctx.conn, ctx.now - TimeDelta::days(1))?)
 }
 
 /// Keeps a rate limit that was reached by a fast clock from lasting until that date.
@@ -304,7 +298,7 @@ fn resend_for(
     let code = generate_and_send_code(ctx, scope, recipient, expires_at, share)?;
     let digest = code_digest(ctx, scope.purpose, &id, phone, &code);
 
-    let sent_before = ctx.now.saturating_sub(MIN_INTERVAL_MS);
+    let sent_before = ctx.now - MIN_INTERVAL;
     let expires_at = code::add_second_code(ctx.conn, &id, ctx.now, sent_before, &digest)?
         .ok_or(Refusal::CodeSentTwice)?;
     Ok(SentCode {
@@ -312,7 +306,7 @@ fn resend_for(
         expires_at,
         resend_at: expires_at,
         sent_at: ctx.now,
-        delay_ms: 0,
+        delay: TimeDelta::ZERO,
     })
 }
 
@@ -457,10 +451,10 @@ fn consume_rate_limit(
 }
 
 /// A phone number and the time at which a code can be sent to it.
-type SendSlot = (Zeroizing<String>, Millis);
+type SendSlot = (Zeroizing<String>, Timestamp);
 
 /// Returns the past and scheduled send times stored in a counter, in ascending order.
-fn read_send_times(counter: Option<&PhoneCodeCounter>) -> Result<Vec<Millis>, Error> {
+fn read_send_times(counter: Option<&PhoneCodeCounter>) -> Result<Vec<Timestamp>, Error> {
     Ok(match counter.map(|row| (&row.turns, row.last_at)) {
         Some((Some(slots), _)) => column::from_json("code_limits.turns", slots)?,
         Some((None, last)) => vec![last],
@@ -468,8 +462,8 @@ fn read_send_times(counter: Option<&PhoneCodeCounter>) -> Result<Vec<Millis>, Er
     })
 }
 
-fn count_last_day(times: &[Millis], now: Millis) -> usize {
-    times.iter().filter(|at| **at > now.saturating_sub(DAY_MS)).count()
+fn count_last_day(times: &[Timestamp], now: Timestamp) -> usize {
+    times.iter().filter(|at| **at > now - TimeDelta::days(1)).count()
 }
 
 /// Adds a time to a phone's counter, which the caller has read as `previous`.
@@ -477,7 +471,7 @@ fn add_time(
     ctx: &mut Context<'_>,
     key: &str,
     previous: Option<&PhoneCodeCounter>,
-    at: Millis,
+    at: Timestamp,
 ) -> Result<(), Error> {
     let mut times = read_send_times(previous)?;
     times.push(at);
@@ -544,7 +538,7 @@ fn reserve_slot(
     all_times.extend_from_slice(&send_times);
     all_times.sort_unstable();
     let send_at = next_turn(&all_times, ctx.now);
-    if send_at.saturating_sub(ctx.now) > MAX_SEND_DELAY_MS {
+    if send_at - ctx.now > MAX_SEND_DELAY {
         return if requires_slip(scope.purpose) {
             Err(Refusal::PhoneBusy { until: send_at }.into())
         } else {
@@ -561,7 +555,7 @@ fn generate_and_send_code(
     ctx: &mut Context<'_>,
     scope: CodeScope<'_>,
     recipient: Option<SendSlot>,
-    expires_at: Millis,
+    expires_at: Timestamp,
     share: Share,
 ) -> Result<Zeroizing<String>, Error> {
     let code = generate_code(ctx.rng);

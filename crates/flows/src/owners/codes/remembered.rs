@@ -4,17 +4,16 @@
 //! of the phone's daily limit is reserved for a remembered browser. That browser has proved access
 //! to the phone before, so it is also told when a limit applies.
 
-use yepiao_assembly::message::turn::next_turn;
-use yepiao_election::time::DAY_MS;
-use yepiao_store::Millis;
 use yepiao_store::owners::code;
+use yepiao_store::{TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use super::{
-    CodeScope, MAX_DAILY_CODES_WITHOUT_SLIP, MAX_SEND_DELAY_MS, Requester, SentCode, budget_share,
+    CodeScope, MAX_DAILY_CODES_WITHOUT_SLIP, MAX_SEND_DELAY, Requester, SentCode, budget_share,
     derive_phone_key, load_community, read_send_times, resend_for, send_from_share,
 };
 use crate::base::fields;
+use crate::owners::send_times::next_turn;
 use crate::owners::sms_budget;
 use crate::{Context, Result};
 
@@ -45,15 +44,15 @@ pub(in crate::owners) fn has_budget(ctx: &mut Context<'_>, scope: CodeScope<'_>)
 pub(in crate::owners) fn find_limit_end(
     ctx: &mut Context<'_>,
     phone: &str,
-) -> Result<Option<Millis>> {
+) -> Result<Option<Timestamp>> {
     let phone = Zeroizing::new(fields::phone(phone)?);
     let key = derive_phone_key(ctx, &phone);
     let times = read_send_times(code::find_phone_counter(ctx.conn, &key)?.as_ref())?;
 
     let oldest_counted = times.iter().nth_back(MAX_DAILY_CODES_WITHOUT_SLIP.saturating_sub(1));
-    let daily_end = oldest_counted.map(|at| at.saturating_add(DAY_MS)).filter(|end| *end > ctx.now);
+    let daily_end = oldest_counted.map(|at| *at + TimeDelta::days(1)).filter(|end| *end > ctx.now);
     let turn = next_turn(&times, ctx.now);
-    let carrier_end = (turn.saturating_sub(ctx.now) > MAX_SEND_DELAY_MS).then_some(turn);
+    let carrier_end = (turn - ctx.now > MAX_SEND_DELAY).then_some(turn);
 
     Ok(daily_end.max(carrier_end))
 }

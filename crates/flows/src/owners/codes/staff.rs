@@ -7,16 +7,15 @@
 
 use subtle::ConstantTimeEq as _;
 use yepiao_election::serial::typed_characters;
-use yepiao_election::time::DAY_MS;
-use yepiao_store::Millis;
 use yepiao_store::accounts::sign_in::{self, SignInEvent};
 use yepiao_store::accounts::staff_code::{self, StaffCode};
 use yepiao_store::accounts::{account, company_staff, membership, office};
 use yepiao_store::ids::AccountId;
 use yepiao_store::owners::code::{self, RateLimit};
+use yepiao_store::{TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
-use super::{CODE_TTL_MS, MAX_ATTEMPTS, MIN_INTERVAL_MS, generate_code};
+use super::{CODE_TTL, MAX_ATTEMPTS, MIN_INTERVAL, generate_code};
 use crate::accounts::audit::{self, Action};
 use crate::accounts::roles::Role;
 use crate::accounts::second_factor::{self, CodeRecipient, EnteredCode};
@@ -24,17 +23,22 @@ use crate::owners::sms_budget::{self, Share};
 use crate::{Context, Refusal, Result};
 
 /// Limits the codes from one account to one phone. Carriers would drop any further codes.
-const PHONE_LIMIT: RateLimit = RateLimit { max: 10, period: DAY_MS, min_interval: MIN_INTERVAL_MS };
+const PHONE_LIMIT: RateLimit =
+    RateLimit { max: 10, period: TimeDelta::days(1), min_interval: MIN_INTERVAL };
 /// Limits the codes that one account can send to manually entered numbers.
-const TYPED_LIMIT: RateLimit = RateLimit { max: 5, period: DAY_MS, min_interval: 0 };
+const TYPED_LIMIT: RateLimit =
+    RateLimit { max: 5, period: TimeDelta::days(1), min_interval: TimeDelta::ZERO };
 /// Limits the codes for one [`Group`], so that a chair who creates many accounts cannot use up
 /// everyone else's sign-in messages. The interval is negative to allow for requests that are
 /// processed out of order.
-const GROUP_LIMIT: RateLimit = RateLimit { max: 600, period: DAY_MS, min_interval: -DAY_MS };
+const GROUP_LIMIT: RateLimit =
+    RateLimit { max: 600, period: TimeDelta::days(1), min_interval: TimeDelta::days(-1) };
 /// Limits the codes that one [`Group`] can send to unverified numbers.
-const UNVERIFIED_LIMIT: RateLimit = RateLimit { max: 200, period: DAY_MS, min_interval: -DAY_MS };
+const UNVERIFIED_LIMIT: RateLimit =
+    RateLimit { max: 200, period: TimeDelta::days(1), min_interval: TimeDelta::days(-1) };
 /// Limits the password reset notices sent to one account.
-const RESET_NOTICE_LIMIT: RateLimit = RateLimit { max: 3, period: DAY_MS, min_interval: 0 };
+const RESET_NOTICE_LIMIT: RateLimit =
+    RateLimit { max: 3, period: TimeDelta::days(1), min_interval: TimeDelta::ZERO };
 /// Lifetime of an operator-issued code, in minutes. It allows time to pass the code on by phone.
 pub const OPERATOR_CODE_MINUTES: i64 = 30;
 /// The placeholder used instead of a phone number for operator-issued codes.
@@ -48,8 +52,8 @@ pub struct IssuedCode {
     share: Share,
     pub phone: Zeroizing<String>,
     pub code: Zeroizing<String>,
-    pub expires_at: Millis,
-    pub resend_at: Millis,
+    pub expires_at: Timestamp,
+    pub resend_at: Timestamp,
 }
 
 fn digest_recipient(ctx: &Context<'_>, account: &AccountId, phone: &str) -> String {
@@ -64,7 +68,7 @@ fn digest_code(ctx: &Context<'_>, id: &str, code: &str) -> String {
 fn store_code(
     ctx: &mut Context<'_>,
     recipient_digest: String,
-    expires_at: Millis,
+    expires_at: Timestamp,
 ) -> Result<(String, Zeroizing<String>)> {
     let id = ctx.new_uuid();
     let code = generate_code(ctx.rng);
@@ -132,8 +136,8 @@ pub fn create(ctx: &mut Context<'_>, recipient: &CodeRecipient) -> Result<Issued
         }
     }
 
-    let expires_at = ctx.now.saturating_add(CODE_TTL_MS);
-    let resend_at = ctx.now.saturating_add(MIN_INTERVAL_MS);
+    let expires_at = ctx.now + CODE_TTL;
+    let resend_at = ctx.now + MIN_INTERVAL;
     let (id, code) = store_code(ctx, recipient_digest, expires_at)?;
     sms_budget::spend(ctx, share)?;
 
@@ -160,13 +164,13 @@ pub fn cancel(ctx: &mut Context<'_>, issued: &IssuedCode) -> Result<()> {
 
     // Always refund the SMS quota, or one account with a number that the provider rejects could use
     // it up for everyone.
-    sms_budget::refund(ctx, issued.share, issued.expires_at.saturating_sub(CODE_TTL_MS))
+    sms_budget::refund(ctx, issued.share, issued.expires_at - CODE_TTL)
 }
 
 /// Creates a code for the operator to give to someone who cannot receive SMS.
 pub fn create_from_cli(ctx: &mut Context<'_>, account: &AccountId) -> Result<Zeroizing<String>> {
     let recipient_digest = digest_recipient(ctx, account, OPERATOR);
-    let expires_at = ctx.now.saturating_add(OPERATOR_CODE_MINUTES.saturating_mul(60_000));
+    let expires_at = ctx.now + TimeDelta::minutes(OPERATOR_CODE_MINUTES);
     let (_, code) = store_code(ctx, recipient_digest, expires_at)?;
     audit::record_in_service(ctx, None, Action::SignInCodeMade, account, &[])?;
     Ok(code)

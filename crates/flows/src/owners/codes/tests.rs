@@ -7,7 +7,7 @@ use rand_core::SeedableRng as _;
 use yepiao_assembly::message::text::Text;
 use yepiao_store::accounts::community::{self, Community};
 use yepiao_store::ids::CommunityId;
-use yepiao_store::{self as store, Connection};
+use yepiao_store::{self as store, Connection, TimeDelta, Timestamp};
 
 use super::*;
 use crate::base::cache::Cache;
@@ -26,7 +26,7 @@ static SCOPE: LazyLock<CodeScope<'static>> = LazyLock::new(|| CodeScope {
 /// An in-memory database with two communities, plus a clock and a vault.
 struct Fixture {
     conn: Connection,
-    now: Millis,
+    now: Timestamp,
     rng: ChaCha20Rng,
     vault: Vault,
     cache: Cache,
@@ -44,7 +44,7 @@ impl Fixture {
                 address: "湖光路".into(),
                 rules: "national".into(),
                 time_zone: "Asia/Shanghai".into(),
-                created_at: 0,
+                created_at: Timestamp::EPOCH,
                 group_formed_on: None,
                 rehearsal_of: None,
                 wipe_at: None,
@@ -57,7 +57,7 @@ impl Fixture {
         let vault = Vault::new(&Secrets::demo()).unwrap();
         Self {
             conn,
-            now: 1_800_000_000_000,
+            now: Timestamp::from_millis(1_800_000_000_000),
             rng: ChaCha20Rng::from_seed([5; 32]),
             vault,
             cache: Cache::default(),
@@ -112,7 +112,7 @@ impl Fixture {
     }
 
     fn advance(&mut self, seconds: i64) {
-        self.now += seconds * 1000;
+        self.now = self.now + TimeDelta::seconds(seconds);
     }
 }
 
@@ -134,7 +134,10 @@ fn wrong_code(code: &str) -> String {
 fn a_code_can_be_used_only_once() {
     let mut fixture = Fixture::new();
     let sent = fixture.send(*SCOPE, Some(PHONE)).unwrap();
-    assert_eq!((sent.expires_at - fixture.now, sent.resend_at - fixture.now), (600_000, 60_000));
+    assert_eq!(
+        (sent.expires_at - fixture.now, sent.resend_at - fixture.now),
+        (TimeDelta::minutes(10), TimeDelta::minutes(1))
+    );
 
     let code = fixture.codes().remove(0);
     assert!(code.len() == 6 && code.bytes().all(|b| b.is_ascii_digit()), "{code}");
@@ -180,7 +183,7 @@ fn petition_codes_wait_for_other_codes_but_never_delay_them() {
     let petition = CodeScope { purpose: Purpose::Petition, ..*SCOPE };
     fixture.send(petition, Some(PHONE)).unwrap();
     fixture.advance(30);
-    assert_eq!(fixture.send(voter("1"), Some(PHONE)).unwrap().delay_ms, 0);
+    assert_eq!(fixture.send(voter("1"), Some(PHONE)).unwrap().delay, TimeDelta::ZERO);
     assert_eq!(fixture.codes().len(), 2);
 
     fixture.advance(35);
@@ -283,11 +286,16 @@ fn observe(phone: Option<&str>) -> Vec<String> {
     let mut fixture = Fixture::new();
     let mut observations = Vec::new();
     let sent = fixture.send(*SCOPE, phone).unwrap();
-    observations.push(format!("{} {} {}", sent.challenge.len(), sent.expires_at, sent.resend_at));
+    observations.push(format!(
+        "{} {:?} {:?}",
+        sent.challenge.len(),
+        sent.expires_at,
+        sent.resend_at
+    ));
     observations.push(format!("{:?}", expect_refusal(fixture.send(*SCOPE, phone))));
     fixture.advance(60);
     let resent = fixture.resend(&sent, phone).unwrap();
-    observations.push(format!("{} {}", resent.expires_at, resent.resend_at));
+    observations.push(format!("{:?} {:?}", resent.expires_at, resent.resend_at));
     let valid_codes = fixture.codes();
     for guess in 0..6 {
         let guess = format!("{guess:06}");
@@ -299,7 +307,7 @@ fn observe(phone: Option<&str>) -> Vec<String> {
         observations.push(
             fixture
                 .send(*SCOPE, phone)
-                .map_or_else(|error| format!("{error:?}"), |sent| sent.expires_at.to_string()),
+                .map_or_else(|error| format!("{error:?}"), |sent| format!("{:?}", sent.expires_at)),
         );
     }
     observations
@@ -324,8 +332,8 @@ fn a_second_code_to_a_shared_phone_is_delayed_and_the_delay_is_reported() {
     let first = fixture.send(voter("1"), Some(PHONE)).unwrap();
     let second = fixture.send(voter("2"), Some(PHONE)).unwrap();
     assert_eq!(
-        (first.delay_ms, second.delay_ms, second.sent_at - fixture.now),
-        (0, 62_000, 62_000)
+        (first.delay, second.delay, second.sent_at - fixture.now),
+        (TimeDelta::ZERO, TimeDelta::seconds(62), TimeDelta::seconds(62))
     );
     assert_eq!(fixture.codes().len(), 1);
 
@@ -344,7 +352,7 @@ fn voters_are_told_when_to_retry_after_a_phone_reaches_its_code_limit() {
     let mut sent = 0;
     let mut subject = 0;
     let start = fixture.now;
-    while fixture.now < start + 3 * 3_600_000 {
+    while fixture.now < start + TimeDelta::hours(3) {
         subject += 1;
         match fixture.send(voter(&subject.to_string()), Some(PHONE)) {
             Ok(_) => sent += 1,
@@ -359,7 +367,11 @@ fn voters_are_told_when_to_retry_after_a_phone_reaches_its_code_limit() {
     }
 
     assert_eq!(sent, 10);
-    assert_eq!(fixture.now, start + 24 * 3_600_000 + 2_000, "a day after the first");
+    assert_eq!(
+        fixture.now,
+        start + TimeDelta::days(1) + TimeDelta::seconds(2),
+        "a day after the first"
+    );
     fixture.send(voter("the next day"), Some(PHONE)).unwrap();
 }
 
@@ -370,8 +382,8 @@ fn requesting_a_code_by_name_does_not_reveal_other_messages_to_the_phone() {
         let subject = format!("subject {n}");
         let sent = fixture.send(CodeScope { subject: &subject, ..*SCOPE }, Some(PHONE)).unwrap();
         assert_eq!(
-            (sent.delay_ms, sent.sent_at, sent.expires_at),
-            (0, fixture.now, fixture.now + 600_000)
+            (sent.delay, sent.sent_at, sent.expires_at),
+            (TimeDelta::ZERO, fixture.now, fixture.now + TimeDelta::minutes(10))
         );
     }
 
@@ -405,7 +417,9 @@ fn each_purpose_selects_its_own_sms_template() {
 #[test]
 fn codes_are_sent_immediately_even_at_night() {
     let mut fixture = Fixture::new();
-    fixture.now = "2026-03-17T23:30:00+08:00".parse::<jiff::Timestamp>().unwrap().as_millisecond();
+    fixture.now = Timestamp::from_millis(
+        "2026-03-17T23:30:00+08:00".parse::<jiff::Timestamp>().unwrap().as_millisecond(),
+    );
     fixture.send(*SCOPE, Some(PHONE)).unwrap();
     assert_eq!(fixture.codes().len(), 1);
 }

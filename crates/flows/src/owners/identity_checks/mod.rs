@@ -9,12 +9,11 @@ pub mod requests;
 use std::collections::HashMap;
 
 use yepiao_election::roll::UnitAddress;
-use yepiao_election::time::DAY_MS;
-use yepiao_store::Millis;
 use yepiao_store::accounts::community;
 use yepiao_store::ids::{AccountId, CommunityId, IdentityCheckId, PollId};
 use yepiao_store::owners::identity_check::{self, CheckEnd, CheckRow};
 use yepiao_store::owners::{check_request, roll};
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::committee;
@@ -25,7 +24,7 @@ use crate::owners::pass::Owner;
 use crate::owners::rolls::{Unit, voting_names};
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
-pub(crate) const VALID_FOR_MS: Millis = 180 * DAY_MS;
+pub(crate) const VALID_FOR: TimeDelta = TimeDelta::days(180);
 pub(crate) const RETENTION_YEARS: i64 = 3;
 /// How many of an owner's checks My Home shows.
 const MAX_LISTED: i64 = 10;
@@ -50,7 +49,7 @@ pub struct Check {
     pub row: CheckRow,
     pub owner: Owner,
     pub state: CheckState,
-    pub expires_at: Millis,
+    pub expires_at: Timestamp,
     pub witness_name: String,
     /// The name of the person who revoked the check, or made a newer one.
     pub ended_by_name: Option<String>,
@@ -72,7 +71,7 @@ impl Check {
             None => owner.is_on_roll(ctx, &row.community_id)?,
         };
 
-        let expires_at = row.checked_at.saturating_add(VALID_FOR_MS);
+        let expires_at = row.checked_at + VALID_FOR;
         let state = if let Some(reason) = row.ended {
             CheckState::Ended(reason)
         } else if ctx.now >= expires_at {
@@ -248,7 +247,7 @@ pub fn revoke(
     let targets = match scope {
         RevocationScope::ThisCheck => vec![row.id],
         RevocationScope::SameWitness => {
-            let since = ctx.now.saturating_sub(VALID_FOR_MS);
+            let since = ctx.now - VALID_FOR;
             identity_check::list_ids_by_witness(
                 ctx.conn,
                 access.community(),

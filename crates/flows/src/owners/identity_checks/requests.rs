@@ -7,9 +7,9 @@
 use rand_core::Rng as _;
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::roll::UnitAddress;
-use yepiao_store::Millis;
 use yepiao_store::ids::{CommunityId, IdentityCheckId};
 use yepiao_store::owners::check_request::{self, CheckRequest};
+use yepiao_store::{TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::base::vault::StorageLocation;
@@ -19,7 +19,7 @@ use crate::owners::pass::{self, IssuedPass, Owner};
 use crate::owners::remembered;
 use crate::{Context, Refusal, Result};
 
-const REQUEST_TTL_MS: Millis = 10 * 60_000;
+const REQUEST_TTL: TimeDelta = TimeDelta::minutes(10);
 /// With twelve digits, a mistyped serial is very unlikely to be that of a stranger's request.
 const SERIAL_RANGE: u64 = 1_000_000_000_000;
 const CLAIMED_PERSON_COLUMN: &str = "check_requests.person";
@@ -29,7 +29,7 @@ pub struct NewRequest {
     pub serial: String,
     /// Lets the browser collect its pass. The witness never sees it.
     pub secret: Zeroizing<String>,
-    pub expires_at: Millis,
+    pub expires_at: Timestamp,
 }
 
 pub(crate) struct WaitingRequest {
@@ -74,12 +74,12 @@ pub fn create(
         community_id: community.to_owned(),
         serial_digest: digest_serial(ctx, community, &serial),
         person,
-        expires_at: ctx.now.saturating_add(REQUEST_TTL_MS),
+        expires_at: ctx.now + REQUEST_TTL,
     };
     check_request::add(ctx.conn, &row)?;
 
     // The phone may be locked or offline when the witness confirms.
-    let collect_until = row.expires_at.saturating_add(pass::PASS_TTL_MS);
+    let collect_until = row.expires_at + pass::PASS_TTL;
     let secret = pass::write_pass(ctx, &secret_scope(community), &row.id, collect_until)?;
     Ok(NewRequest { serial, secret, expires_at: row.expires_at })
 }

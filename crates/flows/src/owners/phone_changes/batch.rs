@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_store::owners::roll_contact::{self, Contact};
 use zeroize::Zeroizing;
@@ -20,7 +20,7 @@ struct Record {
     id: Option<String>,
     phones: Phones,
     version: i64,
-    changed_at: Option<Millis>,
+    changed_at: Option<Timestamp>,
     history: History,
 }
 

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::CommunityId;
 use yepiao_store::owners::roll_contact::Contact;
 
@@ -18,8 +18,8 @@ const MAX_PERIODS: usize = 24;
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 struct Period {
     /// `None` if the number was in use from the start.
-    from: Option<Millis>,
-    until: Millis,
+    from: Option<Timestamp>,
+    until: Timestamp,
     /// The number's digest, or `None` if there was no number or the history was collapsed.
     number: Option<String>,
 }
@@ -46,7 +46,12 @@ impl History {
         Ok(if self.0.is_empty() { None } else { Some(column::to_json(HISTORY_COLUMN, &self.0)?) })
     }
 
-    pub(super) fn add(&mut self, from: Option<Millis>, until: Millis, number: Option<String>) {
+    pub(super) fn add(
+        &mut self,
+        from: Option<Timestamp>,
+        until: Timestamp,
+        number: Option<String>,
+    ) {
         self.insert(Period { from, until, number });
     }
 
@@ -70,12 +75,12 @@ impl History {
     }
 
     /// Whether the number changed during this time range.
-    pub(super) fn changed_during(&self, time: &Range<Millis>) -> bool {
+    pub(super) fn changed_during(&self, time: &Range<Timestamp>) -> bool {
         self.0.iter().any(|period| time.contains(&period.until))
     }
 
     /// Whether a number other than the one with this digest was in use at the time `at`.
-    pub(super) fn had_other_phone_number(&self, at: Millis, number: Option<&str>) -> bool {
+    pub(super) fn had_other_phone_number(&self, at: Timestamp, number: Option<&str>) -> bool {
         let covers =
             |period: &&Period| period.from.is_none_or(|from| from < at) && at <= period.until;
         self.0.iter().filter(covers).any(|period| period.number.as_deref() != number)
@@ -89,10 +94,15 @@ mod tests {
     #[test]
     fn a_restored_number_differs_only_for_the_period_when_it_was_replaced() {
         let mut history = History::default();
-        history.add(None, 10, Some("own".into()));
-        history.add(Some(10), 20, Some("other".into()));
+        history.add(None, Timestamp::from_millis(10), Some("own".into()));
+        history.add(
+            Some(Timestamp::from_millis(10)),
+            Timestamp::from_millis(20),
+            Some("other".into()),
+        );
         assert_eq!(
-            [5, 10, 11, 20, 21].map(|at| history.had_other_phone_number(at, Some("own"))),
+            [5, 10, 11, 20, 21]
+                .map(|at| history.had_other_phone_number(Timestamp::from_millis(at), Some("own"))),
             [false, false, true, true, false]
         );
     }
@@ -100,10 +110,17 @@ mod tests {
     #[test]
     fn the_first_change_is_still_detected_after_the_history_overflows() {
         let mut history = History::default();
-        history.add(None, 10, Some("own".into()));
+        history.add(None, Timestamp::from_millis(10), Some("own".into()));
         for at in 10..100 {
-            history.add(Some(at), at + 1, Some("other".into()));
+            history.add(
+                Some(Timestamp::from_millis(at)),
+                Timestamp::from_millis(at + 1),
+                Some("other".into()),
+            );
         }
-        assert!(history.0.len() <= MAX_PERIODS && history.had_other_phone_number(5, Some("other")));
+        assert!(
+            history.0.len() <= MAX_PERIODS
+                && history.had_other_phone_number(Timestamp::from_millis(5), Some("other"))
+        );
     }
 }

@@ -17,10 +17,9 @@ pub mod removal;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use yepiao_election::time::DAY_MS;
-use yepiao_store::Millis;
 use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_store::owners::roll_contact;
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::audit::{self, Action};
 use crate::owners::phone_changes::batch::{Batch, Outcome};
@@ -29,7 +28,7 @@ use crate::owners::rolls::contact::{BATCH_SIZE, GivenNumbers, Phones};
 use crate::{CommunityAccess, Context, Result};
 
 /// How long a number change is flagged on nominations and voter lists.
-pub(crate) const MARKED_FOR_MS: Millis = 90 * DAY_MS;
+pub(crate) const MARKED_FOR: TimeDelta = TimeDelta::days(90);
 
 /// How a right holder was added to an existing flat. Each string is the previous holder's key.
 pub enum Arrival {
@@ -144,7 +143,7 @@ pub(crate) fn find_last_change(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     holder: &OwnerId,
-) -> Result<Option<Millis>> {
+) -> Result<Option<Timestamp>> {
     Ok(roll_contact::find(ctx.conn, community, holder)?
         .and_then(|contact| contact.number_changed_at))
 }
@@ -154,8 +153,8 @@ pub(crate) fn find_last_change(
 pub(crate) fn list_changes_since(
     ctx: &mut Context<'_>,
     community: &CommunityId,
-    since: Millis,
-) -> Result<BTreeMap<OwnerId, Millis>> {
+    since: Timestamp,
+) -> Result<BTreeMap<OwnerId, Timestamp>> {
     Ok(roll_contact::list_changed_since(ctx.conn, community, since)?.into_iter().collect())
 }
 
@@ -163,7 +162,7 @@ pub(crate) fn list_changes_since(
 pub(crate) fn list_changed_during(
     ctx: &mut Context<'_>,
     community: &CommunityId,
-    time: &Range<Millis>,
+    time: &Range<Timestamp>,
 ) -> Result<BTreeSet<OwnerId>> {
     let mut holders = BTreeSet::new();
     let mut changed_later = Vec::new();
@@ -191,7 +190,7 @@ pub(crate) fn differs_from_number_at(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     holder: &OwnerId,
-    at: Millis,
+    at: Timestamp,
 ) -> Result<bool> {
     let Some(contact) = roll_contact::find(ctx.conn, community, holder)? else { return Ok(false) };
     let number = history::digest_number(ctx, community, Phones::open(ctx, &contact)?.sms_number());

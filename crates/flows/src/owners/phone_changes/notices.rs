@@ -8,10 +8,9 @@
 use std::collections::BTreeMap;
 
 use yepiao_assembly::message::set::Alert;
-use yepiao_election::time::DAY_MS;
-use yepiao_store::Millis;
 use yepiao_store::ids::CommunityId;
 use yepiao_store::owners::code::{self, RateLimit};
+use yepiao_store::{TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::owners::messages::{self, Coverage, NewMessage, Topic};
@@ -21,16 +20,18 @@ use crate::{Context, Result};
 const TOPIC: Topic = Topic::Alert(Alert::PhoneChanged);
 /// The size of each of a community's quotas. The interval is negative to tolerate clock skew
 /// between instances.
-const QUOTA: RateLimit = RateLimit { max: 200, period: DAY_MS, min_interval: -DAY_MS };
-const ONCE_A_DAY: RateLimit = RateLimit { max: 1, period: DAY_MS, min_interval: 0 };
+const QUOTA: RateLimit =
+    RateLimit { max: 200, period: TimeDelta::days(1), min_interval: TimeDelta::days(-1) };
+const ONCE_A_DAY: RateLimit =
+    RateLimit { max: 1, period: TimeDelta::days(1), min_interval: TimeDelta::ZERO };
 /// For this long after it was entered, a number counts against the quotas of new numbers.
-const NEW_NUMBER_PERIOD_MS: Millis = 30 * DAY_MS;
+const NEW_NUMBER_PERIOD: TimeDelta = TimeDelta::days(30);
 
 /// A number that no longer gets an owner's codes.
 pub(super) struct OldNumber {
     pub(super) number: Zeroizing<String>,
     /// When staff entered it; `None` if it came with the first roll.
-    pub(super) since: Option<Millis>,
+    pub(super) since: Option<Timestamp>,
 }
 
 /// Returns the size of each daily quota, or 0 if the provider or templates do not support the
@@ -50,7 +51,7 @@ pub(super) fn notify_old_numbers(
         return Ok(0);
     }
 
-    let new_since = ctx.now.saturating_sub(NEW_NUMBER_PERIOD_MS);
+    let new_since = ctx.now - NEW_NUMBER_PERIOD;
     let mut is_new_by_number: BTreeMap<&str, bool> = BTreeMap::new();
     for old in old_numbers {
         *is_new_by_number.entry(old.number.as_str()).or_insert(true) &=
@@ -66,9 +67,7 @@ pub(super) fn notify_old_numbers(
             // Check the limit without consuming it, so that a number skipped because of the quota
             // can still be notified later.
             let last_notice = code::find_phone_counter(ctx.conn, &key)?;
-            if last_notice
-                .is_some_and(|counter| counter.last_at > ctx.now.saturating_sub(ONCE_A_DAY.period))
-            {
+            if last_notice.is_some_and(|counter| counter.last_at > ctx.now - ONCE_A_DAY.period) {
                 continue;
             }
             if code::consume_rate_limit(ctx.conn, &quota_key, ctx.now, QUOTA)?.is_some() {
@@ -81,7 +80,7 @@ pub(super) fn notify_old_numbers(
                 phone: Some(number),
                 values: &[],
                 recipient: None,
-                not_before: 0,
+                not_before: Timestamp::EPOCH,
                 expires_at: None,
             });
         }

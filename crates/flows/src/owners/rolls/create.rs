@@ -16,7 +16,7 @@ use yepiao_election::weight::Weight;
 use yepiao_store::ids::{CommunityId, RollId, UnitId};
 use yepiao_store::owners::roll::RollOrigin;
 use yepiao_store::owners::{roll, roll_lookup, roll_unit};
-use yepiao_store::{Millis, StoreError};
+use yepiao_store::{StoreError, TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::base::column;
@@ -35,9 +35,8 @@ use crate::{
 const SEAL_BATCH_SIZE: usize = 500;
 /// Number of rows written per transaction. Larger transactions would block other writers.
 pub(super) const ROWS_PER_BATCH: usize = 2000;
-/// After this many milliseconds without a write, an unfinished version counts as abandoned by a
-/// stopped service.
-const ABANDON_AFTER_MS: Millis = 15_000;
+/// After this long without a write, an unfinished version counts as abandoned by a stopped service.
+const ABANDON_AFTER: TimeDelta = TimeDelta::seconds(15);
 
 pub(super) struct NewVersion<'n> {
     pub(super) id: RollId,
@@ -382,7 +381,7 @@ impl PreparedVersion {
 
 /// Finds a version that was left partly written, if there is one.
 pub fn find_abandoned_version(ctx: &mut Context<'_>) -> Result<Option<Version>> {
-    Ok(roll::find_abandoned_version(ctx.conn, ctx.now.saturating_sub(ABANDON_AFTER_MS))?)
+    Ok(roll::find_abandoned_version(ctx.conn, ctx.now - ABANDON_AFTER)?)
 }
 
 /// Deletes one batch of an abandoned version's rows. Deletes the version itself when no rows are
@@ -424,7 +423,7 @@ fn build_row(
         None => None,
     };
 
-    let made_at: Millis = ctx.now;
+    let made_at: Timestamp = ctx.now;
     Ok(Version {
         id,
         community_id: access.community().to_owned(),

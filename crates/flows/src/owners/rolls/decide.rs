@@ -2,6 +2,7 @@
 
 use serde_json::Value;
 use yepiao_assembly::roll_import::{self, Decision, Field, Mapping};
+use yepiao_store::Timestamp;
 use yepiao_store::ids::{AccountId, ImportId};
 use yepiao_store::owners::roll_import as stored_import;
 
@@ -137,7 +138,7 @@ impl NewDecision {
 pub struct DecisionOrigin {
     pub id: String,
     pub by: AccountId,
-    pub at: i64,
+    pub at: Timestamp,
 }
 
 /// A validated decision, ready to be stored.

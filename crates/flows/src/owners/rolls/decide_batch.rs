@@ -11,6 +11,7 @@ use serde_json::Value;
 use yepiao_assembly::roll_import::{
     self, Cause, Decision, Preview, RowCode, RowPosition, WordMeaning,
 };
+use yepiao_store::Timestamp;
 use yepiao_store::ids::{AccountId, ImportId};
 
 use crate::accounts::audit::{self, Action};
@@ -83,7 +84,7 @@ impl CheckedBatch {
 struct DecisionMeta {
     id: String,
     by: AccountId,
-    at: i64,
+    at: Timestamp,
     reason: String,
 }
 

@@ -6,7 +6,7 @@ use yepiao_assembly::roll_import::{
     Book, Decision, Estate, Mapping, Preview, RowCell, RowPosition, preview_for_estate,
 };
 use yepiao_election::roll::Counting;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::{AccountId, ImportId};
 use yepiao_store::owners::roll_import::{self, Import, ImportStatus, ImportSummary};
 
@@ -31,7 +31,7 @@ pub struct RecordedDecision {
     /// The author's account.
     pub by: AccountId,
     /// Time of the decision.
-    pub at: Millis,
+    pub at: Timestamp,
     /// The reason for the decision. It is never empty if the row was left out.
     pub reason: String,
     pub decision: Decision,

@@ -10,7 +10,7 @@ use std::sync::Arc;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::package::Part;
 use yepiao_election::roll::{Finding, MaskedVoter, masked_name};
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::{AccountId, CommunityId, OwnerId, RollId};
 use yepiao_store::owners::roll;
 use yepiao_store::owners::roll_overlap::{self, OverlapDecisionRow};
@@ -44,7 +44,7 @@ pub struct OverlapDecision {
     /// The reason why the voters stay separate.
     pub reason: String,
     pub decided_by: AccountId,
-    pub decided_at: Millis,
+    pub decided_at: Timestamp,
 }
 
 /// The overlaps of a version, without decisions. A version never changes, so they are kept in

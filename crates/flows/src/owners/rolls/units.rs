@@ -2,7 +2,7 @@
 //! a single unit.
 
 use yepiao_election::roll::{IdentityKind, UnitAddress, UnitUse, masked_name};
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::UnitId;
 use yepiao_store::owners::roll_unit::{self, UnitRow};
 use zeroize::Zeroizing;
@@ -169,7 +169,7 @@ pub struct OwnerDetails {
     /// Phone numbers, the preferred one first. Empty if the caller is a canvasser.
     pub phones: Vec<Zeroizing<String>>,
     /// When staff last set or changed the SMS number. Always `None` if the caller is a canvasser.
-    pub phone_changed_at: Option<Millis>,
+    pub phone_changed_at: Option<Timestamp>,
 }
 
 /// Returns a unit's owners. The access is recorded in the audit log first, with the `purpose` that

@@ -5,7 +5,7 @@ use yepiao_assembly::roll_import::{
     self, Book, Field, ImportRefusal, Mapping, describe_missing_columns, recognise,
 };
 use yepiao_crypto::hash::Digest;
-use yepiao_election::time::DAY_MS;
+use yepiao_store::TimeDelta;
 use yepiao_store::ids::ImportId;
 use yepiao_store::owners::roll_import::{self as stored_import, Import, ImportStatus};
 
@@ -19,9 +19,8 @@ use crate::{
 };
 
 const MAX_OPEN_IMPORTS: usize = 20;
-/// Maximum age of an open import, in milliseconds: 30 days. Older ones are discarded when the next
-/// import starts.
-const MAX_IMPORT_AGE_MS: i64 = 30 * DAY_MS;
+/// Maximum age of an open import. Older ones are discarded when the next import starts.
+const MAX_IMPORT_AGE: TimeDelta = TimeDelta::days(30);
 
 /// A file that was recognised as a roll.
 pub struct File {
@@ -125,7 +124,7 @@ pub fn begin(ctx: &mut Context<'_>, access: &CommunityAccess, file: &File) -> Re
 }
 
 fn discard_expired_imports(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<()> {
-    let cutoff = ctx.now.saturating_sub(MAX_IMPORT_AGE_MS);
+    let cutoff = ctx.now - MAX_IMPORT_AGE;
     for id in stored_import::stale_ids(ctx.conn, access.community(), cutoff)? {
         stored_import::discard(ctx.conn, &id, ctx.now)?;
         audit::record_in_community(

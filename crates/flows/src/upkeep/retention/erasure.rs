@@ -22,7 +22,7 @@ pub use yepiao_store::upkeep::erasure::Kind;
 use yepiao_store::upkeep::erasure::{self, Erasure};
 use yepiao_store::upkeep::{task, wipe};
 use yepiao_store::voting::{poll, voter};
-use yepiao_store::{Millis, StoreError};
+use yepiao_store::{StoreError, Timestamp};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::{idempotency, known_browsers, sign_in_log};
@@ -49,7 +49,7 @@ struct ErasurePlan {
     /// it.
     claims_to_postpone: Vec<ClaimId>,
     /// The issues whose erasure is postponed for the same reason.
-    issues_to_postpone: Vec<(IssueId, Millis)>,
+    issues_to_postpone: Vec<(IssueId, Timestamp)>,
     /// The attachment files that will no longer be referenced after `to_erase` is erased.
     unused_annexes: Vec<FileId>,
 }
@@ -57,7 +57,7 @@ struct ErasurePlan {
 /// When a poll, named list, roll version or import expires.
 struct Expiry {
     kind: Kind,
-    at: Millis,
+    at: Timestamp,
     /// The polls and lists that must be erased before this object.
     depends_on: Vec<String>,
 }
@@ -70,11 +70,11 @@ fn list_expiries(
     unerased_petitions: &[NamedListId],
 ) -> Result<BTreeMap<String, Expiry>> {
     let mut expiry_by_id = BTreeMap::new();
-    let mut polls_by_version: HashMap<RollId, Vec<(String, Millis)>> = HashMap::new();
+    let mut polls_by_version: HashMap<RollId, Vec<(String, Timestamp)>> = HashMap::new();
     for row in poll::page(ctx.conn, community, false, TimeCursor::START, i64::MAX)? {
         let poll = polls::load_as_system(ctx, &row.id)?;
-        let at =
-            polls::retention_deadlines(ctx, &poll)?.map_or(Millis::MAX, |limits| limits.erase_at);
+        let at = polls::retention_deadlines(ctx, &poll)?
+            .map_or(Timestamp::MAX, |limits| limits.erase_at);
         let frozen_roll_id =
             voter::find_voter_list(ctx.conn, &row.id)?.map(|list| list.roll_version_id);
         for version in row.roll_version_id.into_iter().chain(frozen_roll_id) {
@@ -102,9 +102,10 @@ fn list_expiries(
     // The versions are sorted newest first. The newest one is skipped, because it never expires.
     let versions = roll::page(ctx.conn, community, i64::MAX, i64::MAX)?;
     for (newer, version) in versions.iter().zip(versions.iter().skip(1)) {
-        let (depends_on, ends): (Vec<String>, Vec<Millis>) =
+        let (depends_on, ends): (Vec<String>, Vec<Timestamp>) =
             polls_by_version.remove(&version.id).unwrap_or_default().into_iter().unzip();
-        let at = ends.into_iter().fold(add_years(newer.made_at, ROLL_RETENTION_YEARS), Millis::max);
+        let at =
+            ends.into_iter().fold(add_years(newer.made_at, ROLL_RETENTION_YEARS), Timestamp::max);
         expiry_by_id.insert(version.id.to_string(), Expiry { kind: Kind::Roll, at, depends_on });
     }
 
@@ -325,7 +326,7 @@ pub struct ScheduledErasure {
     pub of_petitions: bool,
     pub count: i64,
     /// The earliest erasure date in this group.
-    pub due_at: Millis,
+    pub due_at: Timestamp,
 }
 
 /// The announced erasures of the caller's community, the earliest first.

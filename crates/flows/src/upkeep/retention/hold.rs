@@ -1,7 +1,7 @@
 //! A hold stops all erasure in a community during a dispute. The dispute may be with the committee,
 //! so only a supervisor can change or lift a supervisor's hold.
 
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::community;
 use yepiao_store::upkeep::erasure::{self, LegalHold};
 use zeroize::Zeroizing;
@@ -17,7 +17,7 @@ const HOLD_REASON_COLUMN: &str = "erasure_holds.reason";
 /// A hold with its reason decrypted.
 pub struct Hold {
     pub reason: Zeroizing<String>,
-    pub placed_at: Millis,
+    pub placed_at: Timestamp,
     pub by_supervisor: bool,
 }
 

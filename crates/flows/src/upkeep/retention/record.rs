@@ -3,7 +3,7 @@
 //! Until they do, no response reveals whether they are on the roll.
 
 use subtle::ConstantTimeEq as _;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::{CommunityId, PollId, UnitId};
 use yepiao_store::owners::roll_unit;
 use yepiao_store::upkeep::erasure;
@@ -107,8 +107,9 @@ fn sign_download_token(
     ctx: &Context<'_>,
     poll: &PollId,
     unit: &UnitId,
-    until: Millis,
+    until: Timestamp,
 ) -> Zeroizing<String> {
+    let until = until.as_millis();
     Zeroizing::new(format!(
         "{unit}.{until}.{}",
         ctx.vault.keyed_digest("record_pass", &[poll, unit, &until.to_string()])
@@ -119,7 +120,7 @@ fn sign_download_token(
 fn read_download_token(ctx: &Context<'_>, poll: &PollId, token: &str) -> Option<UnitId> {
     let mut parts = token.split('.');
     let unit = UnitId::new(parts.next()?);
-    let until = parts.next()?.parse::<Millis>().ok()?;
+    let until = Timestamp::from_millis(parts.next()?.parse().ok()?);
 
     let is_signed =
         bool::from(sign_download_token(ctx, poll, &unit, until).as_bytes().ct_eq(token.as_bytes()));
@@ -162,7 +163,7 @@ pub fn issue_download_token(
     identity: &ClaimedIdentity,
     challenge: &str,
     code: &str,
-) -> Result<Result<(Zeroizing<String>, Millis), Refusal>> {
+) -> Result<Result<(Zeroizing<String>, Timestamp), Refusal>> {
     let community = check_record_restricted(ctx, poll)?;
     let identity = identity.validate()?;
     let scope = CodeScope {
@@ -179,6 +180,6 @@ pub fn issue_download_token(
         return Ok(Err(Refusal::CodeWorthless));
     };
 
-    let until = ctx.now.saturating_add(pass::PASS_TTL_MS);
+    let until = ctx.now + pass::PASS_TTL;
     Ok(Ok((sign_download_token(ctx, poll, &unit.id, until), until)))
 }

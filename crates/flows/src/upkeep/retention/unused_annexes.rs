@@ -3,8 +3,7 @@
 
 use std::collections::HashSet;
 
-use yepiao_election::time::DAY_MS;
-use yepiao_store::Millis;
+use yepiao_store::TimeDelta;
 use yepiao_store::ids::{CommunityId, FileId};
 
 use crate::base::limits::UNUSED_ANNEX_DAYS;
@@ -12,7 +11,7 @@ use crate::governance::take_downs::files;
 use crate::voting::annexes;
 use crate::{Context, Result};
 
-const UNUSED_ANNEX_LIFETIME_MS: Millis = UNUSED_ANNEX_DAYS * DAY_MS;
+const UNUSED_ANNEX_LIFETIME: TimeDelta = TimeDelta::days(UNUSED_ANNEX_DAYS);
 
 /// Returns the ids of the attachment files to delete: those that are older than
 /// [`UNUSED_ANNEX_DAYS`] and are not referenced. References from the polls and lists in
@@ -23,7 +22,7 @@ pub(super) fn list(
     erased_ids: &HashSet<String>,
 ) -> Result<Vec<FileId>> {
     let mut unused_files = annexes::list_files(ctx, community)?;
-    unused_files.retain(|file| file.created_at.saturating_add(UNUSED_ANNEX_LIFETIME_MS) <= ctx.now);
+    unused_files.retain(|file| file.created_at + UNUSED_ANNEX_LIFETIME <= ctx.now);
     if unused_files.is_empty() {
         return Ok(Vec::new());
     }

@@ -6,7 +6,6 @@
 use yepiao_assembly::course::{LegalPeriod, Phase};
 use yepiao_assembly::duties::Law;
 use yepiao_assembly::plan::Stage;
-use yepiao_election::time::DAY_MS;
 use yepiao_store::accounts::community::Community;
 use yepiao_store::accounts::membership;
 use yepiao_store::base::cursor::TimeCursor;
@@ -14,7 +13,7 @@ use yepiao_store::governance::named_list;
 use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::upkeep::{erasure, task};
 use yepiao_store::voting::{paper, poll, restoration, slip_delivery};
-use yepiao_store::{Millis, text_enum};
+use yepiao_store::{TimeDelta, Timestamp, text_enum};
 
 use crate::accounts::access::{self, Caller, CommunityAccess};
 use crate::accounts::roles::{Permission, Role};
@@ -33,10 +32,10 @@ use crate::{Context, Explanation, Refusal, Result};
 
 /// Maximum number of polls per community.
 const MAX_POLLS_PER_COMMUNITY: i64 = 200;
-/// How long a failed message is shown as a task, in milliseconds.
-const FAILED_MESSAGE_TTL_MS: Millis = 7 * DAY_MS;
-/// How long after a restore the chair is asked to check what was lost, in milliseconds.
-const RESTORE_TASK_TTL_MS: Millis = 7 * DAY_MS;
+/// How long a failed message is shown as a task.
+const FAILED_MESSAGE_TTL: TimeDelta = TimeDelta::days(7);
+/// How long after a restore the chair is asked to check what was lost.
+const RESTORE_TASK_TTL: TimeDelta = TimeDelta::days(7);
 
 text_enum! {
     pub enum BacklogKind {
@@ -125,15 +124,15 @@ pub struct Backlog {
     /// Number of pending items.
     pub count: i64,
     /// The time since which the oldest item has been waiting.
-    pub oldest_at: Option<Millis>,
+    pub oldest_at: Option<Timestamp>,
     /// The task's deadline: when the first erasure is due, or until when envelopes can be entered.
-    pub due: Option<Millis>,
+    pub due: Option<Timestamp>,
 }
 
 pub struct PollBacklogs {
     pub poll: Poll,
     /// When the current legal period or the nomination period ends.
-    pub until: Option<Millis>,
+    pub until: Option<Timestamp>,
     /// What prevents the voting from beginning at its announced time, with explanations for this
     /// poll.
     pub opening_blockers: Vec<(Refusal, Option<Explanation>)>,
@@ -365,7 +364,7 @@ fn count_community_backlogs(
     if access.has_permission(Permission::SeeMessages)
         && access.has_permission(Permission::TryMessages)
     {
-        let cutoff = ctx.now.saturating_sub(FAILED_MESSAGE_TTL_MS);
+        let cutoff = ctx.now - FAILED_MESSAGE_TTL;
         tasks.add(
             BacklogKind::FailedMessages,
             task::failed_message_backlog(ctx.conn, community, cutoff)?,
@@ -392,9 +391,8 @@ fn count_community_backlogs(
 /// may have been lost.
 fn find_restore_task(ctx: &mut Context<'_>, community: &Community) -> Result<Option<Backlog>> {
     let latest_restoration = restoration::latest(ctx.conn)?;
-    let recent_restoration = latest_restoration.filter(|row| {
-        row.cleared_at.is_none_or(|at| ctx.now.saturating_sub(at) < RESTORE_TASK_TTL_MS)
-    });
+    let recent_restoration = latest_restoration
+        .filter(|row| row.cleared_at.is_none_or(|at| ctx.now - at < RESTORE_TASK_TTL));
     let since = recent_restoration
         .and_then(|row| row.kept_until)
         .filter(|since| community.created_at <= *since);
@@ -531,7 +529,7 @@ fn load_poll(
 
 /// When the current state's legal period ends. `None` if it has ended, or if the rule set has no
 /// holidays for that year.
-pub(crate) fn current_period_end(poll: &Poll, now: Millis) -> Option<Millis> {
+pub(crate) fn current_period_end(poll: &Poll, now: Timestamp) -> Option<Timestamp> {
     // Periods overlap: the filing period begins with the count, and ends after the result's
     // publication period.
     let period = match poll.phase() {
@@ -548,9 +546,11 @@ pub(crate) fn current_period_end(poll: &Poll, now: Millis) -> Option<Millis> {
         }
     };
 
-    let dates =
-        poll.timetable().into_iter().find(|dates| dates.period == period && dates.began <= now)?;
-    dates.ends.ok().map(|(_, end)| end).filter(|end| *end > now)
+    let dates = poll
+        .timetable()
+        .into_iter()
+        .find(|dates| dates.period == period && dates.began <= now.as_millis())?;
+    dates.ends.ok().map(|(_, end)| Timestamp::from_millis(end)).filter(|end| *end > now)
 }
 
 /// Number of homes in the caller's buildings that still need their slip.

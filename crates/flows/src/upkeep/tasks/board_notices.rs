@@ -1,7 +1,7 @@
 //! Finds the board entries that tell the owners about a change to a poll.
 
 use yepiao_assembly::board::Content;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::upkeep::task as rows;
 
@@ -11,7 +11,7 @@ use crate::{Context, Result};
 
 pub(super) struct BoardNotice {
     pub(super) number: u32,
-    pub(super) posted_at: Millis,
+    pub(super) posted_at: Timestamp,
     topic: Topic,
 }
 
@@ -49,7 +49,7 @@ impl BoardNotice {
 pub(super) fn list_notices(
     ctx: &mut Context<'_>,
     community: &CommunityId,
-    since: Millis,
+    since: Timestamp,
 ) -> Result<Vec<BoardNotice>> {
     let mut notices = Vec::new();
     for (json, posted_at, news) in rows::list_manual_entries(ctx.conn, community, since)? {

@@ -3,8 +3,7 @@
 
 use std::collections::HashSet;
 
-use yepiao_election::time::DAY_MS;
-use yepiao_store::Millis;
+use yepiao_store::TimeDelta;
 use yepiao_store::accounts::community::Community;
 use yepiao_store::upkeep::task::{self as rows, Cancellation};
 
@@ -18,7 +17,7 @@ use crate::{CommunityAccess, Context, Result};
 /// How many days a cancellation's tasks are shown. They expire because staff may have notified the
 /// owners on paper, which the service cannot detect.
 const FOLLOW_UP_DAYS: i64 = 14;
-const FOLLOW_UP_MS: Millis = FOLLOW_UP_DAYS * DAY_MS;
+const FOLLOW_UP: TimeDelta = TimeDelta::days(FOLLOW_UP_DAYS);
 
 const POST_CANCELLATION: Template = Template {
     kind: TaskKind::Todo(Todo::PostCancellation),
@@ -59,11 +58,7 @@ pub(super) fn list_recent(
         return Ok(Vec::new());
     }
 
-    Ok(rows::list_public_cancellations(
-        ctx.conn,
-        &community.id,
-        ctx.now.saturating_sub(FOLLOW_UP_MS),
-    )?)
+    Ok(rows::list_public_cancellations(ctx.conn, &community.id, ctx.now - FOLLOW_UP)?)
 }
 
 /// Directs a community with no remaining poll to the cancelled one, whose wording a new poll can

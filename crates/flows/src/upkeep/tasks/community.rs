@@ -129,7 +129,7 @@ fn build_backlog_task(
         }
         (BacklogKind::Restored, Some((at, day))) => {
             let offset = i64::from(communities::utc_offset(&community.time_zone));
-            let minutes = at.div_euclid(60_000).saturating_add(offset).rem_euclid(24 * 60);
+            let minutes = at.as_seconds().div_euclid(60).saturating_add(offset).rem_euclid(24 * 60);
             let time = format!("{:02}:{:02}", minutes.div_euclid(60), minutes.rem_euclid(60));
             let [zh, en] = days::format_day(day, communities::local_date(community, ctx.now)?);
             task.hint = [

@@ -26,8 +26,7 @@ const POST_DELAY: Template = Template {
 
 /// Returns the task to announce the new start date, unless it is already on the notice board.
 pub(super) fn find_notice_task(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Task>> {
-    let Some(meeting) =
-        poll.course.announced().filter(|_| poll.find_expected_start(ctx.now).is_some())
+    let Some(meeting) = poll.announcement().filter(|_| poll.find_expected_start(ctx.now).is_some())
     else {
         return Ok(None);
     };

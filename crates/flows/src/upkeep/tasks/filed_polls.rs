@@ -2,7 +2,7 @@
 //! on what it left undecided.
 
 use yepiao_assembly::notice::Kind;
-use yepiao_election::time::DAY_MS;
+use yepiao_store::TimeDelta;
 use yepiao_store::upkeep::task::{self, Filed};
 
 use crate::accounts::committee::StoredTerm;
@@ -27,7 +27,7 @@ pub(super) fn list_tasks(
     }
 
     // Staff may decide against another vote, so these tasks must end by themselves.
-    let since = ctx.now.saturating_sub(FOLLOW_UP_DAYS.saturating_mul(DAY_MS));
+    let since = ctx.now - TimeDelta::days(FOLLOW_UP_DAYS);
     for id in task::filed_poll_ids(ctx.conn, access.community(), Filed::Since(since))? {
         let poll = polls::load_as_system(ctx, &id)?;
         let follow_ups = list_follow_ups(ctx, &poll, term)?;

@@ -1,8 +1,7 @@
 //! The tasks of the named lists that are near or past their deadline.
 
 use jiff::civil::Date;
-use yepiao_election::time::DAY_MS;
-use yepiao_store::Millis;
+use yepiao_store::TimeDelta;
 use yepiao_store::accounts::community::Community;
 use yepiao_store::upkeep::task as rows;
 
@@ -15,8 +14,8 @@ use crate::upkeep::tasks::running::RunningList;
 use crate::upkeep::tasks::task::{Area, GROUP, Screen, Stakes, Task, Template, Wording};
 use crate::{Context, Result};
 
-/// How long a list's result is shown as a task, in milliseconds.
-const RESULT_TASK_TTL_MS: Millis = 7 * DAY_MS;
+/// How long a list's result is shown as a task.
+const RESULT_TASK_TTL: TimeDelta = TimeDelta::days(7);
 /// How many days before a list ends staff are reminded to check its turnout.
 const REMINDER_DAYS: i64 = 4;
 
@@ -91,14 +90,14 @@ pub(super) fn list_tasks_after_deadline(
         ctx.conn,
         &community.id,
         ctx.now,
-        ctx.now.saturating_sub(RESULT_TASK_TTL_MS),
+        ctx.now - RESULT_TASK_TTL,
     )? {
         let NamedList { row, content, .. } = NamedList::from_row(row)?;
         let task = if row.ended_at.is_some() {
             SEE_RESULT.build()
         } else {
             let last_moment =
-                row.entry_ends_at.filter(|end| *end > ctx.now).map(|end| end.saturating_sub(1));
+                row.entry_ends_at.filter(|end| *end > ctx.now).map(|end| end.just_before());
             ENTER_LATE_RESPONSES
                 .build()
                 .with_due(last_moment.map(|at| communities::local_date(community, at)).transpose()?)

@@ -58,7 +58,7 @@ use yepiao_store::governance::duty_tick::DutyHolder;
 use yepiao_store::governance::meeting::{self, MeetingState};
 use yepiao_store::ids::{MeetingId, PollId};
 use yepiao_store::upkeep::task as rows;
-use yepiao_store::{Millis, TextEnum as _};
+use yepiao_store::{TextEnum as _, Timestamp};
 
 use crate::accounts::committee::{self, StoredTerm};
 use crate::accounts::communities;
@@ -97,7 +97,7 @@ pub struct DoneTask {
     pub duty: Duty,
     pub subject: String,
     pub title: Text<String>,
-    pub at: Millis,
+    pub at: Timestamp,
 }
 
 /// Computes a community's tasks. Chairs, members and supervisors also see each other's tasks, while
@@ -396,7 +396,7 @@ fn list_done(
         (false, false) => return Ok(Vec::new()),
     };
 
-    let to_done = |(duty, subject, at): (String, String, Millis)| {
+    let to_done = |(duty, subject, at): (String, String, Timestamp)| {
         let duty = Duty::parse(&duty)?;
         let member = term.and_then(|StoredTerm { term, .. }| {
             term.find_member(&term.events.iter().find(|event| event.id == subject)?.member)

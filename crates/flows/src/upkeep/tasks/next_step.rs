@@ -10,9 +10,9 @@ use yepiao_assembly::finding::Finding;
 use yepiao_assembly::plan::Planner;
 use yepiao_election::language::Text;
 use yepiao_election::package::Scope;
-use yepiao_store::Millis;
 use yepiao_store::accounts::membership;
 use yepiao_store::voting::poll_step::StepAction;
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::roles::Role;
 use crate::governance::duties::OpenDuty;
@@ -33,8 +33,8 @@ use crate::voting::{nominations, review, rulings, ties};
 use crate::{Context, Error, Permission, Refusal, Result};
 
 /// Results become final automatically. A task appears only if that has not happened within this
-/// many milliseconds.
-const FINAL_GRACE_MS: Millis = 15 * 60 * 1000;
+/// long.
+const FINAL_GRACE: TimeDelta = TimeDelta::minutes(15);
 const MIN_TELLERS: usize = 2;
 
 /// Lists the chair's next step or its missing prerequisites.
@@ -115,7 +115,7 @@ fn is_period_over(
     ctx: &mut Context<'_>,
     facts: &PollFacts<'_>,
     period: LegalPeriod,
-    at: Millis,
+    at: Timestamp,
 ) -> Result<bool> {
     if facts.history.is_none() {
         return Ok(true);
@@ -199,7 +199,7 @@ fn find_nomination_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<
 pub(super) fn find_preparation_task(
     poll: &Poll,
     missing: &[Refusal],
-    now: Millis,
+    now: Timestamp,
 ) -> Result<Option<Task>> {
     let in_order = [
         (Refusal::TrusteesUnnamed, words::NAME_TRUSTEES),
@@ -215,7 +215,7 @@ pub(super) fn find_preparation_task(
     let Some(template) = templates.next() else { return Ok(None) };
 
     let mut task = template.build().with_due(find_preparation_deadline(poll)?);
-    if poll.course.announced().is_some_and(|meeting| meeting.opens <= now)
+    if poll.announcement().is_some_and(|meeting| meeting.opens <= now)
         && poll.find_expected_start(now).is_none()
     {
         let words = [
@@ -244,7 +244,7 @@ pub(super) fn find_preparation_task(
 /// The task to decide when voting starts appears only after the setup is locked, but staff need to
 /// know earlier. Returns `None` once the notice period is over, because voting is no longer
 /// delayed.
-pub(super) fn describe_late_notice(poll: &Poll, now: Millis) -> Result<Option<Text<String>>> {
+pub(super) fn describe_late_notice(poll: &Poll, now: Timestamp) -> Result<Option<Text<String>>> {
     let Some(late) = poll.find_late_notice(now).filter(|late| !late.is_over) else {
         return Ok(None);
     };
@@ -279,7 +279,7 @@ pub(super) fn describe_late_notice(poll: &Poll, now: Millis) -> Result<Option<Te
     ]))
 }
 
-fn describe_last_start(poll: &Poll, now: Millis) -> Option<Text<String>> {
+fn describe_last_start(poll: &Poll, now: Timestamp) -> Option<Text<String>> {
     let last_start = poll.find_last_start()?;
     let rules = poll.rules.rules();
     let min = rules.vote_window_days.value.min;
@@ -294,7 +294,7 @@ fn describe_last_start(poll: &Poll, now: Millis) -> Option<Text<String>> {
         ]);
     }
 
-    describe_deadline(&rules.calendar.value, last_start).ok().map(|[zh, en]| {
+    describe_deadline(&rules.calendar.value, last_start.as_millis()).ok().map(|[zh, en]| {
         [
             format!("最晚 {zh} 开始，才够规定的 {min} 天。"),
             format!("Voting must start by {en} to last the required {min} days."),
@@ -305,7 +305,7 @@ fn describe_last_start(poll: &Poll, now: Millis) -> Option<Text<String>> {
 /// After a late notice, the lawful course is to wait for the notice period to end and then open
 /// voting manually. Returns `None` if the notice is not posted yet, or if waiting would leave too
 /// few days, in which case the chair has to decide.
-fn find_late_start_task(poll: &Poll, now: Millis) -> Result<Option<Task>> {
+fn find_late_start_task(poll: &Poll, now: Timestamp) -> Result<Option<Task>> {
     let late = poll.find_late_notice(now).filter(|_| polls::notice_posted_since(poll).is_some());
     if let Some(late) = late.filter(|late| late.is_over) {
         let mut task = words::BEGIN_VOTING
@@ -326,7 +326,7 @@ fn find_late_start_task(poll: &Poll, now: Millis) -> Result<Option<Task>> {
     ))
 }
 
-fn find_opening_task(facts: &PollFacts<'_>, now: Millis) -> Result<Option<Task>> {
+fn find_opening_task(facts: &PollFacts<'_>, now: Timestamp) -> Result<Option<Task>> {
     let poll = facts.poll;
     let blockers = &facts.counted.opening_blockers;
     let missing: Vec<Refusal> = blockers.iter().map(|(refusal, _)| *refusal).collect();
@@ -385,7 +385,7 @@ fn find_teller_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Opti
 /// Sets how long a counting task has been waiting, because the count has no legal deadline.
 pub(super) fn set_count_wait(task: Task, poll: &Poll) -> Result<Task> {
     Ok(Task {
-        waits_since: poll.course.ends().map(|end| polls::local_day(poll, end)).transpose()?,
+        waits_since: poll.ends_at().map(|end| polls::local_day(poll, end)).transpose()?,
         ..task
     })
 }
@@ -480,7 +480,7 @@ fn list_result_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec
     let poll = facts.poll;
     let mut tasks = Vec::new();
     if poll.phase() == Phase::Published {
-        let earlier = ctx.now.saturating_sub(FINAL_GRACE_MS);
+        let earlier = ctx.now - FINAL_GRACE;
         if !facts.is_step_blocked()
             && is_period_over(ctx, facts, LegalPeriod::ResultComment, earlier)?
             && rulings::find_awaited(ctx, poll)?.is_none()

@@ -3,7 +3,7 @@
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::Duty;
 use yepiao_election::language::Text;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 
 use crate::Result;
 use crate::governance::duties::OpenDuty;
@@ -46,7 +46,7 @@ pub(super) fn set_objection_deadline(
     task: Task,
     poll: &Poll,
     duties: &[OpenDuty],
-    now: Millis,
+    now: Timestamp,
 ) -> Result<Task> {
     let Some(hint) = describe_blocked_step(poll.phase()) else { return Ok(task) };
     let task = Task { hint: hint.map(str::to_owned), ..task };

@@ -3,7 +3,7 @@
 
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::english::describe_deadline;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::voting::{opening, paper, unreached};
 
 use crate::accounts::roles::Role;
@@ -63,13 +63,12 @@ pub(super) fn find_sealing_task(
 ) -> Result<Option<Task>> {
     let poll = facts.poll;
     let id = &facts.poll.row.id;
-    let Some(ends) =
-        poll.course.ends().filter(|ends| poll.phase() == Phase::Open && ctx.now < *ends)
+    let Some(ends) = poll.ends_at().filter(|ends| poll.phase() == Phase::Open && ctx.now < *ends)
     else {
         return Ok(None);
     };
 
-    let last_day = local_day(poll, ends.saturating_sub(1))?;
+    let last_day = local_day(poll, ends.just_before())?;
     let is_due = count_days(facts.today, last_day) <= 1
         && facts.counted.access.is_appointed(ctx, id, &[Role::Teller])?
         && paper::count(ctx.conn, id)? > 0;
@@ -78,8 +77,12 @@ pub(super) fn find_sealing_task(
 
 /// The deadline for entering envelopes is not used as a due date. Staff should not wait for it,
 /// because the count is blocked in the meantime.
-pub(super) fn warn_about_unrecorded_envelopes(mut task: Task, poll: &Poll, until: Millis) -> Task {
-    if let Ok([zh, en]) = describe_deadline(&poll.rules.rules().calendar.value, until) {
+pub(super) fn warn_about_unrecorded_envelopes(
+    mut task: Task,
+    poll: &Poll,
+    until: Timestamp,
+) -> Task {
+    if let Ok([zh, en]) = describe_deadline(&poll.rules.rules().calendar.value, until.as_millis()) {
         task.details.push([
             format!("票箱里还有票没登记的，请现在就登记；到 {zh} 还没有登记完的，会在结果里写明。"),
             format!(

@@ -5,7 +5,7 @@ use jiff::civil::Date;
 use yepiao_assembly::course::{LegalPeriod, Phase};
 use yepiao_assembly::plan::{History, POSTING_DAYS, Planner};
 use yepiao_election::language::Text;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::community::Community;
 use yepiao_store::voting::poll_step::StepAction;
 
@@ -204,7 +204,7 @@ pub(super) fn explain_posting_day(
 pub(super) fn describe_delay_warning(
     poll: &Poll,
     history: &History,
-    now: Millis,
+    now: Timestamp,
 ) -> Option<Text<String>> {
     let limit = history.petition_limit.filter(|_| poll.is_start_delayed(now))?;
     let words = if poll.find_expected_start(now).is_some_and(|day| limit < day) {

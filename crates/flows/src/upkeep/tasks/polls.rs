@@ -11,7 +11,7 @@ use yepiao_election::language::Text;
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::AgendaItem;
 use yepiao_election::rules::Ruled;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::duty_tick::DutyHolder;
 use yepiao_store::ids::NoticeId;
@@ -235,7 +235,7 @@ pub(super) fn list_poll_tasks(
 /// Returns the task to count or cancel a poll whose voting period passed without voting being
 /// opened. Such a poll has no other tasks.
 pub(super) fn find_lapse_task(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Task>> {
-    let Some(end) = poll.course.ends().filter(|_| poll.has_lapsed(ctx.now)) else {
+    let Some(end) = poll.ends_at().filter(|_| poll.has_lapsed(ctx.now)) else {
         return Ok(None);
     };
 
@@ -359,7 +359,7 @@ pub(super) fn describe_notices(kinds: &[Kind], is_frozen: bool) -> Task {
     Task { subject, ..task.with_subject(&codes.join(",")) }
 }
 
-fn escalate_meeting_notice(mut task: Task, poll: &Poll, now: Millis) -> Result<Task> {
+fn escalate_meeting_notice(mut task: Task, poll: &Poll, now: Timestamp) -> Result<Task> {
     task.details.extend(next_step::describe_late_notice(poll, now)?);
     Ok(Task {
         stakes: Stakes::Vote,
@@ -369,7 +369,7 @@ fn escalate_meeting_notice(mut task: Task, poll: &Poll, now: Millis) -> Result<T
 }
 
 /// Returns the task for an announced poll's meeting notice, without querying the database.
-pub(super) fn find_meeting_notice_task(poll: &Poll, now: Millis) -> Result<Option<Task>> {
+pub(super) fn find_meeting_notice_task(poll: &Poll, now: Timestamp) -> Result<Option<Task>> {
     let notice = poll
         .notice
         .as_ref()
@@ -488,14 +488,14 @@ pub(super) fn find_duty<'d>(
 }
 
 /// Returns the last day of a period whose exclusive end is `end`.
-pub(super) fn find_last_day(poll: &Poll, end: Millis) -> Result<Date> {
-    polls::local_day(poll, end.saturating_sub(1))
+pub(super) fn find_last_day(poll: &Poll, end: Timestamp) -> Result<Date> {
+    polls::local_day(poll, end.just_before())
 }
 
 /// Returns the deadline for preparations. It is the day before voting begins, but never earlier
 /// than the announcement.
 pub(super) fn find_preparation_deadline(poll: &Poll) -> Result<Option<Date>> {
-    let Some(meeting) = poll.course.announced() else { return Ok(None) };
+    let Some(meeting) = poll.announcement() else { return Ok(None) };
     // After a late notice, use the postponed start date that the owners were given, even if it has
     // passed.
     let start = poll
@@ -510,7 +510,7 @@ pub(super) fn find_readiness_day(poll: &Poll) -> Result<Option<Date>> {
     if poll.phase() == Phase::Announced {
         return find_preparation_deadline(poll);
     }
-    poll.course.ends().map(|end| find_last_day(poll, end)).transpose()
+    poll.ends_at().map(|end| find_last_day(poll, end)).transpose()
 }
 
 /// Tells staff to act now if voting has begun, so that the due date does not suggest that there is

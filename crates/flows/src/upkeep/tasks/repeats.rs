@@ -65,7 +65,7 @@ pub(super) fn find_repeat_task(
         return Ok(Some(Task { details: vec![words.map(str::to_owned)], ..task }));
     }
 
-    let ended_on = polls::local_day(poll, poll.course.ends().unwrap_or(ctx.now))?;
+    let ended_on = polls::local_day(poll, poll.ends_at().unwrap_or(ctx.now))?;
     let today = polls::local_day(poll, ctx.now)?;
     let open_duty = duties.iter().find(|open_duty| would_fulfil(poll, open_duty, term));
     Ok(open_duty

@@ -142,7 +142,7 @@ pub(super) fn describe_poll(
     let phase = counted.poll.phase();
     let (stage, stage_count) = count_stages(poll);
     let expected_start = poll.find_expected_start(ctx.now);
-    let day = match poll.course.announced().filter(|_| phase == Phase::Announced) {
+    let day = match poll.announcement().filter(|_| phase == Phase::Announced) {
         Some(meeting) => expected_start.or(Some(polls::local_day(poll, meeting.opens)?)),
         None => counted.until.map(|end| find_last_day(poll, end)).transpose()?,
     };
@@ -320,7 +320,7 @@ pub(super) fn list_open_consultations(
     let mut lists = Vec::new();
     for row in task::list_open_consultations(ctx.conn, &community.id, ctx.now)? {
         let Some((opens_at, closes_at)) = row.opens_at.zip(row.closes_at) else { continue };
-        let last_day = communities::local_date(community, closes_at.saturating_sub(1))?;
+        let last_day = communities::local_date(community, closes_at.just_before())?;
         let note = if ctx.now < opens_at {
             fill_day(
                 ["{}开始", "Begins on {}"],

@@ -7,7 +7,7 @@
 use jiff::civil::Date;
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_assembly::duties::Duty;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::community::Community;
 use yepiao_store::ids::AccountId;
 use yepiao_store::upkeep::overview::IssueBacklog;
@@ -29,7 +29,7 @@ use crate::{Context, Refusal, Result};
 
 /// The data that the overview has loaded for one community.
 pub(crate) struct CommunityFacts<'f> {
-    pub(crate) now: Millis,
+    pub(crate) now: Timestamp,
     pub(crate) today: Date,
     pub(crate) chair: ChairState,
     /// The account ids of the community's chairs.

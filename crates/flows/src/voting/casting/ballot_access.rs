@@ -12,7 +12,7 @@ use yepiao_store::owners::identity_check;
 use yepiao_store::voting::poll;
 use yepiao_store::voting::voter::Voter;
 
-use crate::owners::identity_checks::{BallotAccess, Check, VALID_FOR_MS};
+use crate::owners::identity_checks::{BallotAccess, Check, VALID_FOR};
 use crate::owners::pass::Owner;
 use crate::owners::rolls::lookup::VoterCriteria;
 use crate::voting::casting::holders::{self, ExpectedOwners, Household};
@@ -192,7 +192,7 @@ pub(crate) fn list_barred_witnesses(ctx: &mut Context<'_>, poll: &Poll) -> Resul
     }
 
     let mut rules = WitnessRules::load(ctx, poll, &[])?;
-    let since = ctx.now.saturating_sub(VALID_FOR_MS);
+    let since = ctx.now - VALID_FOR;
     for row in identity_check::list_first_and_last(ctx.conn, &poll.row.community_id, since)? {
         if rules.is_barred(ctx, &row, None)? {
             names.push(independence::identify_witness(ctx, poll, &row)?.name().to_owned());

@@ -7,7 +7,7 @@
 use yepiao_election::channels::line::{Channel, minute};
 use yepiao_election::roll::{MaskedVoter, UnitAddress};
 use yepiao_election::rules::Identification;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::{ballot, log as logs, paper, voter};
 
@@ -30,7 +30,7 @@ pub struct VoterCasts {
 pub struct Cast {
     /// When the ballot was logged, to the minute. For a paper ballot, this is when the tellers
     /// entered the envelope.
-    pub at: Millis,
+    pub at: Timestamp,
     pub channel: Channel,
     pub level: Identification,
     pub witnesses: Vec<String>,
@@ -90,7 +90,7 @@ fn load_casts(ctx: &mut Context<'_>, poll: &PollId, number: i64) -> Result<Vec<C
 
     let mut casts = Vec::new();
     for (index, channel, level, witnesses) in entries {
-        let at = Millis::try_from(minute(log::leaf(ctx, poll, index)?.time))?;
+        let at = Timestamp::try_from(minute(log::leaf(ctx, poll, index)?.time))?;
         casts.push(Cast {
             at,
             channel,

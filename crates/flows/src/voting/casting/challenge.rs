@@ -4,28 +4,32 @@
 
 use rand_core::Rng as _;
 use subtle::ConstantTimeEq as _;
-use yepiao_store::Millis;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::cast_session;
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::base::token;
 use crate::{Context, Error, Refusal, Result};
 
-/// How long a nonce is valid, in milliseconds.
-const NONCE_TTL_MS: Millis = 2 * 60_000;
+/// How long a nonce is valid.
+const NONCE_TTL: TimeDelta = TimeDelta::minutes(2);
 
 /// A nonce issued to the voter's browser.
 pub struct Challenge {
     /// 32 bytes in hexadecimal.
     pub nonce: String,
-    pub expires_at: Millis,
+    pub expires_at: Timestamp,
 }
 
 pub fn create_challenge(ctx: &mut Context<'_>, poll: &PollId) -> Challenge {
-    let expires_at = ctx.now.saturating_add(NONCE_TTL_MS);
+    let expires_at = ctx.now + NONCE_TTL;
     let mut random_bytes = [0; 8];
     ctx.rng.fill_bytes(&mut random_bytes);
-    let head = format!("{}{}", hex::encode(expires_at.to_be_bytes()), hex::encode(random_bytes));
+    let head = format!(
+        "{}{}",
+        hex::encode(expires_at.as_millis().to_be_bytes()),
+        hex::encode(random_bytes)
+    );
     let tag = compute_tag(ctx, poll, &head);
     Challenge { nonce: format!("{head}{tag}"), expires_at }
 }
@@ -50,7 +54,9 @@ pub(super) fn check_nonce(ctx: &mut Context<'_>, poll: &PollId, nonce: &str) -> 
 
     let mut expiry_bytes = [0; 8];
     let decode_result = head.get(..16).map(|head| hex::decode_to_slice(head, &mut expiry_bytes));
-    if !matches!(decode_result, Some(Ok(()))) || Millis::from_be_bytes(expiry_bytes) <= ctx.now {
+    if !matches!(decode_result, Some(Ok(())))
+        || Timestamp::from_millis(i64::from_be_bytes(expiry_bytes)) <= ctx.now
+    {
         return Err(invalid);
     }
 
@@ -65,9 +71,5 @@ pub(super) fn check_nonce(ctx: &mut Context<'_>, poll: &PollId, nonce: &str) -> 
 /// time, the second one fails, is retried, and then sees that the nonce is already used.
 pub(super) fn consume_nonce(ctx: &mut Context<'_>, nonce: &str) -> Result<()> {
     cast_session::delete_expired(ctx.conn, ctx.now)?;
-    Ok(cast_session::mark_nonce_used(
-        ctx.conn,
-        &token::sha256_hex(nonce),
-        ctx.now.saturating_add(NONCE_TTL_MS),
-    )?)
+    Ok(cast_session::mark_nonce_used(ctx.conn, &token::sha256_hex(nonce), ctx.now + NONCE_TTL)?)
 }

@@ -7,7 +7,7 @@ use yepiao_election::outcome::least_participation;
 use yepiao_election::weight::Weight;
 use yepiao_store::voting::box_tick;
 use yepiao_store::voting::{paper, voter};
-use yepiao_store::{Millis, text_enum};
+use yepiao_store::{Timestamp, text_enum};
 
 use crate::voting::casting::turnout::{self, Turnout};
 use crate::voting::doors::flats::Stairwell;
@@ -45,10 +45,10 @@ pub struct Estimate {
     /// The number of voters there who could have used a box.
     pub unseen: u64,
     /// The oldest of the stairwells' latest entries. Envelopes that came later may be left out.
-    pub as_of: Option<Millis>,
+    pub as_of: Option<Timestamp>,
     /// When a stairwell was last entered for the first time. Such an entry catches up on earlier
     /// days, so it says nothing about the pace of voting.
-    pub caught_up_at: Option<Millis>,
+    pub caught_up_at: Option<Timestamp>,
     pub in_boxes: Vec<TickedVoter>,
 }
 
@@ -58,7 +58,7 @@ pub struct TickedVoter {
     pub number: i64,
     pub stairwell: Stairwell,
     pub weight: Weight,
-    pub entered_at: Millis,
+    pub entered_at: Timestamp,
 }
 
 fn are_boxes_full(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {

@@ -2,7 +2,7 @@
 //! kinds are accepted; the log records the kind with the ballot.
 
 use yepiao_election::rules::{Identification, RuleSet};
-use yepiao_election::time::DAY_MS;
+use yepiao_store::TimeDelta;
 use yepiao_store::owners::code::{self, RateLimit};
 use yepiao_store::voting::cast_session::{self, CastSession};
 use yepiao_store::voting::voter::{self, Voter};
@@ -10,7 +10,7 @@ use yepiao_store::voting::voter::{self, Voter};
 use crate::base::column;
 use crate::owners::codes::{self, CodeScope, Purpose, SentCode};
 use crate::voting::casting::session::{
-    IdentifiedVoter, RENEWAL_PERIOD_MS, load_active_session, require_identified,
+    IdentifiedVoter, RENEWAL_PERIOD, load_active_session, require_identified,
 };
 use crate::voting::casting::{CastingPoll, holders, id_digits};
 use crate::voting::opening;
@@ -21,7 +21,7 @@ pub(super) const MAX_ATTEMPTS: i64 = 5;
 /// Limits how often a voter's last four ID digits can be tried, across all sessions, as there are
 /// only 10,000 combinations.
 pub(super) const ID_DIGITS_LIMIT: RateLimit =
-    RateLimit { max: 10, period: DAY_MS, min_interval: 0 };
+    RateLimit { max: 10, period: TimeDelta::days(1), min_interval: TimeDelta::ZERO };
 
 /// Refuses an identification level that the rule set does not accept.
 pub(crate) fn check_level_allowed(rules: &RuleSet, level: Identification) -> Result<(), Refusal> {
@@ -132,7 +132,7 @@ pub(super) fn confirm_session(
     attested_by: &[String],
 ) -> Result<IdentifiedVoter> {
     let names = column::to_json("cast_sessions.attested_by", attested_by)?;
-    let until = ctx.now.saturating_add(RENEWAL_PERIOD_MS);
+    let until = ctx.now + RENEWAL_PERIOD;
     if !cast_session::confirm(ctx.conn, &session.id, level, &names, ctx.now, until)? {
         return Err(Refusal::CastSessionEnded.into());
     }

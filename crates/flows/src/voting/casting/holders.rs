@@ -13,7 +13,7 @@ use yepiao_election::roll::{
     self, Counting, IdentityKind, Roll, UnitAddress, UnitUse, masked_name,
 };
 use yepiao_election::rules::Identification;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::{CommunityId, OwnerId, PollId, RollId};
 use yepiao_store::voting::log as log_rows;
 use yepiao_store::voting::voter::{self, Voter};
@@ -225,7 +225,7 @@ impl Household {
         Ok(owners)
     }
 
-    fn has_ballot_before(&self, ctx: &mut Context<'_>, time: Millis) -> Result<bool> {
+    fn has_ballot_before(&self, ctx: &mut Context<'_>, time: Timestamp) -> Result<bool> {
         let Some(number) = self.number else { return Ok(false) };
         let voter = voter::by_number(ctx.conn, &self.poll_id, number)?;
         let Some(credential) = voter.and_then(|row| row.point) else { return Ok(false) };
@@ -234,7 +234,7 @@ impl Household {
         let Some(index) = participation.and_then(|row| row.paper_idx.or(row.ballot_idx)) else {
             return Ok(false);
         };
-        Ok(Millis::try_from(log::leaf(ctx, &self.poll_id, index)?.time)? < time)
+        Ok(Timestamp::try_from(log::leaf(ctx, &self.poll_id, index)?.time)? < time)
     }
 }
 

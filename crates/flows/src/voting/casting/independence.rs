@@ -76,7 +76,7 @@ fn find_issuer(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<AccountId>> 
     if let Some(list) = voter::find_voter_list(ctx.conn, &poll.row.id)? {
         return Ok(Some(list.frozen_by));
     }
-    if poll.course.announced().is_none() {
+    if poll.announcement().is_none() {
         return Ok(None);
     }
 

@@ -5,7 +5,7 @@ use std::collections::HashMap;
 
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::rules::Identification;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::{OwnerId, PollId};
 use yepiao_store::owners::identity_check;
 use yepiao_store::voting::{ballot, log as logs, voter};
@@ -13,7 +13,7 @@ use yepiao_store::voting::{ballot, log as logs, voter};
 use crate::accounts::audit::Action;
 use crate::accounts::two_people::Span;
 use crate::base::column;
-use crate::owners::identity_checks::{self, VALID_FOR_MS};
+use crate::owners::identity_checks::{self, VALID_FOR};
 use crate::voting::casting::advance_check::IN_ADVANCE;
 use crate::voting::casting::holders::parse_holder_keys;
 use crate::voting::casting::slip_handlers::SlipHandlers;
@@ -24,7 +24,7 @@ use crate::{Context, Result};
 
 struct WitnessedBallot {
     voter: i64,
-    cast_at: Millis,
+    cast_at: Timestamp,
     attested_by: Vec<String>,
 }
 
@@ -34,7 +34,7 @@ struct Attestation {
     act: Act,
     /// The witness's name as a ballot would record it.
     name: String,
-    valid_until: Millis,
+    valid_until: Timestamp,
 }
 
 impl WitnessedBallot {
@@ -77,7 +77,7 @@ pub(crate) fn list_voters(
             attestations.push(Attestation {
                 act: logged.act.clone(),
                 name,
-                valid_until: Millis::MAX,
+                valid_until: Timestamp::MAX,
             });
         }
         let witnesses = ballot.select_witnesses(attestations);
@@ -106,7 +106,7 @@ fn list_witnessed_ballots(ctx: &mut Context<'_>, poll: &PollId) -> Result<Vec<Wi
         if method.level == Identification::Witness
             && let Some(&voter) = voters_by_leaf.get(&method.idx)
         {
-            let cast_at = Millis::try_from(log::leaf(ctx, poll, method.idx)?.time)?;
+            let cast_at = Timestamp::try_from(log::leaf(ctx, poll, method.idx)?.time)?;
             let attested_by = column::from_json("ballots.attested_by", &method.attested_by)?;
             ballots.push(WitnessedBallot { voter, cast_at, attested_by });
         }
@@ -120,7 +120,7 @@ fn load_advance_checks(
     poll: &Poll,
 ) -> Result<HashMap<i64, Vec<Attestation>>> {
     let community = &poll.row.community_id;
-    let oldest = poll.meeting().notice_at.saturating_sub(VALID_FOR_MS);
+    let oldest = poll.meeting().notice_at - VALID_FOR;
     let mut rows = identity_check::page(ctx.conn, community, i64::MAX, i64::MAX)?;
     rows.retain(|row| row.checked_at >= oldest);
     if rows.is_empty() {
@@ -142,7 +142,7 @@ fn load_advance_checks(
         let attestation = Attestation {
             act: Act::new(&check.row.witness_id, check.row.checked_at),
             name: format!("{}{IN_ADVANCE}", check.witness_name),
-            valid_until: check.row.ended_at.unwrap_or(Millis::MAX),
+            valid_until: check.row.ended_at.unwrap_or(Timestamp::MAX),
         };
 
         let held = by_holder.get(&check.row.holder).into_iter().flatten();

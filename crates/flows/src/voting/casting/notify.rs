@@ -9,7 +9,7 @@
 use std::collections::HashSet;
 
 use yepiao_assembly::message::kind::Kind;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_store::voting::voter::Voter;
 use zeroize::Zeroizing;
@@ -49,7 +49,7 @@ pub(super) fn remind_voters(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     voters: &[&Voter],
-    ends: Option<Millis>,
+    ends: Option<Timestamp>,
 ) -> Result<()> {
     let destinations = find_destinations(ctx, community, voters)?;
     let mut seen_numbers = HashSet::new();

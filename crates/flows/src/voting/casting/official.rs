@@ -10,10 +10,9 @@
 //! person was the voter.
 
 use yepiao_election::rules::Identification;
-use yepiao_election::time::DAY_MS;
-use yepiao_store::Millis;
 use yepiao_store::owners::code::{self, RateLimit};
 use yepiao_store::voting::{cast_session, slip, voter};
+use yepiao_store::{TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
@@ -27,14 +26,15 @@ use crate::voting::polls;
 use crate::{Context, Error, Refusal, Result};
 
 /// Limits how many references one voter can request, across all sessions.
-const REFERENCE_LIMIT: RateLimit = RateLimit { max: 20, period: DAY_MS, min_interval: 0 };
+const REFERENCE_LIMIT: RateLimit =
+    RateLimit { max: 20, period: TimeDelta::days(1), min_interval: TimeDelta::ZERO };
 
 /// The id by which the real-name service refers to a voting session.
 pub struct SessionReference {
     /// The reference, 43 characters long.
     pub reference: Zeroizing<String>,
     /// When the session ends if it is not confirmed.
-    pub expires_at: Millis,
+    pub expires_at: Timestamp,
 }
 
 /// The person whom the real-name service identified.

@@ -14,7 +14,7 @@ use yepiao_election::extract::Extract;
 use yepiao_election::log::note::NoteSigner;
 use yepiao_election::roll::{MaskedRoll, MaskedVoter};
 use yepiao_election::weight::Weight;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::{log, voter};
 
@@ -29,9 +29,9 @@ use crate::{Context, Error, Refusal, Result, ResultExt as _};
 
 pub struct Participants {
     /// When the result was published.
-    pub published_at: Millis,
+    pub published_at: Timestamp,
     /// When the result automatically becomes final and the list stops being public.
-    pub public_until: Option<Millis>,
+    pub public_until: Option<Timestamp>,
     /// The number of participants and their total area, as on the certificate.
     pub turnout: Weight,
     /// The participants, numbered and masked as on the public roll.
@@ -42,8 +42,8 @@ pub struct Participants {
 /// published, and with [`Refusal::ParticipantsTakenDown`] once the result is final.
 pub fn load_participation_list(ctx: &mut Context<'_>, id: &PollId) -> Result<Participants> {
     let (poll, _) = polls::load_public(ctx, id)?;
-    match (poll.phase(), poll.course.result()) {
-        (Phase::Published, Some(result)) => {
+    match (poll.phase(), poll.result_published_at()) {
+        (Phase::Published, Some(published_at)) => {
             let log_row = log::get(ctx.conn, id)?;
             // The list is derived from the log, so the log's size serves as cache key.
             let cache_key = format!("participants {id} {}", log_row.size);
@@ -52,12 +52,7 @@ pub fn load_participation_list(ctx: &mut Context<'_>, id: &PollId) -> Result<Par
 
             let until = polls::objection_deadline(&poll);
             let took_part = turnout::total(ctx, id)?.took_part;
-            Ok(Participants {
-                published_at: result.at,
-                public_until: until,
-                turnout: took_part,
-                list,
-            })
+            Ok(Participants { published_at, public_until: until, turnout: took_part, list })
         }
         (Phase::Final | Phase::Filed, _) => Err(Refusal::ParticipantsTakenDown.into()),
         _ => Err(Refusal::NotPublished.into()),

@@ -7,26 +7,26 @@
 use std::collections::BTreeMap;
 
 use yepiao_assembly::course::{CourseRefusal, Phase};
-use yepiao_assembly::message::quiet::{self, Purpose};
-use yepiao_election::time::DAY_MS;
-use yepiao_store::Millis;
+use yepiao_assembly::message::quiet::Purpose;
 use yepiao_store::accounts::community;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::reminder;
 pub use yepiao_store::voting::reminder::StairReminder;
 use yepiao_store::voting::voter::{self, Voter};
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::communities;
 use crate::base::limits::STAIR_REMINDER_DAYS;
+use crate::owners::send_times;
 use crate::voting::casting::{CastingPoll, notify, session, turnout};
 use crate::voting::doors::ticks;
 use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
 /// How long before the end of voting a requested reminder is sent: two days.
-const LEAD_TIME_MS: Millis = 2 * DAY_MS;
-const STAIR_INTERVAL_MS: Millis = STAIR_REMINDER_DAYS * DAY_MS;
+const LEAD_TIME: TimeDelta = TimeDelta::days(2);
+const STAIR_INTERVAL: TimeDelta = TimeDelta::days(STAIR_REMINDER_DAYS);
 /// The maximum number of reminders sent in one batch.
 const BATCH_SIZE: i64 = 200;
 
@@ -35,13 +35,13 @@ const BATCH_SIZE: i64 = 200;
 fn pick_send_time(
     ctx: &mut Context<'_>,
     poll: &Poll,
-    candidate_times: &[Millis],
-) -> Result<Option<Millis>> {
+    candidate_times: &[Timestamp],
+) -> Result<Option<Timestamp>> {
     let community = community::by_id(ctx.conn, &poll.row.community_id)?.ok_or(Error::NotFound)?;
     let offset = communities::utc_offset(&community.time_zone);
-    let mut send_times =
-        candidate_times.iter().map(|at| quiet::send_at(Purpose::Notice, *at, offset));
-    Ok(send_times.find(|at| poll.course.ends().is_some_and(|ends| *at < ends)))
+    let mut times =
+        candidate_times.iter().map(|at| send_times::send_at(Purpose::Notice, *at, offset));
+    Ok(times.find(|at| poll.ends_at().is_some_and(|ends| *at < ends)))
 }
 
 /// Schedules a reminder if the voter has none. Returns the send time (`None` if too late).
@@ -49,19 +49,19 @@ pub(crate) fn schedule_reminder(
     ctx: &mut Context<'_>,
     poll: &LockedPoll,
     number: i64,
-) -> Result<Option<Millis>> {
+) -> Result<Option<Timestamp>> {
     ctx.sms.check_sends_notices()?;
     if let Some(at) = reminder::find_due_time(ctx.conn, &poll.row.id, number)? {
         return Ok(Some(at));
     }
-    let Some((meeting, ends)) = poll.course.announced().zip(poll.course.ends()) else {
+    let Some((meeting, ends)) = poll.announcement().zip(poll.ends_at()) else {
         return Ok(None);
     };
 
     let from = ctx.now.max(meeting.opens);
     // If only a few days are left, send the reminder halfway through the remaining time.
-    let lead_time = LEAD_TIME_MS.min(ends.saturating_sub(from).div_euclid(2));
-    let at = pick_send_time(ctx, poll, &[ends.saturating_sub(lead_time), from])?;
+    let lead_time = LEAD_TIME.min(TimeDelta::millis((ends - from).as_millis().div_euclid(2)));
+    let at = pick_send_time(ctx, poll, &[ends - lead_time, from])?;
     if let Some(at) = at {
         reminder::add(ctx.conn, &poll.row.id, number, at)?;
     }
@@ -74,7 +74,7 @@ pub fn request_reminder(
     ctx: &mut Context<'_>,
     casting_poll: &CastingPoll,
     secret: &str,
-) -> Result<Millis> {
+) -> Result<Timestamp> {
     let number = session::load_active_session(ctx, casting_poll, secret)?.number;
     let voter =
         voter::by_number(ctx.conn, casting_poll.poll_id(), number)?.ok_or(Error::NotFound)?;
@@ -138,9 +138,7 @@ pub fn remind_stair(
     let send_time = pick_send_time(ctx, poll, &[now])?.ok_or(Refusal::ReminderTooLate)?;
     let previous = reminder::list_stair_reminders(ctx.conn, id)?;
     if previous.iter().any(|row| {
-        row.building == building
-            && row.stair == stair
-            && send_time < row.sent_at.saturating_add(STAIR_INTERVAL_MS)
+        row.building == building && row.stair == stair && send_time < row.sent_at + STAIR_INTERVAL
     }) {
         return Err(Refusal::StairReminded.into());
     }
@@ -172,5 +170,5 @@ pub fn reminder_summary(
 }
 
 fn send(ctx: &mut Context<'_>, poll: &Poll, voters: &[Voter]) -> Result<()> {
-    notify::remind_voters(ctx, &poll.row.community_id, &Vec::from_iter(voters), poll.course.ends())
+    notify::remind_voters(ctx, &poll.row.community_id, &Vec::from_iter(voters), poll.ends_at())
 }

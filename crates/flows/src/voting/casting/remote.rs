@@ -18,7 +18,7 @@
 //! code.
 //!
 //! No second code is needed, because the release returns a single-use secret that is valid for this
-//! slip for [`RELEASE_TTL_MS`]. A session that starts with it and the usual proof of possession
+//! slip for [`RELEASE_TTL`]. A session that starts with it and the usual proof of possession
 //! counts as confirmed by SMS, and is renewed like any other.
 //!
 //! The owner is not notified of a repeated release. They already get two SMS on the same phone: the
@@ -28,7 +28,7 @@
 use yepiao_assembly::course::Phase;
 use yepiao_election::rules::Identification;
 use yepiao_election::serial::Serial;
-use yepiao_store::Millis;
+use yepiao_store::TimeDelta;
 use yepiao_store::ids::{CommunityId, PollId, SlipId};
 use yepiao_store::owners::code;
 use yepiao_store::voting::release::{self, CredentialSecret};
@@ -44,9 +44,9 @@ use crate::voting::opening::{slips, voters};
 use crate::voting::polls::{self, Poll};
 use crate::{Context, OptionExt, Refusal, Result};
 
-/// After a credential is released, a session can be started without another code for this many
-/// milliseconds. This equals the lifetime of a code.
-const RELEASE_TTL_MS: Millis = 10 * 60_000;
+/// After a credential is released, a session can be started without another code for this long.
+/// This equals the lifetime of a code.
+const RELEASE_TTL: TimeDelta = TimeDelta::minutes(10);
 
 pub struct ReleasedCredential {
     pub poll: PollId,
@@ -140,7 +140,7 @@ pub fn release(
     let row = CredentialSecret {
         id: token::sha256_hex(&secret),
         slip_id: &sent_slip.slip,
-        expires_at: ctx.now.saturating_add(RELEASE_TTL_MS),
+        expires_at: ctx.now + RELEASE_TTL,
     };
     release::add(ctx.conn, &row, ctx.now)?;
 

@@ -6,14 +6,13 @@
 
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::course::Phase;
-use yepiao_election::time::DAY_MS;
 use yepiao_store::accounts::membership;
 use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::ids::{AccountId, CommunityId, DeliveryId, OwnerId, PollId, VoterRequestId};
 use yepiao_store::voting::slip::{self, Slip};
 use yepiao_store::voting::voter_request::{self, VoterRequest};
 use yepiao_store::voting::{paper, poll_staff, slip_delivery, voter};
-use yepiao_store::{Millis, text_enum};
+use yepiao_store::{TimeDelta, Timestamp, text_enum};
 use zeroize::Zeroizing;
 
 use crate::accounts::buildings::normalize_buildings;
@@ -27,7 +26,7 @@ use crate::voting::polls::{self, Poll};
 use crate::{CommunityAccess, Context, Error, Result};
 
 /// A ticket's lifetime, which is longer than any voting period.
-const TICKET_TTL_MS: Millis = 120 * DAY_MS;
+const TICKET_TTL: TimeDelta = TimeDelta::days(120);
 /// The poll phases in which My Home shows requests.
 const SHOWN_PHASES: [Phase; 5] =
     [Phase::Announced, Phase::Open, Phase::Closed, Phase::Counted, Phase::Published];
@@ -60,11 +59,11 @@ pub struct RequestProgress {
     pub poll: PollId,
     pub way: Way,
     pub state: RequestState,
-    pub requested_at: Millis,
+    pub requested_at: Timestamp,
     /// The deadline for handling the request. It is set only while the request is pending.
-    pub due_at: Option<Millis>,
+    pub due_at: Option<Timestamp>,
     /// When the latest paper ballot was handed over. This is shown only to the owner.
-    pub issued_at: Option<Millis>,
+    pub issued_at: Option<Timestamp>,
     pub is_voting_over: bool,
     /// The name of the canvasser who will come.
     pub canvasser: Option<String>,
@@ -89,7 +88,7 @@ pub(crate) fn pick_newest(rows: &[VoterRequest]) -> Vec<&VoterRequest> {
     let newest = |kind| {
         rows.iter()
             .filter(|row| row.wants == kind)
-            .max_by_key(|row| row.ended_at.unwrap_or(Millis::MAX))
+            .max_by_key(|row| row.ended_at.unwrap_or(Timestamp::MAX))
     };
     [RequestKind::Slip, RequestKind::Paper].into_iter().filter_map(newest).collect()
 }
@@ -100,7 +99,7 @@ pub(crate) fn derive_state(
     poll: &Poll,
     row: &VoterRequest,
     slips: &[Slip],
-    delivery_recorded_at: Option<Millis>,
+    delivery_recorded_at: Option<Timestamp>,
 ) -> RequestState {
     let state = match (row.ended_at, row.wants) {
         (None, _) => RequestState::Waiting,
@@ -145,7 +144,7 @@ pub(crate) fn find_promised_delivery(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
-) -> Result<Option<Millis>> {
+) -> Result<Option<Timestamp>> {
     for (row, building) in voter_request::list_awaiting_delivery(ctx.conn, &poll.row.id)? {
         if access.may_work_in(&building) && load_state(ctx, poll, &row)? == RequestState::Ready {
             return Ok(Some(requests::due_at(poll, row.asked_at)));
@@ -216,7 +215,7 @@ pub fn issue_ticket(
     request: VoterRequestId,
     details: &RequestDetails,
 ) -> Result<(Zeroizing<String>, RequestProgress)> {
-    let until = ctx.now.saturating_add(TICKET_TTL_MS);
+    let until = ctx.now + TICKET_TTL;
     let ticket =
         pass::write_pass(ctx, &ticket_scope(poll), &Ticket { request, way: details.way }, until)?;
     let progress = find_by_ticket(ctx, poll, &ticket)?;

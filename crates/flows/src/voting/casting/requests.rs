@@ -13,12 +13,11 @@ use yepiao_assembly::message::set::Decision;
 use yepiao_election::log::opening::Maker;
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::rules::Identification;
-use yepiao_election::time::{BEIJING_OFFSET_MS, DAY_MS, HOUR_MS};
 use yepiao_store::ids::{PollId, VoterRequestId};
 use yepiao_store::voting::voter;
 pub use yepiao_store::voting::voter_request::RequestKind;
 use yepiao_store::voting::voter_request::{self, VoterRequest};
-use yepiao_store::{Millis, TextEnum as _, text_enum};
+use yepiao_store::{TextEnum as _, TimeDelta, Timestamp, text_enum};
 use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
@@ -32,7 +31,7 @@ use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 /// Maximum length of each part of an address, in characters.
 const MAX_ADDRESS_PART_LEN: usize = 100;
 /// The time from midnight on the day of a request to its deadline, which is 19:00 the next day.
-const DUE_AFTER_MIDNIGHT_MS: Millis = DAY_MS + 19 * HOUR_MS;
+const DUE_AFTER_MIDNIGHT: TimeDelta = TimeDelta::hours(24 + 19);
 
 text_enum! {
     /// The kind of voting assistance that an owner requests.
@@ -114,8 +113,8 @@ pub struct PendingRequest {
     /// Whether the request was made with the voter's slip.
     pub has_slip: bool,
     /// When the request was first made.
-    pub requested_at: Millis,
-    pub due_at: Millis,
+    pub requested_at: Timestamp,
+    pub due_at: Timestamp,
     /// The requested delivery methods, without duplicates.
     pub ways: Vec<Way>,
 }
@@ -155,11 +154,9 @@ pub fn find_offer(ctx: &mut Context<'_>, poll: &Poll) -> Result<Offer> {
 
 /// Returns the deadline shown to both the owner and staff. It is the following evening, or the end
 /// of voting if that is sooner.
-pub fn due_at(poll: &Poll, requested_at: Millis) -> Millis {
-    let since_midnight = requested_at.saturating_add(BEIJING_OFFSET_MS).rem_euclid(DAY_MS);
-    let next_evening =
-        requested_at.saturating_sub(since_midnight).saturating_add(DUE_AFTER_MIDNIGHT_MS);
-    poll.course.ends().map_or(next_evening, |ends| ends.min(next_evening))
+pub fn due_at(poll: &Poll, requested_at: Timestamp) -> Timestamp {
+    let next_evening = requested_at.beijing_midnight() + DUE_AFTER_MIDNIGHT;
+    poll.ends_at().map_or(next_evening, |ends| ends.min(next_evening))
 }
 
 /// Records a request from the session's voter, and returns its id. No second factor is required,
@@ -308,7 +305,7 @@ pub(crate) fn close_after_visit(
     poll: &PollId,
     number: i64,
     kind: RequestKind,
-    visited_at: Millis,
+    visited_at: Timestamp,
 ) -> Result<()> {
     let row = voter_request::find_open_request(ctx.conn, poll, number, kind)?;
     match row.filter(|row| row.callbacks.is_none() && row.asked_at <= visited_at) {
@@ -323,7 +320,7 @@ pub(crate) fn reopen(
     poll: &PollId,
     number: i64,
     kind: RequestKind,
-    recorded_at: Millis,
+    recorded_at: Timestamp,
 ) -> Result<()> {
     let rows = voter_request::list_in_range(ctx.conn, poll, number, number)?;
     let has_open_request = rows.iter().any(|row| row.wants == kind && row.ended_at.is_none());

@@ -12,12 +12,12 @@ use yepiao_election::possession::Possession;
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::rules::{Identification, Revote};
 use yepiao_election::serial::Serial;
-use yepiao_store::Millis;
 use yepiao_store::ids::{CastSessionId, SlipId};
 use yepiao_store::voting::cast_session::{self, CastSession};
 use yepiao_store::voting::voter::{self, Voter};
 use yepiao_store::voting::voter_request::{self, RequestKind};
 use yepiao_store::voting::{ballot, log as rows, slip};
+use yepiao_store::{TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::base::{column, token};
@@ -29,10 +29,10 @@ use crate::voting::opening::{slip_origins, voters};
 use crate::voting::shares::VoterShare;
 use crate::{Context, Refusal, Result, ResultExt as _};
 
-/// Time allowed for completing the second factor, in milliseconds.
-const SECOND_FACTOR_TIMEOUT_MS: Millis = 30 * 60_000;
-/// How long a session can be renewed after the second factor was confirmed, in milliseconds.
-pub(super) const RENEWAL_PERIOD_MS: Millis = 40 * 60_000;
+/// Time allowed for completing the second factor.
+const SECOND_FACTOR_TIMEOUT: TimeDelta = TimeDelta::minutes(30);
+/// How long a session can be renewed after the second factor was confirmed.
+pub(super) const RENEWAL_PERIOD: TimeDelta = TimeDelta::minutes(40);
 
 /// A proof of possession of a credential.
 pub struct PossessionProofInput {
@@ -51,7 +51,7 @@ pub struct NewVotingSession {
     /// Four digits that the page shows to a witness.
     pub pairing: String,
     /// When the session will expire if the second factor has not been completed by then.
-    pub expires_at: Millis,
+    pub expires_at: Timestamp,
     /// The identification levels that are available to this voter.
     pub levels: Vec<Identification>,
     /// Whether the voter list has no number to which a code could be sent.
@@ -87,7 +87,7 @@ pub struct CurrentBallot {
     /// Whether it is a paper ballot.
     pub on_paper: bool,
     /// When the ballot was logged.
-    pub at: Millis,
+    pub at: Timestamp,
     /// The tracker (查票码), if the ballot is electronic.
     pub tracker: Option<String>,
 }
@@ -108,7 +108,7 @@ fn find_current_ballot(
     };
 
     let leaf = log::leaf(ctx, poll.poll_id(), idx)?;
-    let at = Millis::try_from(leaf.time)?;
+    let at = Timestamp::try_from(leaf.time)?;
     let tracker = match leaf.entry {
         Entry::Ballot { sha256, .. } => Some(sha256.to_base64()),
         _ => None,
@@ -125,7 +125,7 @@ pub struct IdentifiedVoter {
     pub slip: SlipId,
     pub level: Identification,
     /// The deadline for renewing the session.
-    pub renew_until: Millis,
+    pub renew_until: Timestamp,
 }
 
 /// Verifies a proof of possession. The nonce is consumed only if the proof is valid.
@@ -229,11 +229,7 @@ pub fn begin(
         slip_id,
         serial_digest: poll.serial_digest(&serial.to_string()).to_string(),
         begun_at: ctx.now,
-        expires_at: ctx.now.saturating_add(if is_identified {
-            RENEWAL_PERIOD_MS
-        } else {
-            SECOND_FACTOR_TIMEOUT_MS
-        }),
+        expires_at: ctx.now + (if is_identified { RENEWAL_PERIOD } else { SECOND_FACTOR_TIMEOUT }),
         attempts: 0,
         level: is_identified.then_some(Identification::Sms),
         attested_by: "[]".to_owned(),

@@ -7,7 +7,7 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::{AccountId, PollId};
 use yepiao_store::voting::slip::{self, Slip};
 use yepiao_store::voting::slip_delivery::{self, Delivery};
@@ -24,7 +24,7 @@ struct Trail {
 }
 
 impl Trail {
-    fn was_in_transit(&self, at: Millis) -> bool {
+    fn was_in_transit(&self, at: Timestamp) -> bool {
         self.slips.iter().any(|slip| {
             slip.sent.is_none()
                 && slip.issued_at <= at

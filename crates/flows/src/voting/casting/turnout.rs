@@ -8,7 +8,7 @@ use jiff::civil::Date;
 use yepiao_election::log::leaf::{Entry, Leaf};
 use yepiao_election::rules::LiveTurnout;
 use yepiao_election::weight::Weight;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::{log, voter};
 
@@ -201,8 +201,8 @@ pub fn daily_turnout(
     Ok(DailyTurnout { days, entitled: total.entitled, caught_up_on })
 }
 
-fn leaf_time(leaf: &Leaf) -> Result<Millis, InternalError> {
-    Ok(Millis::try_from(leaf.time)?)
+fn leaf_time(leaf: &Leaf) -> Result<Timestamp, InternalError> {
+    Ok(Timestamp::try_from(leaf.time)?)
 }
 
 /// Maps each credential to the time of its first vote that was not voided. Reads the first `size`
@@ -211,7 +211,7 @@ fn first_vote_times(
     ctx: &mut Context<'_>,
     poll: &PollId,
     size: i64,
-) -> Result<HashMap<String, Millis>> {
+) -> Result<HashMap<String, Timestamp>> {
     let mut votes = BTreeMap::new();
     let mut from = 0;
     while from < size {

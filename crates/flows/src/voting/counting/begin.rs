@@ -46,7 +46,7 @@ pub fn list_due_steps(ctx: &mut Context<'_>) -> Result<Vec<DueStep>> {
         };
         DueStep { poll: poll_id, step }
     };
-    let ended_by = ctx.now.saturating_sub(paper::offline::GRACE_PERIOD_MS);
+    let ended_by = ctx.now - paper::offline::GRACE_PERIOD;
     Ok(count::list_due(ctx.conn, ended_by)?.into_iter().map(to_step).collect())
 }
 

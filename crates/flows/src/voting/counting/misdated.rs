@@ -7,6 +7,7 @@ use yepiao_crypto::hash::Digest;
 use yepiao_election::disclosure::{Addendum, Facts};
 use yepiao_election::log::leaf::Leaf;
 use yepiao_election::paper::Sheet;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::{count, log as logs, paper};
 
@@ -21,10 +22,11 @@ fn find_misdated_sheet(ctx: &mut Context<'_>, id: &PollId) -> Result<Option<Adde
     };
     let key = opening::find_opening(ctx, id)?.ok_or(Error::NotFound)?.keys.paper;
     let sheet = Sheet::open(text.as_bytes(), &key).or_corrupt("paper_counts.sheet")?;
-    let closed_at = logs::by_poll(ctx.conn, id)?.and_then(|log| log.closed_at).unwrap_or(0);
+    let closed_at =
+        logs::by_poll(ctx.conn, id)?.and_then(|log| log.closed_at).unwrap_or(Timestamp::EPOCH);
 
     let mut tellers = sheet.counting.iter().flat_map(|counting| &counting.tellers);
-    let is_early = tellers.any(|teller| teller.entered < closed_at.unsigned_abs());
+    let is_early = tellers.any(|teller| teller.entered < closed_at.as_millis().unsigned_abs());
     Ok(is_early.then(|| Addendum::SheetMisdated { sheet: Digest::of(text.as_bytes()) }))
 }
 

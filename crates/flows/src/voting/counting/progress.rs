@@ -4,7 +4,7 @@ use serde_json::Value;
 use yepiao_assembly::course::Phase;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::jws::{self, Purpose};
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::count::{self, Count, SubmissionRow};
 
@@ -22,10 +22,10 @@ pub struct TrusteeProgress {
     /// The trustee's name, which is public.
     pub name: String,
     /// When the signature was submitted.
-    pub signed_at: Option<Millis>,
+    pub signed_at: Option<Timestamp>,
     /// The signed statement as it was submitted.
     pub signature: Option<String>,
-    pub shares_submitted_at: Option<Millis>,
+    pub shares_submitted_at: Option<Timestamp>,
 }
 
 #[derive(Debug)]
@@ -85,7 +85,7 @@ pub(super) fn load_progress(ctx: &mut Context<'_>, poll: &Poll) -> Result<Progre
 #[derive(Debug)]
 pub struct CertifiedResult {
     pub poll: Poll,
-    pub counted_at: Millis,
+    pub counted_at: Timestamp,
     /// The content of `certificate.jws`.
     pub certificate: String,
     /// What the certificate states. Its signature has been verified.
@@ -96,7 +96,7 @@ pub struct CertifiedResult {
     pub superseded_by: Option<Digest>,
     /// SHA-256 of the record, in hexadecimal.
     pub record: String,
-    pub objection_deadline: Option<Millis>,
+    pub objection_deadline: Option<Timestamp>,
     /// The number of unanswered objections of all kinds.
     pub objections_unanswered: u32,
 }

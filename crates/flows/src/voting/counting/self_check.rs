@@ -27,7 +27,7 @@ pub(crate) fn check_envelope_note(
     paper: &Leaf,
 ) -> Result<()> {
     let opened_at = log::leaf(ctx, &poll.row.id, 0)?.time;
-    let ends_at = poll.course.ends().or_inconsistent(poll, "has no end of voting")?;
+    let ends_at = poll.ends_at().or_inconsistent(poll, "has no end of voting")?;
     let voting = opened_at..u64::try_from(ends_at)?;
 
     match note.find_fault(paper.time, poll.items.len(), voting) {
@@ -43,7 +43,8 @@ pub(crate) fn sign_sheet(ctx: &mut Context<'_>, poll: &Poll, sheet: &Sheet) -> R
     let closed_at = logs::by_poll(ctx.conn, id)?.and_then(|log| log.closed_at);
     let areas = secrecy::read_areas(ctx, id)?.paper;
 
-    let faults = content_faults(sheet, &election, closed_at.map(i64::unsigned_abs), &areas);
+    let faults =
+        content_faults(sheet, &election, closed_at.map(u64::try_from).transpose()?, &areas);
     if !faults.is_empty() {
         tracing::error!(poll = %id, faults = %Faults(faults), "a tally sheet would fail verification");
         let messages = [

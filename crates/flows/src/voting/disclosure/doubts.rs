@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, HashMap};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::disclosure::{Doubt, Facts};
 use yepiao_election::weight::Weight;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::log::{self as logs, Log, Participation};
 use yepiao_store::voting::objection::ObjectionTopic;
@@ -32,10 +32,10 @@ struct VoterHistory {
     has_replaced_envelope: bool,
     papers: Vec<Paper>,
     /// Upheld objections dispute any vote that was cast up to this time.
-    disputed_until: Option<Millis>,
+    disputed_until: Option<Timestamp>,
     /// The same limit for a vote that replaced a voided one, which staff may allow before they
     /// answer the objection.
-    recast_disputed_until: Option<Millis>,
+    recast_disputed_until: Option<Timestamp>,
 }
 
 struct Doubts(BTreeMap<Doubt, Weight>);
@@ -117,8 +117,11 @@ fn load_histories(ctx: &mut Context<'_>, poll: &Poll) -> Result<HashMap<String, 
     for upheld in findings::list_upheld(ctx, poll)? {
         // Voting again settles "I did not vote", but not a dispute about who may vote.
         let is_about_ballot = upheld.about == ObjectionTopic::Ballot;
-        let [until, recast_until] =
-            if is_about_ballot { [upheld.answered_at, upheld.raised_at] } else { [Millis::MAX; 2] };
+        let [until, recast_until] = if is_about_ballot {
+            [upheld.answered_at, upheld.raised_at]
+        } else {
+            [Timestamp::MAX; 2]
+        };
         for number in upheld.voters {
             let history = by_number.entry(number).or_default();
             history.disputed_until = history.disputed_until.max(Some(until));
@@ -162,7 +165,7 @@ impl VoterHistory {
 
         if self.disputed_until.is_some() {
             let cast_at = match counted_ballot {
-                Some(index) => Some(Millis::try_from(log::leaf(ctx, poll, index)?.time)?),
+                Some(index) => Some(Timestamp::try_from(log::leaf(ctx, poll, index)?.time)?),
                 None => self.papers.iter().find_map(|row| row.log_idx.and(row.returned_at)),
             };
             let is_recast = self.last_voided.is_some() || self.has_replaced_envelope;

@@ -73,7 +73,7 @@ pub(crate) fn find_upheld_omissions(
     let Some(first) = objections.iter().find(|one| one.about == ObjectionTopic::Roll) else {
         return Ok(None);
     };
-    let since = first.raised_at.max(poll.course.ends().unwrap_or(ctx.now));
+    let since = first.raised_at.max(poll.ends_at().unwrap_or(ctx.now));
     let objectors = count_objectors(&objections)?;
 
     let mut upheld = Weight::ZERO;

@@ -10,7 +10,7 @@ use yepiao_election::language::Text;
 use yepiao_election::log::leaf::Entry;
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::rules::Calendar;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::voting::voter::{self, Voter};
 use yepiao_store::voting::{ballot, poll, voter_request};
@@ -62,14 +62,15 @@ pub(crate) fn list_for_voter(
     voter: &Voter,
 ) -> Result<Vec<Text<String>>> {
     let Some(credential) = &voter.point else { return Ok(Vec::new()) };
-    let describe_time =
-        |at: Millis| describe_deadline(calendar, at).or_internal("a time beyond the calendar");
+    let describe_time = |at: Timestamp| {
+        describe_deadline(calendar, at.as_millis()).or_internal("a time beyond the calendar")
+    };
 
     let mut notes = Vec::new();
     for index in ballot::list_void_indexes(ctx.conn, &voter.poll_id, credential)? {
         let leaf = log::leaf(ctx, &voter.poll_id, index)?;
         let Entry::Void { reason, authority, .. } = leaf.entry else { continue };
-        let [time_zh, time_en] = describe_time(Millis::try_from(leaf.time)?)?;
+        let [time_zh, time_en] = describe_time(Timestamp::try_from(leaf.time)?)?;
         notes.push([
             format!(
                 "{time_zh}，{authority}作废了您家的一张票，理由是“{reason}”。还没有重投的，截止以前可以重投；不同意作废的，请提异议。"

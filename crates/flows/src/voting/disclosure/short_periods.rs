@@ -4,7 +4,7 @@ use yepiao_assembly::course::{LegalPeriod, Override};
 use yepiao_assembly::plan::Planner;
 use yepiao_election::disclosure::{Addendum, Period, ShortPeriod};
 use yepiao_election::rules::{self, DayUnit, Rules};
-use yepiao_election::time::DAY_MS;
+use yepiao_store::TimeDelta;
 use yepiao_store::upkeep::erasure;
 
 use crate::voting::notices;
@@ -60,10 +60,10 @@ fn check_length(
     };
 
     let began = actual.began;
-    let length = ended.saturating_sub(began);
+    let length = ended - began;
 
     let is_short = if actual.period == LegalPeriod::VoteWindow {
-        length < i64::from(required.count).saturating_mul(DAY_MS)
+        length < TimeDelta::days(i64::from(required.count))
     } else {
         let ended_on = local_day(poll, ended)?;
         let last_day = Planner::new(rules).last_day(local_day(poll, began)?, required);
@@ -74,7 +74,7 @@ fn check_length(
         period,
         required_days: required.count,
         working_days: required.unit == DayUnit::WorkingDays,
-        actual_ms: length.unsigned_abs(),
+        actual_ms: length.as_millis().unsigned_abs(),
         reason: waiver.reason.clone(),
     }))
 }

@@ -41,7 +41,7 @@ fn add_up(ctx: &mut Context<'_>, poll: &Poll) -> Result<Weight> {
     let unreached: HashSet<i64> =
         unreached::list(ctx.conn, id)?.into_iter().map(|voter| voter.number).collect();
     let notices = DeliveryNotices::read(ctx, poll)?;
-    let is_in_time = |posted_at| poll.course.ends().is_some_and(|end| posted_at < end);
+    let is_in_time = |posted_at| poll.ends_at().is_some_and(|end| posted_at < end);
 
     let mut silent = Weight::ZERO;
     for voter in voter::all(ctx.conn, id)? {

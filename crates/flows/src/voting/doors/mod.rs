@@ -16,7 +16,7 @@ use std::collections::{BTreeSet, HashMap};
 
 use visits::Outcome;
 use yepiao_assembly::course::Phase;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::account;
 use yepiao_store::ids::{AccountId, SlipId};
 use yepiao_store::voting::slip::{self, Slip};
@@ -59,7 +59,7 @@ pub struct DoorRequest {
     pub state: RequestState,
     /// Whether the request came only from owners who are away.
     pub is_remote: bool,
-    pub due_at: Millis,
+    pub due_at: Timestamp,
 }
 
 /// A visit to a household.

@@ -5,7 +5,7 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 
 use yepiao_assembly::course::Phase;
 use yepiao_election::roll::UnitAddress;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::account;
 use yepiao_store::ids::AccountId;
 use yepiao_store::voting::voter::VoterSummary;
@@ -35,9 +35,9 @@ pub struct RegisterRow {
     /// Whether the photo rule requires a photo of this delivery and there is none.
     pub lacks_photo: bool,
     /// When the public notice that lists this flat was posted, if there is one.
-    pub notice_posted_since: Option<Millis>,
+    pub notice_posted_since: Option<Timestamp>,
     /// When the voter received a paper ballot, and the name of the person who handed it over.
-    pub paper_handover: Option<(Millis, String)>,
+    pub paper_handover: Option<(Timestamp, String)>,
     /// The stairwell list on which the household signed for its paper ballot.
     pub signature_list: Option<Citation>,
     /// Whether an owner was unknown, has died or has changed. The register must then not assume
@@ -50,7 +50,7 @@ pub struct RegisterRow {
 fn load_paper_handouts(
     ctx: &mut Context<'_>,
     poll: &Poll,
-) -> Result<HashMap<i64, (Millis, AccountId)>> {
+) -> Result<HashMap<i64, (Timestamp, AccountId)>> {
     let papers = paper::all(ctx.conn, &poll.row.id)?.into_iter();
     Ok(papers.filter_map(|paper| paper.number.zip(paper.handed_at.zip(paper.handed_by))).collect())
 }

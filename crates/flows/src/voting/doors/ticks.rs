@@ -12,7 +12,7 @@ use yepiao_election::disclosure::Addendum;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::box_tick::{self, Tick, TickedStair};
 use yepiao_store::voting::paper;
-use yepiao_store::{Millis, text_enum};
+use yepiao_store::{Timestamp, text_enum};
 
 use crate::accounts::audit::{self, Action};
 use crate::voting::disclosure::Scales;
@@ -52,14 +52,14 @@ pub fn find_stage(ctx: &mut Context<'_>, poll: &Poll) -> Result<TickStage> {
 }
 
 /// Maps each ticked voter's number to the time at which the tick was entered.
-pub fn load(ctx: &mut Context<'_>, poll: &PollId) -> Result<HashMap<i64, Millis>> {
+pub fn load(ctx: &mut Context<'_>, poll: &PollId) -> Result<HashMap<i64, Timestamp>> {
     Ok(box_tick::list(ctx.conn, poll)?.into_iter().collect())
 }
 
 /// Whether a tick was entered during voting, and voting has ended. A box can be opened before the
 /// service is told, so whoever took an envelope out could otherwise remove its tick.
-pub fn is_locked(poll: &Poll, entered_at: Millis) -> bool {
-    poll.phase() > Phase::Open && poll.course.ends().is_some_and(|end| entered_at < end)
+pub fn is_locked(poll: &Poll, entered_at: Timestamp) -> bool {
+    poll.phase() > Phase::Open && poll.ends_at().is_some_and(|end| entered_at < end)
 }
 
 /// The voters who were issued a paper ballot, by whether its envelope has been recorded.
@@ -71,7 +71,7 @@ pub(crate) struct Envelopes {
 
 impl Envelopes {
     pub(crate) fn load(ctx: &mut Context<'_>, poll: &PollId) -> Result<Self> {
-        let mut latest: HashMap<i64, (Option<Millis>, Option<Millis>)> = HashMap::new();
+        let mut latest: HashMap<i64, (Option<Timestamp>, Option<Timestamp>)> = HashMap::new();
         for (number, issued_at, returned_at) in paper::list_times(ctx.conn, poll)? {
             let (last_issue, last_return) = latest.entry(number).or_default();
             *last_issue = issued_at.max(*last_issue);

@@ -9,7 +9,7 @@ use std::collections::{BTreeSet, HashMap};
 use yepiao_assembly::notice::draft::GAP;
 use yepiao_assembly::notice::{Kind, Part};
 use yepiao_election::roll::UnitAddress;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 
 use crate::voting::doors::Household;
 use crate::voting::doors::visits::Outcome;
@@ -25,12 +25,12 @@ const MAX_FLAT_LIST_LEN: usize = 15_000;
 
 /// Maps each flat listed in a frozen notice to the time when that notice became posted at all
 /// places.
-pub struct DeliveryNotices(HashMap<String, Option<Millis>>);
+pub struct DeliveryNotices(HashMap<String, Option<Timestamp>>);
 
 impl DeliveryNotices {
     /// Reads the poll's delivery notices and collects the flats that they list.
     pub fn read(ctx: &mut Context<'_>, poll: &Poll) -> Result<Self> {
-        let mut flats = HashMap::<String, Option<Millis>>::new();
+        let mut flats = HashMap::<String, Option<Timestamp>>::new();
         let mut after = String::new();
         loop {
             let page = notices::page(ctx, poll, &after, 100)?;
@@ -41,7 +41,8 @@ impl DeliveryNotices {
                 page.iter().filter(|notice| notice.row.digest.is_some() && notice.is_delivery())
             {
                 let since = notices::posting_summary(ctx, notice, ctx.now)?
-                    .and_then(|summary| summary.since);
+                    .and_then(|summary| summary.since)
+                    .map(Timestamp::from_millis);
                 for flat in notice.part_text(Part::Matter).split(['\n', '、', '，', '。', '：'])
                 {
                     let posted_since = flats.entry(flat.trim().to_owned()).or_default();
@@ -52,7 +53,7 @@ impl DeliveryNotices {
     }
 
     /// Returns when a notice that lists this flat was posted at its last required location.
-    pub(crate) fn posted_since(&self, unit: &UnitAddress) -> Option<Millis> {
+    pub(crate) fn posted_since(&self, unit: &UnitAddress) -> Option<Timestamp> {
         self.0.get(&unit.to_string()).copied().flatten()
     }
 

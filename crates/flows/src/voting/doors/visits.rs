@@ -8,7 +8,7 @@
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::{DeliveryId, PollId, SlipId, VisitId};
 pub use yepiao_store::voting::visit::Outcome;
 use yepiao_store::voting::visit::{self as rows, Visit};
@@ -100,13 +100,13 @@ pub struct VisitReport {
     pub number: i64,
     pub outcome: Outcome,
     /// The time of the visit, by the phone's clock.
-    pub at: Millis,
+    pub at: Timestamp,
     /// For a delivery: the slip's id.
     pub slip: Option<SlipId>,
     /// For a delivery: the person who received the slip.
     pub recipient: Option<Recipient>,
     /// For [`Outcome::ComeBack`]: the time of the next visit.
-    pub come_back_at: Option<Millis>,
+    pub come_back_at: Option<Timestamp>,
 }
 
 const fn ensure(condition: bool, field: &'static str, reason: FieldError) -> Result<(), Refusal> {
@@ -310,7 +310,7 @@ pub(crate) fn pending_request_times(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &PollId,
-) -> Result<Vec<Millis>> {
+) -> Result<Vec<Timestamp>> {
     let outcomes = [Outcome::WantsPaper, Outcome::WantsHelp, Outcome::RequestFulfilled];
     let latest: BTreeMap<i64, Visit> = rows::list_by_outcomes(ctx.conn, poll, &outcomes)?
         .into_iter()

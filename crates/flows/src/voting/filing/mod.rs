@@ -16,11 +16,10 @@ use yepiao_assembly::notice::Kind;
 use yepiao_election::language::Text;
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::AgendaItem;
-use yepiao_election::time::DAY_MS;
-use yepiao_store::Millis;
 use yepiao_store::ids::{MemoId, PollId};
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::{count, memo};
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::audit::{self, Action};
 use crate::base::fields;
@@ -67,7 +66,7 @@ pub enum OfficeEvent {
 #[derive(Serialize, Deserialize)]
 pub struct OfficeExchange {
     pub event: OfficeEvent,
-    pub at: Millis,
+    pub at: Timestamp,
     pub office: String,
     /// Depending on the event: the requested document, the office's reason, or the number of the
     /// office's receipt.
@@ -77,9 +76,9 @@ pub struct OfficeExchange {
 impl OfficeExchange {
     /// Whether the exchange claims that the office had the documents before the day of the count,
     /// which is impossible.
-    pub const fn predates(&self, counted_at: Millis) -> bool {
+    pub fn predates(&self, counted_at: Timestamp) -> bool {
         matches!(self.event, OfficeEvent::HandedIn | OfficeEvent::Accepted)
-            && self.at <= counted_at.saturating_sub(DAY_MS)
+            && self.at <= counted_at - TimeDelta::days(1)
     }
 }
 
@@ -245,7 +244,7 @@ impl FilingHistory {
     ///
     /// The first submission meets the deadline, however long the office takes and whatever
     /// corrections it requests. Only a refusal makes a new filing necessary.
-    pub(crate) fn find_submission_time(&self, counted_at: Millis) -> Option<Millis> {
+    pub(crate) fn find_submission_time(&self, counted_at: Timestamp) -> Option<Timestamp> {
         let since_last_refusal = self
             .exchanges
             .iter()
@@ -288,7 +287,7 @@ pub(crate) fn load_histories(
 }
 
 /// Returns when the poll was counted, which starts the filing period.
-pub fn find_counted_at(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Millis>> {
+pub fn find_counted_at(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Timestamp>> {
     Ok(count::find_counted_at(ctx.conn, &poll.row.id)?)
 }
 
@@ -308,7 +307,7 @@ pub(crate) enum FilingWait {
 pub(crate) fn find_progress(
     ctx: &mut Context<'_>,
     poll: &Poll,
-) -> Result<Option<(Millis, FilingWait)>> {
+) -> Result<Option<(Timestamp, FilingWait)>> {
     let id = &poll.row.id;
     let Some(counted_at) = find_counted_at(ctx, poll)? else { return Ok(None) };
     let history = load_histories(ctx, &[id])?.remove(id);
@@ -346,7 +345,7 @@ pub fn record_office_exchange(
     };
     fields::accept_all!(office, text);
 
-    if !(0..=ctx.now).contains(&new.at) {
+    if !(Timestamp::EPOCH..=ctx.now).contains(&new.at) {
         return Err(fields::invalid_field(
             "at",
             "unknown",

@@ -9,7 +9,7 @@ use std::collections::{BTreeSet, HashMap};
 use yepiao_assembly::filing::{MEMBERS_FOLDER, ResultPart};
 use yepiao_election::ruling::{Remedy, Ruling as Correction};
 use yepiao_election::weight::Weight;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::base::file::File;
 use yepiao_store::voting::tie_lot;
 
@@ -74,7 +74,7 @@ impl Figures {
 struct Superseded {
     figures: Figures,
     until: Position,
-    corrected_at: Millis,
+    corrected_at: Timestamp,
 }
 
 /// The changes to a poll's result since its count.
@@ -127,7 +127,7 @@ impl Revisions {
     }
 
     /// Returns when a recount changed who is elected, if one did.
-    pub(crate) fn find_change_of_winners(&self) -> Option<Millis> {
+    pub(crate) fn find_change_of_winners(&self) -> Option<Timestamp> {
         self.superseded
             .iter()
             .rfind(|result| !result.figures.agrees_with(&self.current, ResultPart::Winners))
@@ -166,7 +166,7 @@ fn list_superseded(
         superseded.push(Superseded {
             figures: Figures::parse(&correction.superseded)?,
             until: until.unwrap_or_default(),
-            corrected_at: Millis::try_from(correction.time)?,
+            corrected_at: Timestamp::try_from(correction.time)?,
         });
     }
     Ok(superseded)

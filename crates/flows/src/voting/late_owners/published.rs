@@ -4,7 +4,7 @@ use std::collections::{HashMap, HashSet};
 
 use yepiao_election::disclosure::{Incident, IncidentKind};
 use yepiao_election::roll::{Roll, UnitAddress};
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::voting::late_owner::{self, LateOwner, LateOwnerState};
 
 use crate::accounts::history;
@@ -51,7 +51,7 @@ pub struct Disclosure {
     pub unit: UnitAddress,
     /// The names of the two staff members.
     pub checked_by: Vec<String>,
-    pub approved_at: Millis,
+    pub approved_at: Timestamp,
     /// Whether an old or new owner's name is also listed for another flat.
     pub involves_other_flats: bool,
 }

@@ -6,12 +6,11 @@ use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use yepiao_election::log::checkpoint::Checkpoint;
-use yepiao_election::time::DAY_MS;
-use yepiao_store::Millis;
 use yepiao_store::base::identity::{self, Identity, IdentityChange};
 use yepiao_store::governance::board_mark;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::{log, restoration};
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::voting::log::proof::contains_checkpoint;
 use crate::voting::log::resume::record_lost_checkpoint;
@@ -19,7 +18,7 @@ use crate::voting::log::writer::parse_checkpoint;
 use crate::{Context, Result};
 
 /// How long an instance remembers a log's head after it last wrote ballots to that log.
-const HEAD_TTL_MS: Millis = 7 * DAY_MS;
+const HEAD_TTL: TimeDelta = TimeDelta::days(7);
 
 /// The replication mode of the PostgreSQL standbys, as configured by the operator.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -44,7 +43,7 @@ impl Replication {
 pub struct WrittenHead {
     pub poll: PollId,
     pub checkpoint: Checkpoint,
-    pub at: Millis,
+    pub at: Timestamp,
 }
 
 /// Stores, for each log, the latest head for which this instance has issued receipts. The heads are
@@ -78,9 +77,9 @@ impl WrittenHeads {
 
     /// Lists the remembered heads. Call this before starting the transaction that checks them, so
     /// that it sees all their entries.
-    pub fn list(&self, now: Millis) -> Vec<WrittenHead> {
+    pub fn list(&self, now: Timestamp) -> Vec<WrittenHead> {
         let mut heads = self.lock();
-        heads.retain(|_, (head, _)| now.saturating_sub(head.at) < HEAD_TTL_MS);
+        heads.retain(|_, (head, _)| now - head.at < HEAD_TTL);
         heads.values().map(|(head, _)| head.clone()).collect()
     }
 }

@@ -28,12 +28,14 @@ pub use resume::{
     resume_without_checkpoint, waiting_polls,
 };
 pub use saved_checkpoints::{list_active_logs, update_checkpoint};
+use std::num::TryFromIntError;
 pub(crate) use writer::{AppendedLeaf, CastResults, CheckedBallot};
 pub use writer::{DryRun, Writer, dry_run};
+
 use yepiao_crypto::hash::Digest;
 use yepiao_election::log::leaf::{Entry, Leaf};
 use yepiao_election::log::rules::Rules;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::Entity;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::log::{self, Log};
@@ -52,7 +54,7 @@ pub struct NewLog<'b> {
     /// The rules for this log, from the rule set and the opening.
     pub rules: Rules,
     /// When voting began, which is in the past if the computer was off at the time.
-    pub began_at: Millis,
+    pub began_at: Timestamp,
 }
 
 /// Starts a poll's log with its `open` entry. A second call fails with
@@ -66,12 +68,12 @@ pub fn begin(ctx: &mut Context<'_>, new_log: &NewLog<'_>) -> Result<AppendedLeaf
         conflict,
         revote,
         electronic,
-        ends_at: to_i64(schedule.at)?,
-        extend_until: schedule.extend_until.map(to_i64).transpose()?,
+        ends_at: Timestamp::try_from(schedule.at)?,
+        extend_until: schedule.extend_until.map(Timestamp::try_from).transpose()?,
         extended_to: None,
         size: 0,
         parts: String::new(),
-        last_at: 0,
+        last_at: Timestamp::EPOCH,
         closed_at: None,
         sheet_at: None,
         state: None,
@@ -121,8 +123,8 @@ fn to_i64(value: u64) -> Result<i64, Error> {
 
 /// Converts a database integer to `u64`.
 #[track_caller]
-fn to_u64(value: i64) -> Result<u64, Error> {
-    Ok(u64::try_from(value)?)
+fn to_u64(value: impl TryInto<u64, Error = TryFromIntError>) -> Result<u64, Error> {
+    Ok(value.try_into()?)
 }
 
 fn parse_hash(text: &str) -> Result<Digest, Error> {

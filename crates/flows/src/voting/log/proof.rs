@@ -8,10 +8,10 @@ use yepiao_election::log::checkpoint::Checkpoint;
 use yepiao_election::log::leaf::State as LogState;
 use yepiao_election::log::note::{Note, NoteSigner};
 use yepiao_election::log::tree::{consistency_ranges, inclusion_ranges, root};
-use yepiao_store::Connection;
 use yepiao_store::ids::Entity;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::log;
+use yepiao_store::{Connection, Timestamp};
 
 use crate::voting::log::writer::{TILE_SIZE, parse_checkpoint, parse_tree};
 use crate::voting::log::{check_may_sign, parse_hash, to_i64, to_u64};
@@ -25,8 +25,8 @@ pub struct Head {
     pub checkpoint: Checkpoint,
     /// The election's fingerprint (φ).
     pub phi: String,
-    /// When voting ends, in Unix milliseconds.
-    pub ends_at: i64,
+    /// When voting ends.
+    pub ends_at: Timestamp,
     /// Whether the content of the leaves is public.
     pub leaves_public: bool,
 }

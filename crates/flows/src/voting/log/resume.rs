@@ -15,11 +15,10 @@ use yepiao_election::log::checkpoint::Checkpoint;
 use yepiao_election::log::leaf::Entry;
 use yepiao_election::log::loss::Loss;
 use yepiao_election::log::note::{Note, NoteKey};
-use yepiao_election::time::HOUR_MS;
-use yepiao_store::Millis;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::restoration::{self, RestoredLog};
 use yepiao_store::voting::{log, poll};
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::voting::log::lost_receipts::{self, SignedReceipt};
 use crate::voting::log::proof::{contains_checkpoint, size};
@@ -29,7 +28,7 @@ use crate::{Context, Error, Refusal, Result, inconsistent};
 
 /// Objections are not in the log, so a checkpoint cannot show that none was lost. Only a gap as
 /// short as that of a failover or a planned move leaves the objection period as it is.
-const MAX_HARMLESS_GAP_MS: Millis = HOUR_MS;
+const MAX_HARMLESS_GAP: TimeDelta = TimeDelta::hours(1);
 
 /// Fails if the poll's log was restored and is not confirmed yet. Nothing may be signed until then.
 pub fn check_may_sign(ctx: &mut Context<'_>, poll: &PollId) -> Result<()> {
@@ -53,7 +52,7 @@ pub enum RestoreVerdict {
         /// The number of missing entries.
         entry_count: u64,
         /// The time of the last entry before the missing ones; `None` if the log had no entries.
-        last_entry_at: Option<Millis>,
+        last_entry_at: Option<Timestamp>,
         /// Whether the loss was accepted, so that the log records it and resumes.
         accepted: bool,
     },
@@ -303,7 +302,7 @@ fn resume_log(
 /// Whether the log is about to resume from a backup that is not recent.
 fn follows_long_gap(ctx: &mut Context<'_>, poll: &PollId) -> Result<bool> {
     let kept_until = restoration::latest(ctx.conn)?.and_then(|row| row.kept_until);
-    let is_long = kept_until.is_some_and(|at| ctx.now.saturating_sub(at) > MAX_HARMLESS_GAP_MS);
+    let is_long = kept_until.is_some_and(|at| ctx.now - at > MAX_HARMLESS_GAP);
 
     Ok(is_long && restoration::awaits_checkpoint(ctx.conn, poll)?)
 }
@@ -338,7 +337,7 @@ fn to_loss(row: &RestoredLog, index: u64) -> Result<Option<Loss>> {
 
 /// The losses recorded in a poll's log, oldest first, each with the time of the last entry before
 /// it.
-pub fn losses(ctx: &mut Context<'_>, poll: &PollId) -> Result<Vec<(Loss, Option<Millis>)>> {
+pub fn losses(ctx: &mut Context<'_>, poll: &PollId) -> Result<Vec<(Loss, Option<Timestamp>)>> {
     let mut losses = Vec::new();
     for row in restoration::list(ctx.conn, poll)? {
         let Some(index) = row.lost_idx else { continue };

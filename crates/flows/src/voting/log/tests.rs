@@ -14,7 +14,7 @@ use yepiao_election::log::tree::{verify_consistency, verify_inclusion};
 use yepiao_election::rules::Identification;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::restoration;
-use yepiao_store::{Connection, migrate};
+use yepiao_store::{Connection, Timestamp, migrate};
 
 use super::*;
 use crate::base::cache::Cache;
@@ -35,7 +35,7 @@ struct Fixture {
     rng: ChaCha20Rng,
     vault: Vault,
     cache: Cache,
-    now: i64,
+    now: Timestamp,
 }
 
 impl Fixture {
@@ -48,7 +48,7 @@ impl Fixture {
             rng: ChaCha20Rng::from_seed([5; 32]),
             vault,
             cache: Cache::default(),
-            now: 100,
+            now: Timestamp::from_millis(100),
         };
         let new_log = NewLog {
             poll: &poll_id(),
@@ -137,18 +137,18 @@ fn void(ballot: u64) -> Entry {
 #[test]
 fn the_stored_log_replays_without_faults() {
     let mut fixture = Fixture::new();
-    fixture.now = 200;
+    fixture.now = Timestamp::from_millis(200);
     assert_eq!(fixture.cast(0, "a").unwrap(), 1);
     assert_eq!(fixture.cast(0, "a").unwrap(), 1, "the very same ballot, sent again");
     assert_eq!(fixture.cast(0, "b").unwrap(), 2);
     assert_refused(fixture.cast(0, "c"), Refusal::VotedAlready);
 
-    fixture.now = 150;
+    fixture.now = Timestamp::from_millis(150);
     assert_eq!(fixture.append(void(2)).unwrap(), 3, "a clock that was set back stops nothing");
     assert_refused(fixture.append(void(2)), Refusal::NothingToVoid);
     assert_refused(fixture.append(void(0)), Refusal::NothingToVoid);
 
-    fixture.now = 300;
+    fixture.now = Timestamp::from_millis(300);
     assert_eq!(fixture.cast(0, "c").unwrap(), 4);
     assert_eq!(fixture.cast(1, "d").unwrap(), 5);
     assert_eq!(fixture.append(Entry::Paper { credential: credential(1) }).unwrap(), 6);
@@ -162,7 +162,7 @@ fn the_stored_log_replays_without_faults() {
     assert_eq!(fixture.append(Entry::Extend { until: 20_000 }).unwrap(), 7);
     assert_refused(fixture.append(Entry::Extend { until: 20_000 }), Refusal::CannotExtend);
 
-    fixture.now = 19_999;
+    fixture.now = Timestamp::from_millis(19_999);
     assert_refused(fixture.append(Entry::Close), Refusal::NotEndedYet);
     assert_refused(fixture.append(Entry::Sheet { sha256: Digest::of(b"s") }), Refusal::LogOrder);
     assert_eq!(fixture.cast(2, "f").unwrap(), 8);
@@ -174,7 +174,7 @@ fn the_stored_log_replays_without_faults() {
         "hashes only"
     );
 
-    fixture.now = 20_000;
+    fixture.now = Timestamp::from_millis(20_000);
     assert_refused(fixture.cast(3, "g"), Refusal::VotingEnded);
     fixture.append(Entry::Close).unwrap();
     assert_refused(fixture.append(void(8)), Refusal::VotingEnded);
@@ -214,7 +214,7 @@ fn the_stored_log_replays_without_faults() {
 #[test]
 fn the_stored_turnout_matches_a_recount_after_every_entry() {
     let mut fixture = Fixture::new();
-    fixture.now = 200;
+    fixture.now = Timestamp::from_millis(200);
     assert_eq!(fixture.turnout(), 0);
 
     let first = fixture.cast(0, "a").unwrap();
@@ -241,7 +241,7 @@ fn the_stored_turnout_matches_a_recount_after_every_entry() {
 #[test]
 fn ballots_in_a_batch_are_checked_in_order() {
     let mut fixture = Fixture::new();
-    fixture.now = 200;
+    fixture.now = Timestamp::from_millis(200);
     assert_eq!(fixture.cast(0, "a").unwrap(), 1);
     fixture.append(Entry::Paper { credential: credential(9) }).unwrap();
 
@@ -351,7 +351,8 @@ impl Restored {
         for (voter, ballot) in [(0, "a"), (1, "b")].into_iter().take(kept - 1) {
             fixture.cast(voter, ballot).unwrap();
         }
-        restoration::mark_restored(&mut fixture.conn, "r", 1, "digest").unwrap();
+        restoration::mark_restored(&mut fixture.conn, "r", Timestamp::from_millis(1), "digest")
+            .unwrap();
         (Self { fixture, signer, other_key }, latest)
     }
 
@@ -397,8 +398,11 @@ fn a_restored_log_signs_nothing_until_it_is_proved_complete() {
 #[test]
 fn a_log_that_lost_entries_records_the_loss_and_continues() {
     let (mut restored, latest) = Restored::new(2);
-    let lost =
-        |accepted| RestoreVerdict::Lost { entry_count: 1, last_entry_at: Some(100), accepted };
+    let lost = |accepted| RestoreVerdict::Lost {
+        entry_count: 1,
+        last_entry_at: Some(Timestamp::from_millis(100)),
+        accepted,
+    };
     assert_eq!(restored.present(&latest, false).unwrap(), lost(false));
     assert_refused(restored.fixture.cast(1, "b"), Refusal::Restored);
     assert_eq!(restored.present(&latest, true).unwrap(), lost(true));
@@ -409,7 +413,10 @@ fn a_log_that_lost_entries_records_the_loss_and_continues() {
     let [(loss, since)] = losses(&mut restored.fixture.context(), &poll_id()).unwrap()[..] else {
         panic!()
     };
-    assert_eq!((loss.index, loss.kept, loss.size, since), (2, 2, 3, Some(100)));
+    assert_eq!(
+        (loss.index, loss.kept, loss.size, since),
+        (2, 2, 3, Some(Timestamp::from_millis(100)))
+    );
     let notice = leaf(&mut restored.fixture.context(), &poll_id(), 2).unwrap();
     assert_eq!(notice.entry, Entry::Notice { sha256: loss.digest() });
 }
@@ -425,8 +432,11 @@ fn a_log_can_resume_without_a_checkpoint_and_a_late_checkpoint_reveals_the_loss(
     restored.fixture.cast(5, "x").unwrap();
 
     // A checkpoint turns up late.
-    let lost =
-        |accepted| RestoreVerdict::Lost { entry_count: 2, last_entry_at: Some(100), accepted };
+    let lost = |accepted| RestoreVerdict::Lost {
+        entry_count: 2,
+        last_entry_at: Some(Timestamp::from_millis(100)),
+        accepted,
+    };
     assert_eq!(restored.present(&latest, false).unwrap(), lost(false));
     assert_eq!(restored.present(&latest, true).unwrap(), lost(true));
     assert_eq!(losses(&mut restored.fixture.context(), &poll_id()).unwrap().len(), 1);
@@ -441,11 +451,11 @@ fn a_late_report_does_not_overwrite_a_newer_checkpoint() {
         continuity::WrittenHead {
             poll: poll_id(),
             checkpoint: head(&mut fixture.context(), &poll_id()).unwrap().checkpoint,
-            at: 0,
+            at: Timestamp::EPOCH,
         }
     });
 
     heads.remember(second.clone(), 1);
     heads.remember(first, 0);
-    assert_eq!(heads.list(0), [second]);
+    assert_eq!(heads.list(Timestamp::EPOCH), [second]);
 }

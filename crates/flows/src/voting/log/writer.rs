@@ -14,7 +14,7 @@ use yepiao_store::ids::Entity;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::log::{self, BallotRows, Growth, Log, Participation};
 use yepiao_store::voting::{ballot, voter};
-use yepiao_store::{Connection, Millis};
+use yepiao_store::{Connection, Timestamp};
 
 use crate::base::{clock, column};
 use crate::voting::log::batch::{BallotKey, Batch, to_standing};
@@ -199,7 +199,7 @@ impl Writer {
 
         rows.participations.extend(batch.save_known_voters(ctx.conn, first)?);
         let size = to_i64(self.tree.size())?;
-        let last_at = to_i64(self.stage.time)?;
+        let last_at = Timestamp::try_from(self.stage.time)?;
         rows.growths.push(Growth {
             poll_id: poll,
             size,
@@ -219,8 +219,8 @@ impl Writer {
     pub fn finish(mut self, ctx: &mut Context<'_>) -> Result<()> {
         self.row.size = to_i64(self.tree.size())?;
         self.row.parts = self.format_parts();
-        self.row.last_at = to_i64(self.stage.time)?;
-        self.row.extended_to = self.stage.extended.map(to_i64).transpose()?;
+        self.row.last_at = Timestamp::try_from(self.stage.time)?;
+        self.row.extended_to = self.stage.extended.map(Timestamp::try_from).transpose()?;
         self.row.state = self.stage.state;
         Ok(log::update(ctx.conn, &self.row)?)
     }
@@ -230,7 +230,7 @@ impl Writer {
         &mut self,
         ctx: &mut Context<'_>,
         entry: Entry,
-        at: Millis,
+        at: Timestamp,
     ) -> Result<AppendedLeaf> {
         let poll = self.row.poll_id.clone();
         let nonce = Nonce::random(ctx.rng);
@@ -246,7 +246,7 @@ impl Writer {
     /// Checks an entry and builds its leaf. The leaf is not stored.
     fn next_leaf<L: Lookup<Fault = Error>>(
         &mut self,
-        now: Millis,
+        now: Timestamp,
         nonce: Nonce,
         entry: Entry,
         lookup: &mut L,
@@ -266,7 +266,7 @@ impl Writer {
         self.tree.push(hash);
         self.stage.advance(&leaf);
         match &leaf.entry {
-            Entry::Close => self.row.closed_at = Some(to_i64(time)?),
+            Entry::Close => self.row.closed_at = Some(Timestamp::try_from(time)?),
             Entry::Sheet { .. } => self.row.sheet_at = Some(to_i64(index)?),
             _ => {}
         }

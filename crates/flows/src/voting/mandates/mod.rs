@@ -16,7 +16,7 @@ use yepiao_store::base::file::File;
 use yepiao_store::ids::MandateId;
 use yepiao_store::voting::mandate::{self, Mandate as Row};
 use yepiao_store::voting::voter;
-use yepiao_store::{Millis, text_enum};
+use yepiao_store::{Timestamp, text_enum};
 
 use crate::accounts::roles::Role;
 use crate::voting::polls::Poll;
@@ -44,7 +44,7 @@ pub enum Terms {
         /// Whether the owner has told the agent how to vote. The instruction itself is not stored.
         instructed: bool,
         /// When the proxy expires.
-        until: Millis,
+        until: Timestamp,
     },
     Guardian {
         agent: String,

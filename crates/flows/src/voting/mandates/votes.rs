@@ -6,7 +6,7 @@ use std::collections::HashMap;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::envelope::{Help, Note, Representation};
 use yepiao_election::weight::Weight;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::{MandateId, PollId};
 use yepiao_store::voting::mandate;
 use yepiao_store::voting::mandate::MandateKind;
@@ -22,7 +22,7 @@ pub(crate) fn find_for_envelope(
     poll: &Poll,
     number: i64,
     envelope: EnvelopeVerdict,
-    received_at: Millis,
+    received_at: Timestamp,
 ) -> Result<Option<Mandate>> {
     let active_mandate = mandate::find_by_voter(ctx.conn, &poll.row.id, number)?
         .map(|row| Mandate::read(ctx, poll, row))

@@ -112,8 +112,10 @@ pub(super) fn withdraw_from_restarts(
     if !published_ids(ctx, poll)?.contains(&stored.row.id) {
         return stored.erase(ctx);
     }
-    content.nomination =
-        content.nomination.withdraw(ctx.now, Phase::Nominating).map_err(convert_refusal)?;
+    content.nomination = content
+        .nomination
+        .withdraw(ctx.now.as_millis(), Phase::Nominating)
+        .map_err(convert_refusal)?;
     stored.save_content(ctx, content)
 }
 

@@ -65,9 +65,9 @@ use yepiao_crypto::hash::Digest;
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::serial::Serial;
 use yepiao_election::strike::StrikeCause;
-use yepiao_store::StoreError;
 use yepiao_store::ids::{AccountId, NominationId, OwnerId};
 use yepiao_store::voting::nomination::{self, Nomination as Row, NominationStatus, OriginKind};
+use yepiao_store::{StoreError, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::accounts::two_people::TwoPeople;
@@ -89,7 +89,7 @@ pub struct IdentityProof {
     pub by_document: Vec<AccountId>,
     /// When the first of them saw it. Releases up to 0.5.0 did not store this.
     #[serde(default)]
-    first_seen_at: Option<i64>,
+    first_seen_at: Option<Timestamp>,
 }
 
 impl IdentityProof {
@@ -317,7 +317,7 @@ impl StoredNomination {
 
         content.nomination = content
             .nomination
-            .withdraw(ctx.now, phase_for_nominees(poll))
+            .withdraw(ctx.now.as_millis(), phase_for_nominees(poll))
             .map_err(convert_refusal)?;
 
         if let Some(candidate) = published_ids(ctx, poll)?.iter().position(|id| *id == self.row.id)
@@ -459,7 +459,7 @@ fn build_circumstances<'o>(
     on_roll: bool,
     offices: &'o [Office],
 ) -> Result<Circumstances<'o>> {
-    let today = poll.rules.rules().calendar.value.date_at(ctx.now);
+    let today = poll.rules.rules().calendar.value.date_at(ctx.now.as_millis());
     let today = today.or_internal("a time outside of the calendar")?;
     Ok(Circumstances { phase: phase_for_nominees(poll), today, on_roll, offices })
 }

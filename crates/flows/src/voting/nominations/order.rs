@@ -14,7 +14,7 @@ use yepiao_assembly::nomination::namesakes::distinct_buildings;
 use yepiao_assembly::nomination::order::draw::draw;
 use yepiao_assembly::nomination::order::{Doubt, StrokeOrder, compound_surname};
 use yepiao_election::package::{AgendaItem, Candidate, Warning, agenda_warnings};
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::{NominationId, PollId};
 use yepiao_store::voting::candidate_draw::{self, Draw as Row};
 use yepiao_store::voting::nomination::NominationStatus;
@@ -193,7 +193,7 @@ pub fn announce_draw(
     access: &CommunityAccess,
     poll: &PollId,
     source: &str,
-    seed_known_at: Millis,
+    seed_known_at: Timestamp,
 ) -> Result<CandidateDraw> {
     let poll = polls::lock(ctx, access, poll)?;
     check_list_editable(&poll)?;

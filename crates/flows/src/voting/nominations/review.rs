@@ -7,7 +7,7 @@ use yepiao_assembly::pasted::clean_text;
 use yepiao_assembly::role::Role as Office;
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::roll::UnitAddress;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::membership;
 use yepiao_store::accounts::membership::Role;
 use yepiao_store::base::cursor::StaffCursor;
@@ -107,7 +107,7 @@ pub struct NominationDetails {
     pub has_other_submission: bool,
     pub photos: Vec<File>,
     /// When staff changed the nominee's phone number, unless `registration` explains the change.
-    pub phone_changed_at: Option<Millis>,
+    pub phone_changed_at: Option<Timestamp>,
     /// The nominee's own registration, if it supplied the number that received the code.
     pub registration: Option<Approval>,
 }
@@ -119,11 +119,11 @@ pub(super) fn find_phone_change(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     stored: &StoredNomination,
-) -> Result<Option<Millis>> {
+) -> Result<Option<Timestamp>> {
     if !stored.content.as_ref().is_some_and(|content| content.identified.by_code) {
         return Ok(None);
     }
-    let since = stored.row.created_at.saturating_sub(phone_changes::MARKED_FOR_MS);
+    let since = stored.row.created_at - phone_changes::MARKED_FOR;
     Ok(phone_changes::find_last_change(ctx, community, &stored.row.holder)?
         .filter(|at| *at >= since))
 }
@@ -133,7 +133,7 @@ fn find_registration(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     row: &Row,
-    changed_at: Option<Millis>,
+    changed_at: Option<Timestamp>,
 ) -> Result<Option<Approval>> {
     // After a later change, the code went to another number, which the owner may have disowned.
     let Some(at) = changed_at.filter(|at| *at <= row.created_at) else { return Ok(None) };
@@ -275,7 +275,7 @@ pub fn review(
     let review = Review {
         by: Person(access.caller().account.to_string()),
         role,
-        at: ctx.now,
+        at: ctx.now.as_millis(),
         verdict,
         note: clean_text(note),
     };
@@ -289,7 +289,11 @@ pub fn review(
         content.nomination.review(review, &[], poll.phase()).map_err(convert_refusal)?;
     let reviewer = poll.identify(ctx, account)?;
     for earlier in earlier_reviews {
-        let first = poll.identify_at(ctx, &AccountId::new(&earlier.by.0), earlier.at)?;
+        let first = poll.identify_at(
+            ctx,
+            &AccountId::new(&earlier.by.0),
+            Timestamp::from_millis(earlier.at),
+        )?;
         TwoPeople::new(first, reviewer.clone(), Refusal::Review(ReviewRefusal::Twice))?;
     }
     if accepts {

@@ -155,7 +155,7 @@ pub fn list_annexes(
             candidates.filter(is_referenced).map(Annex::Candidates).into_iter().collect()
         }
         Kind::Meeting
-            if poll.course.announced().is_some_and(|meeting| is_referenced(&meeting.package)) =>
+            if poll.announcement().is_some_and(|meeting| is_referenced(&meeting.package)) =>
         {
             let sample = (!hides_candidates).then_some(Annex::SampleBallot);
             let texts =

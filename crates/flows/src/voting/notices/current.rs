@@ -6,7 +6,7 @@ use std::collections::HashMap;
 use yepiao_assembly::course::{LegalPeriod, NoticeRecord, NoticeRecords, Phase};
 use yepiao_assembly::notice::Kind;
 use yepiao_election::language::Text;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::{NoticeId, PollId};
 
 use crate::Result;
@@ -21,7 +21,7 @@ pub struct CurrentNotice {
     kind: Kind,
     /// When the notice became posted at all required places. `None` if it is not posted everywhere
     /// yet.
-    posted_since: Option<Millis>,
+    posted_since: Option<Timestamp>,
     /// The places that have no photo of the notice yet. `None` if there is no frozen notice for the
     /// current version.
     missing_places: Option<Vec<String>>,
@@ -119,7 +119,7 @@ impl CurrentNotice {
             return;
         }
 
-        self.posted_since = match (self.posted_since, summary.since) {
+        self.posted_since = match (self.posted_since, summary.since.map(Timestamp::from_millis)) {
             (Some(a), Some(b)) => Some(a.min(b)),
             (a, b) => a.or(b),
         };
@@ -146,7 +146,7 @@ impl CurrentNotice {
     /// posted a notice of this kind, the legal period starts with the online publication.
     pub(crate) fn to_notice_records(&self) -> NoticeRecords {
         let record = match self.posted_since {
-            Some(since) => Some(NoticeRecord::HangsSince(since)),
+            Some(since) => Some(NoticeRecord::HangsSince(since.as_millis())),
             None => self.is_replacement_pending().then_some(NoticeRecord::Incomplete),
         };
         let period = self.kind.period().unwrap_or(LegalPeriod::Notice);

@@ -6,7 +6,7 @@ use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::notice::Kind;
 use yepiao_election::package::Scope;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::community;
 use yepiao_store::ids::NoticeId;
 
@@ -28,7 +28,7 @@ pub enum PostingStatus {
         has_photos: bool,
     },
     /// The notice has been posted at all required places since this time.
-    Posted(Millis),
+    Posted(Timestamp),
 }
 
 impl PostingStatus {
@@ -36,7 +36,7 @@ impl PostingStatus {
     /// be posted at the fewest places.
     fn sort_key(&self) -> (u8, i64) {
         match self {
-            Self::Posted(since) => (0, *since),
+            Self::Posted(since) => (0, since.as_millis()),
             Self::Unposted { missing, .. } => (1, i64::try_from(missing.len()).unwrap_or(i64::MAX)),
             Self::Draft => (2, 0),
             Self::Unwritten => (3, 0),
@@ -92,7 +92,7 @@ pub(crate) fn list_required_notices(
                 None => PostingStatus::Draft,
                 Some(summary) => {
                     let has_photos = summary.missing.len() < notice.places.len();
-                    summary.since.map_or(
+                    summary.since.map(Timestamp::from_millis).map_or(
                         PostingStatus::Unposted { missing: summary.missing, has_photos },
                         PostingStatus::Posted,
                     )
@@ -212,8 +212,11 @@ pub(crate) fn find_nomination_dates(
 
 /// Returns when the meeting notice was first on display in all of its places. Photos that were
 /// uploaded after voting began are ignored, because anybody can give them an earlier date.
-pub(crate) fn find_meeting_posting(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Millis>> {
-    let begins = poll.course.begins().unwrap_or(Millis::MAX);
+pub(crate) fn find_meeting_posting(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+) -> Result<Option<Timestamp>> {
+    let begins = poll.begins_at().unwrap_or(Timestamp::MAX);
     let mut notices = page(ctx, poll, "", i64::MAX)?;
     notices.retain(|notice| notice.text.kind == Kind::Meeting);
 
@@ -227,5 +230,5 @@ pub(crate) fn find_meeting_posting(ctx: &mut Context<'_>, poll: &Poll) -> Result
         let places = notice.list_places_at(begins);
         times.extend(summarize_postings(postings, digest, &places, ctx.now)?.since);
     }
-    Ok(times.into_iter().min())
+    Ok(times.into_iter().min().map(Timestamp::from_millis))
 }

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use yepiao_assembly::spelling::address;
 use yepiao_election::language::Text;
 use yepiao_election::roll::UnitUse;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::owners::roll_unit;
 
 use crate::accounts::audit::{self, Action};
@@ -34,7 +34,7 @@ pub struct DroppedPlace {
     pub place: String,
     /// The chair's reason, which is public.
     pub reason: String,
-    pub at: Millis,
+    pub at: Timestamp,
 }
 
 /// Who gets which copy of a notice.
@@ -207,7 +207,7 @@ impl Notice {
     }
 
     /// The places where the notice had to be posted at an earlier time.
-    pub(super) fn list_places_at(&self, at: Millis) -> Vec<String> {
+    pub(super) fn list_places_at(&self, at: Timestamp) -> Vec<String> {
         let dropped_later = self.dropped_places().iter().filter(|dropped| dropped.at > at);
         self.places.iter().chain(dropped_later.map(|dropped| &dropped.place)).cloned().collect()
     }

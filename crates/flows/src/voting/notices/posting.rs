@@ -4,9 +4,9 @@ use yepiao_assembly::nomination::review::Person;
 use yepiao_assembly::notice::posting::{self, PostingSummary};
 use yepiao_assembly::pasted::clean_line;
 use yepiao_election::language::Text;
-use yepiao_store::Millis;
 use yepiao_store::base::file::StoredMediaType;
 use yepiao_store::ids::PostingId;
+use yepiao_store::{TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action as Entry};
@@ -16,8 +16,8 @@ use crate::voting::notices::{CommunityAccess, Context, Digest, Error, Notice, ro
 use crate::voting::polls;
 use crate::{FieldError, Refusal, Result, ResultExt as _};
 
-/// How far the photographer's clock may be ahead of the server's, in milliseconds.
-const MAX_CLOCK_SKEW_MS: Millis = 5 * 60_000;
+/// How far the photographer's clock may be ahead of the server's.
+const MAX_CLOCK_SKEW: TimeDelta = TimeDelta::minutes(5);
 
 const CLOCK_BEHIND: Text = [
     "电脑的时间比这份公告定稿的时间还早。请核对电脑的时间；如果是定稿时电脑的时间错了，请重新写一份公告",
@@ -31,7 +31,7 @@ pub struct PostingCheck {
     /// Whether the notice was there or had disappeared.
     pub seen: posting::Seen,
     /// The time of the check.
-    pub at: Millis,
+    pub at: Timestamp,
 }
 
 /// Records, with a photo, that a notice was posted or found missing at a place.
@@ -57,7 +57,7 @@ pub fn record_posting_check(
     if ctx.now < frozen_at && observation.at < frozen_at {
         return Err(fields::invalid_field("at", "unknown", CLOCK_BEHIND));
     }
-    if observation.at < frozen_at || observation.at > ctx.now.saturating_add(MAX_CLOCK_SKEW_MS) {
+    if observation.at < frozen_at || observation.at > ctx.now + MAX_CLOCK_SKEW {
         return Err(fault("at", FieldError::Unknown).into());
     }
 
@@ -125,7 +125,7 @@ pub fn open_photo(
 pub fn posting_summary(
     ctx: &mut Context<'_>,
     notice: &Notice,
-    until: Millis,
+    until: Timestamp,
 ) -> Result<Option<PostingSummary>> {
     let Some(digest) = notice.digest()? else { return Ok(None) };
     summarize_postings(load_postings(ctx, notice)?, digest, &notice.places, until).map(Some)
@@ -149,7 +149,7 @@ pub(super) fn summarize_postings(
     entries: Vec<rows::Posting>,
     digest: Digest,
     places: &[String],
-    until: Millis,
+    until: Timestamp,
 ) -> Result<PostingSummary> {
     let to_posting = |row: rows::Posting| {
         let photo = row.photo_digest.parse().or_internal("invalid digest")?;
@@ -159,13 +159,13 @@ pub(super) fn summarize_postings(
             photo,
             by: Person(row.recorded_by.into()),
             place: row.place,
-            at: row.at,
+            at: row.at.as_millis(),
         })
     };
     Ok(posting::hung(
         &entries.into_iter().map(to_posting).collect::<Result<Vec<_>>>()?,
         digest,
         places,
-        until,
+        until.as_millis(),
     ))
 }

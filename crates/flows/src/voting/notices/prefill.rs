@@ -2,6 +2,7 @@
 
 use yepiao_assembly::notice::draft::GAP;
 use yepiao_assembly::notice::{self, Kind, Known, OwnerAccess, Part};
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::membership;
 use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::voting::poll_step::StepAction;
@@ -118,8 +119,12 @@ pub(super) fn collect_prefill(
         Kind::Result => prefill.result = write_result(ctx, poll)?,
         Kind::Filing => {
             let steps = poll_step::page(ctx.conn, id, -1, MAX_ROWS)?;
-            prefill.filed =
-                steps.iter().rev().find(|step| step.action == StepAction::File).map(|step| step.at);
+            prefill.filed = steps
+                .iter()
+                .rev()
+                .find(|step| step.action == StepAction::File)
+                .map(|step| step.at)
+                .map(Timestamp::as_millis);
         }
         _ => {}
     }

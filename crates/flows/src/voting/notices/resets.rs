@@ -7,10 +7,9 @@ use serde::{Deserialize, Serialize};
 use yepiao_assembly::notice::draft::GAP;
 use yepiao_assembly::notice::{self, Kind, Part};
 use yepiao_crypto::hash::Digest;
-use yepiao_election::time::DAY_MS;
-use yepiao_store::Millis;
 use yepiao_store::accounts::event::{self, Event, EventKind};
 use yepiao_store::ids::AccountId;
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::history::{self, History};
 use crate::voting::notices::{Notice, page, posting_summary};
@@ -18,7 +17,7 @@ use crate::voting::polls::Poll;
 use crate::voting::team::{self, StaffQuestionKind};
 use crate::{Context, Result};
 
-const DISPLAY_MS: Millis = 3 * DAY_MS;
+const DISPLAY: TimeDelta = TimeDelta::days(3);
 
 /// A reset that a notice announces.
 #[derive(Debug, Serialize, Deserialize)]
@@ -81,7 +80,7 @@ pub(super) fn record_if_posted(ctx: &mut Context<'_>, poll: &Poll, notice: &Noti
     if notice.meaning.resets.is_empty() {
         return Ok(());
     }
-    let summary = posting_summary(ctx, notice, Millis::MAX)?;
+    let summary = posting_summary(ctx, notice, Timestamp::MAX)?;
     let Some(posted_at) = summary.and_then(|summary| summary.since) else { return Ok(()) };
 
     for AnnouncedReset { account, reset, .. } in &notice.meaning.resets {
@@ -89,7 +88,7 @@ pub(super) fn record_if_posted(ctx: &mut Context<'_>, poll: &Poll, notice: &Noti
         if links.iter().any(|link| link.id == *reset && link.disclosed_from.is_none()) {
             let event = Event {
                 // A late photo must not change how earlier acts are judged.
-                at: posted_at.saturating_add(DISPLAY_MS).max(ctx.now),
+                at: ctx.now.max(Timestamp::from_millis(posted_at) + DISPLAY),
                 community_id: Some(poll.row.community_id.clone()),
                 subject: Some(reset.clone()),
                 ..history::new_event(ctx, EventKind::ResetAnnounced, account)

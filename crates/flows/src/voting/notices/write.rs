@@ -65,7 +65,7 @@ fn with_poll_facts<T>(
         rules: poll.rules.rules(),
         masked: masked_digest.or_internal("invalid digest")?,
         host,
-        now: ctx.now,
+        now: ctx.now.as_millis(),
         corrected: corrected_notice
             .as_ref()
             .map(|(digest, (title, day))| (*digest, title.as_str(), *day)),
@@ -85,7 +85,7 @@ fn load_corrected_notice(
     let notice = Notice::from_row(ctx, row.ok_or(Refusal::NoSuchNotice)?)?;
     let title = notice.text.parts.first().map(|part| part.text.clone()).unwrap_or_default();
     let frozen_at = notice.row.frozen_at.unwrap_or(ctx.now);
-    let day = poll.rules.rules().calendar.value.date_at(frozen_at);
+    let day = poll.rules.rules().calendar.value.date_at(frozen_at.as_millis());
     Ok((title, day.or_internal("a time that is no date")?))
 }
 
@@ -349,7 +349,9 @@ pub fn list_draft_faults(
 /// period with a reason.
 pub fn warnings(ctx: &Context<'_>, poll: &Poll, notice: &Notice) -> Vec<PeriodFault> {
     let rules = poll.rules.rules();
-    let Ok(today) = rules.calendar.value.date_at(notice.row.frozen_at.unwrap_or(ctx.now)) else {
+    let Ok(today) =
+        rules.calendar.value.date_at(notice.row.frozen_at.unwrap_or(ctx.now).as_millis())
+    else {
         return Vec::new();
     };
     period::check(&notice.text, today, rules).err().into_iter().collect()

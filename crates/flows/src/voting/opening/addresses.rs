@@ -36,7 +36,7 @@ pub(crate) fn list_voters_of_unit(
 
     // The cache key includes the time, because a list can be frozen again after a restore.
     let cache = ctx.cache;
-    let cache_key = format!("{poll} {}", list.frozen_at);
+    let cache_key = format!("{poll} {}", list.frozen_at.as_millis());
     let voters = cache.get_or_load(&cache_key, || load_voters_by_unit(ctx, poll))?;
     Ok(voters.0.get(unit).cloned().unwrap_or_default())
 }

@@ -17,7 +17,7 @@ use yepiao_store::voting::slip::{self, Slip, ValidSlip};
 use yepiao_store::voting::slip_delivery::{self as rows, Delivery, Retraction};
 pub use yepiao_store::voting::slip_delivery::{CorrectionReason, DeliveryMethod};
 use yepiao_store::voting::voter::{self, Voter, VoterSummary};
-use yepiao_store::{Millis, StoreError};
+use yepiao_store::{StoreError, TimeDelta, Timestamp};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::roles;
@@ -26,8 +26,8 @@ use crate::voting::opening::slips;
 use crate::voting::polls::{self, Poll};
 use crate::{CommunityAccess, Context, Error, FieldError, Permission, Refusal, Result};
 
-/// How far the deliverer's clock may be ahead of the server's, in milliseconds.
-const MAX_CLOCK_SKEW_MS: Millis = 5 * 60_000;
+/// How far the deliverer's clock may be ahead of the server's.
+const MAX_CLOCK_SKEW: TimeDelta = TimeDelta::minutes(5);
 /// Number of voters read in one batch.
 const BATCH_SIZE: i64 = 1000;
 /// Maximum number of records for one voter. There is a limit because identifying the voter reads
@@ -41,7 +41,7 @@ pub struct DeliveryReport {
     /// How the slip was delivered.
     pub method: DeliveryMethod,
     /// The time of delivery; `None` means now.
-    pub at: Option<Millis>,
+    pub at: Option<Timestamp>,
     /// The account of the person who delivered the slip; `None` means the caller.
     pub delivered_by: Option<AccountId>,
 }
@@ -72,7 +72,7 @@ pub fn record_delivery(
     }
 
     let at = report.at.unwrap_or(ctx.now);
-    if at < slip.issued_at || at > ctx.now.saturating_add(MAX_CLOCK_SKEW_MS) {
+    if at < slip.issued_at || at > ctx.now + MAX_CLOCK_SKEW {
         return Err(Refusal::Field { field: "at", reason: FieldError::Unknown }.into());
     }
 
@@ -87,7 +87,7 @@ pub(crate) fn save_delivery(
     slip: Slip,
     method: DeliveryMethod,
     handed_by: AccountId,
-    at: Millis,
+    at: Timestamp,
 ) -> Result<Delivery> {
     let id = &slip.poll_id;
     let caller_id = &access.caller().account;

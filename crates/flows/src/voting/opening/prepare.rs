@@ -13,13 +13,12 @@ use yepiao_election::log::rules::Schedule;
 use yepiao_election::package::Agenda;
 use yepiao_election::parameters::{Election, Parameters};
 use yepiao_election::rules::RuleSet;
-use yepiao_election::time::DAY_MS;
 use yepiao_election::trustees::Trustees;
-use yepiao_store::Millis;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::opening::{self, CredentialFiles, Opening as Row};
 use yepiao_store::voting::timer::TimerAction;
 use yepiao_store::voting::{timer, trustee, voter};
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::audit::{self, Action};
 use crate::base::fields;
@@ -41,9 +40,8 @@ const MAX_COSIGNERS: usize = 8;
 pub struct OpeningOptions {
     /// The service's `host[:port]`, lower case.
     pub host: String,
-    /// The latest time to which the voting may be extended, in UTC milliseconds. `None` if it
-    /// cannot be extended.
-    pub extend_until: Option<Millis>,
+    /// The latest time to which the voting may be extended. `None` if it cannot be extended.
+    pub extend_until: Option<Timestamp>,
     /// The names and base64 Ed25519 keys of the cosigners, who monitor the log.
     pub cosigners: Vec<(String, String)>,
     /// Whether the service is to be the only trustee.
@@ -184,7 +182,7 @@ fn into_string(bytes: Vec<u8>) -> Result<String> {
 }
 
 /// Converts a time to the log's format.
-fn to_log_time(at: Millis) -> Result<u64> {
+fn to_log_time(at: Timestamp) -> Result<u64> {
     Ok(u64::try_from(at)?)
 }
 
@@ -197,7 +195,7 @@ pub fn prepare(
     plan: &OpeningOptions,
 ) -> Result<Row> {
     let id = &poll.row.id;
-    let announcement = match (poll.phase(), poll.course.announced()) {
+    let announcement = match (poll.phase(), poll.announcement()) {
         (Phase::Announced, Some(announced)) => announced,
         (phase, _) => return Err(Refusal::Course(CourseRefusal::WrongPhase(phase)).into()),
     };
@@ -298,13 +296,13 @@ fn build_election(
 /// Builds the error for an invalid `extend_until`. The message states the latest end that the rules
 /// allow.
 fn extension_error(poll: &Poll, package: &Agenda) -> Error {
-    let ends = poll.course.ends();
+    let ends = poll.ends_at();
     let max_days = poll.rules.rules().extension.value.days(package.has_election());
     let explanation = match ends.zip(max_days) {
         Some((ends, days)) => polls::explain_latest_end(
             poll,
-            ends,
-            ends.saturating_add(i64::from(days).saturating_mul(DAY_MS)),
+            ends.as_millis(),
+            (ends + TimeDelta::days(i64::from(days))).as_millis(),
         ),
         None => Explanation {
             messages: [

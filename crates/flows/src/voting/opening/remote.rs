@@ -54,7 +54,7 @@ pub fn send(
     // Fail if the message would arrive after voting ends: it would be useless, and the voter's
     // current slip would be voided.
     let community = communities::get(ctx, access)?;
-    let ends = poll.course.ends();
+    let ends = poll.ends_at();
     if ends
         .is_some_and(|ends| messages::earliest_send_time(ctx, &community, Kind::SlipSent) >= ends)
     {

@@ -9,13 +9,12 @@ use yepiao_election::disclosure::{Incident, IncidentKind};
 use yepiao_election::log::leaf::Entry;
 use yepiao_election::log::opening::Opening;
 use yepiao_election::log::rules::Rules;
-use yepiao_election::time::{HOUR_MS, MINUTE_MS};
-use yepiao_store::Millis;
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::ids::PollId;
 pub use yepiao_store::voting::timer::Timer;
 use yepiao_store::voting::timer::TimerAction;
 use yepiao_store::voting::{opening, timer};
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::voting::opening::prepare;
 use crate::voting::paper::offline;
@@ -28,8 +27,8 @@ use crate::{
 
 /// Maximum number of timers read in one batch.
 pub const BATCH_SIZE: usize = 32;
-/// Delay before a refused step is tried again, in milliseconds.
-const RETRY_DELAY_MS: Millis = 60_000;
+/// Delay before a refused step is tried again.
+const RETRY_DELAY: TimeDelta = TimeDelta::minutes(1);
 
 pub fn list_timers(ctx: &mut Context<'_>, poll: &PollId) -> Result<Vec<Timer>> {
     Ok(timer::list(ctx.conn, poll)?)
@@ -80,11 +79,11 @@ pub fn record_refusal(
 /// Returns when to retry a refused step. A persistent refusal is retried only on the hour, because
 /// it is waiting either for a legal period, which ends at midnight, or for a staff action, which
 /// triggers an immediate retry ([`polls::retry_refused_steps`]).
-const fn next_attempt_at(now: Millis, is_persistent: bool) -> Millis {
+fn next_attempt_at(now: Timestamp, is_persistent: bool) -> Timestamp {
     if is_persistent {
-        now.div_euclid(HOUR_MS).saturating_add(1).saturating_mul(HOUR_MS)
+        now.round_down(TimeDelta::hours(1)) + TimeDelta::hours(1)
     } else {
-        now.saturating_add(RETRY_DELAY_MS)
+        now + RETRY_DELAY
     }
 }
 
@@ -93,13 +92,12 @@ fn open(ctx: &mut Context<'_>, poll: &mut LockedPoll) -> Result<()> {
     let row = opening::get(ctx.conn, &poll.row.id)?;
     let action = Action::Open {
         opening: Some(prepare::summary_from_row(&row)?),
-        notice_since: polls::notice_posted_since(poll),
+        notice_since: polls::notice_posted_since(poll).map(Timestamp::as_millis),
     };
 
     // A start that differs from the announced one is for the chair to answer for.
     let unattended_start = poll.find_unattended_start(ctx)?;
-    let began_at =
-        unattended_start.filter(|at| Some(*at) == poll.course.begins()).unwrap_or(ctx.now);
+    let began_at = unattended_start.filter(|at| Some(*at) == poll.begins_at()).unwrap_or(ctx.now);
     polls::apply_as_system_at(ctx, poll, action, began_at)?;
     begin_log(ctx, poll, &row, began_at)
 }
@@ -107,12 +105,12 @@ fn open(ctx: &mut Context<'_>, poll: &mut LockedPoll) -> Result<()> {
 /// Reports if the log's `open` entry was written well after the time that it carries.
 pub(crate) fn list_incidents(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Incident>> {
     let id = &poll.row.id;
-    let began_at = log::leaf(ctx, id, 0)?.time.cast_signed();
+    let began_at = Timestamp::try_from(log::leaf(ctx, id, 0)?.time)?;
     let timers = timer::list(ctx.conn, id)?;
     let opening_timer = timers.iter().find(|timer| timer.action == TimerAction::Open);
     let recorded_at = opening_timer.and_then(|timer| timer.done_at).unwrap_or(began_at);
 
-    let minutes = recorded_at.saturating_sub(began_at).max(0).div_euclid(MINUTE_MS);
+    let minutes = (recorded_at - began_at).max(TimeDelta::ZERO).as_minutes();
     Ok(Vec::from_iter(Incident::counted(IncidentKind::OpenedLate, usize::try_from(minutes)?)))
 }
 
@@ -127,7 +125,7 @@ pub fn open_voting(
     poll: &mut LockedPoll,
     reasons: WaiverReasons,
 ) -> Result<()> {
-    if poll.course.announced().is_some_and(|announcement| {
+    if poll.announcement().is_some_and(|announcement| {
         poll.phase() == Phase::Announced && ctx.now < announcement.opens
     }) {
         return polls::waive_notice_period(ctx, access, poll, &reasons);
@@ -138,7 +136,10 @@ pub fn open_voting(
     let missed_start = poll.find_missed_start(ctx)?;
     let action = match missed_start {
         Some(start) => poll.build_missed_opening(summary, start),
-        None => Action::Open { opening: summary, notice_since: polls::notice_posted_since(poll) },
+        None => Action::Open {
+            opening: summary,
+            notice_since: polls::notice_posted_since(poll).map(Timestamp::as_millis),
+        },
     };
     let began_at = missed_start.unwrap_or(ctx.now);
     polls::apply_at(ctx, access, poll, action, reasons, began_at)?;
@@ -159,7 +160,7 @@ fn begin_log(
     ctx: &mut Context<'_>,
     poll: &Poll,
     row: &opening::Opening,
-    began_at: Millis,
+    began_at: Timestamp,
 ) -> Result<()> {
     let id = poll.row.id.clone();
     let opening = Opening::parse(row.opening.as_bytes()).or_corrupt("openings.opening")?;
@@ -181,7 +182,7 @@ fn begin_log(
     )?;
     polls::log_pending_removals(ctx, poll)?;
 
-    let ends = poll.course.ends().or_inconsistent(poll, "has no end of voting")?;
+    let ends = poll.ends_at().or_inconsistent(poll, "has no end of voting")?;
     Ok(timer::set(ctx.conn, &id, TimerAction::Close, ends)?)
 }
 
@@ -201,9 +202,15 @@ pub fn extend_voting(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &mut LockedPoll,
-    until: Millis,
+    until: Timestamp,
 ) -> Result<()> {
-    polls::apply(ctx, access, poll, Action::Extend { until }, WaiverReasons::default())?;
+    polls::apply(
+        ctx,
+        access,
+        poll,
+        Action::Extend { until: until.as_millis() },
+        WaiverReasons::default(),
+    )?;
 
     let id = poll.row.id.clone();
     let end_time = u64::try_from(until).map_err(|_| Refusal::CannotExtend)?;
@@ -222,10 +229,15 @@ mod tests {
     #[test]
     fn a_scheduled_step_that_keeps_failing_is_retried_on_the_next_hour() {
         let at = |time: &str| {
-            format!("2026-05-01T{time}+08:00").parse::<jiff::Timestamp>().unwrap().as_millisecond()
+            Timestamp::from_millis(
+                format!("2026-05-01T{time}+08:00")
+                    .parse::<jiff::Timestamp>()
+                    .unwrap()
+                    .as_millisecond(),
+            )
         };
         assert_eq!(next_attempt_at(at("09:00:01"), false), at("09:01:01"));
         assert_eq!(next_attempt_at(at("09:00:00"), true), at("10:00:00"));
-        assert_eq!(next_attempt_at(at("00:00:00") - 1, true), at("00:00:00"));
+        assert_eq!(next_attempt_at(at("00:00:00").just_before(), true), at("00:00:00"));
     }
 }

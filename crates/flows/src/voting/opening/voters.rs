@@ -21,7 +21,7 @@ use yepiao_election::weight::Weight;
 use yepiao_store::ids::{OwnerId, PollId, VoterId};
 use yepiao_store::voting::opening;
 use yepiao_store::voting::voter::{self, Voter, VoterList};
-use yepiao_store::{Millis, StoreError, TextEnum};
+use yepiao_store::{StoreError, TextEnum, TimeDelta};
 use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
@@ -42,9 +42,8 @@ const PHONE_COLUMN: &str = "poll_voters.phone";
 const MAX_REASON_LEN: usize = 400;
 /// Number of voters written per transaction. Larger batches would block other writers.
 const BATCH_SIZE: usize = 1000;
-/// An unfinished list counts as abandoned if nothing has been written to it for this many
-/// milliseconds.
-const ABANDON_AFTER_MS: Millis = 15_000;
+/// An unfinished list counts as abandoned if nothing has been written to it for this long.
+const ABANDON_AFTER: TimeDelta = TimeDelta::seconds(15);
 
 /// A filter for voters. If no field is set, it matches all voters.
 #[derive(Debug, Clone, Default)]
@@ -257,7 +256,7 @@ pub fn freeze(
 
 /// Finds a poll whose list was left unfinished because the program was stopped.
 pub fn find_abandoned_list(ctx: &mut Context<'_>) -> Result<Option<PollId>> {
-    Ok(voter::find_abandoned_list(ctx.conn, ctx.now.saturating_sub(ABANDON_AFTER_MS))?)
+    Ok(voter::find_abandoned_list(ctx.conn, ctx.now - ABANDON_AFTER)?)
 }
 
 /// Deletes one batch of voters from an abandoned list. Deletes the list itself when no voters are
@@ -294,7 +293,7 @@ fn build_voter_rows(
         }
     }
 
-    let since = ctx.now.saturating_sub(phone_changes::MARKED_FOR_MS);
+    let since = ctx.now - phone_changes::MARKED_FOR;
     let changes = phone_changes::list_changes_since(ctx, &poll.row.community_id, since)?;
     let mut changed_count = 0_i64;
     let shown_names = late_owners::list_shown_names(ctx, poll, &stored.roll)?;

@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 use yepiao_election::disclosure::Addendum;
-use yepiao_election::time::MINUTE_MS;
 use yepiao_election::weight::Weight;
 use yepiao_store::ids::PaperId;
 use yepiao_store::voting::envelope;
@@ -43,13 +42,13 @@ pub fn find_box_acceptance(poll: &Poll, ballot_box: &BallotBox) -> Result<Option
     let seal = &statement.seal;
     let calendar = &poll.rules.rules().calendar.value;
     let (_, minute_of_day) =
-        calendar.end_at(seal.sealed_at).or_internal("a time beyond the calendar")?;
+        calendar.end_at(seal.sealed_at.as_millis()).or_internal("a time beyond the calendar")?;
 
     Ok(Some(Addendum::BoxAccepted {
         ballot_box: ballot_box.name.clone(),
         names: statement.tellers.clone(),
         count: seal.envelopes,
-        minutes: u32::try_from(seal.delay(poll).div_euclid(MINUTE_MS).max(1))?,
+        minutes: u32::try_from(seal.delay(poll).as_minutes().max(1))?,
         time: format!("{:02}:{:02}", minute_of_day.div_euclid(60), minute_of_day.rem_euclid(60)),
     }))
 }

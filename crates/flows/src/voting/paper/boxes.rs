@@ -4,7 +4,7 @@
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::course::Phase;
 use yepiao_election::log::leaf::Entry;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::voting::memo::MemoKind;
 
 use crate::accounts::audit::Action;
@@ -19,7 +19,7 @@ use crate::{CommunityAccess, Context, Result};
 /// as new records.
 #[derive(Serialize, Deserialize)]
 pub struct BoxOpening {
-    pub opened_at: Millis,
+    pub opened_at: Timestamp,
     pub place: String,
     /// A description of the boxes that were opened.
     pub boxes: String,
@@ -53,7 +53,7 @@ pub fn record(
     let remark = validate_remark("remark", &new.remark, 1_000);
     fields::accept_all!(place, boxes, remark);
     let witnesses = fields::witnesses(&new.witnesses, 20)?;
-    if new.opened_at > ctx.now || poll.course.ends().is_some_and(|ends| new.opened_at < ends) {
+    if new.opened_at > ctx.now || poll.ends_at().is_some_and(|ends| new.opened_at < ends) {
         let messages = [
             "开箱时间应在投票截止以后，现在以前",
             "Enter a time between the end of voting and now",

@@ -10,7 +10,7 @@ use yepiao_election::paper::{Pile, QuestionTotals, differences};
 use yepiao_election::weight::{SquareMetres, Weight};
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::paper::{self, Count, CountMethod};
-use yepiao_store::{Millis, text_enum};
+use yepiao_store::{Timestamp, text_enum};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::two_people::TwoPeople;
@@ -54,7 +54,7 @@ pub(super) fn new_paper_count(poll: &PollId) -> Count {
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct CountRestart {
     /// The time of the restart.
-    pub at: Millis,
+    pub at: Timestamp,
     /// The name of the teller who restarted the count.
     pub by: String,
     pub reason: String,

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 use yepiao_election::roll::UnitAddress;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::AccountId;
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::paper::{self, InvalidReason, Paper, PaperReturn};
@@ -58,7 +58,7 @@ pub struct Double {
 pub struct Contender {
     pub serial: String,
     pub issuer: String,
-    pub issued_at: Millis,
+    pub issued_at: Timestamp,
     pub is_replacement: bool,
     pub is_counted: bool,
 }
@@ -95,7 +95,7 @@ impl Double {
     }
 }
 
-fn read_issue(row: &Paper) -> Result<(&AccountId, Millis)> {
+fn read_issue(row: &Paper) -> Result<(&AccountId, Timestamp)> {
     row.issued_by
         .as_ref()
         .zip(row.issued_at)

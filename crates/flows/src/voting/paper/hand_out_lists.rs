@@ -6,7 +6,7 @@ use std::collections::{HashMap, HashSet};
 
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::course::Phase;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::paper::{self, Paper};
 use yepiao_store::voting::voter::{self, Voter};
@@ -34,7 +34,7 @@ pub struct HandOutList {
     pub voters: Vec<i64>,
     /// The name of the person who confirmed the list.
     pub by: String,
-    pub at: Millis,
+    pub at: Timestamp,
 }
 
 impl MemoContent for HandOutList {

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use yepiao_election::disclosure::{Incident, IncidentKind};
-use yepiao_election::time::HOUR_MS;
+use yepiao_store::TimeDelta;
 use yepiao_store::voting::log as logs;
 use yepiao_store::voting::paper::{self, InvalidReason};
 
 use crate::voting::memos;
-use crate::voting::paper::offline::GRACE_PERIOD_MS;
+use crate::voting::paper::offline::GRACE_PERIOD;
 use crate::voting::paper::rejections::Reversal;
 use crate::voting::paper::seals::{BallotBox, Statement};
 use crate::voting::paper::{balance, boxes, doubles};
@@ -80,11 +80,11 @@ const fn to_kind(reason: InvalidReason) -> IncidentKind {
 
 fn find_delay(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Incident>> {
     let closed_at = logs::by_poll(ctx.conn, &poll.row.id)?.and_then(|log| log.closed_at);
-    let delay = closed_at.zip(poll.course.ends()).map_or(0, |(at, end)| at.saturating_sub(end));
-    if delay <= GRACE_PERIOD_MS {
+    let delay = closed_at.zip(poll.ends_at()).map_or(TimeDelta::ZERO, |(at, end)| at - end);
+    if delay <= GRACE_PERIOD {
         return Ok(None);
     }
-    Ok(Incident::counted(IncidentKind::BoxesDelayed, usize::try_from(delay.div_euclid(HOUR_MS))?))
+    Ok(Incident::counted(IncidentKind::BoxesDelayed, usize::try_from(delay.as_hours())?))
 }
 
 /// Lists a box's corrections, and whether it is excluded.

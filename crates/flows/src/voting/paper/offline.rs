@@ -4,7 +4,7 @@
 //! The outage can last until after voting ends, but no paper can be logged after the log's `close`
 //! entry. So if the form was requested, or boxes could hold envelopes ([`seals`]), `close` is
 //! delayed until the opening of the boxes is recorded. Without boxes, the delay is at most
-//! [`GRACE_PERIOD_MS`]. Electronic voting still ends on time. The log's entries stay hidden until
+//! [`GRACE_PERIOD`]. Electronic voting still ends on time. The log's entries stay hidden until
 //! `close`, because they show who has not voted.
 
 use serde::{Deserialize, Serialize};
@@ -12,10 +12,9 @@ use yepiao_assembly::course::Phase;
 use yepiao_election::channels::line::minute;
 use yepiao_election::envelope::LaterEntry;
 use yepiao_election::log::leaf::Entry;
-use yepiao_election::time::HOUR_MS;
-use yepiao_store::Millis;
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::{envelope, log as logs, paper};
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::two_people::{Span, TwoPeople};
@@ -32,9 +31,9 @@ use crate::voting::polls::{LockedPoll, Poll};
 use crate::voting::{documents, log};
 use crate::{CommunityAccess, Context, OptionExt, Refusal, Result};
 
-/// How soon after voting envelopes should be entered, in milliseconds. A poll with boxes waits
-/// longer, and discloses the delay.
-pub(crate) const GRACE_PERIOD_MS: Millis = ENVELOPE_GRACE_HOURS * HOUR_MS;
+/// How soon after voting envelopes should be entered. A poll with boxes waits longer, and discloses
+/// the delay.
+pub(crate) const GRACE_PERIOD: TimeDelta = TimeDelta::hours(ENVELOPE_GRACE_HOURS);
 
 /// A memo which records that the tellers requested the offline form.
 #[derive(Serialize, Deserialize)]
@@ -70,10 +69,10 @@ pub(crate) fn must_delay_close(ctx: &mut Context<'_>, poll: &Poll) -> Result<boo
 }
 
 /// When the envelopes are due, if the log's `close` entry is still waiting for them.
-pub fn envelope_deadline(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Millis>> {
+pub fn envelope_deadline(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Timestamp>> {
     let is_waiting = poll.phase() == Phase::Closed
         && logs::by_poll(ctx.conn, &poll.row.id)?.is_some_and(|log| log.closed_at.is_none());
-    Ok(poll.course.ends().filter(|_| is_waiting).map(|ends| ends.saturating_add(GRACE_PERIOD_MS)))
+    Ok(poll.ends_at().filter(|_| is_waiting).map(|ends| ends + GRACE_PERIOD))
 }
 
 /// Whether voting has ended and envelopes can still be entered.
@@ -122,7 +121,7 @@ pub fn enter_form_line(
     poll: &LockedPoll,
     serial_text: &str,
     condition: EnvelopeVerdict,
-    received_at: Millis,
+    received_at: Timestamp,
 ) -> Result<EntryOutcome> {
     let caller = check_teller(ctx, access, poll)?;
     let id = &poll.row.id;
@@ -133,7 +132,9 @@ pub fn enter_form_line(
 
     let paper = Envelope::find_outstanding(ctx, poll, serial_text)?;
     let earliest = minute(
-        log::leaf(ctx, id, 0)?.time.max(paper.row.issued_at.unwrap_or_default().unsigned_abs()),
+        log::leaf(ctx, id, 0)?
+            .time
+            .max(paper.row.issued_at.unwrap_or_default().as_millis().unsigned_abs()),
     );
     let Some(time) =
         u64::try_from(received_at).ok().filter(|time| *time >= earliest && received_at <= ctx.now)
@@ -153,7 +154,7 @@ pub fn enter_form_line(
         access,
         Action::EnvelopeEntered,
         id,
-        &[("voter", paper.number.into()), ("received", received_at.into())],
+        &[("voter", paper.number.into()), ("received", received_at.as_millis().into())],
     )?;
 
     if let Some(other) = other_entries

@@ -11,7 +11,7 @@ use yepiao_election::language::Text;
 use yepiao_election::log::leaf::Entry;
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::serial::Serial;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::Entity;
 use yepiao_store::ids::PollId;
 pub use yepiao_store::voting::envelope::EnvelopeVerdict;
@@ -120,8 +120,10 @@ pub(super) struct DelayedRecord {
 
 impl DelayedRecord {
     /// The latest time at which the envelope could have arrived.
-    pub(super) fn latest_arrival(&self) -> Millis {
-        self.entry.received.cast_signed().saturating_sub(self.ballot_box.is_some().into())
+    pub(super) fn latest_arrival(&self) -> Timestamp {
+        Timestamp::from_millis(
+            self.entry.received.cast_signed().saturating_sub(self.ballot_box.is_some().into()),
+        )
     }
 }
 
@@ -222,8 +224,8 @@ pub fn receive(
     record_return(ctx, access, poll, &people, &paper, envelope, None)
 }
 
-pub(super) fn is_late(poll: &Poll, at: Millis) -> bool {
-    poll.course.ends().is_none_or(|ends| at >= ends)
+pub(super) fn is_late(poll: &Poll, at: Timestamp) -> bool {
+    poll.ends_at().is_none_or(|ends| at >= ends)
 }
 
 /// Decides and records whether an envelope counts. A `delayed_record` is a statement by two tellers
@@ -345,7 +347,7 @@ pub(super) fn check_acceptable(
     delayed_record: Option<&DelayedRecord>,
 ) -> Result<Option<mandates::Mandate>> {
     // Compare whole minutes, because tellers record times without seconds.
-    let issued_at = minute(row.issued_at.unwrap_or_default().unsigned_abs());
+    let issued_at = minute(row.issued_at.unwrap_or_default().as_millis().unsigned_abs());
     if delayed_record.is_some_and(|record| issued_at > record.entry.received) {
         return Err(Refusal::PaperAfterSeal.into());
     }

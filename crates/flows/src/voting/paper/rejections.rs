@@ -4,7 +4,7 @@
 use serde::{Deserialize, Serialize};
 use yepiao_election::envelope::LaterEntry;
 use yepiao_election::roll::UnitAddress;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::AccountId;
 use yepiao_store::voting::envelope;
 use yepiao_store::voting::memo::MemoKind;
@@ -55,8 +55,8 @@ pub struct Rejection {
     pub name: String,
     /// False if the envelope is late, or if its voter disowned and replaced it.
     pub is_reversible: bool,
-    rejected_at: Millis,
-    arrived_at: Millis,
+    rejected_at: Timestamp,
+    arrived_at: Timestamp,
     /// The current statement about the box that the envelope came from, if any.
     box_record: Option<DelayedRecord>,
 }
@@ -210,7 +210,7 @@ pub fn reverse(
     let mut record = rejection.box_record;
     if record.is_none() && is_late(poll, ctx.now) {
         let opened_at = log::leaf(ctx, &poll.row.id, 0)?.time;
-        let received = rejection.arrived_at.unsigned_abs().max(opened_at);
+        let received = rejection.arrived_at.as_millis().unsigned_abs().max(opened_at);
         let entry = LaterEntry { received, tellers: people.names().to_vec() };
         record = Some(DelayedRecord { entry, ballot_box: None });
     }

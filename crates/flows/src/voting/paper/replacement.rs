@@ -8,7 +8,7 @@
 //! therefore not remove a vote just by upholding an objection.
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::objection::ObjectionTopic;
@@ -29,7 +29,7 @@ pub(crate) struct Replacement {
     pub(crate) serial: String,
     /// The number of the upheld objection.
     pub(crate) objection: i64,
-    pub(crate) at: Millis,
+    pub(crate) at: Timestamp,
 }
 
 impl MemoContent for Replacement {

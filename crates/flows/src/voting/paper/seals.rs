@@ -7,11 +7,10 @@ use serde::{Deserialize, Serialize};
 use yepiao_assembly::pasted::clean_line;
 use yepiao_election::channels::line::{MAX_NAME, minute};
 use yepiao_election::envelope::LaterEntry;
-use yepiao_election::time::HOUR_MS;
-use yepiao_store::Millis;
 use yepiao_store::ids::AccountId;
 use yepiao_store::voting::envelope::{self, BoxScan};
 use yepiao_store::voting::memo::MemoKind;
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::two_people::TwoPeople;
@@ -30,7 +29,7 @@ const MAX_BOXES: usize = 100;
 /// Maximum length of the reason for a correction, in characters.
 const MAX_REASON_LEN: usize = 100;
 /// Tellers need time to walk from box to box, but cannot vouch for one that stood open this long.
-const SEALING_LIMIT_MS: Millis = HOUR_MS;
+const SEALING_LIMIT: TimeDelta = TimeDelta::hours(1);
 
 /// A memo which records that the poll uses ballot boxes. Older clients do not name them.
 #[derive(Serialize, Deserialize)]
@@ -49,7 +48,7 @@ impl MemoContent for BoxesInUse {
 pub struct BoxSeal {
     /// The box's name. It is published.
     pub name: String,
-    pub sealed_at: Millis,
+    pub sealed_at: Timestamp,
     pub envelopes: u32,
     /// Whether the box, although sealed late, took no ballots after voting ended.
     #[serde(default)]
@@ -61,16 +60,17 @@ pub struct BoxSeal {
 
 impl BoxSeal {
     /// How long after the end of voting the box was sealed. It is zero for a punctual box.
-    pub(super) fn delay(&self, poll: &Poll) -> Millis {
-        poll.course.ends().map_or(Millis::MAX, |end| self.sealed_at.saturating_sub(end).max(0))
+    pub(super) fn delay(&self, poll: &Poll) -> TimeDelta {
+        poll.ends_at()
+            .map_or(TimeDelta::millis(i64::MAX), |end| (self.sealed_at - end).max(TimeDelta::ZERO))
     }
 
     /// Whether the box could hold late envelopes, so that none of its envelopes count.
     pub fn is_excluded(&self, poll: &Poll) -> bool {
-        self.delay(poll) > 0 && !self.no_late_ballots
+        self.delay(poll) > TimeDelta::ZERO && !self.no_late_ballots
     }
 
-    pub(super) const fn has_same_timing(&self, other: &Self) -> bool {
+    pub(super) fn has_same_timing(&self, other: &Self) -> bool {
         self.sealed_at == other.sealed_at && self.no_late_ballots == other.no_late_ballots
     }
 }
@@ -94,7 +94,7 @@ pub struct Statement {
     pub tellers: Vec<String>,
     /// The account that stated the details first.
     pub account: AccountId,
-    pub(super) stated_at: Millis,
+    pub(super) stated_at: Timestamp,
     /// The second person's confirmation.
     pub(super) seconded: Option<Act>,
 }
@@ -102,8 +102,8 @@ pub struct Statement {
 impl Statement {
     /// Returns the proof that the box's envelopes had arrived by the time it stopped taking them.
     pub(super) fn to_record(&self, poll: &Poll) -> DelayedRecord {
-        let vouched_end = poll.course.ends().filter(|_| self.seal.no_late_ballots);
-        let received = vouched_end.unwrap_or(self.seal.sealed_at).unsigned_abs();
+        let vouched_end = poll.ends_at().filter(|_| self.seal.no_late_ballots);
+        let received = vouched_end.unwrap_or(self.seal.sealed_at).as_millis().unsigned_abs();
         DelayedRecord {
             entry: LaterEntry { received, tellers: self.tellers.clone() },
             ballot_box: Some(self.seal.name.clone()),
@@ -138,7 +138,7 @@ impl BallotBox {
         self.confirmed.last().filter(|last| last.seal.is_excluded(poll))
     }
 
-    fn apply(&mut self, SealMemo { account, mut teller, seal }: SealMemo, stated_at: Millis) {
+    fn apply(&mut self, SealMemo { account, mut teller, seal }: SealMemo, stated_at: Timestamp) {
         let Some(mut agreed) = self.proposal.take_if(|first| first.is_seconded_by(&account, &seal))
         else {
             self.proposal =
@@ -232,7 +232,8 @@ pub fn confirm(
     let caller = check_teller_or_chair(ctx, access, poll)?;
 
     let name = fields::line("box", &stated.name, MAX_NAME)?;
-    let no_late_ballots = stated.no_late_ballots && !admits_late && stated.delay(poll) > 0;
+    let no_late_ballots =
+        stated.no_late_ballots && !admits_late && stated.delay(poll) > TimeDelta::ZERO;
     let stated = &BoxSeal { no_late_ballots, ..stated.clone() };
     check_sealing_time(ctx, poll, stated, admits_late)?;
 
@@ -272,7 +273,7 @@ fn check_sealing_time(
     seal: &BoxSeal,
     admits_late: bool,
 ) -> Result<()> {
-    if seal.delay(poll) >= SEALING_LIMIT_MS && !admits_late {
+    if seal.delay(poll) >= SEALING_LIMIT && !admits_late {
         let messages = [
             "封箱比投票截止晚了一小时以上，分不清哪些票是按时投的，都不能计入。时间填错了，请照封条改正",
             "This box was sealed an hour or more after voting ended, so none of its ballots can \
@@ -289,7 +290,7 @@ fn check_sealing_time(
         return Err(fields::invalid_field("sealed_at", "late", messages));
     }
 
-    let opened_at = minute(log::leaf(ctx, &poll.row.id, 0)?.time).cast_signed();
+    let opened_at = Timestamp::try_from(minute(log::leaf(ctx, &poll.row.id, 0)?.time))?;
     if !(opened_at..=ctx.now).contains(&seal.sealed_at) {
         let messages = [
             "封箱时间应在投票开始以后，现在以前",

@@ -6,6 +6,7 @@ use yepiao_crypto::hash::Digest;
 use yepiao_election::log::leaf::Entry;
 use yepiao_election::paper::{Counting, QuestionTotals, Serials, Sheet, Teller};
 use yepiao_election::parameters::Question;
+use yepiao_store::Timestamp;
 use yepiao_store::base::file::{File, StoredMediaType};
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::log as logs;
@@ -186,7 +187,8 @@ fn seal_reviewed_sheet(
     let closed_at = logs::by_poll(ctx.conn, &poll.row.id)?.and_then(|log| log.closed_at);
     let mut tellers = [to_teller(first)?, to_teller(second)?];
     for teller in &mut tellers {
-        teller.entered = teller.entered.max(closed_at.unwrap_or(0).unsigned_abs());
+        teller.entered =
+            teller.entered.max(closed_at.unwrap_or(Timestamp::EPOCH).as_millis().unsigned_abs());
     }
 
     let opened = opening::load_active_opening(ctx, poll)?;

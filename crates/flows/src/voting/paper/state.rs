@@ -9,7 +9,7 @@ use yepiao_election::roll::UnitAddress;
 use yepiao_store::ids::{PaperId, PollId};
 use yepiao_store::voting::paper::{self, CountMethod, InvalidReason, PaperStatus, Tally};
 use yepiao_store::voting::voter;
-use yepiao_store::{Millis, text_enum};
+use yepiao_store::{Timestamp, text_enum};
 
 use crate::base::column;
 use crate::voting::paper::count::{CountRestart, find_method, parse_restarts};
@@ -45,7 +45,7 @@ pub struct PaperProgress {
     pub agreed: bool,
     /// SHA-256 of the scan of the signed sheet.
     pub scan: Option<String>,
-    pub sealed_at: Option<Millis>,
+    pub sealed_at: Option<Timestamp>,
     /// Each time that the count was restarted after two tellers had agreed on the totals.
     pub restarts: Vec<CountRestart>,
     /// Whether so few people voted on paper that the totals could reveal how somebody voted.

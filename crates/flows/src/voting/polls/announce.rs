@@ -3,6 +3,7 @@
 
 use yepiao_assembly::course::{CheckedPackage, CourseRefusal};
 use yepiao_election::package::{Agenda, AgendaFault, AgendaProblem, PackageProblem};
+use yepiao_store::Timestamp;
 use yepiao_store::ids::RollId;
 use yepiao_store::voting::objection::ObjectionTopic;
 use yepiao_store::voting::published::{self, AnnouncedPackage};
@@ -17,13 +18,13 @@ use crate::voting::polls::{
 };
 use crate::{Result, ResultExt as _};
 
-/// When the owners vote, in UTC milliseconds.
+/// When the owners vote.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Meeting {
     /// The start of voting.
-    pub opens: i64,
+    pub opens: Timestamp,
     /// The end of voting (exclusive).
-    pub closes: i64,
+    pub closes: Timestamp,
 }
 
 /// Announces the meeting, using the roll's newest corrections, and draws the order of options. The
@@ -76,7 +77,16 @@ pub(crate) fn prepare_announcement(
     let objections =
         steps::count_unanswered(ctx, poll, &[ObjectionTopic::Roll, ObjectionTopic::Candidates])?;
     let frozen_roll = stored_roll.map(|stored_roll| stored_roll.digest);
-    Ok((Action::Announce { package: checked, frozen_roll, objections, opens, closes }, package))
+    Ok((
+        Action::Announce {
+            package: checked,
+            frozen_roll,
+            objections,
+            opens: opens.as_millis(),
+            closes: closes.as_millis(),
+        },
+        package,
+    ))
 }
 
 /// The package that would be announced now.

@@ -115,7 +115,7 @@ fn clean_attachments(annexes: Vec<Annex>) -> Vec<Annex> {
 fn new_poll_row(ctx: &mut Context<'_>, community_id: CommunityId, rules: String) -> Result<Row> {
     // The id consists of 22 random Base58 characters.
     let id: String = (0..22).map(|_| char::from(base58_character(ctx.rng))).collect();
-    let course = Course::draft(ctx.now);
+    let course = Course::draft(ctx.now.as_millis());
     Ok(Row {
         id: PollId::new(id),
         community_id,

@@ -2,7 +2,7 @@
 //! data.
 
 use yepiao_assembly::course::Phase;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::voting::poll_step;
 
 use crate::base::expiry::{MAX_TERM_YEARS, RECORD_PUBLIC_DAYS, add_days, add_years};
@@ -13,11 +13,11 @@ use crate::{Context, Refusal, Result};
 #[derive(Debug, Clone, Copy)]
 pub struct RetentionDeadlines {
     /// When the record stops being public.
-    pub record_until: Millis,
+    pub record_until: Timestamp,
     /// After this time, the candidates' details are hidden and only their names stay public.
-    candidates_until: Millis,
+    candidates_until: Timestamp,
     /// When the personal data are erased.
-    pub erase_at: Millis,
+    pub erase_at: Timestamp,
 }
 
 /// Computes when a poll's data expire. `None` until the poll is final or cancelled.

@@ -9,18 +9,17 @@
 
 use yepiao_assembly::course::{PeriodDates, Phase};
 use yepiao_election::rules::{CalendarFault, HolidayTable, RuleSet};
-use yepiao_election::time::DAY_MS;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::poll;
-use yepiao_store::{Connection, Millis};
+use yepiao_store::{Connection, TimeDelta, Timestamp};
 
 use crate::Result;
 use crate::accounts::community_rules::{holiday_table_error, holidays, load_region_rules};
 use crate::voting::polls::{Context, Poll};
 
-/// How far beyond a poll's last known period to check for missing holidays, in milliseconds. This
-/// gives time to add them.
-const LOOKAHEAD_MS: Millis = 60 * DAY_MS;
+/// How far beyond a poll's last known period to check for missing holidays. This gives time to add
+/// them.
+const LOOKAHEAD: TimeDelta = TimeDelta::days(60);
 
 /// The states in which the rules are fixed and still used to compute dates.
 const RUNNING_PHASES: [Phase; 8] = [
@@ -55,7 +54,7 @@ pub struct MissingHolidays {
 /// `among`. Also returns the year that would be missing for a new poll, if any.
 pub fn find_missing_holidays(
     conn: &mut Connection,
-    now: Millis,
+    now: Timestamp,
     table: Option<&HolidayTable>,
     among: Option<Vec<PollId>>,
 ) -> Result<(Vec<MissingHolidays>, Option<i16>)> {
@@ -87,15 +86,15 @@ pub fn find_missing_holidays(
     Ok((polls, missing_year_for_new_polls(conn, now, table)?))
 }
 
-/// Returns the first year without holiday data. It searches from now until [`LOOKAHEAD_MS`] after
+/// Returns the first year without holiday data. It searches from now until [`LOOKAHEAD`] after
 /// the last known period.
-fn missing_holiday_year(poll: &Poll, now: Millis) -> Option<i16> {
-    let mut until = poll.course.ends().unwrap_or(now).max(now);
+fn missing_holiday_year(poll: &Poll, now: Timestamp) -> Option<i16> {
+    let mut until = poll.ends_at().unwrap_or(now).max(now);
     for PeriodDates { began, ends, .. } in poll.timetable() {
         match ends {
-            Ok((_, end)) => until = until.max(end),
+            Ok((_, end)) => until = until.max(Timestamp::from_millis(end)),
             Err(CalendarFault::NoTable(year)) => return Some(year),
-            Err(CalendarFault::OutOfRange) => until = until.max(began),
+            Err(CalendarFault::OutOfRange) => until = until.max(Timestamp::from_millis(began)),
         }
     }
     first_missing_year(&poll.rules, now, until)
@@ -103,7 +102,7 @@ fn missing_holiday_year(poll: &Poll, now: Millis) -> Option<i16> {
 
 fn missing_year_for_new_polls(
     conn: &mut Connection,
-    now: Millis,
+    now: Timestamp,
     table: Option<&HolidayTable>,
 ) -> Result<Option<i16>> {
     let text = load_region_rules(conn, table, "national")?;
@@ -111,11 +110,11 @@ fn missing_year_for_new_polls(
     Ok(first_missing_year(&rules, now, now))
 }
 
-fn first_missing_year(rules: &RuleSet, now: Millis, until: Millis) -> Option<i16> {
+fn first_missing_year(rules: &RuleSet, now: Timestamp, until: Timestamp) -> Option<i16> {
     let calendar = &rules.rules().calendar.value;
-    let year = |at: Millis| calendar.date_at(at).ok().map(jiff::civil::Date::year);
+    let year = |at: Timestamp| calendar.date_at(at.as_millis()).ok().map(jiff::civil::Date::year);
     let first = year(now)?;
-    let last = year(until.saturating_add(LOOKAHEAD_MS))?;
+    let last = year(until + LOOKAHEAD)?;
     (first..=last).find(|year| !calendar.years.contains(year))
 }
 
@@ -125,8 +124,8 @@ mod tests {
 
     use super::*;
 
-    fn parse_time(time: &str) -> Millis {
-        time.parse::<jiff::Timestamp>().unwrap().as_millisecond()
+    fn parse_time(time: &str) -> Timestamp {
+        Timestamp::from_millis(time.parse::<jiff::Timestamp>().unwrap().as_millisecond())
     }
 
     #[test]
@@ -137,15 +136,16 @@ mod tests {
         let end = parse_time(&format!("{last}-12-31T16:00:00Z"));
 
         assert_eq!(
-            first_missing_year(&rules, end - LOOKAHEAD_MS - 1, end - LOOKAHEAD_MS - 1),
+            first_missing_year(
+                &rules,
+                (end - LOOKAHEAD).just_before(),
+                (end - LOOKAHEAD).just_before()
+            ),
             None
         );
+        assert_eq!(first_missing_year(&rules, end - LOOKAHEAD, end - LOOKAHEAD), Some(last + 1));
         assert_eq!(
-            first_missing_year(&rules, end - LOOKAHEAD_MS, end - LOOKAHEAD_MS),
-            Some(last + 1)
-        );
-        assert_eq!(
-            first_missing_year(&rules, end - 2 * LOOKAHEAD_MS, end - LOOKAHEAD_MS),
+            first_missing_year(&rules, end - LOOKAHEAD.times(2), end - LOOKAHEAD),
             Some(last + 1),
             "a period ends then"
         );
@@ -154,7 +154,7 @@ mod tests {
         let mut conn = Connection::open("sqlite::memory:").unwrap();
         yepiao_store::migrate(&mut conn).unwrap();
         assert_eq!(
-            missing_year_for_new_polls(&mut conn, end - LOOKAHEAD_MS - 1, None).unwrap(),
+            missing_year_for_new_polls(&mut conn, (end - LOOKAHEAD).just_before(), None).unwrap(),
             None
         );
         assert_eq!(missing_year_for_new_polls(&mut conn, end, None).unwrap(), Some(last + 1));

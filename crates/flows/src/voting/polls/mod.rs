@@ -98,6 +98,7 @@ pub(crate) use strikes::{
     NewRemoval, log_pending_removals, mark_removed_candidates, remove_candidate,
 };
 pub use strikes::{RemovedCandidate, remove_candidate_by_chair};
+pub use time::Announcement;
 pub(crate) use time::take_time;
 pub(crate) use titles::find_free_title;
 use yepiao_assembly::course::{
@@ -112,7 +113,7 @@ use yepiao_election::package::{
     Agenda, AgendaItem, Annex, Candidate, CommitteeItem, Part, Warning, agenda_warnings,
 };
 use yepiao_election::rules::RuleSet;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::community::{self, Community};
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::ids::{AccountId, CommunityId, Entity, PollId};
@@ -256,12 +257,12 @@ impl Poll {
 
     /// The end of a legal period that has begun. `None` if it cannot be computed, or its notice is
     /// not posted everywhere yet.
-    pub(crate) fn period_end(&self, period: LegalPeriod) -> Option<Millis> {
+    pub(crate) fn period_end(&self, period: LegalPeriod) -> Option<Timestamp> {
         if self.notices().get(&period) == Some(&NoticeRecord::Incomplete) {
             return None;
         }
         let dates = self.timetable().into_iter().find(|dates| dates.period == period)?;
-        dates.ends.ok().map(|(_, end)| end)
+        dates.ends.ok().map(|(_, end)| Timestamp::from_millis(end))
     }
 
     /// Returns the dates of every legal period that has begun.
@@ -466,7 +467,8 @@ pub fn list_all_public_polls(
 /// The end of the voting as printed on a slip, in local time: `3月27日24:00`. `None` before the
 /// announcement.
 pub fn format_voting_end(poll: &Poll) -> Option<String> {
-    let (day, minutes) = poll.rules.rules().calendar.value.end_at(poll.course.ends()?).ok()?;
+    let (day, minutes) =
+        poll.rules.rules().calendar.value.end_at(poll.ends_at()?.as_millis()).ok()?;
     Some(format!(
         "{}月{}日{:02}:{:02}",
         day.month(),
@@ -478,7 +480,7 @@ pub fn format_voting_end(poll: &Poll) -> Option<String> {
 
 /// Formats the announced first day of voting: `3月17日`.
 pub fn format_first_voting_day(poll: &Poll) -> Option<String> {
-    let day = local_day(poll, poll.course.announced()?.opens).ok()?;
+    let day = local_day(poll, poll.announcement()?.opens).ok()?;
     Some(format!("{}月{}日", day.month(), day.day()))
 }
 
@@ -516,7 +518,7 @@ pub(crate) fn apply_at(
     poll: &mut LockedPoll,
     action: Action,
     mut reasons: WaiverReasons,
-    at: Millis,
+    at: Timestamp,
 ) -> Result<()> {
     let actor = access.actor();
     // Only the chair can override a period.
@@ -529,7 +531,8 @@ pub(crate) fn apply_at(
         poll.record_platform_warning()?;
     }
 
-    let act = Act { by: actor, at, action, override_reason: reasons.general.clone() };
+    let act =
+        Act { by: actor, at: at.as_millis(), action, override_reason: reasons.general.clone() };
     let evidence = PeriodEvidence { notices: poll.notices(), reasons: reasons.by_period.clone() };
     match poll.course.apply_with(&act, &evidence, &poll.rules) {
         Ok(next) => {
@@ -567,9 +570,9 @@ pub(crate) fn apply_as_system_at(
     ctx: &mut Context<'_>,
     poll: &mut LockedPoll,
     action: Action,
-    at: Millis,
+    at: Timestamp,
 ) -> Result<()> {
-    let act = Act { by: Actor::Schedule, at, action, override_reason: None };
+    let act = Act { by: Actor::Schedule, at: at.as_millis(), action, override_reason: None };
     let evidence = PeriodEvidence { notices: poll.notices(), ..PeriodEvidence::default() };
     let next = poll.course.apply_with(&act, &evidence, &poll.rules).map_err(Refusal::Course)?;
     transition(ctx, None, poll, act.action, None, next)
@@ -584,7 +587,12 @@ fn apply_by_ruling(
     reason: Option<String>,
 ) -> Result<()> {
     let at = take_time(ctx, poll)?;
-    let act = Act { by: Actor::Person(Office::Chair), at, action, override_reason: reason };
+    let act = Act {
+        by: Actor::Person(Office::Chair),
+        at: at.as_millis(),
+        action,
+        override_reason: reason,
+    };
     let evidence = PeriodEvidence { notices: poll.notices(), ..PeriodEvidence::default() };
     let next = poll.course.apply_with(&act, &evidence, &poll.rules).map_err(Refusal::Course)?;
 
@@ -663,7 +671,7 @@ fn record_step(
     let step = Step {
         poll_id: poll.row.id.clone(),
         seq: poll.row.next_step,
-        at: poll.course.clamp_time(ctx.now),
+        at: poll.clamp_time(ctx.now),
         account_id: account.cloned(),
         action,
         state: phase,

@@ -10,26 +10,25 @@ use yepiao_assembly::nomination::order::draw::draw;
 use yepiao_store::ids::PollId;
 
 use crate::base::column;
-use crate::voting::polls::{AgendaItem, Millis, Poll};
+use crate::voting::polls::{AgendaItem, Poll, Timestamp};
 use crate::{Result, ResultExt as _};
 
 impl Poll {
     /// The seed that ordered the options. `None` before the announcement, or if the poll has no
     /// options.
     pub fn offer_seed(&self) -> Option<String> {
-        self.course
-            .announced()
+        self.announcement()
             .filter(|_| self.has_choice())
             .map(|meeting| format_seed(&self.row.id, meeting.at))
     }
 }
 
-fn format_seed(poll: &PollId, announced_at: Millis) -> String {
-    format!("{poll}-{announced_at}")
+fn format_seed(poll: &PollId, announced_at: Timestamp) -> String {
+    format!("{poll}-{}", announced_at.as_millis())
 }
 
 /// Orders the options for an announcement at this time. Does not save the poll.
-pub(super) fn draw_offer_order(poll: &mut Poll, announced_at: Millis) -> Result<()> {
+pub(super) fn draw_offer_order(poll: &mut Poll, announced_at: Timestamp) -> Result<()> {
     let seed = format_seed(&poll.row.id, announced_at);
 
     // The stored items have no candidates, so they are ordered separately from the loaded ones.

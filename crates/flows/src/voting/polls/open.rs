@@ -3,11 +3,10 @@
 use jiff::civil::Date;
 use yepiao_assembly::course::{Action, LegalPeriod, NoticeRecord, OpeningSummary, Phase};
 use yepiao_assembly::plan::Planner;
-use yepiao_election::time::DAY_MS;
-use yepiao_store::Millis;
 use yepiao_store::voting::memo::{self, MemoKind};
 use yepiao_store::voting::opening;
 use yepiao_store::voting::poll_step::StepAction;
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::Result;
 use crate::voting::polls::reasons::missing_reason_error;
@@ -19,14 +18,14 @@ use crate::voting::polls::{
 impl Poll {
     /// Whether the voting period ended without the poll ever opening. Such a poll stays announced
     /// until the chair cancels it or has its boxes counted ([`Self::find_missed_start`]).
-    pub fn has_lapsed(&self, now: Millis) -> bool {
-        self.phase() == Phase::Announced && self.course.ends().is_some_and(|end| end <= now)
+    pub fn has_lapsed(&self, now: Timestamp) -> bool {
+        self.phase() == Phase::Announced && self.ends_at().is_some_and(|end| end <= now)
     }
 
     /// Returns the time from which owners could vote without the service. They can use a ballot box
     /// while the laptop is switched off, once the setup is locked and the ballots are issued.
-    pub(crate) fn find_unattended_start(&self, ctx: &mut Context<'_>) -> Result<Option<Millis>> {
-        let Some(meeting) = self.course.announced().filter(|_| self.is_paper_only()) else {
+    pub(crate) fn find_unattended_start(&self, ctx: &mut Context<'_>) -> Result<Option<Timestamp>> {
+        let Some(meeting) = self.announcement().filter(|_| self.is_paper_only()) else {
             return Ok(None);
         };
 
@@ -40,7 +39,7 @@ impl Poll {
     }
 
     /// Returns when voting really began, if the poll has lapsed but its boxes may hold ballots.
-    pub(crate) fn find_missed_start(&self, ctx: &mut Context<'_>) -> Result<Option<Millis>> {
+    pub(crate) fn find_missed_start(&self, ctx: &mut Context<'_>) -> Result<Option<Timestamp>> {
         if self.has_lapsed(ctx.now) { self.find_unattended_start(ctx) } else { Ok(None) }
     }
 
@@ -48,24 +47,27 @@ impl Poll {
     pub(crate) fn build_missed_opening(
         &self,
         opening: Option<OpeningSummary>,
-        start: Millis,
+        start: Timestamp,
     ) -> Action {
         let notice_since = notice_posted_since(self).filter(|since| *since <= start);
-        Action::Open { opening, notice_since }
+        Action::Open { opening, notice_since: notice_since.map(Timestamp::as_millis) }
     }
 
     /// Returns the latest time to which voting can be extended, or `None` if an extension is not
     /// allowed or has already been used.
-    pub fn find_extension_limit(&self) -> Option<Millis> {
-        self.course.latest_end().filter(|_| self.course.extended().is_none())
+    pub fn find_extension_limit(&self) -> Option<Timestamp> {
+        self.course
+            .latest_end()
+            .filter(|_| self.course.extended().is_none())
+            .map(Timestamp::from_millis)
     }
 }
 
 /// Returns when the meeting notice was posted at the last required location. Voting cannot start
 /// while this is `None`.
-pub fn notice_posted_since(poll: &Poll) -> Option<Millis> {
+pub fn notice_posted_since(poll: &Poll) -> Option<Timestamp> {
     match poll.notices().get(&LegalPeriod::Notice) {
-        Some(NoticeRecord::HangsSince(since)) => Some(*since),
+        Some(NoticeRecord::HangsSince(since)) => Some(Timestamp::from_millis(*since)),
         Some(NoticeRecord::Incomplete) | None => None,
     }
 }
@@ -82,7 +84,12 @@ pub(crate) fn waive_notice_period(
     let chair_reason = reasons.by_period.get(&LegalPeriod::Notice).or(reasons.general.as_ref());
     let reason = chair_reason.map_or("?", String::as_str);
     let now = super::take_time(ctx, poll)?;
-    let next = poll.course.excuse_notice((access.actor(), now), posted_since, reason, &poll.rules);
+    let next = poll.course.excuse_notice(
+        (access.actor(), now.as_millis()),
+        posted_since.map(Timestamp::as_millis),
+        reason,
+        &poll.rules,
+    );
     let next = next.map_err(|refusal| explained_error(poll, refusal))?;
     if chair_reason.is_none() {
         return Err(Error::InvalidFields(
@@ -99,8 +106,8 @@ pub(crate) fn waive_notice_period(
     record_step(ctx, Some(&access.caller().account), poll, StepAction::ExcuseNotice, None, reason)
 }
 
-/// How late the opening timer may fire before the start counts as missed, in milliseconds.
-const START_GRACE_MS: Millis = 5 * 60_000;
+/// How late the opening timer may fire before the start counts as missed.
+const START_GRACE: TimeDelta = TimeDelta::minutes(5);
 
 /// A meeting notice that was not posted in time for voting to open automatically.
 pub(crate) struct LateNotice {
@@ -115,11 +122,11 @@ pub(crate) struct LateNotice {
 
 impl Poll {
     /// Returns the notice's dates if it is late and the chair has not waived the notice period.
-    pub(crate) fn find_late_notice(&self, now: Millis) -> Option<LateNotice> {
+    pub(crate) fn find_late_notice(&self, now: Timestamp) -> Option<LateNotice> {
         let is_waived =
             self.course.overrides().iter().any(|waiver| waiver.period == LegalPeriod::Notice);
         let meeting =
-            self.course.announced().filter(|_| self.phase() == Phase::Announced && !is_waived)?;
+            self.announcement().filter(|_| self.phase() == Phase::Announced && !is_waived)?;
 
         let rules = self.rules.rules();
         let since =
@@ -134,16 +141,14 @@ impl Poll {
     }
 
     /// Returns the latest start time that still leaves the minimum number of voting days.
-    pub(crate) fn find_last_start(&self) -> Option<Millis> {
+    pub(crate) fn find_last_start(&self) -> Option<Timestamp> {
         let min = self.rules.rules().vote_window_days.value.min;
-        self.course
-            .announced()
-            .map(|meeting| meeting.closes.saturating_sub(i64::from(min).saturating_mul(DAY_MS)))
+        self.announcement().map(|meeting| meeting.closes - TimeDelta::days(i64::from(min)))
     }
 
     /// Returns the day after a late notice's period ends. Returns `None` if the notice is not
     /// posted yet, if that day has passed, or if too few voting days would remain.
-    pub fn find_expected_start(&self, now: Millis) -> Option<Date> {
+    pub fn find_expected_start(&self, now: Timestamp) -> Option<Date> {
         notice_posted_since(self)?;
         let day = self.find_late_notice(now)?.last_day.tomorrow().ok()?;
         (local_day(self, now).ok()?..=local_day(self, self.find_last_start()?).ok()?)
@@ -152,11 +157,9 @@ impl Poll {
     }
 
     /// Whether voting has missed its announced start or will not open automatically.
-    pub fn is_start_delayed(&self, now: Millis) -> bool {
-        let is_missed = self
-            .course
-            .announced()
-            .is_some_and(|meeting| meeting.opens.saturating_add(START_GRACE_MS) < now);
+    pub fn is_start_delayed(&self, now: Timestamp) -> bool {
+        let is_missed =
+            self.announcement().is_some_and(|meeting| meeting.opens + START_GRACE < now);
         self.phase() == Phase::Announced && (is_missed || self.find_late_notice(now).is_some())
     }
 }

@@ -1,6 +1,6 @@
 //! Identifies the people behind the accounts that act in a poll.
 
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::AccountId;
 use yepiao_store::voting::team;
 
@@ -11,7 +11,7 @@ use crate::{Context, Result};
 
 impl Poll {
     pub(crate) fn meeting(&self) -> Meeting<'_> {
-        let notice_at = self.course.announced().map_or(Millis::MAX, |meeting| meeting.at);
+        let notice_at = self.announcement().map_or(Timestamp::MAX, |meeting| meeting.at);
         Meeting { community: &self.row.community_id, created_at: self.row.created_at, notice_at }
     }
 
@@ -26,7 +26,7 @@ impl Poll {
         &self,
         ctx: &mut Context<'_>,
         account: &AccountId,
-        at: Millis,
+        at: Timestamp,
     ) -> Result<Person> {
         self.identify_during(ctx, account, Span::instant(at))
     }
@@ -48,7 +48,7 @@ impl Poll {
         &self,
         ctx: &mut Context<'_>,
         history: &History,
-        at: Millis,
+        at: Timestamp,
     ) -> Result<String> {
         let meeting = self.meeting();
         if let Some(name) = meeting.find_marked_name(history, at) {

@@ -6,7 +6,7 @@ use yepiao_assembly::course::{NoticeRecord, Phase};
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::plan::{History, Planner, Stage, Voting};
 use yepiao_election::rules::{CalendarFault, RuleSet};
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::community::{self, Community};
 use yepiao_store::voting::poll_step::{self, StepAction};
 
@@ -21,8 +21,14 @@ use crate::{Result, ResultExt as _};
 const MAX_STEPS: i64 = 10_000;
 
 /// Converts a timestamp recorded by the service to a date in the poll's time zone.
-pub(crate) fn local_day(poll: &Poll, at: Millis) -> Result<Date> {
-    Ok(poll.rules.rules().calendar.value.date_at(at).or_internal("a time beyond the calendar")?)
+pub(crate) fn local_day(poll: &Poll, at: Timestamp) -> Result<Date> {
+    Ok(poll
+        .rules
+        .rules()
+        .calendar
+        .value
+        .date_at(at.as_millis())
+        .or_internal("a time beyond the calendar")?)
 }
 
 fn group_formation_date(community: &Community) -> Option<Date> {
@@ -62,10 +68,12 @@ pub(crate) fn read_history(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<
     }
     // A correction publishes the result again, so its notice and period count from that day.
     if let Some(result) = poll.course.result().filter(|_| poll.phase() == Phase::Published) {
-        history.reached.insert(Phase::Published, local_day(poll, result.at)?);
+        history
+            .reached
+            .insert(Phase::Published, local_day(poll, Timestamp::from_millis(result.at))?);
     }
     if let Some(NoticeRecord::HangsSince(since)) = poll.notices().into_values().next() {
-        history.posted = Some(local_day(poll, since)?);
+        history.posted = Some(local_day(poll, Timestamp::from_millis(since))?);
     }
     history.nomination_until = find_nomination_deadline(ctx, poll, &history)?;
     history.voting = poll.course.announced().map(|meeting| meeting.opens).zip(poll.course.ends());
@@ -168,7 +176,7 @@ pub(crate) fn plan_first_assembly(
 
     let plan = || -> Result<Vec<Stage>, CalendarFault> {
         let planner = Planner::new(rules.rules());
-        let today = rules.rules().calendar.value.date_at(ctx.now)?;
+        let today = rules.rules().calendar.value.date_at(ctx.now.as_millis())?;
         if today > planner.group_limit(formed_date)? {
             Ok(Vec::new())
         } else {
@@ -209,12 +217,14 @@ pub(crate) fn propose_voting_year(
 }
 
 /// Returns the announced nomination deadline, or `None` if nominations are not open.
-pub fn find_nomination_end(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Millis>> {
+pub fn find_nomination_end(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Timestamp>> {
     if !accepts_nominations(poll) {
         return Ok(None);
     }
     let until = read_history(ctx, poll)?.and_then(|history| history.nomination_until);
-    Ok(until.and_then(|day| poll.rules.rules().calendar.value.end_of(day).ok()))
+    Ok(until
+        .and_then(|day| poll.rules.rules().calendar.value.end_of(day).ok())
+        .map(Timestamp::from_millis))
 }
 
 /// Suggests dates for a new call for candidates. If an earlier call is still open, its dates are
@@ -247,7 +257,7 @@ pub struct Milestone {
     pub phase: Phase,
     /// When the poll reached this state. `None` if it has not reached it, or was moved back to an
     /// earlier state.
-    pub reached_at: Option<Millis>,
+    pub reached_at: Option<Timestamp>,
 }
 
 /// The time at which each state was reached. If the poll was moved back, the later states count as

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use yepiao_assembly::course::{Act, CourseRefusal, LegalPeriod, Override, PeriodEvidence, Phase};
 use yepiao_assembly::english::{describe_deadline, english_date};
 use yepiao_election::outcome::Language;
+use yepiao_store::Timestamp;
 
 use crate::accounts::rehearsal::WAIVER_REASON;
 use crate::voting::polls::{Context, Error, Poll, Refusal};
@@ -127,9 +128,9 @@ pub fn explanation(poll: &Poll, refusal: CourseRefusal) -> Option<Explanation> {
             ]
         }
         CourseRefusal::ExtensionTooLong => {
-            let ends = poll.course.ends()?;
+            let ends = poll.ends_at()?;
             let latest = poll.course.latest_end()?;
-            return Some(explain_latest_end(poll, ends, latest));
+            return Some(explain_latest_end(poll, ends.as_millis(), latest));
         }
         _ => return None,
     };
@@ -163,7 +164,7 @@ pub(crate) fn explain_latest_end(poll: &Poll, ends: i64, latest: i64) -> Explana
         ],
         _ => ["新的截止时间不对。".to_owned(), "This end time is not allowed.".to_owned()],
     };
-    Explanation { messages, latest: Some(latest), fields: Vec::new() }
+    Explanation { messages, latest: Some(Timestamp::from_millis(latest)), fields: Vec::new() }
 }
 
 /// Reloads the poll's current notice after a step.

@@ -5,11 +5,11 @@ use yepiao_assembly::course::{
 };
 use yepiao_assembly::plan::Planner;
 use yepiao_crypto::hash::Digest;
-use yepiao_store::TextEnum;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::objection::ObjectionTopic;
 use yepiao_store::voting::timer::TimerAction;
 use yepiao_store::voting::{count, poll as poll_rows, timer};
+use yepiao_store::{TextEnum, Timestamp};
 
 use crate::accounts::rehearsal;
 use crate::accounts::two_people::TwoPeople;
@@ -69,7 +69,7 @@ pub(crate) fn supersede_result(
     certificate: Digest,
 ) -> Result<()> {
     let now = super::take_time(ctx, poll)?;
-    poll.course.supersede_result(certificate, now);
+    poll.course.supersede_result(certificate, now.as_millis());
     poll.row.course = serialize_course(&poll.course)?;
     save(ctx, poll)?;
     reasons::reload_notice(ctx, poll)?;
@@ -97,14 +97,19 @@ pub(crate) fn restart_objection_period(ctx: &mut Context<'_>, id: &PollId) -> Re
 fn schedule_finalization(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     let act = Act {
         by: Actor::Schedule,
-        at: poll.course.clamp_time(ctx.now),
+        at: poll.clamp_time(ctx.now).as_millis(),
         action: finalize_action(Objections::default()),
         override_reason: None,
     };
     // If the year's holidays are unknown, the date cannot be computed and the chair has to make the
     // result final.
     match poll.course.outlook_with(&act, &NoticeRecords::default(), &poll.rules).earliest {
-        Some(act) => Ok(timer::set(ctx.conn, &poll.row.id, TimerAction::Final, act.at)?),
+        Some(act) => Ok(timer::set(
+            ctx.conn,
+            &poll.row.id,
+            TimerAction::Final,
+            Timestamp::from_millis(act.at),
+        )?),
         None => Ok(()),
     }
 }
@@ -189,7 +194,7 @@ pub(crate) fn is_finality_overdue(ctx: &mut Context<'_>, poll: &Poll) -> Result<
 
     let rules = poll.rules.rules();
     let last_day = Planner::new(rules)
-        .last_day(local_day(poll, since)?, rules.result_comment_days.value)
+        .last_day(local_day(poll, Timestamp::from_millis(since))?, rules.result_comment_days.value)
         .or_internal("a day beyond the calendar")?;
     Ok(last_day < local_day(poll, ctx.now)? && steps::count_open_objections(ctx, poll)? == 0)
 }
@@ -204,7 +209,7 @@ pub fn record_filing(
     if poll.course.late().iter().any(|late| late.period == LegalPeriod::Filing)
         && let Some((handed_in, _)) = filing::find_progress(ctx, poll)?
     {
-        poll.course.date_filing(handed_in);
+        poll.course.date_filing(handed_in.as_millis());
         poll.row.course = serialize_course(&poll.course)?;
         save(ctx, poll)?;
     }
@@ -214,7 +219,7 @@ pub fn record_filing(
 /// The deadline for objections to the published result. The result then becomes final automatically
 /// if all objections are answered. `None` if the date cannot be computed or the chair waived the
 /// period.
-pub fn objection_deadline(poll: &Poll) -> Option<i64> {
+pub fn objection_deadline(poll: &Poll) -> Option<Timestamp> {
     let is_waived =
         poll.course.overrides().iter().any(|waiver| waiver.period == LegalPeriod::ResultComment);
     if is_waived { None } else { poll.period_end(LegalPeriod::ResultComment) }

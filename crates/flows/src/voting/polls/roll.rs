@@ -9,6 +9,7 @@ use yepiao_election::parameters::Question;
 use yepiao_election::record;
 use yepiao_election::roll::{MaskedRoll, UnitAddress};
 use yepiao_election::rules::{Revote, RuleSet};
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::community::Community;
 use yepiao_store::ids::{PollId, RollId};
 use yepiao_store::owners::roll;
@@ -227,7 +228,8 @@ fn serialize_masked_roll(stored: &StoredRoll) -> Result<String> {
 fn publish_masked_roll(ctx: &mut Context<'_>, poll: &Poll, stored: &StoredRoll) -> Result<()> {
     let masked = serialize_masked_roll(stored)?;
     let period = poll.timetable().into_iter().find(|dates| dates.period == LegalPeriod::Roll);
-    let shown_until = period.and_then(|entry| entry.ends.ok()).map(|(_, end)| end);
+    let shown_until =
+        period.and_then(|entry| entry.ends.ok()).map(|(_, end)| Timestamp::from_millis(end));
     let row =
         PublishedRoll { poll_id: poll.row.id.clone(), masked, published_at: ctx.now, shown_until };
     Ok(published::publish_roll(ctx.conn, &row)?)
@@ -247,9 +249,9 @@ pub(super) fn republish_roll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
 }
 
 pub struct PublicRoll {
-    pub published_at: i64,
+    pub published_at: Timestamp,
     /// When the list stops being public, if that time can be computed.
-    pub until: Option<i64>,
+    pub until: Option<Timestamp>,
     /// SHA-256 of the list, hexadecimal.
     pub digest: String,
     pub list: Arc<MaskedList>,

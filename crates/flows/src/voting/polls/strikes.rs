@@ -5,7 +5,7 @@
 
 use yepiao_assembly::course::CourseRefusal;
 use yepiao_election::strike::{MAX_REASON, Strike, StrikeCause};
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::{AccountId, PollId};
 use yepiao_store::voting::candidate_strike::{self, CandidateRemoval as Row};
 
@@ -23,7 +23,7 @@ pub struct RemovedCandidate {
     /// The published document that states the candidate and the reason.
     pub strike: Strike,
     /// The time of the removal.
-    pub at: Millis,
+    pub at: Timestamp,
     /// Index of the log entry that contains the removal's digest. `None` until voting begins.
     pub log_index: Option<i64>,
 }

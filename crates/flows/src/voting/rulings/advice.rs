@@ -2,7 +2,7 @@
 
 use yepiao_assembly::english::describe_deadline;
 use yepiao_election::language::Text;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 
 use crate::voting::polls::Poll;
 use crate::voting::rulings::doubts::Dispute;
@@ -81,9 +81,10 @@ pub(super) fn advise_on_proposal(
     Ok(advice)
 }
 
-fn describe_end_of_wait(poll: &Poll, end: Millis) -> Result<Text<String>> {
+fn describe_end_of_wait(poll: &Poll, end: Timestamp) -> Result<Text<String>> {
     let calendar = &poll.rules.rules().calendar.value;
-    let [zh, en] = describe_deadline(calendar, end).or_internal("a day beyond the calendar")?;
+    let [zh, en] =
+        describe_deadline(calendar, end.as_millis()).or_internal("a day beyond the calendar")?;
     Ok([
         format!("过了 {zh}，监督人还没有答复的，另一位同事就可以确认重新计票。"),
         format!(

@@ -2,7 +2,7 @@
 //! earlier answers nor their authors.
 
 use serde::Deserialize;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::audit;
 use yepiao_store::ids::AccountId;
 use yepiao_store::voting::objection::ObjectionDecision;
@@ -16,7 +16,7 @@ pub(super) struct LoggedAnswer {
     pub(super) objection: i64,
     pub(super) is_rejection: bool,
     pub(super) by: AccountId,
-    pub(super) at: Millis,
+    pub(super) at: Timestamp,
 }
 
 #[derive(Deserialize)]

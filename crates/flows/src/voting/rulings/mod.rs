@@ -41,7 +41,7 @@ use yepiao_election::weight::Weight;
 use yepiao_store::voting::paper::Count;
 pub use yepiao_store::voting::ruling::RulingState;
 use yepiao_store::voting::ruling::{self as rows, RulingRow};
-use yepiao_store::{Millis, text_enum};
+use yepiao_store::{Timestamp, text_enum};
 
 use crate::accounts::two_people::{Person, TwoPeople};
 use crate::base::column;
@@ -95,7 +95,7 @@ pub struct Proposal {
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Confirmation {
     pub by: Person,
-    pub at: Millis,
+    pub at: Timestamp,
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -104,7 +104,7 @@ pub struct Ruling {
     pub state: RulingState,
     pub proposal: Proposal,
     pub proposed_by: Person,
-    pub proposed_at: Millis,
+    pub proposed_at: Timestamp,
     pub confirmation: Option<Confirmation>,
     /// The digest of an order's scan.
     scan: Option<Digest>,
@@ -208,7 +208,7 @@ pub(crate) fn find_annulment_time(
     ctx: &mut Context<'_>,
     poll: &Poll,
     item: usize,
-) -> Result<Option<Millis>> {
+) -> Result<Option<Timestamp>> {
     let rulings = list(ctx, poll)?.into_iter();
     let annulments = rulings.filter(|ruling| ruling.proposal.items.contains(&item));
     Ok(annulments.filter_map(|ruling| Some(ruling.confirmation?.at)).min())

@@ -8,8 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::course::Phase;
-use yepiao_election::time::DAY_MS;
-use yepiao_store::Millis;
+use yepiao_store::TimeDelta;
 use yepiao_store::ids::AccountId;
 use yepiao_store::voting::memo::MemoKind;
 
@@ -21,9 +20,9 @@ use crate::voting::rulings::panel::{Panel, Requirement};
 use crate::voting::rulings::{list, list_impartial};
 use crate::{Context, Result};
 
-/// How long a colleague must remain after a rejection, in milliseconds. Otherwise the chair could
-/// avoid the warning by rejecting first and removing everybody a moment later.
-const REVIEW_MS: Millis = 3 * DAY_MS;
+/// How long a colleague must remain after a rejection. Otherwise the chair could avoid the warning
+/// by rejecting first and removing everybody a moment later.
+const REVIEW: TimeDelta = TimeDelta::days(3);
 
 /// A poll has this memo once its chair has locked out an independent colleague after publication.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -56,7 +55,7 @@ impl LockOuts {
 
     fn add_recent_rejections(&mut self, ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
         let chair = poll.identify(ctx, &self.chair)?;
-        let oldest = ctx.now.saturating_sub(REVIEW_MS).max(poll.meeting().notice_at);
+        let oldest = (ctx.now - REVIEW).max(poll.meeting().notice_at);
 
         let mut latest = BTreeMap::new();
         for answer in list_answers(ctx, poll)? {

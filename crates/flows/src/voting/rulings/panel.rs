@@ -2,12 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use yepiao_election::time::DAY_MS;
-use yepiao_store::Millis;
 use yepiao_store::accounts::{account, audit as audit_rows, membership};
 use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::ids::AccountId;
 use yepiao_store::voting::poll_staff;
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::audit::Action;
 use crate::accounts::offices;
@@ -20,8 +19,8 @@ use crate::voting::rulings::answers::list_answers;
 use crate::voting::rulings::{Ruling, RulingKind, RulingState, oversight};
 use crate::{Context, Error, Refusal, Result};
 
-/// How long a proposed recount waits for a supervisor, in milliseconds.
-const SUPERVISOR_WAIT_MS: Millis = 7 * DAY_MS;
+/// How long a proposed recount waits for a supervisor.
+const SUPERVISOR_WAIT: TimeDelta = TimeDelta::days(7);
 
 /// Which people a ruling needs.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -112,7 +111,7 @@ impl Panel {
         &self,
         ruling: &Ruling,
         rulings: &[Ruling],
-        now: Millis,
+        now: Timestamp,
     ) -> Requirement {
         if self.find_end_of_wait(ruling, rulings).is_some_and(|end| end <= now) {
             return Requirement::Unsupervised;
@@ -122,7 +121,11 @@ impl Panel {
 
     /// Returns when a proposal stops waiting for a supervisor. Only a recount does, because it
     /// leaves the decision to the ballots. A supervisor says no by proposing something else.
-    pub(super) fn find_end_of_wait(&self, ruling: &Ruling, rulings: &[Ruling]) -> Option<Millis> {
+    pub(super) fn find_end_of_wait(
+        &self,
+        ruling: &Ruling,
+        rulings: &[Ruling],
+    ) -> Option<Timestamp> {
         let supervisors = self.list_overseers(Requirement::Staff);
         let could_answer = self.locked_out.iter().all(|account| supervisors.contains(&account));
         let has_answered = rulings.iter().any(|other| {
@@ -132,7 +135,7 @@ impl Panel {
         });
 
         let can_end = ruling.proposal.kind == RulingKind::Recount && could_answer && !has_answered;
-        can_end.then_some(ruling.proposed_at.saturating_add(SUPERVISOR_WAIT_MS))
+        can_end.then_some(ruling.proposed_at + SUPERVISOR_WAIT)
     }
 
     /// Returns the person behind an account, if they may take part in such a ruling.

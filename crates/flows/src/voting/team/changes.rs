@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use yepiao_election::disclosure::{Addendum, Incident, IncidentKind};
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::audit;
 use yepiao_store::accounts::event::{self, EventKind};
 use yepiao_store::ids::AccountId;
@@ -166,7 +166,7 @@ fn list_used_links(ctx: &mut Context<'_>, poll: &Poll, history: &History) -> Res
     let mut used = Vec::new();
     for link in poll.meeting().list_links(history) {
         let Some(from) = link.disclosed_from else { continue };
-        let period = from..=link.until.unwrap_or(Millis::MAX);
+        let period = from..=link.until.unwrap_or(Timestamp::MAX);
         if audit::has_acted(ctx.conn, community, account, period, Action::Joined.as_str())? {
             used.push(link);
         }

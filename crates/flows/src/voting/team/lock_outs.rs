@@ -1,8 +1,7 @@
 //! Stops a chair from locking out the colleagues who could overrule her.
 
 use yepiao_assembly::course::Phase;
-use yepiao_election::time::DAY_MS;
-use yepiao_store::Millis;
+use yepiao_store::TimeDelta;
 use yepiao_store::accounts::event::{self, EventKind};
 use yepiao_store::accounts::membership;
 use yepiao_store::ids::AccountId;
@@ -16,8 +15,8 @@ use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::voting::rulings::{self, oversight};
 use crate::{Context, Refusal, Result};
 
-/// How long a colleague's consent lasts, in milliseconds.
-const CONSENT_TTL_MS: Millis = DAY_MS;
+/// How long a colleague's consent lasts.
+const CONSENT_TTL: TimeDelta = TimeDelta::days(1);
 
 /// Handles a chair who is about to remove, or take over, an account that could overrule her. While
 /// the panel is protected, another colleague must have agreed. After publication, it is recorded.
@@ -99,7 +98,7 @@ fn find_consent(
         LockOut::Reset => EventKind::ResetAllowed,
         LockOut::Removal => EventKind::RemovalAllowed,
     };
-    let oldest = ctx.now.saturating_sub(CONSENT_TTL_MS);
+    let oldest = ctx.now - CONSENT_TTL;
 
     for event in event::list(ctx.conn, account)?.into_iter().rev() {
         if event.at < oldest || event.kind == EventKind::Reset {

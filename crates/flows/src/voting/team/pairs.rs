@@ -4,7 +4,7 @@ use std::collections::{BTreeSet, HashMap};
 use std::rc::Rc;
 
 use serde::Deserialize;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::audit;
 use yepiao_store::ids::AccountId;
 
@@ -23,7 +23,7 @@ pub(crate) struct Act {
 }
 
 impl Act {
-    pub(crate) fn new(account: &AccountId, at: Millis) -> Self {
+    pub(crate) fn new(account: &AccountId, at: Timestamp) -> Self {
         Self { account: account.clone(), span: Span::instant(at) }
     }
 }
@@ -34,7 +34,7 @@ pub(crate) struct LoggedActs(HashMap<i64, Vec<LoggedAct>>);
 pub(crate) struct LoggedAct {
     pub(crate) act: Act,
     /// The stated time of arrival, for an envelope that was entered afterwards.
-    pub(crate) received_at: Option<Millis>,
+    pub(crate) received_at: Option<Timestamp>,
 }
 
 impl LoggedActs {
@@ -42,7 +42,7 @@ impl LoggedActs {
         #[derive(Deserialize)]
         struct Details {
             voter: Option<i64>,
-            received: Option<Millis>,
+            received: Option<Timestamp>,
         }
 
         let community = &poll.row.community_id;

@@ -6,7 +6,7 @@ use yepiao_assembly::course::Phase;
 use yepiao_store::accounts::event::{self, Event, EventKind};
 use yepiao_store::accounts::program_token;
 use yepiao_store::ids::AccountId;
-use yepiao_store::{Millis, text_enum};
+use yepiao_store::{Timestamp, text_enum};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::history::{self, History};
@@ -40,9 +40,9 @@ pub struct StaffQuestion {
     /// The link or nomination that raised the question.
     pub(crate) subject: Option<String>,
     /// When the reset link or invitation was used.
-    pub since: Option<Millis>,
+    pub since: Option<Timestamp>,
     /// When a posted notice lets the account work without a confirmation.
-    pub announced_from: Option<Millis>,
+    pub announced_from: Option<Timestamp>,
     /// Whether the question currently prevents any step other than a ruling.
     pub is_blocking: bool,
     pub confirmers: Vec<Person>,

@@ -19,7 +19,7 @@ use yepiao_assembly::term::Term;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::log::leaf::Entry as LogEntry;
 use yepiao_election::rules::TieRule;
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::tie_lot::{self, TieDraw as Row};
 
@@ -39,8 +39,8 @@ pub struct Announcement {
     /// The tied candidates' names, as on the ballot. They are the input of the draw.
     pub entrants: Vec<String>,
     pub source: String,
-    /// The earliest time at which the seed can be known, UTC milliseconds.
-    seed_from: Millis,
+    /// The earliest time at which the seed can be known.
+    seed_from: Timestamp,
 }
 
 /// The announcement with its seed.
@@ -206,7 +206,7 @@ pub fn announce_lot(
     access: &CommunityAccess,
     poll: &PollId,
     source: &str,
-    seed_from: Millis,
+    seed_from: Timestamp,
 ) -> Result<TieDrawState> {
     let poll = lock(ctx, access, poll)?;
     let source = fields::line("source", source, 200)?;

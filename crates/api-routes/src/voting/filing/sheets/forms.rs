@@ -14,8 +14,7 @@ const ROWS_PER_PAGE: i64 = 18;
 fn format_end_time(source: &SheetContext<'_>) -> String {
     source
         .poll
-        .course
-        .ends()
+        .ends_at()
         .map_or_else(|| "＿＿＿＿＿＿＿＿".to_owned(), |ends_at| source.format_time(ends_at))
 }
 

@@ -20,7 +20,7 @@ use yepiao_flows::accounts::audit::{self, Action};
 use yepiao_flows::accounts::communities;
 use yepiao_flows::voting::polls::{self, Poll};
 use yepiao_flows::{Context, Error, Permission};
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::{CommunityId, PollId};
 
 pub(super) fn routes(router: &mut Router) {
@@ -99,20 +99,20 @@ impl<'s> SheetContext<'s> {
     }
 
     /// Formats a timestamp as local time, for example `2027年3月27日 24:00`.
-    pub(super) fn format_time(&self, at: Millis) -> String {
+    pub(super) fn format_time(&self, at: Timestamp) -> String {
         self.poll
             .rules
             .rules()
             .calendar
             .value
-            .end_in_words(at)
+            .end_in_words(at.as_millis())
             .map(|[zh, _]| zh)
             .unwrap_or_default()
     }
 
     /// Formats a timestamp as a local date, for example `2027年3月27日`.
-    fn format_date(&self, at: Millis) -> String {
-        let day = self.poll.rules.rules().calendar.value.date_at(at);
+    fn format_date(&self, at: Timestamp) -> String {
+        let day = self.poll.rules.rules().calendar.value.date_at(at.as_millis());
         day.map(|day| format!("{}年{}月{}日", day.year(), day.month(), day.day()))
             .unwrap_or_default()
     }

@@ -15,6 +15,7 @@ use yepiao_flows::voting::mandates::{self, Mandate, Terms};
 use yepiao_flows::voting::paper::boxes::{self, BoxOpening};
 use yepiao_flows::voting::{notices, objections, paper, periods, polls, ties};
 use yepiao_flows::{Context, Error};
+use yepiao_store::Timestamp;
 use yepiao_store::voting::mandate::MandateKind;
 use yepiao_store::voting::poll_step::StepAction;
 
@@ -36,8 +37,8 @@ fn list_display_periods(source: &SheetContext<'_>) -> Vec<String> {
         Some(format!(
             "{}：{}至{}。",
             period.names()[0],
-            source.format_date(began),
-            source.format_date(end.saturating_sub(1))
+            source.format_date(Timestamp::from_millis(began)),
+            source.format_date(Timestamp::from_millis(end).just_before())
         ))
     };
 
@@ -96,8 +97,8 @@ pub(super) fn build_minutes_report(
     }
 
     report.add_heading("一、经过");
-    if let Some((meeting, ends)) = poll.course.announced().zip(poll.course.ends()) {
-        let late_start = poll.course.begins().filter(|at| *at != meeting.opens);
+    if let Some((meeting, ends)) = poll.announcement().zip(poll.ends_at()) {
+        let late_start = poll.begins_at().filter(|at| *at != meeting.opens);
         let actual = late_start
             .map(|at| format!("，实际于 {} 开始", source.format_time(at)))
             .unwrap_or_default();
@@ -122,8 +123,8 @@ pub(super) fn build_minutes_report(
         // Show when voting really began and ended, even if the service was down and recorded the
         // step later.
         let scheduled_at = match step.action {
-            StepAction::Open if poll.is_paper_only() => poll.course.begins(),
-            StepAction::Close => poll.course.ends(),
+            StepAction::Open if poll.is_paper_only() => poll.begins_at(),
+            StepAction::Close => poll.ends_at(),
             _ => None,
         };
         let at = scheduled_at.unwrap_or(step.at);

@@ -314,9 +314,8 @@ pub(super) fn build_adopted_rules(
             let report = report.get_or_insert_with(|| Report::new(rules_title(subject)));
             let day = source
                 .poll
-                .course
-                .ends()
-                .map(|ends_at| source.format_date(ends_at.saturating_sub(1)))
+                .ends_at()
+                .map(|ends_at| source.format_date(ends_at.just_before()))
                 .unwrap_or_default();
             let outcome = if figures.disclosure.is_partial {
                 "只按纸质选票计算是通过"

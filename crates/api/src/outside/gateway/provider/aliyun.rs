@@ -6,12 +6,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 use yepiao_flows::owners::sms_holds::HoldReason;
 use yepiao_flows::owners::sms_signature::{CarrierFault, FilingFault};
+use yepiao_store::{TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::outside::gateway::provider::{
-    BEIJING_OFFSET_MS, Endpoint, ErrorClass, LimitPeriod, MINUTE_MS, ProviderApi, ProviderError,
-    SentMessage, SignatureStatus, Submission, clean_code, format_time, hmac_sha256, list_at,
-    number_at, sha256_hex, text_at,
+    BEIJING_OFFSET_MS, Endpoint, ErrorClass, LimitPeriod, ProviderApi, ProviderError, SentMessage,
+    SignatureStatus, Submission, clean_code, format_time, hmac_sha256, list_at, number_at,
+    sha256_hex, text_at,
 };
 
 const ALGORITHM: &str = "ACS3-HMAC-SHA256";
@@ -168,7 +169,7 @@ impl Aliyun {
         &self,
         action: &str,
         fields: &[(&str, &str)],
-        now: i64,
+        now: Timestamp,
     ) -> Result<Value, ProviderError> {
         let mut nonce = [0; 16];
         getrandom::fill(&mut nonce)
@@ -234,12 +235,12 @@ impl ProviderApi for Aliyun {
     fn list_sent(
         &self,
         phone: &str,
-        sent_at: i64,
-        now: i64,
+        sent_at: Timestamp,
+        now: Timestamp,
     ) -> Result<Vec<SentMessage>, ProviderError> {
         // Around midnight, the provider may have filed the message under the other day.
-        let local_time = sent_at.saturating_add(BEIJING_OFFSET_MS);
-        let days = [local_time.saturating_sub(MINUTE_MS), local_time.saturating_add(MINUTE_MS)];
+        let local_time = sent_at + TimeDelta::millis(BEIJING_OFFSET_MS);
+        let days = [local_time - TimeDelta::minutes(1), local_time + TimeDelta::minutes(1)];
         let page_size = PAGE_SIZE.to_string();
 
         let mut sent = Vec::new();
@@ -272,7 +273,11 @@ impl ProviderApi for Aliyun {
         Ok(sent)
     }
 
-    fn is_template_approved(&self, template_id: &str, now: i64) -> Result<bool, ProviderError> {
+    fn is_template_approved(
+        &self,
+        template_id: &str,
+        now: Timestamp,
+    ) -> Result<bool, ProviderError> {
         Ok(number_at(
             &self.call("GetSmsTemplate", &[("TemplateCode", template_id)], now)?,
             "/TemplateStatus",
@@ -282,7 +287,7 @@ impl ProviderApi for Aliyun {
     fn query_signature_status(
         &self,
         signature: &str,
-        now: i64,
+        now: Timestamp,
     ) -> Result<Option<SignatureStatus>, ProviderError> {
         let reply = self.call("GetSmsSign", &[("SignName", signature)], now)?;
         Ok(Some(SignatureStatus {
@@ -308,7 +313,7 @@ mod tests {
             ("TemplateCode", "SMS_1"),
         ]);
         let body_digest = sha256_hex(b"");
-        let date = format_time(1_800_000_000_999, "%Y-%m-%dT%H:%M:%SZ");
+        let date = format_time(Timestamp::from_millis(1_800_000_000_999), "%Y-%m-%dT%H:%M:%SZ");
         let headers = [
             ("host", "dysmsapi.aliyuncs.com"),
             ("x-acs-action", "SendSms"),

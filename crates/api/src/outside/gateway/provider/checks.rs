@@ -5,6 +5,7 @@ use yepiao_assembly::message::set::template_title;
 use yepiao_election::language::Text;
 use yepiao_flows::owners::sms_holds::{self, HoldReason};
 use yepiao_flows::owners::sms_signature::{self, CarrierFault};
+use yepiao_store::Timestamp;
 
 use crate::outside::gateway::provider::{
     ErrorClass, Provider, ProviderError, ProviderGateway, RegisteredTemplate, SignatureStatus,
@@ -109,7 +110,11 @@ impl ProviderGateway {
 
     /// Queries the account's status. Results are appended to `findings`, so that they survive a
     /// later error.
-    fn query_account(&self, findings: &mut Vec<SmsFinding>, now: i64) -> Result<(), ProviderError> {
+    fn query_account(
+        &self,
+        findings: &mut Vec<SmsFinding>,
+        now: Timestamp,
+    ) -> Result<(), ProviderError> {
         let signature = tolerate_missing(
             self.api.query_signature_status(&self.signature, now),
             Some(SignatureStatus::default()),
@@ -224,7 +229,7 @@ impl SmsSender {
 
     /// Queries a built-in provider for the status of the keys, signature and templates. Blocks
     /// until it responds.
-    pub fn check_account(&self, now: i64) -> Vec<SmsFinding> {
+    pub fn check_account(&self, now: Timestamp) -> Vec<SmsFinding> {
         let Some(gateway) = self.provider_gateway.as_deref() else { return Vec::new() };
         if self.is_codes_only() {
             let words = [
@@ -258,7 +263,7 @@ impl SmsSender {
 
     /// Whether a built-in provider rejects the keys. This works without template ids, and blocks
     /// until the provider responds.
-    pub fn has_refused_keys(&self, now: i64) -> bool {
+    pub fn has_refused_keys(&self, now: Timestamp) -> bool {
         let Some(gateway) = self.provider_gateway.as_deref().filter(|_| !self.is_codes_only())
         else {
             return false;

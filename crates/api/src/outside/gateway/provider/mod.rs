@@ -17,18 +17,19 @@ use ring::{digest, hmac};
 use serde_json::Value;
 pub use settings::{Provider, ProviderSettings};
 use ureq::Agent;
-use yepiao_election::time::{BEIJING_OFFSET_MS, DAY_MS, HOUR_MS, MINUTE_MS};
+use yepiao_election::time::BEIJING_OFFSET_MS;
 use yepiao_flows::base::secrets::SmsKeys;
 use yepiao_flows::owners::sending::{SendOutcome, SendResult};
 use yepiao_flows::owners::sms_holds::{HoldCause, HoldReason};
 use yepiao_flows::owners::sms_signature::CarrierFault;
+use yepiao_store::{TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::outside::gateway::{Gateway, GatewayMessage, http};
 
 /// The pause after an attempt without an answer. It gives the carrier time to report, so that the
 /// lookup finds the message.
-const LOOKUP_PAUSE_MS: i64 = 2 * MINUTE_MS;
+const LOOKUP_PAUSE: TimeDelta = TimeDelta::minutes(2);
 /// The maximum size of a response.
 const MAX_REPLY_BYTES: u64 = 1 << 20;
 /// An error code with more digits than this could hold a one-time code or a phone number.
@@ -60,14 +61,12 @@ pub(super) enum LimitPeriod {
 }
 
 impl LimitPeriod {
-    /// How long to wait from `now`, in milliseconds.
-    const fn pause(self, now: i64) -> i64 {
+    /// How long to wait from `now`.
+    fn pause(self, now: Timestamp) -> TimeDelta {
         match self {
-            Self::Minute => MINUTE_MS,
-            Self::Hour => HOUR_MS,
-            Self::Day => {
-                DAY_MS.saturating_sub(now.saturating_add(BEIJING_OFFSET_MS).rem_euclid(DAY_MS))
-            }
+            Self::Minute => TimeDelta::minutes(1),
+            Self::Hour => TimeDelta::hours(1),
+            Self::Day => now.beijing_midnight() + TimeDelta::days(1) - now,
         }
     }
 }
@@ -130,7 +129,7 @@ struct SignatureStatus {
     carrier_faults: Vec<CarrierFault>,
 }
 
-/// The API of an SMS provider. Times are in milliseconds UTC.
+/// The API of an SMS provider.
 trait ProviderApi: Send + Sync {
     /// Sends a message and returns the provider's message id.
     fn submit(&self, submission: &Submission<'_>) -> Result<String, ProviderError>;
@@ -139,17 +138,21 @@ trait ProviderApi: Send + Sync {
     fn list_sent(
         &self,
         phone: &str,
-        sent_at: i64,
-        now: i64,
+        sent_at: Timestamp,
+        now: Timestamp,
     ) -> Result<Vec<SentMessage>, ProviderError>;
 
-    fn is_template_approved(&self, template_id: &str, now: i64) -> Result<bool, ProviderError>;
+    fn is_template_approved(
+        &self,
+        template_id: &str,
+        now: Timestamp,
+    ) -> Result<bool, ProviderError>;
 
     /// Returns a signature's status, or `None` if the provider cannot look up signatures by name.
     fn query_signature_status(
         &self,
         signature: &str,
-        now: i64,
+        now: Timestamp,
     ) -> Result<Option<SignatureStatus>, ProviderError>;
 }
 
@@ -252,8 +255,8 @@ impl ProviderGateway {
     pub(super) fn list_sent(
         &self,
         phone: &str,
-        sent_at: i64,
-        now: i64,
+        sent_at: Timestamp,
+        now: Timestamp,
     ) -> Result<Vec<SentMessage>, ProviderError> {
         self.api.list_sent(phone, sent_at, now).inspect_err(|error| {
             tracing::warn!(
@@ -269,7 +272,7 @@ impl ProviderGateway {
     }
 
     /// The carriers with which the signature is not filed. `None` if the provider does not answer.
-    pub(super) fn list_carrier_faults(&self, now: i64) -> Option<Vec<CarrierFault>> {
+    pub(super) fn list_carrier_faults(&self, now: Timestamp) -> Option<Vec<CarrierFault>> {
         let answer = self.api.query_signature_status(&self.signature, now).inspect_err(|error| {
             tracing::warn!(
                 code = error.code.as_str(),
@@ -300,13 +303,13 @@ impl Gateway for ProviderGateway {
             ErrorClass::Hold(reason) => {
                 SendOutcome::Held(HoldCause { reason, template, code: code.clone() })
             }
-            ErrorClass::Temporary => SendOutcome::Unreachable { pause: 0 },
+            ErrorClass::Temporary => SendOutcome::Unreachable { pause: TimeDelta::ZERO },
             // Retry immediately, because someone is waiting for the code and a duplicate is
             // harmless.
             ErrorClass::Unknown if message.values.contains_key("code") => {
-                SendOutcome::Unknown { pause: 0 }
+                SendOutcome::Unknown { pause: TimeDelta::ZERO }
             }
-            ErrorClass::Unknown => SendOutcome::Unknown { pause: LOOKUP_PAUSE_MS },
+            ErrorClass::Unknown => SendOutcome::Unknown { pause: LOOKUP_PAUSE },
         };
         SendResult { outcome, code }
     }
@@ -321,11 +324,8 @@ fn hmac_sha256(key: &[u8], text: &str) -> hmac::Tag {
 }
 
 /// Formats the whole seconds of a time as UTC.
-fn format_time(millis: i64, format: &str) -> String {
-    jiff::Timestamp::from_second(millis.div_euclid(1000))
-        .unwrap_or_default()
-        .strftime(format)
-        .to_string()
+fn format_time(time: Timestamp, format: &str) -> String {
+    jiff::Timestamp::from_second(time.as_seconds()).unwrap_or_default().strftime(format).to_string()
 }
 
 /// The text at a JSON pointer; empty if there is none.

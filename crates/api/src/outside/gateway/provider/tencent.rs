@@ -2,12 +2,12 @@
 
 use serde_json::{Value, json};
 use yepiao_flows::owners::sms_holds::HoldReason;
+use yepiao_store::{TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::outside::gateway::provider::{
-    Endpoint, ErrorClass, LimitPeriod, MINUTE_MS, ProviderApi, ProviderError, SentMessage,
-    SignatureStatus, Submission, clean_code, format_time, hmac_sha256, list_at, number_at,
-    sha256_hex, text_at,
+    Endpoint, ErrorClass, LimitPeriod, ProviderApi, ProviderError, SentMessage, SignatureStatus,
+    Submission, clean_code, format_time, hmac_sha256, list_at, number_at, sha256_hex, text_at,
 };
 
 const ALGORITHM: &str = "TC3-HMAC-SHA256";
@@ -23,7 +23,7 @@ pub(super) struct Tencent {
 }
 
 /// Returns the `Authorization` header of a request.
-fn authorize(key_id: &str, secret: &str, host: &str, body: &[u8], now: i64) -> String {
+fn authorize(key_id: &str, secret: &str, host: &str, body: &[u8], now: Timestamp) -> String {
     let request = format!(
         "POST\n/\n\ncontent-type:{CONTENT_TYPE}\nhost:{host}\n\n{SIGNED_HEADERS}\n{}",
         sha256_hex(body)
@@ -31,11 +31,8 @@ fn authorize(key_id: &str, secret: &str, host: &str, body: &[u8], now: i64) -> S
 
     let day = format_time(now, "%Y-%m-%d");
     let scope = format!("{day}/sms/tc3_request");
-    let text = format!(
-        "{ALGORITHM}\n{}\n{scope}\n{}",
-        now.div_euclid(1000),
-        sha256_hex(request.as_bytes())
-    );
+    let text =
+        format!("{ALGORITHM}\n{}\n{scope}\n{}", now.as_seconds(), sha256_hex(request.as_bytes()));
 
     let day_key = hmac_sha256(Zeroizing::new(format!("TC3{secret}")).as_bytes(), &day);
     let signature = ["sms", "tc3_request", text.as_str()]
@@ -124,12 +121,12 @@ fn classify(code: &str) -> ErrorClass {
 
 impl Tencent {
     /// Sends a request, and returns the response or the error that it reports.
-    fn call(&self, action: &str, fields: &Value, now: i64) -> Result<Value, ProviderError> {
+    fn call(&self, action: &str, fields: &Value, now: Timestamp) -> Result<Value, ProviderError> {
         let body = Zeroizing::new(fields.to_string());
         let keys = &self.endpoint.keys;
         let authorization =
             authorize(&keys.key_id, &keys.key_secret, self.endpoint.host(), body.as_bytes(), now);
-        let seconds = now.div_euclid(1000).to_string();
+        let seconds = now.as_seconds().to_string();
         let headers = [
             ("authorization", authorization.as_str()),
             ("content-type", CONTENT_TYPE),
@@ -176,13 +173,13 @@ impl ProviderApi for Tencent {
     fn list_sent(
         &self,
         phone: &str,
-        sent_at: i64,
-        now: i64,
+        sent_at: Timestamp,
+        now: Timestamp,
     ) -> Result<Vec<SentMessage>, ProviderError> {
         let fields = json!({
             "PhoneNumber": format!("+86{phone}"),
             "SmsSdkAppId": self.app_id,
-            "BeginTime": sent_at.saturating_sub(MINUTE_MS).div_euclid(1000),
+            "BeginTime": (sent_at - TimeDelta::minutes(1)).as_seconds(),
             "Offset": 0,
             "Limit": 100,
         });
@@ -201,7 +198,11 @@ impl ProviderApi for Tencent {
         Ok(rows.collect())
     }
 
-    fn is_template_approved(&self, template_id: &str, now: i64) -> Result<bool, ProviderError> {
+    fn is_template_approved(
+        &self,
+        template_id: &str,
+        now: Timestamp,
+    ) -> Result<bool, ProviderError> {
         let Ok(number) = template_id.parse::<u64>() else { return Ok(false) };
         let reply = self.call(
             "DescribeSmsTemplateList",
@@ -214,7 +215,7 @@ impl ProviderApi for Tencent {
     fn query_signature_status(
         &self,
         _: &str,
-        _: i64,
+        _: Timestamp,
     ) -> Result<Option<SignatureStatus>, ProviderError> {
         Ok(None)
     }
@@ -227,7 +228,13 @@ mod tests {
     #[test]
     fn the_signature_matches_the_tencent_sdk() {
         assert_eq!(
-            authorize("id", "secret", "sms.tencentcloudapi.com", b"{}", 1_800_000_000_000),
+            authorize(
+                "id",
+                "secret",
+                "sms.tencentcloudapi.com",
+                b"{}",
+                Timestamp::from_millis(1_800_000_000_000)
+            ),
             "TC3-HMAC-SHA256 Credential=id/2027-01-15/sms/tc3_request, \
              SignedHeaders=content-type;host, \
              Signature=3718601ff2da5f4cc401dde579ea00a3cb00b34a5fc33a964434fafa1a9d6652"

@@ -18,7 +18,7 @@ use yepiao_election::outcome::{Majority, MatterVerdict, Subject};
 use yepiao_flows::governance::issues::{self, IssueCount};
 use yepiao_flows::governance::lists::{NamedList, caveats, steps};
 use yepiao_flows::{Context, Error, Refusal};
-use yepiao_store::Millis;
+use yepiao_store::Timestamp;
 use yepiao_store::accounts::community;
 
 use crate::render::print::board::describe_fingerprint;
@@ -46,7 +46,7 @@ pub struct ListSheets<'l> {
     phone_votes: PhoneVotes,
     caveats: Vec<Caveat>,
     has_sms: bool,
-    now: Millis,
+    now: Timestamp,
 }
 
 impl<'l> ListSheets<'l> {
@@ -103,8 +103,8 @@ impl<'l> ListSheets<'l> {
             && self.list.content.text.chars().count() <= MAX_SHORT_TEXT_LEN
     }
 
-    fn describe_day(&self, at: Millis) -> String {
-        self.frame.calendar.date_at(at).map(spoken).unwrap_or_default()
+    fn describe_day(&self, at: Timestamp) -> String {
+        self.frame.calendar.date_at(at.as_millis()).map(spoken).unwrap_or_default()
     }
 
     fn describe_period(&self) -> String {
@@ -112,12 +112,13 @@ impl<'l> ListSheets<'l> {
             .list
             .row
             .opens_at
-            .and_then(|at| beginning(&self.frame.calendar, at))
+            .and_then(|at| beginning(&self.frame.calendar, at.as_millis()))
             .unwrap_or_default();
         // A consultation can be closed before its time is up.
         let end = self.list.row.closes_at.into_iter().chain(self.list.row.ended_at).min();
-        let [until, _] =
-            end.and_then(|at| self.frame.calendar.end_in_words(at).ok()).unwrap_or_default();
+        let [until, _] = end
+            .and_then(|at| self.frame.calendar.end_in_words(at.as_millis()).ok())
+            .unwrap_or_default();
         format!("{from} 至 {until}")
     }
 

@@ -15,6 +15,7 @@ use yepiao_flows::governance::lists::comments::{self, Comment};
 use yepiao_flows::governance::lists::shares::{self, AgreedShare};
 use yepiao_flows::governance::lists::voters::Electorate;
 use yepiao_flows::{Context, Error};
+use yepiao_store::Timestamp;
 use yepiao_store::governance::issue::{Issue, IssueState};
 
 use crate::render::print::lists::ListSheets;
@@ -317,7 +318,10 @@ impl ListSheets<'_> {
         let home = [Cell::Text(units.join("、")), Cell::text(&row.name), Cell::Area(row.area)];
         home.into_iter()
             .chain(answers)
-            .chain([Cell::Text(self.describe_day(row.at)), Cell::Text(row.describe_way())])
+            .chain([
+                Cell::Text(self.describe_day(Timestamp::from_millis(row.at))),
+                Cell::Text(row.describe_way()),
+            ])
             .collect()
     }
 
