@@ -4,12 +4,25 @@
 //! wrong. Area is a whole number of 0.01 m²; there are no floats.
 
 use std::fmt;
+use std::num::TryFromIntError;
 
 use serde::{Deserialize, Serialize};
 
 /// The greatest number of either count: 2⁵³ − 1, what canonical JSON can hold (900 times the floor
 /// area of China).
 pub const MAX: u64 = (1 << 53) - 1;
+
+/// Adds up votes, areas or amounts exactly. A `u128` has room for 2⁶⁴ terms.
+#[doc(hidden)]
+pub fn exact_sum(terms: impl IntoIterator<Item = u64>) -> u128 {
+    terms.into_iter().map(u128::from).sum()
+}
+
+/// Like [`exact_sum`], but fails if the sum does not fit in a `u64`.
+#[doc(hidden)]
+pub fn checked_sum(terms: impl IntoIterator<Item = u64>) -> Result<u64, TryFromIntError> {
+    exact_sum(terms).try_into()
+}
 
 /// A sum over voters. Weights that are added up here are at most [`MAX`] each.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Hash, Serialize, Deserialize)]
@@ -61,7 +74,8 @@ impl Weight {
     }
 
     /// The sum of all; `None` above [`MAX`].
-    pub(super) fn sum(weights: impl IntoIterator<Item = Self>) -> Option<Self> {
+    #[doc(hidden)]
+    pub fn sum(weights: impl IntoIterator<Item = Self>) -> Option<Self> {
         weights.into_iter().try_fold(Self::ZERO, Self::plus)
     }
 
@@ -80,5 +94,17 @@ impl fmt::Display for SquareMetres {
         let whole = self.0.div_euclid(100);
         let hundredths = self.0.rem_euclid(100);
         write!(f, "{whole}.{hundredths:02}")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn sums_are_exact_or_fail() {
+        assert_eq!(exact_sum([u64::MAX, 1]), 1 << 64);
+        assert_eq!(checked_sum([u64::MAX - 1, 1]), Ok(u64::MAX));
+        assert!(checked_sum([u64::MAX, 1]).is_err());
     }
 }
