@@ -209,6 +209,7 @@ impl Accounts {
             }
         }
 
+        // Figures of at most `MAX_FIGURE` cannot saturate.
         let closing =
             self.opening.saturating_add_unsigned(self.income).saturating_sub_unsigned(self.spent);
         if closing == self.closing { Ok(()) } else { Err(AccountsError::Closing(closing)) }

@@ -63,7 +63,7 @@ impl BallotBox {
     }
 
     /// Counts a ballot for the credential at `position`, replacing any earlier ballot from that
-    /// voter.
+    /// voter. `weight` must come from the credential list, which checks that the total fits.
     pub fn count(&mut self, position: usize, weight: u64, ballot: Countable) {
         let Some(latest) = self.latest.get_mut(position) else { return };
         match latest.replace(ballot.encoded) {

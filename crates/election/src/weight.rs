@@ -60,7 +60,8 @@ impl Weight {
         }
     }
 
-    /// Adds two weights, limiting each count to [`MAX`].
+    /// Adds two weights, limiting each count to [`MAX`]. Use this only for upper bounds on doubtful
+    /// ballots, where the cap loses nothing because no roll is larger.
     pub(crate) fn saturating_plus(self, other: Self) -> Self {
         Self {
             people: self.people.saturating_add(other.people).min(MAX),

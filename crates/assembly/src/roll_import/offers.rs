@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use serde::{Deserialize, Serialize};
 use yepiao_election::roll::UnitAddress;
-use yepiao_election::weight::SquareMetres;
+use yepiao_election::weight::{SquareMetres, checked_sum};
 
 use super::cause::Cause;
 use super::cells::shown;
@@ -464,7 +464,7 @@ impl Preview {
         } else if first.doubts.only_areas_differ && rows.len() <= MAX_SHOWN {
             let mut areas: BTreeSet<u64> = rows.iter().filter_map(|(_, row)| row.area).collect();
             // Some lists give each co-owner their part of the area.
-            areas.insert(rows.iter().filter_map(|(_, row)| row.area).fold(0, u64::saturating_add));
+            areas.extend(checked_sum(rows.iter().filter_map(|(_, row)| row.area)).ok());
             offers.extend(areas.into_iter().map(|area| {
                 let decisions = all
                     .iter()

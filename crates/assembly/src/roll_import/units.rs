@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use yepiao_election::roll::{AreaBasis, DeveloperHolding, Identity, UnitAddress, UnitUse};
-use yepiao_election::weight::SquareMetres;
+use yepiao_election::weight::{SquareMetres, exact_sum};
 
 use super::code::{Correction, OTHERS, Repair, RowCode, RowPosition};
 use super::draft::Draft;
@@ -453,13 +453,11 @@ fn shares_are_consistent(units: &[&Draft]) -> bool {
 
 /// Whether every owner has a share and the shares total 100%.
 fn shares_are_complete(units: &[&Draft]) -> bool {
-    let mut sum = 0_u64;
-    for owner in units.iter().flat_map(|draft| &draft.owners) {
-        let Some(part) = owner.share.as_deref().and_then(per_ten_thousand) else { return false };
-        sum = sum.saturating_add(part);
-    }
+    let owners = units.iter().flat_map(|draft| &draft.owners);
+    let parts: Option<Vec<u64>> =
+        owners.map(|owner| per_ten_thousand(owner.share.as_deref()?)).collect();
     // Allow for rounding, as with thirds.
-    (9_900..=10_100).contains(&sum)
+    parts.is_some_and(|parts| (9_900..=10_100).contains(&exact_sum(parts)))
 }
 
 /// `50%`, `1/2` or `0.5` in ten-thousandths.

@@ -20,7 +20,7 @@ pub struct LostEntries {
 }
 
 impl LostEntries {
-    /// Adds up the entries in these losses.
+    /// Adds up the entries in these losses, up to the `u32::MAX` that an addendum can state.
     pub fn count(losses: &[Loss]) -> u32 {
         let sizes = losses.iter().map(|loss| loss.size.saturating_sub(loss.kept));
         to_count(sizes.fold(0, u64::saturating_add))

@@ -2,7 +2,7 @@
 //! verifiers accept only the changes that honest events can cause.
 
 use super::{Addendum, Doubt, Facts, Period};
-use crate::weight::Weight;
+use crate::weight::{Weight, exact_sum};
 
 /// A later objection or receipt can only move a voter towards the start of one of these lists.
 const ESCALATIONS: [[Doubt; 4]; 2] = [
@@ -109,10 +109,9 @@ impl Facts {
         let missing = earlier_weight.less(weight);
 
         let named = self.doubts.iter().filter(|(doubt, _)| doubt.is_blocking());
-        let identified = named
-            .map(|(_, weight)| weight.people)
-            .fold(self.weigh_omitted().upheld.people, u64::saturating_add);
-        if missing == Weight::ZERO || identified >= missing.people.max(1) {
+        let people = named.map(|(_, weight)| weight.people);
+        let identified = exact_sum(people.chain([self.weigh_omitted().upheld.people]));
+        if missing == Weight::ZERO || identified >= u128::from(missing.people.max(1)) {
             return;
         }
 

@@ -159,7 +159,7 @@ fn weigh_counted_from_late_boxes(facts: &Facts, entitled: Weight) -> Weight {
     estimate(facts.count(IncidentKind::BoxSealedLate).saturating_sub(rejected), entitled)
 }
 
-/// Gives the average area to ballots whose voters nobody can name.
+/// Gives the average area to ballots whose voters nobody can name, up to the whole roll.
 fn estimate(people: u64, entitled: Weight) -> Weight {
     let average = entitled.area.div_ceil(entitled.people.max(1));
     Weight { people, area: average.saturating_mul(people) }.at_most(entitled)

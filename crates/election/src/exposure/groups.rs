@@ -62,6 +62,7 @@ pub(super) struct Voters {
 }
 
 impl Voters {
+    /// The areas come from a roll or a credential list. Both check their total, so the sums fit.
     pub(super) fn new(areas: &[u64]) -> Self {
         let mut areas = areas.to_vec();
         areas.sort_unstable();

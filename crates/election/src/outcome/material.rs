@@ -24,7 +24,8 @@ pub struct Disputed {
     pub added: Weight,
 }
 
-/// The totals and disputed amounts of one question, measured either by people or by area.
+/// The totals and disputed amounts of one question, measured either by people or by area. Each
+/// is within the roll, and so at most [`MAX`], which leaves room to add two of them.
 #[derive(Clone, Copy)]
 pub(super) struct Measure {
     favour: u64,

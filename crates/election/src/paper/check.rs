@@ -5,7 +5,7 @@ use yepiao_crypto::hash::Digest;
 use super::sheet::{QuestionTotals, Serials, Sheet};
 use crate::log::replay::History;
 use crate::parameters::{Election, Question};
-use crate::weight::Weight;
+use crate::weight::{Weight, checked_sum, exact_sum};
 
 /// The maximum length of a teller's name, in characters.
 pub const MAX_NAME: usize = 64;
@@ -156,9 +156,7 @@ pub fn counted(
 fn serials(serials: &Serials, voters: usize) -> Vec<PaperFault> {
     let Serials { printed, issued, unused, returned, outstanding, valid, void, duplicate } =
         *serials;
-    let adds_up = |whole: u64, parts: &[u64]| {
-        parts.iter().try_fold(0_u64, |sum, part| sum.checked_add(*part)) == Some(whole)
-    };
+    let adds_up = |whole: u64, parts: &[u64]| checked_sum(parts.iter().copied()) == Ok(whole);
     let logged = u64::try_from(voters).unwrap_or(u64::MAX);
 
     let checks = [
@@ -202,7 +200,7 @@ fn totals(
 ) -> Vec<PaperFault> {
     let QuestionTotals { options, valid, blank, invalid } = counted;
     let mut faults = Vec::new();
-    if Weight::sum([*valid, *blank, *invalid]) != Some(voters.all()) {
+    if voters.all.is_none() || Weight::sum([*valid, *blank, *invalid]) != voters.all {
         faults.push(PaperFault::NotAll { question });
     }
 
@@ -221,9 +219,7 @@ fn totals(
     // and area.
     let min = asked.min;
     let max = asked.max;
-    let sum = |of: fn(&Weight) -> u64| {
-        options.iter().map(|weight| u128::from(of(weight))).fold(0, u128::saturating_add)
-    };
+    let sum = |of: fn(&Weight) -> u64| exact_sum(options.iter().map(of));
     let within = |sum: u128, valid: u64| {
         let times = |count: u32| u128::from(valid).saturating_mul(u128::from(count));
         (times(min)..=times(max)).contains(&sum)
@@ -239,8 +235,10 @@ fn totals(
 /// The minimum and maximum combined area of any k paper voters.
 struct AreaBounds {
     /// Indexed by the number of voters, starting at 0.
-    least: Vec<u64>,
-    most: Vec<u64>,
+    least: Vec<u128>,
+    most: Vec<u128>,
+    /// The combined weight of all paper voters, or `None` if it is impossibly large.
+    all: Option<Weight>,
 }
 
 impl AreaBounds {
@@ -248,13 +246,8 @@ impl AreaBounds {
         let mut areas = areas.to_vec();
         areas.sort_unstable();
         let least = prefix_sums(areas.iter());
-        Self { least, most: prefix_sums(areas.iter().rev()) }
-    }
-
-    /// The combined weight of all paper voters.
-    fn all(&self) -> Weight {
-        let people = u64::try_from(self.least.len()).unwrap_or(u64::MAX).saturating_sub(1);
-        Weight { people, area: self.least.last().copied().unwrap_or_default() }
+        let all = Weight::sum(areas.iter().map(|area| Weight { people: 1, area: *area }));
+        Self { least, most: prefix_sums(areas.iter().rev()), all }
     }
 
     /// Whether the area lies within the possible range for this number of voters.
@@ -263,14 +256,14 @@ impl AreaBounds {
         let (Some(least), Some(most)) = (self.least.get(people), self.most.get(people)) else {
             return false;
         };
-        (*least..=*most).contains(&weight.area)
+        (*least..=*most).contains(&u128::from(weight.area))
     }
 }
 
 /// The sums of the first 0, 1, 2, … areas.
-fn prefix_sums<'a>(areas: impl Iterator<Item = &'a u64>) -> Vec<u64> {
-    let add = |sum: &mut u64, area: &u64| {
-        *sum = sum.saturating_add(*area);
+fn prefix_sums<'a>(areas: impl Iterator<Item = &'a u64>) -> Vec<u128> {
+    let add = |sum: &mut u128, area: &u64| {
+        *sum = sum.saturating_add(u128::from(*area));
         Some(*sum)
     };
     std::iter::once(0).chain(areas.scan(0, add)).collect()

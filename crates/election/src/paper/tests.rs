@@ -188,6 +188,15 @@ fn rejects_ballot_counts_that_do_not_balance() {
 }
 
 #[test]
+fn totals_that_overflow_do_not_match_areas_that_overflow() {
+    let mut sheet = sheet();
+    sheet.questions[0].valid = w(2, u64::MAX);
+    let found = faults(&sheet, b"", &election(), &logged(b""), &[u64::MAX; 3]);
+    assert!(found.contains(&PaperFault::NotAll { question: 0 }), "{found:?}");
+    assert!(found.contains(&impossible(0, "valid")), "{found:?}");
+}
+
+#[test]
 fn sheet_requires_two_tellers_counting_after_the_close() {
     let change =
         |act: fn(&mut Counting)| move |sheet: &mut Sheet| act(sheet.counting.as_mut().unwrap());

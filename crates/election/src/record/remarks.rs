@@ -195,6 +195,7 @@ fn levels(facts: &RecordFacts<'_>) -> BTreeMap<Identification, Weight> {
         let line = find_line(facts.lines, index);
         let (Some(line), Some(area)) = (line, area(facts, &credential)) else { continue };
         let sum = levels.entry(line.level).or_default();
+        // A record without faults cannot overflow here, because its turnout is within the roll.
         *sum = sum.plus(Weight { people: 1, area }).unwrap_or(*sum);
     }
     levels

@@ -5,11 +5,12 @@
 
 use super::order::compare;
 use super::row::UnitAddress;
+use crate::weight::exact_sum;
 
 /// Returns each unit's share in fen, in input order. Ties between remainders go to the earlier
 /// address. If the total area is zero, all shares are 0.
 pub fn shares(amount: u64, units: &[(&UnitAddress, u64)]) -> Vec<u64> {
-    let total = units.iter().map(|(_, area)| u128::from(*area)).fold(0, u128::saturating_add);
+    let total = exact_sum(units.iter().map(|(_, area)| *area));
     let divide = |(address, area): &(_, u64)| {
         let product = u128::from(amount).saturating_mul(u128::from(*area));
         Some((

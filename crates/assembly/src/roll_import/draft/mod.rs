@@ -294,7 +294,8 @@ fn total_area(cells: &Cells<'_>, text: &str) -> Area {
         .filter(|(_, cell)| !cells.is_typed(Field::Area) && cell.text.contains(char::is_numeric));
     further.fold(read(text), |sum, (_, cell)| match (sum, read(&cell.text)) {
         (Area::Known { centi, as_written }, Area::Known { centi: more, .. }) => {
-            Area::Known { centi: centi.saturating_add(more), as_written }
+            let total = centi.checked_add(more);
+            total.map_or(Area::TooLarge, |centi| Area::Known { centi, as_written })
         }
         (Area::Known { .. }, unreadable @ (Area::Missing | Area::TooLarge)) => unreadable,
         _ => sum,

@@ -132,11 +132,28 @@ fn has_matching_date(entry: &Entry, posted_at: i64) -> bool {
 /// Whether an entry's financial accounts add up, if it has any.
 fn is_balanced(accounts: &Value) -> bool {
     let amounts = ["opening", "income", "spent", "closing"]
-        .map(|name| accounts.get(name).and_then(Value::as_i64));
+        .map(|name| accounts.get(name).and_then(Value::as_i64).map(i128::from));
     match amounts {
         [Some(opening), Some(income), Some(spent), Some(closing)] => {
+            // These sums are exact, because the amounts were widened.
             opening.saturating_add(income) == closing.saturating_add(spent)
         }
         _ => accounts.is_null(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::is_balanced;
+
+    #[test]
+    fn accounts_must_balance_even_if_both_sides_overflow() {
+        for (extreme, income) in [(i64::MAX, 5), (i64::MIN, -5)] {
+            let accounts = |spent: i64| json!({ "opening": extreme, "income": income, "spent": spent, "closing": extreme });
+            assert!(is_balanced(&accounts(income)));
+            assert!(!is_balanced(&accounts(income + 1)));
+        }
     }
 }

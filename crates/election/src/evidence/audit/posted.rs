@@ -9,6 +9,7 @@ use crate::evidence::file::{END, ENTRY, LEAVES};
 use crate::evidence::list::Purpose;
 use crate::evidence::marks::LineCounts;
 use crate::evidence::result::{Topic, write_cancellation, write_result};
+use crate::weight::checked_sum;
 
 /// The board removes hints that begin like this from every text, even from a quoted question.
 const MODEL_HINT_START: &str = "【本文按范本起草";
@@ -52,11 +53,9 @@ pub(super) fn check_result(
     Ok(Some(disclosure))
 }
 
-fn count_responses(counts: &LineCounts) -> u64 {
-    let sum = [counts.phone, counts.door, counts.paper, counts.mandate]
-        .into_iter()
-        .fold(0, usize::saturating_add);
-    u64::try_from(sum).unwrap_or(u64::MAX)
+fn count_responses(counts: &LineCounts) -> Option<u64> {
+    let counts = [counts.phone, counts.door, counts.paper, counts.mandate];
+    counts.into_iter().try_fold(0, usize::checked_add)?.try_into().ok()
 }
 
 /// Whether each response belongs to exactly one voter. Responses stored before signing was
@@ -74,7 +73,7 @@ fn fits_totals(disclosure: &Disclosure, totals: &Totals, list: &CheckedList) -> 
     let mut other_verdicts =
         disclosure.verdict_as_published.into_iter().chain(disclosure.verdict_by_own_lines);
 
-    count_responses(&disclosure.lines) == totals.answered.people
+    count_responses(&disclosure.lines) == Some(totals.answered.people)
         && removed.within(published)
         && published.less(removed).plus(added) == Some(totals.entitled)
         && (fits_one_roll || !has_one_roll(disclosure, list))
@@ -87,12 +86,11 @@ fn fits_totals(disclosure: &Disclosure, totals: &Totals, list: &CheckedList) -> 
 
 fn fits_head_count(disclosure: &Disclosure, count: &HeadCount, list: &CheckedList) -> bool {
     let fits_one_roll = count.answered < list.end.size.unsigned_abs()
-        && count.answered == count_responses(&disclosure.lines);
-    let chosen =
-        count.options.as_ref().map(|options| options.iter().copied().fold(0, u64::saturating_add));
+        && count_responses(&disclosure.lines) == Some(count.answered);
+    let chosen = count.options.as_ref().map(|options| checked_sum(options.iter().copied()));
 
     count.answered <= count.entitled
-        && chosen.is_none_or(|chosen| chosen == count.answered)
+        && chosen.is_none_or(|chosen| chosen == Ok(count.answered))
         && (fits_one_roll || !has_one_roll(disclosure, list))
         && disclosure.verdict_as_published.or(disclosure.verdict_by_own_lines).is_none()
 }

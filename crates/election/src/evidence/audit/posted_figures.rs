@@ -125,6 +125,7 @@ impl PostedText<'_> {
             mandate,
             entered_late: self.read_count("是截止以后补录的"),
             own_replaced: self.read_count("答复或撤回取代"),
+            // `read_numbers` limits both terms to `MAX`, so their sum fits.
             entered_replaced: self.read_count("先后登记了").saturating_add(entered_corrected),
             entered_corrected,
             from_changed_numbers: self.read_count("撤回答复的也算在内"),

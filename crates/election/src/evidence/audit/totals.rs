@@ -5,15 +5,15 @@ use super::{Check, EvidenceError};
 use crate::evidence::count::{QuestionTotals, Totals, decide};
 use crate::evidence::file::END;
 use crate::evidence::list::{End, Opening, Purpose, QuestionShape};
-use crate::weight::Weight;
+use crate::weight::{Weight, exact_sum};
 
 pub(super) fn check_totals(opening: &Opening, end: &End) -> Result<(), EvidenceError> {
     let Some(totals) = &end.totals else { return Ok(()) };
 
     // After a roll change, one response can count for several voters.
-    let fewest_lines = totals.lapsed.saturating_add(totals.answered.people.min(1));
-    Check::OtherTotals
-        .require(fewest_lines < end.size.unsigned_abs() && is_consistent(opening, totals), END)?;
+    let fewest_lines = exact_sum([totals.lapsed, totals.answered.people.min(1)]);
+    let fits_log = fewest_lines < u128::from(end.size.unsigned_abs());
+    Check::OtherTotals.require(fits_log && is_consistent(opening, totals), END)?;
 
     let verdict = opening.subject.map(|subject| decide(subject, totals)).transpose();
     Check::OtherVerdict.require(verdict.is_ok_and(|verdict| verdict == totals.verdict), END)

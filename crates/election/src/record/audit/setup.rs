@@ -17,7 +17,7 @@ use crate::roll::{Counting, MaskedRoll, MaskedUnit, UnitUse};
 use crate::rules::RuleSet;
 use crate::shape::{Shape, ShapeFault};
 use crate::trustees::{Group, Trustees};
-use crate::weight::Weight;
+use crate::weight::{Weight, checked_sum};
 
 impl<R: Read + Seek + Send> Work<'_, R> {
     /// Parses the four setup files without comparing them with each other.
@@ -161,9 +161,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         let mut homes = Some(Weight::ZERO);
         for (at, voter) in roll.voters.iter().enumerate() {
             let counted = voter.units.iter().filter(|unit| unit.counts).map(|unit| unit.area);
-            let area = counted.fold(0, u64::saturating_add);
             let number = usize::try_from(voter.number).ok();
-            if area != voter.area || number != Some(at.saturating_add(1)) {
+            if checked_sum(counted) != Ok(voter.area) || number != Some(at.saturating_add(1)) {
                 self.fail(RecordCheck::Roll, ROLL, RecordFault::RollVoter(at));
             }
 
@@ -195,12 +194,12 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             let all = |parking: bool| {
                 let units =
                     voter.units.iter().filter(|unit| parking || unit.purpose != UnitUse::Parking);
-                let area = units.map(|unit| unit.area).fold(0, u64::saturating_add);
-                Weight { people: u64::from(area > 0), area }
+                let area = checked_sum(units.map(|unit| unit.area)).ok()?;
+                Some(Weight { people: u64::from(area > 0), area })
             };
             sum = sum.and_then(|sum| sum.plus(Weight { people: 1, area: voter.area }));
-            listed = listed.and_then(|sum| sum.plus(all(true)));
-            homes = homes.and_then(|sum| sum.plus(all(false)));
+            listed = listed.and_then(|sum| sum.plus(all(true)?));
+            homes = homes.and_then(|sum| sum.plus(all(false)?));
         }
 
         let totals = roll.totals;

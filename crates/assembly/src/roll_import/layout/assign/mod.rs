@@ -339,7 +339,7 @@ impl Assignment<'_> {
         };
         let rows = self.lines.iter().take(guess::SAMPLE).filter_map(|line| {
             let [first, second, whole] = columns.map(|index| centi(line, index));
-            Some(first?.saturating_add(second?).abs_diff(whole?) <= 2)
+            Some(first?.checked_add(second?)?.abs_diff(whole?) <= 2)
         });
 
         let (right, wrong): (Vec<bool>, Vec<bool>) = rows.partition(|fits| *fits);
