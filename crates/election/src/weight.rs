@@ -108,4 +108,11 @@ mod tests {
         assert_eq!(checked_sum([u64::MAX - 1, 1]), Ok(u64::MAX));
         assert!(checked_sum([u64::MAX, 1]).is_err());
     }
+
+    #[test]
+    fn a_weight_must_fit_in_canonical_json() {
+        let largest = Weight { people: 1, area: 9_007_199_254_740_991 };
+        assert_eq!(largest.plus(Weight::ZERO), Some(largest));
+        assert_eq!(largest.plus(Weight { people: 0, area: 1 }), None);
+    }
 }

@@ -1,6 +1,7 @@
 //! Shared fixtures for the outcome tests.
 
 mod boundaries;
+mod choices;
 mod elections;
 mod materiality;
 mod words;

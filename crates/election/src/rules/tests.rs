@@ -177,6 +177,14 @@ fn alternate_limit_depends_on_the_rule_and_seat_count() {
     );
 }
 
+#[test]
+fn formation_needs_the_minimum_over_half_or_all_of_the_seats() {
+    let needed = |rule: Formation| [5, 7, 10, 11].map(|seats| rule.count_needed(5, seats));
+    assert_eq!(needed(Formation::Minimum), [5, 5, 5, 5]);
+    assert_eq!(needed(Formation::OverHalf), [5, 5, 6, 6]);
+    assert_eq!(needed(Formation::AllSeats), [5, 7, 10, 11]);
+}
+
 /// Lists a jurisdiction's differences from the national rules, as `key value basis article`.
 fn list_differences(place: &str) -> Vec<String> {
     let national = cited(&text::widen(BuiltIn::National.text())).unwrap();

@@ -89,6 +89,21 @@ fn an_empty_electorate_does_not_reach_quorum() {
 }
 
 #[test]
+fn zero_of_zero_is_not_enough_by_either_count() {
+    for everyone in [w(0, 100), w(1, 0)] {
+        let unanimous = votes(everyone, everyone, Weight::ZERO, Weight::ZERO);
+        assert_eq!(verdict(Majority::Special, unanimous), MatterVerdict::TooFewTookPart);
+        assert!(!Majority::Special.approval(everyone, everyone).carried);
+    }
+}
+
+#[test]
+fn least_approval_is_over_half_or_three_quarters_rounded_up() {
+    assert_eq!(Majority::Ordinary.least_approval(w(520, 521)), w(261, 261));
+    assert_eq!(Majority::Special.least_approval(w(520, 521)), w(390, 391));
+}
+
+#[test]
 fn outcome_is_computed_with_and_without_blank_and_invalid_ballots() {
     // The turnout of 520 out of 780 reaches the quorum only if the 20 blank and 10 invalid ballots
     // count.
@@ -157,6 +172,8 @@ fn non_voters_follow_the_majority_only_in_the_second_tally() {
 
     let (_, against) = followed_matter(&decide(200, 261, 50), both(100)).unwrap().unwrap();
     assert_eq!(against.verdict, MatterVerdict::Rejected);
+    let (sums, abstained) = followed_matter(&decide(200, 50, 261), both(100)).unwrap().unwrap();
+    assert_eq!((sums.abstain, abstained.verdict), (both(361), MatterVerdict::NoDecision));
     assert_eq!(followed_matter(&decide(200, 200, 50), both(100)), Ok(None));
     assert_eq!(followed_matter(&matter, both(270)), Err(OutcomeFault::MoreThanRoll));
 }
