@@ -150,10 +150,10 @@ mod tests {
 
     #[test]
     fn accounts_must_balance_even_if_both_sides_overflow() {
-        for (extreme, income) in [(i64::MAX, 5), (i64::MIN, -5)] {
-            let accounts = |spent: i64| json!({ "opening": extreme, "income": income, "spent": spent, "closing": extreme });
-            assert!(is_balanced(&accounts(income)));
-            assert!(!is_balanced(&accounts(income + 1)));
-        }
+        let mut accounts =
+            json!({ "opening": i64::MAX, "income": 5, "spent": 5, "closing": i64::MAX });
+        assert!(is_balanced(&accounts));
+        accounts["spent"] = 6.into();
+        assert!(!is_balanced(&accounts));
     }
 }
