@@ -4,7 +4,8 @@ use serde_json::{Value, json};
 
 use super::service::{PASSWORD, Service};
 use super::stored::Stored;
-use super::{opened, totp};
+use super::totp;
+use super::upgrade::opened;
 
 /// Returns the status of the operator's attempt to sign in.
 fn sign_in(service: &Service, code: Option<&str>) -> u16 {

@@ -4,9 +4,9 @@ use serde_json::json;
 
 use crate::poll::Poll;
 use crate::releases::CA8683CD;
-use crate::service::PASSWORD;
+use crate::service::{DAY, PASSWORD};
 use crate::stored::Stored;
-use crate::{DAY, opened};
+use crate::upgrade::opened;
 
 #[test]
 fn the_chair_removes_a_teller_and_resets_a_password() {

@@ -5,9 +5,10 @@ use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine as _};
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
-use super::service::{Person, Service, waits, yepiao};
+use super::json_output;
+use super::service::{DAY, Person, Service, waits, yepiao};
 use super::stored::Stored;
-use super::{DAY, opened, output};
+use super::upgrade::opened;
 
 /// The only field whose wording may change. All other texts are compared, including encrypted ones.
 const WORDS: [&str; 1] = ["source"];
@@ -213,13 +214,13 @@ impl<'s> Community<'s> {
                 ),
             };
             let differences = if old["sha256"].is_string() {
-                output::differences_except(
+                json_output::differences_except(
                     &WORDS,
                     &old["sha256"],
                     &json!(Digest::of(&bytes).to_string()),
                 )
             } else {
-                output::differences_except(
+                json_output::differences_except(
                     &WORDS,
                     &old["json"],
                     &serde_json::from_slice(&bytes).unwrap(),

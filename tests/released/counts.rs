@@ -1,111 +1,18 @@
-//! Continues a paper count and its recount from wherever a release left them. The service holds the
-//! poll's key. Every voter was against the proposal, but the first count has them all in favour.
+//! Tests of a release's miscounted paper poll and its corrected record.
 
 use std::fs::File;
 use std::io::{Cursor, Read as _, Write as _};
 
-use serde_json::{Value, json};
 use zip::write::SimpleFileOptions;
 use zip::{ZipArchive, ZipWriter};
 
-use super::output::check_output;
+use super::json_output::check_output;
+use super::paper_counts::finish_count;
 use super::poll::Poll;
 use super::releases::D4BFE4E6;
-use super::service::{Person, Service};
-use super::stored::{Stored, unpacked};
+use super::service::Service;
+use super::stored::unpacked;
 use super::verifier::assert_released_verifier_accepts;
-use super::{DAY, opened_with};
-
-pub(crate) const LIKE_A_LAPTOP: &[&str] = &["--test-without", "sms,public-url"];
-const TURNOUT: u64 = 18;
-/// The area of every flat, in hundredths of a square metre.
-pub(crate) const FLAT_AREA: u64 = 7050;
-pub(crate) const IN_FAVOUR: usize = 0;
-pub(crate) const AGAINST: usize = 1;
-
-/// Submits totals in which every ballot has this answer.
-pub(crate) fn enter_totals(poll: &Poll<'_>, counter: &Person<'_>, answer: usize) {
-    let all = json!({ "people": TURNOUT, "area": TURNOUT * FLAT_AREA });
-    let none = json!({ "people": 0, "area": 0 });
-    let mut options = [&none; 3];
-    options[answer] = &all;
-
-    let totals = json!({
-        "pile": { "unused": 0, "valid": TURNOUT, "void": 0, "duplicate": 0 },
-        "questions": [{ "options": options, "valid": all, "blank": none, "invalid": none }]
-    });
-    counter.post(&poll.path("papers/tally"), &totals);
-}
-
-#[track_caller]
-pub(crate) fn assert_verdict(poll: &Poll<'_>, verdict: &str) {
-    let item = &poll.json("result")["certified"]["items"][0];
-    assert_eq!(item["readings"]["by_rule"]["verdict"], verdict, "{item}");
-    poll.verify_record();
-}
-
-/// The second teller has submitted her totals, and the first is still typing.
-fn finish_count(poll: &Poll<'_>) {
-    enter_totals(poll, &poll.tellers[0], IN_FAVOUR);
-    poll.seal_sheet(poll.tellers.each_ref());
-    poll.comes_to("counted");
-
-    assert_verdict(poll, "carried");
-}
-
-fn finish_recount(service: &Service, poll: &Poll<'_>) {
-    enter_totals(poll, &poll.chair, AGAINST);
-    poll.seal_sheet([&poll.tellers[0], &*poll.chair]);
-
-    assert_correction_becomes_final(service, poll);
-}
-
-fn assert_correction_becomes_final(service: &Service, poll: &Poll<'_>) {
-    let original = poll.json("result?original=true");
-    assert_eq!(poll.json("result")["supersedes"], original["certificate_digest"].as_str().unwrap());
-    assert_verdict(poll, "rejected");
-
-    poll.post_notice("result");
-    service.wait(45 * DAY);
-    poll.comes_to("final");
-}
-
-pub(crate) fn a_half_typed_paper_count_can_be_finished(stored: &Stored) {
-    let service = opened_with(stored, LIKE_A_LAPTOP);
-    let poll = Poll::new(&service, stored.folder());
-
-    // Without the same key, the teller's browser could not decrypt what she has typed.
-    let released: Value = serde_json::from_str(&stored.text("counts/draft-key.json")).unwrap();
-    let (current, _) = poll.tellers[0].request("POST", &poll.path("papers/draft-key"), &[], b"");
-    assert_eq!(current["key"], released["key"].as_str().unwrap());
-    assert_eq!(current["method"], "independent");
-
-    finish_count(&poll);
-}
-
-pub(crate) fn a_proposed_recount_can_be_confirmed_and_held(stored: &Stored) {
-    let service = opened_with(stored, LIKE_A_LAPTOP);
-    let poll = Poll::new(&service, stored.folder());
-
-    poll.tellers[1].send("POST", &poll.path("rulings/1/confirm"), &[], b"");
-    enter_totals(&poll, &poll.tellers[0], AGAINST);
-    finish_recount(&service, &poll);
-}
-
-pub(crate) fn a_running_recount_keeps_the_first_counters_totals(stored: &Stored) {
-    let service = opened_with(stored, LIKE_A_LAPTOP);
-
-    finish_recount(&service, &Poll::new(&service, stored.folder()));
-}
-
-pub(crate) fn a_corrected_result_keeps_its_record_and_becomes_final(stored: &Stored) {
-    let service = opened_with(stored, LIKE_A_LAPTOP);
-    let poll = Poll::new(&service, stored.folder());
-    assert_correction_becomes_final(&service, &poll);
-
-    let released_record = &stored.release.files["counts/recounted.zip"];
-    assert!(poll.public("record") == *released_record, "the record has changed");
-}
 
 #[test]
 fn verify_json_output_for_a_corrected_record_matches_the_release() {

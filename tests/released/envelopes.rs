@@ -4,9 +4,9 @@ use serde_json::{Value, json};
 
 use crate::poll::{Poll, Trustee};
 use crate::releases::CA8683CD;
-use crate::service::Service;
+use crate::service::{DAY, Service};
 use crate::stored::Stored;
-use crate::{DAY, opened};
+use crate::upgrade::opened;
 
 fn begin_voting(service: &Service, poll: &Poll<'_>) {
     service.wait(17 * DAY + 60);

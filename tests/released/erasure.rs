@@ -7,9 +7,8 @@ use yepiao::election::log::note::Note;
 use yepiao::election::log::opening::Opening;
 use yepiao::election::log::tree;
 
-use super::DAY;
 use super::poll::Poll;
-use super::service::{Service, program, waits};
+use super::service::{DAY, Service, program, waits};
 use super::stored::{ORIGIN, Stored};
 
 /// The columns that hold a poll's personal data, whether encrypted or not.

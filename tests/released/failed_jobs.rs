@@ -2,11 +2,10 @@
 
 use serde_json::{Value, json};
 
-use super::DAY;
-use super::counts::{AGAINST, IN_FAVOUR, assert_verdict, enter_totals};
+use super::paper_counts::{AGAINST, IN_FAVOUR, assert_verdict, enter_totals};
 use super::poll::{PHOTO, Poll};
 use super::releases::{B8D6329, D4BFE4E6, D4BFE4E6_MISDATED};
-use super::service::{Person, Service};
+use super::service::{DAY, Person, Service};
 use super::stored::Stored;
 
 fn execute(stored: &Stored, statement: &str) {

@@ -21,16 +21,19 @@ mod cluster;
 mod community;
 mod content;
 mod counts;
+mod documents;
 mod envelopes;
 mod erasure;
 mod exports;
 mod failed_jobs;
 mod interface;
+mod json_output;
 mod misdated;
 mod old_client;
 mod output;
 #[path = "../vectors/pack.rs"]
 mod pack;
+mod paper_counts;
 mod paper_only;
 mod paths;
 mod poll;
@@ -38,6 +41,7 @@ mod releases;
 mod restore;
 mod round_trips;
 mod service;
+mod spreadsheets;
 mod staff;
 mod stages;
 mod stored;
@@ -45,6 +49,7 @@ mod take_downs;
 mod team;
 #[path = "../service/support/totp.rs"]
 mod totp;
+mod upgrade;
 mod verifier;
 mod wrong_clocks;
 
@@ -52,20 +57,22 @@ use std::io::{Cursor, Read as _};
 
 use serde_json::{Value, json};
 
-use accounts::an_authenticator_app_still_guards_its_account;
-use community::governance_work_continues_after_an_upgrade;
-use counts::{
+use crate::json_output::vote_json_output_matches_the_release;
+use crate::paper_counts::{
     a_corrected_result_keeps_its_record_and_becomes_final,
     a_half_typed_paper_count_can_be_finished, a_proposed_recount_can_be_confirmed_and_held,
     a_running_recount_keeps_the_first_counters_totals,
 };
-use exports::spreadsheets_keep_their_headings;
+use crate::service::{DAY, yepiao};
+use crate::spreadsheets::spreadsheets_keep_their_headings;
+use crate::upgrade::opened;
+use accounts::an_authenticator_app_still_guards_its_account;
+use community::governance_work_continues_after_an_upgrade;
 use misdated::{
     a_final_result_with_a_misdated_recount_stays_final, a_misdated_recount_gets_a_valid_record,
     a_stuck_count_finishes_and_can_be_recounted, a_stuck_log_only_grows,
     misdated_totals_can_be_sealed, trustees_can_decrypt_a_stuck_count,
 };
-use output::vote_json_output_matches_the_release;
 use paper_only::a_running_paper_only_poll_can_be_completed;
 use poll::{Poll, Trustee};
 use releases::{
@@ -73,42 +80,11 @@ use releases::{
     E0D8F23, RELEASES,
 };
 use restore::a_backup_of_an_open_poll_is_restored_with_every_row;
-use service::{Service, program, yepiao};
 use stages::the_poll_elects_its_committee;
 use stored::Stored;
 use team::{
     advance_checks_and_the_teams_keys_still_work, the_team_reviews_waiting_nomination_forms,
 };
-
-const DAY: i64 = 24 * 3600;
-
-/// Migrates the database, asserts that nothing was lost and starts the service.
-fn opened(stored: &Stored) -> Service {
-    opened_with(stored, &[])
-}
-
-/// Like [`opened`], but passes extra flags to `yepiao serve`.
-fn opened_with(stored: &Stored, flags: &[&str]) -> Service {
-    let before = stored.content();
-    let database = ["--database", stored.database()];
-    yepiao(stored.folder(), &[&["migrate"], database.as_slice()].concat());
-    let lost = stored.lost(&before);
-    assert!(lost.is_empty(), "lost by the migrations:\n{}", lost.join("\n"));
-
-    let more = ["--secrets-file", "secrets.toml", "--public-url", stored::ORIGIN];
-    let seen = program(stored.folder(), &[&["doctor"], database.as_slice(), &more].concat())
-        .output()
-        .unwrap();
-    let seen = String::from_utf8(seen.stdout).unwrap();
-    assert_eq!(seen.matches("good  audit log").count(), 2, "{seen}");
-    // Queued messages look overdue because the poll's clock is months behind the system clock.
-    let bad: Vec<&str> = seen
-        .lines()
-        .filter(|line| line.starts_with("BAD") && !line.contains("messages waiting"))
-        .collect();
-    assert!(bad.is_empty(), "{seen}");
-    Service::start(stored, flags)
-}
 
 /// The chair edits the agenda and announces the meeting, and an owner votes.
 fn a_poll_with_a_published_roll_can_proceed_to_voting(stored: &Stored) {
@@ -225,7 +201,7 @@ fn a_filed_poll_can_be_exported_and_later_erased(stored: &Stored) {
     let mut answers: Value = serde_json::from_str(&stored.release.output("answers.json")).unwrap();
     answers["doors"].as_object_mut().unwrap().remove("now");
     for (path, old) in answers.as_object().unwrap() {
-        let found = output::differences(old, &poll.chair.get(&poll.path(path)));
+        let found = json_output::differences(old, &poll.chair.get(&poll.path(path)));
         assert!(found.is_empty(), "{path}:\n{}", found.join("\n"));
     }
 

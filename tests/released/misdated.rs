@@ -2,10 +2,9 @@
 
 use serde_json::{Value, json};
 
-use super::DAY;
-use super::counts::{AGAINST, enter_totals};
+use super::paper_counts::{AGAINST, enter_totals};
 use super::poll::{Poll, Trustee};
-use super::service::{Service, yepiao};
+use super::service::{DAY, Service, yepiao};
 use super::stored::Stored;
 
 pub(crate) fn is_declared_misdated(report: &Value) -> bool {

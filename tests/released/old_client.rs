@@ -2,10 +2,9 @@
 
 use serde_json::{Value, json};
 
-use crate::DAY;
 use crate::poll::Poll;
 use crate::releases::C77508635;
-use crate::service::{Service, yepiao};
+use crate::service::{DAY, Service, yepiao};
 use crate::stored::Stored;
 
 /// The fields of a nomination's form that were read-only in 0.3.0.

@@ -2,10 +2,10 @@
 
 use serde_json::{Value, json};
 
-use super::opened_with;
 use super::poll::{Poll, Trustee};
 use super::stages::run_until_filed;
 use super::stored::Stored;
+use super::upgrade::opened_with;
 
 /// The area of every flat, in hundredths of a square metre.
 const FLAT_AREA: u64 = 7050;

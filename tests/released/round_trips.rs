@@ -6,8 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 
+use crate::documents::{CURRENT_DOCUMENT, RELEASED_DOCUMENTS};
 use crate::interface::{entries, list};
-use crate::paths::{CURRENT_DOCUMENT, RELEASED_DOCUMENTS};
 
 /// Requests that only select a flat, a voter or a paper ballot. Many responses contain these
 /// fields, and a client picks them out.

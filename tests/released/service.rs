@@ -10,7 +10,6 @@ use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 
-use super::counts::LIKE_A_LAPTOP;
 use super::stored::{ORIGIN, Stored};
 
 /// The password of every stored account.
@@ -318,3 +317,6 @@ impl<'s> Person<'s> {
         self.request("POST", path, &[], body.to_string().as_bytes()).0
     }
 }
+
+pub(crate) const DAY: i64 = 24 * 3600;
+pub(crate) const LIKE_A_LAPTOP: &[&str] = &["--test-without", "sms,public-url"];

@@ -2,12 +2,12 @@
 
 use serde_json::{Value, json};
 
-use crate::opened;
 use crate::poll::Poll;
 use crate::releases::CA8683CD;
 use crate::service::{PASSWORD, Person, Service};
 use crate::stages::assert_elects_committee;
 use crate::stored::Stored;
+use crate::upgrade::opened;
 
 /// Changes the staff before the meeting notice, finishes the election and inspects its result.
 fn run_election(prepare: impl FnOnce(&Service, &Poll<'_>), inspect: impl FnOnce(&Poll<'_>)) {

@@ -3,9 +3,9 @@
 use serde_json::{Value, json};
 
 use super::poll::{Poll, Trustee};
-use super::service::{Person, Service, waits, yepiao};
+use super::service::{DAY, Person, Service, waits, yepiao};
 use super::stored::Stored;
-use super::{DAY, opened};
+use super::upgrade::opened;
 
 /// The candidates of `make-poll` and their rooms, in ballot order. The first five win.
 const CANDIDATES: [(&str, &str); 6] = [

@@ -2,11 +2,11 @@
 
 use serde_json::{Value, json};
 
-use super::opened;
 use super::poll::Poll;
 use super::releases::CA8683CD;
 use super::service::program;
 use super::stored::Stored;
+use super::upgrade::opened;
 
 #[test]
 fn a_take_down_makes_evidence_incomplete_only_if_it_could_concern_a_vote() {

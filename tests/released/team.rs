@@ -10,11 +10,11 @@ use yepiao::election::parameters::Election;
 use yepiao::election::possession::Possession;
 use zeroize::Zeroizing;
 
-use super::opened_with;
 use super::poll::{Poll, Trustee};
 use super::service::{PASSWORD, Person, Service};
 use super::stages::{assert_elects_committee, vote};
 use super::stored::{ORIGIN, Stored};
+use super::upgrade::opened_with;
 
 const WITHOUT_SMS: [&str; 2] = ["--test-without", "sms"];
 

@@ -3,12 +3,11 @@
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 
-use super::DAY;
-use super::counts::{AGAINST, FLAT_AREA, IN_FAVOUR, assert_verdict, enter_totals};
 use super::misdated::{assert_becomes_final, decrypt_as_chair, is_declared_misdated};
+use super::paper_counts::{AGAINST, FLAT_AREA, IN_FAVOUR, assert_verdict, enter_totals};
 use super::poll::Poll;
 use super::releases::D4BFE4E6;
-use super::service::{Person, Service};
+use super::service::{DAY, Person, Service};
 use super::stored::Stored;
 
 const FLAT_BATTERY: &str = "2021-01-01T00:00:00Z";

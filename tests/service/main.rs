@@ -19,6 +19,7 @@ mod accounts;
 #[expect(dead_code, reason = "other tests cut archives as well")]
 mod archive;
 mod base;
+mod builders;
 mod governance;
 mod owners;
 mod simulation;

@@ -1,35 +1,16 @@
 //! API tokens as bearer tokens. `base/routes/api_tokens.rs` tries them on every route.
 
-use jiff::SignedDuration;
 use serde_json::{Value, json};
 use yepiao::api::Rates;
 
-use crate::base::lists::{WORKBOOK, escaped};
-use crate::base::routes::OVERLAPPING;
+use crate::builders::api_tokens::{TOKENS, create_client, expiring_in, token_request};
+use crate::builders::rolls::OVERLAPPING;
 use crate::stories;
+use crate::support::exports::WORKBOOK;
 use crate::support::server::{PASSWORD, Person, Server};
+use crate::support::values::escaped;
 
 const ME: &str = "/api/v1/me";
-const TOKENS: &str = "/api/v1/me/tokens";
-
-fn token_request(mut settings: Value) -> Value {
-    settings["name"] = json!("每周报表");
-    settings["password"] = json!(PASSWORD);
-    settings
-}
-
-/// Creates a token with these settings, and returns a client that sends it as its bearer token.
-pub(crate) fn create_client<'s>(owner: &Person<'s>, settings: Value) -> Person<'s> {
-    let created = owner.post(TOKENS, &token_request(settings)).ok(201);
-    let mut client = owner.clone();
-    client.token = created["token"].as_str().unwrap().to_owned();
-    client
-}
-
-/// The settings of a token that expires after this many seconds.
-pub(crate) fn expiring_in(server: &Server, seconds: i64) -> Value {
-    json!({ "expires_at": (server.now() + SignedDuration::from_secs(seconds)).to_string() })
-}
 
 /// Returns the operator, a community's path and its chair.
 fn set_up(server: &Server) -> (Person<'_>, String, Person<'_>) {

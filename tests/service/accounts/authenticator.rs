@@ -5,11 +5,10 @@ use std::process::Command;
 use jiff::SignedDuration;
 use serde_json::{Value, json};
 
-use super::second_factor::admin;
 use crate::stories;
+use crate::support::operator::{admin, reseal, rotate_vault_key};
 use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
 use crate::support::totp;
-use crate::upkeep::durability::{reseal, rotate_vault_key};
 
 const PATH: &str = "/api/v1/me/authenticator";
 /// The key of [`totp`], in Base32.

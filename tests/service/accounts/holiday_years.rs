@@ -2,38 +2,12 @@
 
 use serde_json::{Value, json};
 
+use crate::builders::clock::wait_until;
+use crate::builders::drafts::ROLL;
+use crate::builders::holidays::{HOLIDAYS, fictional_holidays};
+use crate::builders::notices::{begun, filled, request_freeze};
 use crate::stories;
 use crate::support::server::{PASSWORD, Person, Server};
-use crate::voting::notices::{begun, filled, request_freeze};
-use crate::voting::polls::ROLL;
-
-pub(crate) const HOLIDAYS: &str = "/api/v1/system/holidays";
-
-/// Returns fictional holidays for `year`.
-pub(crate) fn fictional_holidays(year: i64) -> Value {
-    let days = |name: &str, month: u8, last: u8| {
-        json!({
-            "name": name,
-            "from": format!("{year}-{month:02}-01"),
-            "to": format!("{year}-{month:02}-{last:02}")
-        })
-    };
-    json!({
-        "year": year,
-        "holidays": [days("元旦", 1, 3), days("劳动节", 5, 5), days("国庆节", 10, 7)],
-        "working_weekends": []
-    })
-}
-
-/// Sets the clock to this instant, which may be years ahead.
-pub(crate) fn wait_until(server: &Server, then: jiff::Timestamp) {
-    let mut left = u32::try_from(then.as_second() - server.now().as_second()).unwrap();
-    while left > 0 {
-        let step = left.min(48 * 86_400);
-        server.wait(step);
-        left -= step;
-    }
-}
 
 /// Returns the health check for missing holidays. It is absent when none are missing and other
 /// holiday checks are listed instead.

@@ -1,12 +1,12 @@
 //! Tests of accounts, communities, staff and permissions.
 
-pub(crate) mod api_tokens;
+mod api_tokens;
 mod authenticator;
-pub(crate) mod holiday_years;
-pub(crate) mod names;
-pub(crate) mod offices;
-pub(crate) mod people;
-pub(crate) mod second_factor;
-pub(crate) mod sessions;
+mod holiday_years;
+mod names;
+mod offices;
+mod people;
+mod second_factor;
+mod sessions;
 mod sign_ins;
 mod warnings;

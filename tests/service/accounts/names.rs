@@ -2,8 +2,8 @@
 
 use serde_json::{Value, json};
 
+use crate::builders::nominations::{Election, form};
 use crate::stories;
-use crate::support::election::{Election, form};
 use crate::support::server::{Person, Server, secret};
 
 /// A person and a company without ID numbers, and a name whose spacing is corrected.

@@ -3,68 +3,16 @@
 
 use serde_json::{Value, json};
 
-use crate::base::lists::{escaped, rows, saves};
-use crate::governance::terms::day;
+use crate::builders::clock::wait_days;
+use crate::builders::issues::Raised;
+use crate::builders::offices::{assign, create, invite, text};
+use crate::builders::rolls::OVERLAPPING;
+use crate::builders::terms::day;
 use crate::stories;
+use crate::support::database::alter;
+use crate::support::exports::{rows, saves};
 use crate::support::server::{PASSWORD, Person, Server, secret};
-use crate::upkeep::retention::wait_days;
-use crate::voting::casting::world::alter;
-
-fn text(value: &Value) -> String {
-    value.as_str().unwrap().to_owned()
-}
-
-/// Returns the id of a new office.
-pub(crate) fn create(
-    operator: &Person<'_>,
-    kind: &str,
-    name: &str,
-    district: Option<&str>,
-) -> String {
-    text(
-        &operator
-            .post("/api/v1/offices", &json!({ "kind": kind, "name": name, "district": district }))
-            .ok(201)["id"],
-    )
-}
-
-/// Invites someone to an office's staff and returns the invitation's secret.
-pub(crate) fn invite(operator: &Person<'_>, office: &str) -> String {
-    secret(&text(
-        &operator.post(&format!("/api/v1/offices/{office}/invitations"), &json!({})).ok(201)["link"],
-    ))
-}
-
-pub(crate) fn assign(operator: &Person<'_>, community: &str, office: &str) {
-    operator
-        .request("PUT", &format!("/api/v1/communities/{community}/office"))
-        .json(&json!({ "office": office }))
-        .send()
-        .ok(204);
-}
-
-/// The path of an office's overview, and the login of a staff member who can read it.
-pub(crate) struct Office {
-    pub(crate) overview: String,
-    pub(crate) login: String,
-}
-
-/// Assigns a community to a new subdistrict office with one staff member.
-pub(crate) fn supervise(server: &Server, community: &str) -> Office {
-    // The first account in every test is the operator's.
-    let operator = server.sign_in("person-0", PASSWORD);
-    let office = create(&operator, "street", "湖滨街道", None);
-    assign(&operator, community, &office);
-
-    Office {
-        overview: format!("/api/v1/offices/{office}/overview"),
-        login: server.accept_invitation(&invite(&operator, &office)).login,
-    }
-}
-
-pub(crate) fn read_first_row(server: &Server, office: &Office) -> Value {
-    server.sign_in(&office.login, PASSWORD).get(&office.overview).ok(200)["items"][0].take()
-}
+use crate::support::values::escaped;
 
 fn community_details(name: &str) -> Value {
     json!({ "name": name, "address": "湖光路1号", "rules": "national" })
@@ -182,7 +130,7 @@ fn office_staff_are_invited_once_for_all_communities_and_chairs_cannot_manage_th
     assert_eq!(member.get(&at("/petitions")).ok(200)["may_read_names"], false);
 
     // Office staff cannot see a rehearsal.
-    chair.import_roll(&community, crate::base::routes::OVERLAPPING.as_bytes());
+    chair.import_roll(&community, OVERLAPPING.as_bytes());
     let rehearsal = text(&chair.request("POST", &at("/rehearsal")).send().ok(201)["id"]);
     staff.get(&format!("/api/v1/communities/{rehearsal}")).problem(404, "not_found");
     assert_eq!(
@@ -259,8 +207,8 @@ fn the_overview_shows_which_communities_need_help_and_every_list_is_paginated(se
         [1, 2]
     );
 
-    chair.import_roll(&calm, crate::base::routes::OVERLAPPING.as_bytes());
-    chair.import_roll(&late, crate::base::routes::OVERLAPPING.as_bytes());
+    chair.import_roll(&calm, OVERLAPPING.as_bytes());
+    chair.import_roll(&late, OVERLAPPING.as_bytes());
     let members =
         json!([{ "name": "周五", "office": "director" }, { "name": "吴八" }, { "name": "赵六" }]);
     let ends_on = day(server, 1000);
@@ -283,7 +231,7 @@ fn the_overview_shows_which_communities_need_help_and_every_list_is_paginated(se
     staff
         .post(&format!("/api/v1/communities/{late}/invitations"), &json!({ "role": "chair" }))
         .problem(403, "no_caretaker_needed");
-    crate::governance::issues::Raised::new(server, &late, &crate::governance::issues::leak());
+    Raised::new(server, &late, &crate::builders::issues::leak());
 
     let overdue = |row: &Value| {
         row["overdue"].as_array().unwrap().iter().any(|date| date["kind"] == "answer_issue")

@@ -1,14 +1,11 @@
 //! Tests of two-factor sign-in by SMS, covering when a code is required and how lockouts are
 //! prevented.
 
-use std::io::Write as _;
-use std::process::{Command, Stdio};
-
 use serde_json::{Value, json};
 
 use crate::support::cluster::Database;
+use crate::support::operator::{admin, rotate_vault_key};
 use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
-use crate::upkeep::durability::rotate_vault_key;
 
 /// The phone number of every account created by [`Server::accept_invitation`].
 const PHONE: &str = "13804312345";
@@ -59,32 +56,6 @@ fn last_code(server: &Server, phone: &str) -> String {
 
 fn wrong_code(code: &str) -> &'static str {
     if code == "000000" { "000001" } else { "000000" }
-}
-
-/// Runs `yepiao admin` against the server's database. Returns the exit code and all output.
-pub(crate) fn admin(server: &Server, arguments: &[&str], input: &str) -> (i32, String) {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
-    command.env_clear().args(["--lang", "en", "admin"]).args(arguments);
-    command.args([
-        "--database",
-        server.database(),
-        "--public-url",
-        "https://vote.example.cn",
-        "--secrets-file",
-    ]);
-    command
-        .arg(server.folder().join("secrets.toml"))
-        .stdin(Stdio::piped())
-        .stdout(Stdio::piped())
-        .stderr(Stdio::piped());
-
-    let mut child = command.spawn().unwrap();
-    child.stdin.take().unwrap().write_all(input.as_bytes()).unwrap();
-    let output = child.wait_with_output().unwrap();
-    (
-        output.status.code().unwrap(),
-        String::from_utf8([output.stdout, output.stderr].concat()).unwrap(),
-    )
 }
 
 fn request_staff_code(server: &Server, person: &Person<'_>) -> String {

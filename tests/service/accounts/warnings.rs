@@ -2,8 +2,8 @@
 
 use serde_json::{Value, json};
 
-use crate::base::routes::OVERLAPPING;
-use crate::governance::terms::day;
+use crate::builders::rolls::OVERLAPPING;
+use crate::builders::terms::day;
 use crate::stories;
 use crate::support::server::{PASSWORD, Person, Server};
 

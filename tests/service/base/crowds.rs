@@ -7,13 +7,13 @@ use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 
-use crate::owners::claims::{Held, of, submit};
-use crate::owners::large::execute;
+use crate::builders::claims::{Held, of, submit};
+use crate::builders::drafts::{ROLL, Stage, matter};
+use crate::builders::open_polls::Open;
 use crate::stories;
+use crate::support::database::execute;
 use crate::support::pictures::PAPER;
 use crate::support::server::{Answer, Server};
-use crate::voting::casting::world::Open;
-use crate::voting::polls::{ROLL, Stage, matter};
 
 /// The numbers from 2 to `last`, as the table `series`.
 fn series(last: u32) -> String {

@@ -1,28 +1,10 @@
 //! Checks that `openapi.yaml` matches the routes exactly.
 
 use std::collections::BTreeSet;
-use std::sync::LazyLock;
 
 use serde_json::Value;
 
-/// The document as JSON.
-pub(crate) fn document() -> Value {
-    static DOCUMENT: LazyLock<Value> =
-        LazyLock::new(|| serde_norway::from_str(&yepiao::api::openapi().unwrap()).unwrap());
-
-    DOCUMENT.clone()
-}
-
-/// Returns each operation's path, uppercase method and definition.
-pub(crate) fn operations(document: &Value) -> Vec<(String, String, Value)> {
-    let mut found = Vec::new();
-    for (path, item) in document["paths"].as_object().unwrap() {
-        for (method, operation) in item.as_object().unwrap() {
-            found.push((path.clone(), method.to_uppercase(), operation.clone()));
-        }
-    }
-    found
-}
+use crate::support::document::{document, operations};
 
 #[test]
 fn openapi_yaml_is_up_to_date() {

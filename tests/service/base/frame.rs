@@ -6,7 +6,7 @@ use std::net::TcpStream;
 use serde_json::json;
 use yepiao::api::Rates;
 
-use crate::owners::claims;
+use crate::builders::claims;
 use crate::stories;
 use crate::support::server::{Answer, PASSWORD, Server};
 use crate::support::wait::{HANG_LIMIT, wait_for};
@@ -327,7 +327,7 @@ fn malformed_http_is_answered_as_documented() {
         );
     }
 
-    let document = super::document::document();
+    let document = crate::support::document::document();
     let description = document["info"]["description"].as_str().unwrap();
     for what in
         ["answered without a body", "400 ", "431 ", "408 ", "128 KiB", "96 fields", "15 seconds"]

@@ -1,55 +1,24 @@
 //! Tests searching, filtering, sorting, counting and exporting the staff's lists.
 
-use std::io::Cursor;
-
-use calamine::{Data, Reader as _, Xlsx};
 use serde_json::{Value, json};
 
-use crate::owners::claims;
+use crate::builders::claims;
+use crate::builders::drafts::{Stage, matter};
+use crate::builders::nominations::{Election, form};
 use crate::stories;
-use crate::support::election::{Election, form};
-use crate::support::server::{Answer, Person, Server};
-use crate::voting::polls::{Stage, matter};
-
-pub(crate) const WORKBOOK: &str =
-    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+use crate::support::exports::{WORKBOOK, rows, saves};
+use crate::support::server::{Person, Server};
+use crate::support::values::escaped;
 
 const ROLL: &str = "楼栋,单元,房号,用途,专有面积,权利人姓名,证件号码\n\
     1,1,101,住宅,89.56,张三,990104194702218134\n1,1,102,住宅,70.10,李四,990104196705178472\n\
     3,2,501,住宅,120.00,王小明,99010419781216883X\n地库,,B001,车位,12.50,张三,990104194702218134\n";
-
-/// Percent-encodes text for a URL.
-pub(crate) fn escaped(text: &str) -> String {
-    text.bytes().map(|byte| format!("%{byte:02X}")).collect()
-}
 
 /// Returns one field of every item on a page.
 fn column(page: &Value, field: &str) -> Vec<String> {
     let text =
         |item: &Value| item[field].as_str().map_or_else(|| item[field].to_string(), str::to_owned);
     page["items"].as_array().unwrap().iter().map(text).collect()
-}
-
-/// Reads the rows of an exported workbook as strings.
-pub(crate) fn rows(answer: &Answer) -> Vec<Vec<String>> {
-    assert_eq!(
-        (answer.status, answer.header("content-type")),
-        (200, Some(WORKBOOK)),
-        "{}",
-        answer.text
-    );
-    let mut book: Xlsx<_> =
-        calamine::open_workbook_from_rs(Cursor::new(answer.bytes.clone())).unwrap();
-    let sheet = book.worksheet_range_at(0).unwrap().unwrap();
-    let text = |cell: &Data| match cell {
-        Data::DateTime(time) => time.to_string(),
-        cell => cell.to_string(),
-    };
-    sheet.rows().map(|row| row.iter().map(text).collect()).collect()
-}
-
-pub(crate) fn saves(person: &Person<'_>, path: &str) -> Answer {
-    person.request("GET", path).header("Accept", WORKBOOK).send()
 }
 
 fn a_flat_is_found_by_its_room_and_by_its_owner(server: &Server) {

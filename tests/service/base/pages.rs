@@ -4,24 +4,14 @@ use std::path::Path;
 
 use serde_json::json;
 
+use crate::builders::nominations::Election;
 use crate::stories;
-use crate::support::election::Election;
-use crate::support::server::{Answer, Server};
+use crate::support::assertions::assert_security_headers;
+use crate::support::server::Server;
 
 /// Whether the program contains this page. It has none if it was built with `YEPIAO_PAGES=none`.
 fn built(page: &str) -> bool {
     Path::new(env!("YEPIAO_BUILT_PAGES")).join(page).exists()
-}
-
-pub(crate) fn assert_security_headers(answer: &Answer) {
-    assert_eq!(answer.header("referrer-policy"), Some("no-referrer"));
-    assert_eq!(answer.header("x-content-type-options"), Some("nosniff"));
-    let policy = answer.header("content-security-policy").unwrap();
-    assert!(
-        policy.contains("default-src 'none'") && policy.contains("frame-ancestors 'none'"),
-        "{policy}"
-    );
-    assert!(!policy.contains("unsafe") && !policy.contains("://"), "{policy}");
 }
 
 fn pages_send_their_security_policy_or_report_that_they_were_not_built(server: &Server) {
@@ -248,7 +238,7 @@ fn the_service_serves_its_openapi_document(server: &Server) {
     assert_eq!((json.status, json.header("content-type")), (200, Some("application/json")));
     assert!(
         serde_json::from_slice::<serde_json::Value>(&json.bytes).unwrap()
-            == crate::base::document::document()
+            == crate::support::document::document()
     );
     for (address, answer) in [("/api/openapi.yaml", yaml), ("/api/openapi.json", json)] {
         assert_security_headers(&answer);

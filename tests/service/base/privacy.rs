@@ -2,9 +2,12 @@
 
 use serde_json::json;
 
-use crate::owners::claims;
+use crate::builders::claims;
+use crate::builders::consultations::ListCommunity;
+use crate::builders::issues::Raised;
+use crate::builders::nominations::{Election, codes, form};
+use crate::support::assertions::{assert_not_leaked, has_code};
 use crate::support::cluster::Database;
-use crate::support::election::{Election, codes, form};
 use crate::support::pictures::{GPS, photo};
 use crate::support::server::{Server, secret};
 
@@ -12,20 +15,6 @@ const LOGIN: &str = "liu-mei-of-building-7";
 const NAME: &str = "刘美如今住七栋";
 const PHONE: &str = "13904317788";
 const PASSWORD: &str = "谁也猜不到的密码7788";
-
-/// Asserts that `text` contains none of the labelled values.
-pub(crate) fn assert_not_leaked(location: &str, text: &str, what: &[(&str, &str)]) {
-    for (name, value) in what {
-        assert!(!text.contains(value), "{location} holds the {name}");
-    }
-}
-
-/// Six digits also turn up by chance, inside an id or as the fraction of a second. So a code counts
-/// only as a word of its own.
-pub(crate) fn has_code(text: &str, code: &str) -> bool {
-    text.split(|c: char| !c.is_ascii_alphanumeric() && c != '.')
-        .any(|word| word.trim_matches('.') == code)
-}
 
 #[test]
 fn the_leak_check_distinguishes_an_sms_code_from_similar_digits() {
@@ -173,9 +162,7 @@ fn assert_no_owner_data_leaks(server: Server) {
     }
 
     let issue = json!({ "name": name, "room": "1-1-108", "contact": phone, "text": note });
-    crate::governance::issues::Raised::new(&server, &election.community, &issue)
-        .add_photo(&server, 60)
-        .ok(204);
+    Raised::new(&server, &election.community, &issue).add_photo(&server, 60).ok(204);
     let issues = format!("/api/v1/public/communities/{}/issues", election.community);
     errors.push(server.post(
         &issues,
@@ -196,7 +183,7 @@ fn assert_no_owner_data_leaks(server: Server) {
         name,
         &sent["challenge"],
         &code,
-        &crate::support::election::form(),
+        &crate::builders::nominations::form(),
     ));
     form["sex"] = phone.into();
     errors.push(nominee.asks(&server, "PUT", "").header("If-Match", "\"1\"").json(&form).send());
@@ -207,7 +194,7 @@ fn assert_no_owner_data_leaks(server: Server) {
             .send(),
     );
 
-    let community = crate::governance::named_lists::Community::new(&server);
+    let community = ListCommunity::new(&server);
     let (pass, answered) = community.sign_survey(name, note);
     drop(community);
 

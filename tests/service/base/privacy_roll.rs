@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::base::privacy::assert_not_leaked;
+use crate::support::assertions::assert_not_leaked;
 use crate::support::cluster::Database;
 use crate::support::server::{Answer, Server};
 

@@ -3,13 +3,14 @@
 
 use serde_json::json;
 
-use crate::base::privacy::{assert_not_leaked, has_code};
-use crate::owners::claims;
+use crate::builders::claims;
+use crate::builders::nominations::{Election, OWNERS, codes, form, id_number};
+use crate::builders::notices::{frozen, seen};
+use crate::support::assertions::{assert_not_leaked, has_code};
 use crate::support::cluster::Database;
-use crate::support::election::{Election, OWNERS, codes, form, id_number};
 use crate::support::pictures::{GPS, photo};
 use crate::support::server::{Answer, PASSWORD, Server};
-use crate::voting::notices::{encoded, frozen, seen};
+use crate::support::values::escaped;
 
 const CLAIMANT: [(&str, &str); 3] = [
     ("claimant", "慕容晓月"),
@@ -29,7 +30,7 @@ const NOMINEE: &str = "欧阳春";
 fn import_with_correction(election: &Election<'_>) -> Vec<Answer> {
     let file = format!(
         "{}2,1,201,77.00,上官云,{INVALID_ID},13904317788\n",
-        crate::support::election::roll()
+        crate::builders::nominations::roll()
     );
     let import = election.chair.upload_roll(&election.community, file.as_bytes());
     let row = election.chair.get(&format!("{import}/rows?state=waiting"));
@@ -117,7 +118,7 @@ fn announce_election(server: &Server, election: &Election<'_>) -> (String, Vec<A
     election.step("publish-candidates", &json!({ "rule": "strokes" })).ok(200);
 
     let (notice, made) = frozen(&election.chair, &election.path(), &json!(["1号楼公告栏"]));
-    seen(&election.chair, &notice, &format!("place={}&seen=hangs", encoded("1号楼公告栏"))).ok(201);
+    seen(&election.chair, &notice, &format!("place={}&seen=hangs", escaped("1号楼公告栏"))).ok(201);
     let at = |days: i64| {
         jiff::Timestamp::from_second(server.now().as_second() + days * 86_400).unwrap().to_string()
     };

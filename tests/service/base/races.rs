@@ -2,65 +2,19 @@
 //! a request to block on it, and then changes the data that the request relies on.
 
 use diesel::connection::SimpleConnection as _;
-use diesel::sql_types::BigInt;
-use diesel::{Connection as _, PgConnection, QueryableByName, RunQueryDsl as _};
+use diesel::{Connection as _, PgConnection};
 use serde_json::json;
 use yepiao_flows::accounts::audit;
 use yepiao_store::Connection;
 
 use crate::support::cluster::Database;
+use crate::support::races::{count, race_many_with_lock, race_with_lock};
 use crate::support::server::{Answer, PASSWORD, Server, program};
-use crate::support::wait::wait_for;
 
 const OTHER: &str = "秋天的湖光也好看2021";
 
-#[derive(QueryableByName)]
-struct Count {
-    #[diesel(sql_type = BigInt)]
-    count: i64,
-}
-
-fn count(server: &Server, query: &str) -> i64 {
-    let mut connection = PgConnection::establish(server.database()).unwrap();
-    diesel::sql_query(query).get_result::<Count>(&mut connection).unwrap().count
-}
-
 fn changes(server: &Server, text: &str) {
     PgConnection::establish(server.database()).unwrap().batch_execute(text).unwrap();
-}
-
-/// Sends concurrent requests while a transaction holds the locks taken by `lock_sql`. Once every
-/// request is blocked or finished, runs `change_sql`, commits and returns the results.
-pub(crate) fn race_many_with_lock<T: Send>(
-    server: &Server,
-    lock_sql: &str,
-    request_count: usize,
-    ask: impl Fn() -> T + Sync,
-    change_sql: &str,
-) -> Vec<T> {
-    let mut connection = PgConnection::establish(server.database()).unwrap();
-    connection.batch_execute(&format!("BEGIN; {lock_sql}")).unwrap();
-
-    std::thread::scope(|scope| {
-        let asked: Vec<_> = (0..request_count).map(|_| scope.spawn(&ask)).collect();
-        let waiting = "SELECT count(*) AS count FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'";
-        wait_for("each request is blocked or answered", || {
-            let answered = asked.iter().filter(|one| one.is_finished()).count();
-            usize::try_from(count(server, waiting)).unwrap() + answered >= request_count
-        });
-        connection.batch_execute(&format!("{change_sql}; COMMIT")).unwrap();
-        asked.into_iter().map(|one| one.join().unwrap()).collect()
-    })
-}
-
-/// Like [`race_many_with_lock`], for a single request.
-pub(crate) fn race_with_lock<T: Send>(
-    server: &Server,
-    lock_sql: &str,
-    ask: impl Fn() -> T + Sync,
-    change_sql: &str,
-) -> T {
-    race_many_with_lock(server, lock_sql, 1, ask, change_sql).pop().unwrap()
 }
 
 /// Needs the real binary, whose slow password hashing makes the guesses overlap.

@@ -9,10 +9,10 @@ use rand_core::SeedableRng as _;
 use serde_json::{Value, json};
 use yepiao::election::poll::serial::Serial;
 
+use crate::builders::nominations::{Election, OWNERS, unit};
+use crate::builders::open_polls::{ORIGIN, Open, Voter};
 use crate::stories;
-use crate::support::election::{Election, OWNERS, unit};
 use crate::support::server::{Answer, PASSWORD, Server};
-use crate::voting::casting::world::{ORIGIN, Open, Voter};
 
 /// A token with another header, and without a signature unless one is given.
 fn with_header(token: &str, header: &Value, signature: Option<&str>) -> String {

@@ -2,7 +2,7 @@
 
 use yepiao::crypto::hash::Digest;
 
-use crate::base::pages::assert_security_headers;
+use crate::support::assertions::assert_security_headers;
 use crate::support::gateway::Gateway;
 use crate::support::server::{Server, program};
 

@@ -2,10 +2,11 @@
 
 use serde_json::{Value, json};
 
-use super::second_party::Working;
-use super::terms::{Community, SEVEN, file, step};
+use crate::builders::approvals::Working;
+use crate::builders::nominations::{Election, Nominee, form, next_code, roll, unit};
+use crate::builders::polls::step;
+use crate::builders::terms::{SEVEN, TermCommunity, file};
 use crate::stories;
-use crate::support::election::{Election, Nominee, form, next_code, roll, unit};
 use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
 
 fn post_empty(person: &Person<'_>, path: &str) -> Answer {
@@ -31,10 +32,10 @@ fn a_chair_facing_recall_cannot_change_the_roll_or_the_property_company(server: 
     let mut working = Working::new(server, 900);
     let path = working.community.path.clone();
     let community = working.community.id.clone();
-    crate::owners::claims::submit(
+    crate::builders::claims::submit(
         server,
         &community,
-        &crate::owners::claims::of("1-1-106", "吴兰", "13904310001"),
+        &crate::builders::claims::of("1-1-106", "吴兰", "13904310001"),
     );
 
     let poll = draft_recall(&working, &working.member);
@@ -273,7 +274,7 @@ fn open_nominations<'s>(
     server: &'s Server,
     purpose: &str,
     departures: &[(&str, &str)],
-) -> (Community<'s>, Election<'s>) {
+) -> (TermCommunity<'s>, Election<'s>) {
     let operator = server.operator();
     let community_id = operator.create_community("湖光小区");
     let chair = operator.add_staff(&community_id, "chair");
@@ -281,7 +282,7 @@ fn open_nominations<'s>(
         [chair.add_staff(&community_id, "member"), chair.add_staff(&community_id, "member")];
     let version = chair.import_roll(&community_id, roll().as_bytes())["id"].clone();
 
-    let community = Community::new(
+    let community = TermCommunity::new(
         server,
         &chair,
         &community_id,

@@ -4,18 +4,15 @@
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
-use crate::governance::named_lists::Community;
+use crate::builders::attachments::{attach, pdf};
+use crate::builders::clock::wait_days;
+use crate::builders::consultations::ListCommunity;
+use crate::builders::drafts::{ROLL, Stage, matter};
+use crate::builders::notices::frozen;
 use crate::stories;
 use crate::support::server::{Answer, Server};
+use crate::support::values::text;
 use crate::support::wait::wait_for;
-use crate::upkeep::retention::wait_days;
-use crate::voting::annexes::{attach, pdf};
-use crate::voting::notices::frozen;
-use crate::voting::polls::{ROLL, Stage, matter};
-
-fn text(value: &Value) -> &str {
-    value.as_str().unwrap()
-}
 
 /// Converts a community's staff path to its public path.
 fn to_public(community: &str) -> String {
@@ -268,7 +265,7 @@ fn taking_down_an_entry_leaves_other_attachments_available(server: &Server) {
 }
 
 fn form_defaults_include_the_accounting_period_that_is_due(server: &Server) {
-    let community = Community::new(server);
+    let community = ListCommunity::new(server);
     let read_due =
         || community.chair.get(&community.path("board/defaults")).ok(200)["due_accounts"].take();
     assert_eq!(read_due(), Value::Null);

@@ -8,14 +8,14 @@ use std::time::{SystemTime, UNIX_EPOCH};
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
-use super::meetings::{plan, record, scan, step};
-use super::second_party::Working;
-use super::terms::day;
-use crate::owners::large::execute;
+use crate::builders::approvals::Working;
+use crate::builders::drafts::{Stage, matter};
+use crate::builders::meetings::{plan, record, scan, step};
+use crate::builders::notices::frozen;
+use crate::builders::terms::day;
 use crate::stories;
+use crate::support::database::execute;
 use crate::support::server::{PASSWORD, Person, Server, program};
-use crate::voting::notices::frozen;
-use crate::voting::polls::{Stage, matter};
 
 /// A board entry and the link on its printout.
 struct Notice {

@@ -2,12 +2,13 @@
 
 use serde_json::{Value, json};
 
-use crate::governance::meetings::duties;
-use crate::governance::terms::day;
+use crate::builders::meetings::duties;
+use crate::builders::open_polls::Open;
+use crate::builders::polls::Announced;
+use crate::builders::rolls::roll;
+use crate::builders::terms::day;
 use crate::stories;
 use crate::support::server::{Person, Server};
-use crate::voting::casting::world::{Open, roll};
-use crate::voting::opening::Announced;
 
 fn matter(subject: &str, title: &str) -> Value {
     json!({ "type": "matter", "subject": subject, "title": title, "text": "见附件。" })

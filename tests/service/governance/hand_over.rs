@@ -3,11 +3,11 @@
 
 use serde_json::{Value, json};
 
-use crate::accounts::offices::{read_first_row, supervise};
-use crate::governance::terms::{Community, SEVEN, day, member};
+use crate::builders::offices::{read_first_row, supervise};
+use crate::builders::tasks::{find_task, read_list};
+use crate::builders::terms::{SEVEN, TermCommunity, day, member};
 use crate::stories;
 use crate::support::server::{Person, Server, secret};
-use crate::upkeep::tasks::{find_task, read_list};
 
 /// Returns whether this person sees committee titles (主任, 委员), and which post they hold.
 fn read_titles(person: &Person<'_>) -> Value {
@@ -25,7 +25,7 @@ fn a_handover_has_a_form_to_sign_and_outgoing_staff_see_who_took_over(server: &S
     let leader = operator.add_staff(&community_id, "chair");
     let helper = leader.add_staff(&community_id, "member");
     let teller = leader.add_staff(&community_id, "teller");
-    let community = Community::new(server, &leader, &community_id, &SEVEN, &[], 1000);
+    let community = TermCommunity::new(server, &leader, &community_id, &SEVEN, &[], 1000);
     let director = server.accept_invitation(&community.invite(&leader, "张三"));
     let print = |person: &Person<'_>| person.get(&format!("{}/hand-over/print", community.term));
     let leader_name = leader.get("/api/v1/me").ok(200)["name"].as_str().unwrap().to_owned();
@@ -69,7 +69,7 @@ fn role_titles_depend_on_whether_a_committee_has_taken_over(server: &Server) {
     let teller = leader.add_staff(&community_id, "teller");
     assert_eq!(read_titles(&leader), json!([false, null]));
 
-    let community = Community::new(server, &leader, &community_id, &SEVEN, &[], 1000);
+    let community = TermCommunity::new(server, &leader, &community_id, &SEVEN, &[], 1000);
     let director = server.accept_invitation(&community.invite(&leader, "张三"));
     let link = community.invite(&leader, "李四");
     let looked = server

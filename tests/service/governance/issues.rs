@@ -3,69 +3,18 @@
 
 use serde_json::{Value, json};
 
-use crate::base::privacy::assert_not_leaked;
+use crate::builders::clock::wait_days;
+use crate::builders::issues::{NAME, PHONE, ROOM, Raised, assign, leak};
 use crate::stories;
-use crate::support::pictures::{GPS, contains, photo};
-use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
+use crate::support::assertions::assert_not_leaked;
+use crate::support::database::count_tables;
+use crate::support::pictures::{GPS, contains};
+use crate::support::server::{PASSWORD, Person, Server, secret};
 use crate::support::wait::wait_for;
-use crate::upkeep::retention::{count_rows, wait_days};
-
-const NAME: &str = "慕容晓月";
-const ROOM: &str = "8-1-601";
-const PHONE: &str = "13904319911";
-
-pub(crate) fn leak() -> Value {
-    json!({
-        "name": NAME,
-        "room": ROOM,
-        "contact": PHONE,
-        "text": format!("我是{NAME}，卧室顶上一下雨就滴水，电话{PHONE}")
-    })
-}
 
 fn with_field(mut body: Value, field: &str, value: Value) -> Value {
     body[field] = value;
     body
-}
-
-/// A submitted issue with its staff and public paths.
-pub(crate) struct Raised {
-    pub(crate) path: String,
-    pub(crate) public: String,
-    pub(crate) secret: String,
-}
-
-impl Raised {
-    pub(crate) fn new(server: &Server, community: &str, body: &Value) -> Self {
-        let made =
-            server.post(&format!("/api/v1/public/communities/{community}/issues"), body).ok(201);
-        let rest = format!("communities/{community}/issues/{}", made["number"]);
-        Self {
-            path: format!("/api/v1/{rest}"),
-            public: format!("/api/v1/public/{rest}"),
-            secret: made["secret"].as_str().unwrap().to_owned(),
-        }
-    }
-
-    pub(crate) fn add_photo(&self, server: &Server, width: u32) -> Answer {
-        let request = server
-            .request("POST", &format!("{}/photos", self.public))
-            .header("Yepiao-Secret", &self.secret);
-        request.raw("application/octet-stream", &photo(width, 40)).send()
-    }
-
-    pub(crate) fn look(&self, person: &Person<'_>) -> Answer {
-        person.request("POST", &format!("{}/look", self.path)).send()
-    }
-
-    fn reply(&self, person: &Person<'_>, body: &Value) -> Answer {
-        person.post(&format!("{}/replies", self.path), body)
-    }
-}
-
-pub(crate) fn assign(person: &Person<'_>, issue: &Raised, party: &str) -> Answer {
-    let body = json!({ "summary": "8 栋屋顶漏水", "party": party });
-    person.put(&format!("{}/assignment", issue.path), &person.get(&issue.path).etag(), &body)
 }
 
 /// Returns the numbers of overdue, new and open issues on the Today page.
@@ -368,11 +317,11 @@ fn the_encrypted_details_of_an_issue_are_erased_after_three_years(server: &Serve
     wait_days(server, &mut chair, 60);
     chair.request("DELETE", &hold).send().ok(204);
     assert_eq!(issue.look(&chair).ok(200)["name"], NAME, "a dispute keeps it, and 30 days more");
-    assert_eq!(count_rows(server, ["raisers"]), [1]);
+    assert_eq!(count_tables(server, ["raisers"]), [1]);
 
     wait_days(server, &mut chair, 32);
     wait_for("the issue is erased", || chair.get(&issue.path).ok(200)["name"] == "**");
-    assert_eq!(count_rows(server, ["raisers"]), [0], "nothing says any more whose it was");
+    assert_eq!(count_tables(server, ["raisers"]), [0], "nothing says any more whose it was");
     let left = issue.look(&chair);
     assert_not_leaked(
         "what is left",

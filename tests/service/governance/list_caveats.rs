@@ -2,13 +2,13 @@
 
 use serde_json::json;
 
-use crate::governance::named_lists::Community;
+use crate::builders::consultations::ListCommunity;
 use crate::stories;
 use crate::support::server::Server;
 
 const WARNING: &str = "有业主在本系统用手机投了票";
 
-fn publish_vote(community: &Community<'_>, title: &str) -> String {
+fn publish_vote(community: &ListCommunity<'_>, title: &str) -> String {
     let list = community.draft(&json!({
         "purpose": "signed_vote",
         "subject": "property_company",
@@ -21,7 +21,7 @@ fn publish_vote(community: &Community<'_>, title: &str) -> String {
 }
 
 fn only_phone_responses_to_a_vote_published_in_changchun_get_a_warning(server: &Server) {
-    let mut community = Community::new(server);
+    let mut community = ListCommunity::new(server);
     let earlier = publish_vote(&community, "以前的表决");
 
     let path = format!("/api/v1/communities/{}", community.id);

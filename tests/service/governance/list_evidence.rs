@@ -1,65 +1,24 @@
 //! Tests of the receipts and signed tallies of consultations and petitions after tampering, a
 //! restore, a take-down or erasure.
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
-use std::io::{Cursor, Read as _};
+use std::collections::BTreeSet;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
 use serde_json::{Value, json};
 use yepiao::election::log::tree::leaf_hash;
 
-use super::named_lists::{Community, counted, id_number, merge, name_of, phone_of};
-use super::petitions;
-use crate::base::privacy::assert_not_leaked;
-use crate::owners::large::execute;
+use crate::builders::consultations::{ListCommunity, counted, id_number, name_of, phone_of};
+use crate::builders::evidence::{
+    assert_evidence_passes, download_full, download_public, to_zip, unpack, verify,
+};
+use crate::builders::petitions::{self, PetitionCommunity};
 use crate::stories;
+use crate::support::assertions::assert_not_leaked;
+use crate::support::database::execute;
 use crate::support::server::{Answer, PASSWORD, Server, program};
+use crate::support::values::{merge, text};
 use crate::support::wait::wait_for;
-
-fn text(value: &Value) -> &str {
-    value.as_str().unwrap()
-}
-
-#[track_caller]
-fn to_zip(answer: Answer) -> Vec<u8> {
-    assert_eq!(
-        (answer.status, answer.header("content-type")),
-        (200, Some("application/zip")),
-        "{}",
-        answer.text
-    );
-    answer.bytes
-}
-
-fn unpack(zip: &[u8]) -> BTreeMap<String, String> {
-    let mut archive = zip::ZipArchive::new(Cursor::new(zip)).unwrap();
-    let names: Vec<String> = archive.file_names().map(|name| name.unwrap().into_owned()).collect();
-    let read = |name: String| {
-        let mut content = String::new();
-        archive.by_name(&name).unwrap().read_to_string(&mut content).unwrap();
-        (name, content)
-    };
-    names.into_iter().map(read).collect()
-}
-
-/// Returns the `yepiao verify --json` report for a file and an optional receipt.
-fn verify(zip: &[u8], receipt: Option<&Value>) -> Value {
-    let folder = tempfile::tempdir().unwrap();
-    let [file, receipt_file] = ["evidence.zip", "receipt.txt"]
-        .map(|name| folder.path().join(name).to_str().unwrap().to_owned());
-    fs::write(&file, zip).unwrap();
-
-    let mut arguments = vec!["verify", &file, "--json"];
-    if let Some(receipt) = receipt {
-        fs::write(&receipt_file, text(&receipt["note"])).unwrap();
-        arguments.extend(["--receipt", &receipt_file]);
-    }
-
-    let output = program(&arguments);
-    serde_json::from_str(&output.out).unwrap_or_else(|_| panic!("{output:?}"))
-}
 
 /// Returns a receipt's outcome, followed by the response's status if the file is the full evidence.
 #[track_caller]
@@ -98,35 +57,19 @@ fn survey() -> Value {
     })
 }
 
-fn publish(community: &Community<'_>, body: &Value) -> String {
+fn publish(community: &ListCommunity<'_>, body: &Value) -> String {
     let list = community.draft(body);
     community.step(&list, "publish").ok(200);
     list
 }
 
 /// Enters a response collected at the door and returns its receipt.
-fn enter(community: &Community<'_>, list: &str, room: u32, more: &Value) -> Value {
+fn enter(community: &ListCommunity<'_>, list: &str, room: u32, more: &Value) -> Value {
     community.enter(&community.chair, list, &community.line(list, "3", room, more)).ok(200)["receipt"].take()
 }
 
-fn download_public(community: &Community<'_>, list: &str) -> Vec<u8> {
-    to_zip(community.server.get(&community.public(&format!("{list}/evidence.zip"))))
-}
-
-fn download_full(community: &Community<'_>, list: &str) -> Vec<u8> {
-    to_zip(community.chair.get(&community.path(&format!("{list}/evidence.zip"))))
-}
-
-/// Verifies the public and full evidence of a list that has ended. Tests of late entry, sales and
-/// corrections call this to check that the verifier raises no false alarms.
-pub(super) fn assert_evidence_passes(community: &Community<'_>, list: &str) {
-    for file in [download_public(community, list), download_full(community, list)] {
-        assert_eq!(verify(&file, None)["fault"], Value::Null, "{:#?}", unpack(&file));
-    }
-}
-
 fn evidence_verifies_when_a_consultation_closes_with_its_text_taken_down(server: &Server) {
-    let community = Community::new(server);
+    let community = ListCommunity::new(server);
     let supervisor = server.operator().add_staff(&community.id, "supervisor");
     for scope in ["text", "everything"] {
         let list = publish(&community, &survey());
@@ -142,7 +85,7 @@ fn evidence_verifies_when_a_consultation_closes_with_its_text_taken_down(server:
 }
 
 fn evidence_verifies_when_the_questions_look_like_parts_of_the_result(server: &Server) {
-    let community = Community::new(server);
+    let community = ListCommunity::new(server);
     let options = ["=\"甲\",\"乙\"", "” 9 人、1.00 平方米", "有 3 户是截止以后补录的。"];
     for text in ["-答复的方式：手机 5 户", "先办哪件【本文按范本起草，请修改】？"]
     {
@@ -156,7 +99,7 @@ fn evidence_verifies_when_the_questions_look_like_parts_of_the_result(server: &S
 }
 
 fn every_response_has_a_receipt_and_the_full_evidence_can_be_recounted(server: &Server) {
-    let mut community = Community::new(server);
+    let mut community = ListCommunity::new(server);
     let scope = json!([{ "building": "3", "stair": "1" }]);
     let list = publish(
         &community,
@@ -255,7 +198,7 @@ fn every_response_has_a_receipt_and_the_full_evidence_can_be_recounted(server: &
 
     // Erasure deletes the responses and salts but keeps the signed tally.
     community.wait_days(3 * 365 - 10);
-    let is_announced = |community: &Community<'_>| {
+    let is_announced = |community: &ListCommunity<'_>| {
         community.chair.get(&community.path("retention")).text.contains("\"kind\":\"list\"")
     };
     wait_for("the announcement", || is_announced(&community));
@@ -270,7 +213,7 @@ fn every_response_has_a_receipt_and_the_full_evidence_can_be_recounted(server: &
 }
 
 fn a_saved_receipt_reveals_a_tampered_response(server: &Server) {
-    let community = Community::new(server);
+    let community = ListCommunity::new(server);
     let list = publish(&community, &survey());
     let receipts = [101, 102, 103, 104, 201, 202, 203]
         .map(|room| enter(&community, &list, room, &json!({ "answers": [0] })));
@@ -319,7 +262,7 @@ fn a_saved_receipt_reveals_a_tampered_response(server: &Server) {
 }
 
 fn a_take_down_and_a_cancellation_leave_receipts_valid(server: &Server) {
-    let community = Community::new(server);
+    let community = ListCommunity::new(server);
     let list = publish(
         &community,
         &json!({ "purpose": "comments", "title": "管理规约", "text": "司马的方案" }),
@@ -367,7 +310,7 @@ fn a_take_down_and_a_cancellation_leave_receipts_valid(server: &Server) {
 }
 
 fn only_the_initiator_and_supervisors_can_download_petition_evidence(server: &Server) {
-    let community = petitions::Community::new(server);
+    let community = PetitionCommunity::new(server);
     community
         .chair
         .import_roll(&community.id, petitions::roll("3", petitions::phone_of).as_bytes());
@@ -452,7 +395,7 @@ fn only_the_initiator_and_supervisors_can_download_petition_evidence(server: &Se
 }
 
 fn a_petition_without_a_roll_is_counted_against_the_declared_totals(server: &Server) {
-    let community = petitions::Community::new(server);
+    let community = PetitionCommunity::new(server);
     let declare = |room: u32, phone: u32| {
         merge(petitions::owner(room), &json!({ "phone": petitions::phone_of(phone), "area": 9000 }))
     };
@@ -484,7 +427,7 @@ fn a_response_lost_in_a_restore_is_not_reported_as_tampering() {
     let answer = json!({ "answers": [0] });
     let backup = server.folder().join("backup.db");
     let (community_id, chair, [list, draft], kept, lost, next_line) = {
-        let community = Community::new(&server);
+        let community = ListCommunity::new(&server);
         let list = publish(&community, &survey());
         let kept = [101, 102].map(|room| enter(&community, &list, room, &answer));
         let draft = community.draft(&survey());

@@ -5,8 +5,8 @@ use chacha20::ChaCha20Rng;
 use rand_core::{Rng as _, SeedableRng as _};
 use serde_json::{Value, json};
 
-use super::list_ends::{AGAINST, AREA, FAVOUR, Vote, write_roll, write_row};
-use super::named_lists::{counted, name_of, phone_of};
+use crate::builders::consultations::{counted, name_of, phone_of};
+use crate::builders::recorded_votes::{AGAINST, AREA, FAVOUR, Vote, write_roll, write_row};
 use crate::stories;
 use crate::support::server::Server;
 

@@ -2,12 +2,12 @@
 
 use serde_json::json;
 
-use crate::governance::named_lists::Community;
+use crate::builders::consultations::ListCommunity;
 use crate::stories;
 use crate::support::server::Server;
 
 fn a_survey_form_has_the_same_qr_code_as_its_notice(server: &Server) {
-    let community = Community::new(server);
+    let community = ListCommunity::new(server);
     let questions = json!([{ "text": "愿意帮忙吗？", "options": ["是", "否"] }]);
     let list = community
         .draft(&json!({ "purpose": "opinion", "title": "先问问大家", "questions": questions }));
@@ -22,7 +22,7 @@ fn a_survey_form_has_the_same_qr_code_as_its_notice(server: &Server) {
 }
 
 fn a_recorded_vote_in_an_unsupported_place_has_a_warning(server: &Server) {
-    let mut community = Community::new(server);
+    let mut community = ListCommunity::new(server);
     let community_path = format!("/api/v1/communities/{}", community.id);
     let details = json!({
         "name": "湖光小区",

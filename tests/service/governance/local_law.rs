@@ -4,16 +4,18 @@
 use jiff::civil::{Date, date};
 use serde_json::{Value, json};
 
-use crate::accounts::offices::{read_first_row, supervise};
-use crate::governance::issues::{Raised, leak};
-use crate::governance::meetings::{duties, plan, record, scan, step};
-use crate::governance::named_lists::{id_number, merge};
-use crate::governance::petitions::with_code;
+use crate::builders::clock::wait_days;
+use crate::builders::consultations::id_number;
+use crate::builders::drafts::matter;
+use crate::builders::issues::{Raised, leak};
+use crate::builders::meetings::{duties, plan, record, scan, step};
+use crate::builders::notices::{freeze_notice, record_posting};
+use crate::builders::offices::{read_first_row, supervise};
+use crate::builders::sms::with_code;
+use crate::builders::tasks::{find_task, list_kinds, read_list};
 use crate::stories;
 use crate::support::server::{Answer, Person, Server};
-use crate::upkeep::retention::wait_days;
-use crate::upkeep::tasks::{find_task, freeze_notice, list_kinds, read_list, record_posting};
-use crate::voting::polls::matter;
+use crate::support::values::merge;
 
 const SIGNATURE: &str = "M20 150L580 160";
 
@@ -592,7 +594,7 @@ fn a_poll_requested_by_petition_inherits_the_petitions_duty_and_deadline(server:
     assert_eq!(find_own_task(&fixture)["urgency"], "overdue");
 
     let step = |step: &str, body: &Value| {
-        crate::governance::terms::step(&fixture.chair, &poll, step, body).ok(200)
+        crate::builders::polls::step(&fixture.chair, &poll, step, body).ok(200)
     };
     let version = fixture.chair.get(&format!("{poll}/road")).ok(200)["next"]["roll_version"].take();
     let public_path = fixture.public(&format!("petitions/{}", petition.id));
@@ -629,7 +631,7 @@ fn a_poll_requested_by_petition_inherits_the_petitions_duty_and_deadline(server:
     // The delay is public. It is measured to today until a voting date is announced, and then to
     // that date.
     let take_step = |chair: &Person<'_>, step: &str, body: &Value| {
-        crate::governance::terms::step(chair, &again, step, body).ok(200)
+        crate::builders::polls::step(chair, &again, step, body).ok(200)
     };
     take_step(&fixture.chair, "publish-roll", &json!({ "roll_version": version }));
     assert_eq!((read_public("cancelled_poll"), find_answer().is_string()), (Value::Null, true));
@@ -690,7 +692,7 @@ fn publishing_a_roll_early_for_a_petition_explains_the_earlier_notice_deadline(s
         id(&fixture.chair.post(&fixture.path("polls"), &draft).ok(201))
     ));
     let version = fixture.chair.get(&format!("{poll}/road")).ok(200)["next"]["roll_version"].take();
-    crate::governance::terms::step(
+    crate::builders::polls::step(
         &fixture.chair,
         &poll,
         "publish-roll",

@@ -5,18 +5,17 @@ use std::fs;
 
 use serde_json::{Value, json};
 
-use super::named_lists::{Community, id_number, name_of, phone_of};
-use super::petitions;
-use crate::owners::large::execute;
+use crate::builders::consultations::{ListCommunity, id_number, name_of, phone_of};
+use crate::builders::petitions::PetitionCommunity;
 use crate::stories;
+use crate::support::database::{execute, tables};
+use crate::support::operator::read_key;
 use crate::support::server::{PASSWORD, Server, program};
 use crate::support::wait::wait_for;
-use crate::upkeep::keys::read_key;
-use crate::upkeep::rehearsal::tables;
 
 const CORRUPT_NEIGHBOUR: &str = "UPDATE roll_units SET content = 'spoiled' WHERE room = '102';";
 
-fn publish_survey(community: &Community<'_>, scope: &Value) -> String {
+fn publish_survey(community: &ListCommunity<'_>, scope: &Value) -> String {
     let questions = [json!({ "text": "先办哪件？", "options": ["电梯", "停车"] })];
     let list = community.draft(&json!({
         "purpose": "opinion",
@@ -29,7 +28,7 @@ fn publish_survey(community: &Community<'_>, scope: &Value) -> String {
 }
 
 fn responding_does_not_read_other_flats_or_responses(server: &Server) {
-    let community = Community::new(server);
+    let community = ListCommunity::new(server);
     let list = publish_survey(&community, &json!([]));
     let [of_neighbour, at_door] =
         [102, 103].map(|room| community.line(&list, "3", room, &json!({ "answers": [0] })));
@@ -47,7 +46,7 @@ fn responding_does_not_read_other_flats_or_responses(server: &Server) {
 }
 
 fn an_unindexed_roll_works_immediately_and_is_indexed_in_the_background(server: &Server) {
-    let community = Community::new(server);
+    let community = ListCommunity::new(server);
     let list = publish_survey(&community, &json!([]));
     let pass = community.pass("3", 604, 604);
     let count_lookups = || tables(server.database(), "SELECT 1")["roll_lookups"];
@@ -99,7 +98,7 @@ fn write_mixed_roll() -> String {
 }
 
 fn indexed_voter_lookups_match_the_full_roll(server: &Server) {
-    let community = Community::with_roll(server, &write_mixed_roll());
+    let community = ListCommunity::with_roll(server, &write_mixed_roll());
     for (scope, count) in [(json!([]), 4), (json!([{ "building": "2" }]), 3)] {
         let list = publish_survey(&community, &scope);
         let households = community.read(&list, "households")["items"].as_array().unwrap().clone();
@@ -121,7 +120,7 @@ fn indexed_voter_lookups_match_the_full_roll(server: &Server) {
 }
 
 fn a_developers_response_is_found_after_an_id_number_is_corrected(server: &Server) {
-    let community = Community::with_roll(server, &write_mixed_roll());
+    let community = ListCommunity::with_roll(server, &write_mixed_roll());
     let list = publish_survey(&community, &json!([]));
     let earlier = community.read(&list, "households")["now"].clone();
     server.wait(60);
@@ -159,7 +158,7 @@ fn a_developers_response_is_found_after_an_id_number_is_corrected(server: &Serve
 #[test]
 fn a_flat_corrected_under_the_wrong_lookup_key_is_found_once_the_key_is_restored() {
     let server = Server::spawn(None);
-    let community = Community::new(&server);
+    let community = ListCommunity::new(&server);
     let list = publish_survey(&community, &json!([]));
     let line = community.line(&list, "3", 101, &json!({ "answers": [0] }));
     let lines = community.path(&format!("{list}/lines"));
@@ -188,7 +187,7 @@ fn a_flat_corrected_under_the_wrong_lookup_key_is_found_once_the_key_is_restored
 }
 
 fn signing_a_petition_does_not_read_other_flats_or_signatures(server: &Server) {
-    let community = petitions::Community::new(server);
+    let community = PetitionCommunity::new(server);
     let write_row = |room: u32| {
         format!("3,1,{room},60.00,{},{},{}\n", name_of(room), id_number(room), phone_of(room))
     };
@@ -225,7 +224,7 @@ fn signing_a_petition_does_not_read_other_flats_or_signatures(server: &Server) {
 }
 
 fn reading_the_board_loads_only_the_requested_page(server: &Server) {
-    let community = Community::new(server);
+    let community = ListCommunity::new(server);
     let post = |title: u32| {
         let entry = json!({ "kind": "notice", "title": title.to_string(), "text": "明天停水" });
         community.chair.post(&community.path("board"), &entry).ok(201)["id"]

@@ -2,17 +2,18 @@
 
 use serde_json::{Value, json};
 
-use crate::governance::meetings::duties;
-use crate::governance::named_lists;
-use crate::governance::terms::{self, SEVEN, current, step};
+use crate::builders::attachments::attach;
+use crate::builders::consultations::ListCommunity;
+use crate::builders::meetings::duties;
+use crate::builders::notices::{begun, filled, request_freeze};
+use crate::builders::open_polls::Open;
+use crate::builders::polls::{Announced, later, step};
+use crate::builders::rolls::roll;
+use crate::builders::tasks::{list_kinds, read_list};
+use crate::builders::terms::{SEVEN, TermCommunity, current};
 use crate::stories;
 use crate::support::pictures::PAPER;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
-use crate::upkeep::tasks::{list_kinds, read_list};
-use crate::voting::annexes::attach;
-use crate::voting::casting::world::{Open, roll};
-use crate::voting::notices::{begun, filled, request_freeze};
-use crate::voting::opening::{Announced, later};
 
 /// Every phrase that the service or the web app has ever looked for in a title or a name.
 const TRIGGERS: &str = "对照首次第一次续聘解聘选聘未约定分摊送达公告取消推迟楼栋组长和成员得到 票，当选 人\
@@ -156,7 +157,7 @@ fn keywords_in_user_text_do_not_affect_verdicts_duties_or_cost_shares(server: &S
 }
 
 fn the_duties_after_a_recorded_vote_follow_its_stated_decision(server: &Server) {
-    let mut community = named_lists::Community::with_roll(
+    let mut community = ListCommunity::with_roll(
         server,
         "楼栋,单元,房号,专有面积,权利人姓名,证件号码\n1,1,101,80.00,王小明,990104196705178472\n",
     );
@@ -325,7 +326,7 @@ fn a_recall_does_not_transfer_to_a_namesake_when_the_member_resigns(server: &Ser
     let operator = server.operator();
     let community_id = operator.create_community("湖光小区");
     let chair = operator.add_staff(&community_id, "chair");
-    let community = terms::Community::new(server, &chair, &community_id, &SEVEN, &[], 400);
+    let community = TermCommunity::new(server, &chair, &community_id, &SEVEN, &[], 400);
     let recall = json!({ "member": community.member_id("李四"), "grounds": "长期缺席。" });
     community.begin(&chair, &json!({ "purpose": "recall", "recalls": [recall] })).ok(201);
     let list_recalls = || current(&chair, &community_id)["outlook"]["polls"].take();

@@ -2,71 +2,16 @@
 
 use serde_json::{Value, json};
 
-use crate::base::privacy::assert_not_leaked;
-use crate::governance::issues::{Raised, assign, leak};
+use crate::builders::clock::DAY;
+use crate::builders::issues::{Raised, assign, leak};
+use crate::builders::meetings::{GUEST, duties, plan, record, scan, step};
+use crate::builders::tasks::{find_task, read_list};
 use crate::stories;
+use crate::support::assertions::assert_not_leaked;
 use crate::support::pictures::PAPER;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
-use crate::upkeep::tasks::{find_task, read_list};
-use crate::voting::opening::DAY;
 
 const NAMES: [&str; 7] = ["赵一", "钱二", "孙三", "李四", "周五", "吴六", "郑七"];
-const GUEST: &str = "社区的欧阳书记";
-
-pub(crate) fn plan(day: &Value) -> Value {
-    json!({
-        "day": day,
-        "time": "19:00",
-        "place": "活动室",
-        "agenda": ["修<东门>门禁", "补种草坪"]
-    })
-}
-
-pub(crate) fn step(person: &Person<'_>, meeting: &str, name: &str) -> Answer {
-    person
-        .request("POST", &format!("{meeting}/{name}"))
-        .header("If-Match", &person.get(meeting).etag())
-        .send()
-}
-
-/// Records minutes in which the first `present` members attended. `agreed` gives the number of
-/// votes for each resolution.
-pub(crate) fn record(
-    person: &Person<'_>,
-    meeting: &str,
-    present: usize,
-    agreed: &[usize],
-) -> Answer {
-    let shown = person.get(meeting);
-    let ids: Vec<Value> = shown.ok(200)["members"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|member| member["id"].clone())
-        .collect();
-
-    let resolutions: Vec<Value> = agreed
-        .iter()
-        .map(|count| json!({ "text": "修<东门>门禁", "agreed": ids[..*count] }))
-        .collect();
-    let minutes = json!({ "present": ids[..present], "guests": GUEST, "resolutions": resolutions });
-    person.put(&format!("{meeting}/minutes"), &shown.etag(), &minutes)
-}
-
-pub(crate) fn scan(person: &Person<'_>, meeting: &str) -> Answer {
-    person
-        .request("POST", &format!("{meeting}/scans"))
-        .raw("application/octet-stream", PAPER.as_bytes())
-        .send()
-}
-
-/// Returns the duties in the person's only community.
-pub(crate) fn duties(person: &Person<'_>) -> Vec<Value> {
-    person.get("/api/v1/work").ok(200)["communities"][0]["duties"]
-        .as_array()
-        .cloned()
-        .unwrap_or_default()
-}
 
 /// Returns each duty with its due date.
 fn list_deadlines(person: &Person<'_>) -> Vec<String> {
@@ -342,8 +287,12 @@ fn duties_appear_when_triggered_and_disappear_when_completed(server: &Server) {
     // Each accounting period follows the last. Ticking off the duty records that the accounts were
     // posted on paper.
     let figures = json!({ "opening": 0, "income": 5, "spent": 5, "closing": 0 });
-    let details =
-        crate::voting::annexes::attach(&fixture.chair, &fixture.path, "明细", PAPER.as_bytes());
+    let details = crate::builders::attachments::attach(
+        &fixture.chair,
+        &fixture.path,
+        "明细",
+        PAPER.as_bytes(),
+    );
     let post = |from: &str, until: &str| {
         let entry = json!({ "kind": "accounts", "title": "公共收益", "period": {
             "from": from,

@@ -1,241 +1,24 @@
 //! Tests of consultations (named lists), covering surveys, comments on a draft, and a stairwell's
 //! recorded vote on a lift.
 
-use std::cell::Cell;
-
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
-use super::list_evidence::assert_evidence_passes;
+use crate::builders::attachments::attach;
+use crate::builders::consultations::{
+    ListCommunity, SIGNATURE, counted, id_number, name_of, phone_of, roll, rooms, survey,
+};
+use crate::builders::evidence::assert_evidence_passes;
+use crate::builders::sms::received_messages;
 use crate::stories;
-use crate::support::election::with_check_digit;
+use crate::support::database::tables;
 use crate::support::pictures::{PAPER, contains};
-use crate::support::server::{Answer, Person, Server};
+use crate::support::server::Server;
+use crate::support::values::merge;
 use crate::support::wait::wait_for;
-use crate::upkeep::rehearsal::tables;
-use crate::upkeep::retention::wait_days;
-use crate::voting::annexes::attach;
-use crate::voting::casting::remote::received_messages;
-
-const SIGNATURE: &str = "M20 150L580 160";
-
-/// A community without a poll. Building 3, Stairwell 1 has 24 flats, half of 58.10 m² and half of
-/// 73.25 m². The owner of 3-1-604 also has a flat in Building 5.
-pub(crate) struct Community<'s> {
-    pub(crate) server: &'s Server,
-    pub(crate) chair: Person<'s>,
-    pub(crate) id: String,
-    /// A counter for generating response ids.
-    serial: Cell<u32>,
-}
-
-pub(super) fn name_of(room: u32) -> String {
-    let digit = |digit: u32| "零一二三四五六".chars().nth(usize::try_from(digit).unwrap()).unwrap();
-    format!("欧阳{}{}", digit(room / 100), digit(room % 100))
-}
-
-pub(super) fn phone_of(room: u32) -> String {
-    format!("13904310{room}")
-}
-
-/// An ID number with its check digit.
-pub(crate) fn id_number(serial: u32) -> String {
-    let digits = format!("99010419470218{serial:03}");
-    with_check_digit(&digits)
-}
-
-fn rooms() -> impl Iterator<Item = u32> {
-    (1..=6).flat_map(|floor| (1..=4).map(move |door| floor * 100 + door))
-}
-
-fn roll() -> String {
-    let row = |building: u32, room: u32, area: &str, owner: u32| {
-        format!(
-            "{building},1,{room},{area},{},{},{}\n",
-            name_of(owner),
-            id_number(owner),
-            phone_of(owner)
-        )
-    };
-    let stair: String = rooms()
-        .map(|room| row(3, room, if matches!(room % 100, 1 | 4) { "58.10" } else { "73.25" }, room))
-        .collect();
-    let others = [row(5, 101, "140.00", 105), row(5, 201, "140.00", 604)].concat();
-    format!("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n{stair}{others}")
-}
-
-pub(crate) fn counted(people: u64, area: u64) -> Value {
-    json!({ "people": people, "area": area })
-}
-
-pub(crate) fn merge(mut body: Value, more: &Value) -> Value {
-    body.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
-    body
-}
-
-fn survey() -> Value {
-    let questions = [
-        json!({ "text": "先办哪件？", "options": ["电梯", "停车"] }),
-        json!({ "text": "愿意帮忙吗？", "options": ["是", "否"] }),
-    ];
-    json!({ "purpose": "opinion", "title": "先问问大家", "questions": questions })
-}
-
-impl<'s> Community<'s> {
-    pub(crate) fn new(server: &'s Server) -> Self {
-        Self::with_roll(server, &roll())
-    }
-
-    pub(super) fn with_roll(server: &'s Server, roll: &str) -> Self {
-        let operator = server.operator();
-        let community = operator.create_community_with_rules("湖光小区", "national");
-        let chair = operator.add_staff(&community, "chair");
-        chair.import_roll(&community, roll.as_bytes());
-        Self { server, chair, id: community, serial: Cell::new(0) }
-    }
-
-    pub(crate) fn path(&self, rest: &str) -> String {
-        format!("/api/v1/communities/{}/{rest}", self.id)
-    }
-
-    pub(crate) fn public(&self, rest: &str) -> String {
-        format!("/api/v1/public/communities/{}/{rest}", self.id)
-    }
-
-    /// Creates a draft and returns its relative path, `lists/ID`.
-    pub(crate) fn draft(&self, body: &Value) -> String {
-        format!(
-            "lists/{}",
-            self.chair.post(&self.path("lists"), body).ok(201)["id"].as_str().unwrap()
-        )
-    }
-
-    pub(crate) fn step(&self, list: &str, step: &str) -> Answer {
-        self.chair.request("POST", &self.path(&format!("{list}/{step}"))).send()
-    }
-
-    pub(super) fn read(&self, list: &str, part: &str) -> Value {
-        self.chair.get(&self.path(&format!("{list}/{part}"))).ok(200)
-    }
-
-    fn new_id(&self) -> String {
-        self.serial.set(self.serial.get() + 1);
-        format!("{:032x}", self.serial.get())
-    }
-
-    fn list_codes(&self, phone: &str) -> Vec<String> {
-        ["code", "code_estate", "otp_estate"]
-            .iter()
-            .flat_map(|template| received_messages(self.server, phone, template))
-            .collect()
-    }
-
-    /// Signs an owner in with this flat and returns the owner token.
-    pub(crate) fn pass(&self, building: &str, room: u32, owner: u32) -> String {
-        self.pass_by_phone(building, room, &name_of(owner), &phone_of(owner))
-    }
-
-    /// Signs in as `name` using a code sent to `phone`, and returns the owner token.
-    pub(super) fn pass_by_phone(
-        &self,
-        building: &str,
-        room: u32,
-        name: &str,
-        phone: &str,
-    ) -> String {
-        let who = json!({
-            "unit": { "building": building, "stair": "1单元", "room": room.to_string() },
-            "name": name
-        });
-
-        let before = self.list_codes(phone).len();
-        let challenge =
-            self.server.post(&self.public("owner/code"), &who).ok(202)["challenge"].clone();
-        wait_for("the code", || self.list_codes(phone).len() > before);
-        let text = self.list_codes(phone).pop().unwrap();
-        assert!(text.contains("用于业主签名、表决或提意见"), "{text}");
-
-        let code: String = text.chars().filter(char::is_ascii_digit).take(6).collect();
-        let proof = merge(who, &json!({ "challenge": challenge, "code": code }));
-        self.server.post(&self.public("owner/pass"), &proof).ok(201)["secret"]
-            .as_str()
-            .unwrap()
-            .to_owned()
-    }
-
-    pub(crate) fn answer(&self, list: &str, pass: &str, line: &Value) -> Answer {
-        let request = self
-            .server
-            .request("POST", &self.public(&format!("{list}/own")))
-            .header("Yepiao-Secret", pass);
-        request.json(&merge(json!({ "id": self.new_id() }), line)).send()
-    }
-
-    pub(super) fn own(&self, list: &str, pass: &str) -> Answer {
-        self.server
-            .request("GET", &self.public(&format!("{list}/own")))
-            .header("Yepiao-Secret", pass)
-            .send()
-    }
-
-    /// Builds a response collected at a flat's door. `more` adds or overrides fields.
-    pub(crate) fn line(&self, list: &str, building: &str, room: u32, more: &Value) -> Value {
-        let households = self.read(list, "households");
-        let is_match =
-            |home: &&Value| home["building"] == building && home["room"] == json!(room.to_string());
-        let voter =
-            &households["items"].as_array().unwrap().iter().find(is_match).unwrap()["voter"];
-        merge(
-            json!({ "id": self.new_id(), "voter": voter, "way": "door", "signature": SIGNATURE }),
-            more,
-        )
-    }
-
-    pub(crate) fn enter(&self, person: &Person<'_>, list: &str, line: &Value) -> Answer {
-        person.post(&self.path(&format!("{list}/lines")), line)
-    }
-
-    pub(super) fn scan(&self, list: &str) -> Value {
-        let request = self.chair.request("POST", &self.path(&format!("{list}/scans")));
-        request.raw("application/octet-stream", PAPER.as_bytes()).send().ok(201)["id"].clone()
-    }
-
-    /// Answers a survey with a remark, first as an owner and then by proxy. Returns the owner token
-    /// and the views that need no permission to read names.
-    pub(crate) fn sign_survey(&self, agent: &str, remark: &str) -> (String, [String; 3]) {
-        let list = self.draft(&survey());
-        self.step(&list, "publish").ok(200);
-        let pass = self.pass("3", 101, 101);
-        let response = json!({ "answers": [0], "comment": { "text": remark } });
-        self.answer(&list, &pass, &response).ok(200);
-        let mandate =
-            merge(response, &json!({ "way": "mandate", "scan": self.scan(&list), "agent": agent }));
-        self.enter(&self.chair, &list, &self.line(&list, "3", 101, &mandate)).ok(200);
-        self.step(&list, "close").ok(200);
-        let shown = [
-            self.path("audit?limit=200"),
-            self.path(&format!("{list}/households")),
-            self.public("lists"),
-        ];
-        (pass, shown.map(|path| self.chair.get(&path).text))
-    }
-
-    pub(super) fn count_task(&self, kind: &str) -> u64 {
-        let work = self.chair.get("/api/v1/work").ok(200);
-        let tasks = work["communities"][0]["tasks"].as_array().unwrap();
-        tasks
-            .iter()
-            .find(|task| task["kind"] == kind)
-            .map_or(0, |task| task["count"].as_u64().unwrap())
-    }
-
-    pub(super) fn wait_days(&mut self, days: u32) {
-        wait_days(self.server, &mut self.chair, days);
-    }
-}
 
 fn a_survey_counts_each_owners_latest_response_and_has_no_verdict(server: &Server) {
-    let community = Community::new(server);
+    let community = ListCommunity::new(server);
     let chair = &community.chair;
     let invitation = chair
         .post(
@@ -387,7 +170,7 @@ fn a_survey_counts_each_owners_latest_response_and_has_no_verdict(server: &Serve
 }
 
 fn a_recorded_vote_opens_after_its_notice_period_and_excludes_a_sellers_response(server: &Server) {
-    let mut community = Community::new(server);
+    let mut community = ListCommunity::new(server);
     let annex = attach(
         &community.chair,
         community.path("").trim_end_matches('/'),
@@ -518,7 +301,7 @@ fn a_recorded_vote_opens_after_its_notice_period_and_excludes_a_sellers_response
 
     // After three years and the usual notice, the names are erased but the totals remain.
     community.wait_days(3 * 365 - 10);
-    let is_announced = |community: &Community<'_>| {
+    let is_announced = |community: &ListCommunity<'_>| {
         community.chair.get(&community.path("retention")).text.contains("\"kind\":\"list\"")
     };
     wait_for("the announcement", || is_announced(&community));
@@ -534,7 +317,7 @@ fn a_recorded_vote_opens_after_its_notice_period_and_excludes_a_sellers_response
 }
 
 fn the_cost_of_a_lift_is_shared_by_weights_and_published_by_floor(server: &Server) {
-    let mut community = Community::new(server);
+    let mut community = ListCommunity::new(server);
     let lift = json!({
         "purpose": "signed_vote",
         "title": "加装<电梯>",
@@ -551,16 +334,16 @@ fn the_cost_of_a_lift_is_shared_by_weights_and_published_by_floor(server: &Serve
             "weight": weight
         })
     };
-    let save = |community: &Community<'_>, list: &str, amount: u64, payers: &[Value]| {
+    let save = |community: &ListCommunity<'_>, list: &str, amount: u64, payers: &[Value]| {
         community.chair.post(
             &community.path(&format!("{list}/shares")),
             &json!({ "amount": amount, "payers": payers }),
         )
     };
-    let print = |community: &Community<'_>, sheet: &str| {
+    let print = |community: &ListCommunity<'_>, sheet: &str| {
         community.chair.get(&community.path(&format!("{passed}/sheets/{sheet}")))
     };
-    let list_payers = |community: &Community<'_>| -> Vec<Value> {
+    let list_payers = |community: &ListCommunity<'_>| -> Vec<Value> {
         let plan = community.read(&passed, "shares");
         let flats = plan["flats"].as_array().unwrap().iter().filter(|flat| flat["pays"] == true);
         flats.map(|flat| json!([flat["unit"]["room"], flat["weight"]])).collect()
@@ -654,7 +437,7 @@ fn the_cost_of_a_lift_is_shared_by_weights_and_published_by_floor(server: &Serve
         })
     );
 
-    let saved = crate::base::lists::rows(
+    let saved = crate::support::exports::rows(
         &community.chair.get(&community.path(&format!("{passed}/table.xlsx"))),
     );
     assert_eq!(saved[1][..4], ["3栋1单元101", "欧阳一一", "58.1", "反对"]);
@@ -663,7 +446,7 @@ fn the_cost_of_a_lift_is_shared_by_weights_and_published_by_floor(server: &Serve
     teller.get(&community.path(&format!("{passed}/sheets/table"))).problem(403, "forbidden");
 
     community.wait_days(3 * 365 - 10);
-    let is_announced = |community: &Community<'_>| {
+    let is_announced = |community: &ListCommunity<'_>| {
         community.chair.get(&community.path("retention")).text.contains("\"kind\":\"list\"")
     };
     wait_for("the announcement", || is_announced(&community));
@@ -676,7 +459,7 @@ fn the_cost_of_a_lift_is_shared_by_weights_and_published_by_floor(server: &Serve
 }
 
 fn each_comment_on_a_draft_is_answered_and_then_published_without_a_name(server: &Server) {
-    let community = Community::new(server);
+    let community = ListCommunity::new(server);
     let list = community.draft(&json!({
         "purpose": "comments",
         "title": "管理规约",
@@ -744,7 +527,7 @@ fn each_comment_on_a_draft_is_answered_and_then_published_without_a_name(server:
 }
 
 fn staff_can_correct_a_mistyped_paper_form_but_not_an_owners_own_response(server: &Server) {
-    let community = Community::new(server);
+    let community = ListCommunity::new(server);
     let list = community.draft(&survey());
     community.step(&list, "publish").ok(200);
     let upload = community.chair.request("POST", &community.path(&format!("{list}/scans")));
@@ -788,7 +571,7 @@ stories!(
 fn a_comments_author_is_notified_only_of_the_first_reply() {
     let server = Server::spawn_with(None, &["--sms-templates", "4", "--sms-signature", "湖光社区"]);
     server.wait_until(12);
-    let community = Community::new(&server);
+    let community = ListCommunity::new(&server);
     let list = community
         .draft(&json!({ "purpose": "comments", "title": "停车办法", "text": "先到先停。" }));
     community.step(&list, "publish").ok(200);
@@ -832,7 +615,7 @@ fn an_owner_is_notified_of_a_staff_entered_response_if_the_templates_support_it(
             &["--sms-templates", templates, "--sms-signature", "湖光社区"],
         );
         server.wait_until(12);
-        let community = Community::new(&server);
+        let community = ListCommunity::new(&server);
         let list = community.draft(&survey());
         assert_eq!(community.step(&list, "publish").ok(200)["tells_owner"], is_notified);
         let line = community.line(&list, "3", 101, &json!({ "answers": [0] }));
@@ -849,7 +632,7 @@ fn an_owner_is_notified_of_a_staff_entered_response_if_the_templates_support_it(
                 == usize::from(is_notified)
         });
         let hold = "'line_entered', 'line_entered', 'template', '', 0, 9000000000000";
-        crate::voting::casting::world::alter(
+        crate::support::database::alter(
             &server,
             &format!(
                 "INSERT INTO sms_holds (template, topic, reason, code, since, retry_at) VALUES ({hold})"

@@ -3,13 +3,13 @@
 
 use serde_json::{Value, json};
 
-use crate::governance::issues::{Raised, assign};
+use crate::builders::browser::Browser;
+use crate::builders::issues::{Raised, assign};
+use crate::builders::nominations::{Election, OWNERS, unit};
+use crate::builders::sms::received_messages;
 use crate::stories;
-use crate::support::election::{Election, OWNERS, unit};
-use crate::support::owner::Browser;
 use crate::support::server::{Answer, Server};
 use crate::support::wait::wait_for;
-use crate::voting::casting::remote::received_messages;
 
 /// A signed-in owner from [`OWNERS`].
 struct Owner<'e, 's> {

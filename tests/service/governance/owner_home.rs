@@ -2,13 +2,14 @@
 
 use serde_json::{Value, json};
 
-use crate::governance::named_lists::{Community, id_number, name_of, phone_of};
-use crate::governance::petitions::{self, with_code};
+use crate::builders::browser::Browser;
+use crate::builders::consultations::{ListCommunity, id_number, name_of, phone_of};
+use crate::builders::open_polls::Open;
+use crate::builders::papers::Desk;
+use crate::builders::petitions::{self, PetitionCommunity};
+use crate::builders::sms::with_code;
 use crate::stories;
-use crate::support::owner::Browser;
 use crate::support::server::{Answer, Server};
-use crate::voting::casting::world::Open;
-use crate::voting::paper::Desk;
 
 /// Owner 101 has a flat and a parking space. Owner 102 shares a flat with owner 103, who has a
 /// second flat but no phone number.
@@ -39,7 +40,7 @@ fn request_as_owner(
     server.request(method, &path).header("Yepiao-Secret", pass).send()
 }
 
-fn get_home(community: &Community<'_>, pass: &str) -> Answer {
+fn get_home(community: &ListCommunity<'_>, pass: &str) -> Answer {
     request_as_owner(community.server, "GET", &community.id, "home", pass)
 }
 
@@ -54,13 +55,13 @@ fn to_unit(room: u32) -> Value {
     json!({ "building": "3", "stair": "1", "room": room.to_string() })
 }
 
-fn publish(community: &Community<'_>, body: &Value) -> String {
+fn publish(community: &ListCommunity<'_>, body: &Value) -> String {
     let list = community.draft(body);
     community.step(&list, "publish").ok(200);
     list
 }
 
-fn publish_survey(community: &Community<'_>, building: &str) -> String {
+fn publish_survey(community: &ListCommunity<'_>, building: &str) -> String {
     let questions = [json!({ "text": "建在哪里？", "options": ["北门", "南门"] })];
     publish(
         community,
@@ -84,7 +85,7 @@ fn pick(rows: &Value, pointer: &str) -> Value {
 fn the_my_home_page_shows_flats_and_survey_answers_but_hides_recorded_vote_choices(
     server: &Server,
 ) {
-    let mut community = Community::with_roll(server, &write_roll(101));
+    let mut community = ListCommunity::with_roll(server, &write_roll(101));
     let lift = publish(
         &community,
         &json!({ "purpose": "signed_vote", "title": "加装电梯", "text": "见方案", "days": 30 }),
@@ -140,7 +141,7 @@ fn the_my_home_page_shows_flats_and_survey_answers_but_hides_recorded_vote_choic
 }
 
 fn a_seller_loses_access_to_my_home_and_the_buyer_sees_none_of_their_history(server: &Server) {
-    let community = Community::with_roll(server, &write_roll(101));
+    let community = ListCommunity::with_roll(server, &write_roll(101));
     let [ended, running] = ["3"; 2].map(|building| publish_survey(&community, building));
     let seller = community.pass("3", 101, 101);
     for list in [&ended, &running] {
@@ -163,7 +164,7 @@ fn a_seller_loses_access_to_my_home_and_the_buyer_sees_none_of_their_history(ser
 }
 
 fn removing_ones_own_phone_number_requires_a_fresh_code(server: &Server) {
-    let community = Community::with_roll(server, &write_roll(101));
+    let community = ListCommunity::with_roll(server, &write_roll(101));
     let browser = Browser::new(server, &community.id);
     let pass = browser.sign_in(&to_unit(101), &name_of(101), &phone_of(101));
     let remove = |pass: &str| request_as_owner(server, "DELETE", &community.id, "phone", pass);
@@ -205,7 +206,7 @@ fn removing_ones_own_phone_number_requires_a_fresh_code(server: &Server) {
 
 fn a_co_owners_phone_gives_no_access_to_the_other_owners_issues_or_claims(server: &Server) {
     let id_column = format!("{},", id_number(103));
-    let community = Community::with_roll(
+    let community = ListCommunity::with_roll(
         server,
         &write_roll(101).replace(&id_column, &format!("{id_column}{}", phone_of(103))),
     );
@@ -235,7 +236,7 @@ fn a_co_owners_phone_gives_no_access_to_the_other_owners_issues_or_claims(server
 }
 
 fn the_my_home_page_is_unchanged_after_opening_and_signing_petitions(server: &Server) {
-    let community = petitions::Community::new(server);
+    let community = PetitionCommunity::new(server);
     community.chair.import_roll(&community.id, petitions::roll("3", phone_of).as_bytes());
     let passes = [101, 102]
         .map(|room| sign_in(server, &community.id, &petitions::owner(room), &phone_of(room)));

@@ -3,21 +3,22 @@
 
 use serde_json::{Value, json};
 
-use crate::governance::named_lists::{counted, id_number, merge};
-use crate::governance::petitions::{
-    CHAIRS_PHONE, Community, Opened, name_of, owner, phone_of, roll,
+use crate::builders::consultations::{counted, id_number};
+use crate::builders::petitions::{
+    CHAIRS_PHONE, Opened, PetitionCommunity, name_of, owner, phone_of, roll,
 };
 use crate::stories;
 use crate::support::server::{Person, Server};
+use crate::support::values::merge;
 use crate::support::wait::wait_for;
 
 const CO_OWNER: &str = "欧阳";
 
-fn open_recall(community: &Community<'_>) -> Opened {
+fn open_recall(community: &PetitionCommunity<'_>) -> Opened {
     community.open(&owner(101), &phone_of(101), &json!({ "kind": "recall", "text": "罢免主任" }))
 }
 
-fn import(community: &Community<'_>, file: &str) {
+fn import(community: &PetitionCommunity<'_>, file: &str) {
     community.chair.import_roll(&community.id, file.as_bytes());
 }
 
@@ -40,23 +41,23 @@ fn roll_with_a_couple() -> String {
     format!("{}{shared}{second_flat}", roll("3", phone_of))
 }
 
-fn hand_in(community: &Community<'_>, petition: &Opened) {
+fn hand_in(community: &PetitionCommunity<'_>, petition: &Opened) {
     for room in 102..=104 {
         community.enter(petition, &owner(room)).ok(200);
     }
     community.as_initiator("POST", petition, "/hand-in").ok(204);
 }
 
-fn read_as_supervisor(community: &Community<'_>, petition: &Opened) -> Value {
+fn read_as_supervisor(community: &PetitionCommunity<'_>, petition: &Opened) -> Value {
     community.supervisor.get(&community.path(&format!("petitions/{}", petition.id))).ok(200)
 }
 
-fn list_upcoming(community: &Community<'_>, person: &Person<'_>) -> Vec<Value> {
+fn list_upcoming(community: &PetitionCommunity<'_>, person: &Person<'_>) -> Vec<Value> {
     person.get(&community.path("retention")).ok(200)["upcoming"].as_array().unwrap().clone()
 }
 
 fn only_a_supervisor_changes_or_lifts_a_supervisors_retention_hold(server: &Server) {
-    let community = Community::new(server);
+    let community = PetitionCommunity::new(server);
     let chair = &community.chair;
     let supervisor = &community.supervisor;
     let hold = community.path("retention/hold");
@@ -87,7 +88,7 @@ fn only_a_supervisor_changes_or_lifts_a_supervisors_retention_hold(server: &Serv
 }
 
 fn a_petition_is_erased_30_days_after_a_notice_that_only_supervisors_see(server: &Server) {
-    let mut community = Community::new(server);
+    let mut community = PetitionCommunity::new(server);
     import(&community, &roll("3", phone_of));
     let petition = open_recall(&community);
 
@@ -117,7 +118,7 @@ fn a_petition_is_erased_30_days_after_a_notice_that_only_supervisors_see(server:
 }
 
 fn a_retention_hold_does_not_prevent_owners_from_opening_petitions(server: &Server) {
-    let mut community = Community::new(server);
+    let mut community = PetitionCommunity::new(server);
     import(&community, &roll("3", phone_of));
     community.chair.post(&community.path("retention/hold"), &json!({ "reason": "诉讼" })).ok(204);
     for _ in 0..5 {
@@ -130,7 +131,7 @@ fn a_retention_hold_does_not_prevent_owners_from_opening_petitions(server: &Serv
 }
 
 fn a_petitions_version_of_the_roll_is_kept_as_long_as_the_petition(server: &Server) {
-    let mut community = Community::new(server);
+    let mut community = PetitionCommunity::new(server);
     import(&community, &roll("3", phone_of));
     let petition = open_recall(&community);
     import(&community, &roll_with_a_couple());
@@ -160,7 +161,7 @@ fn a_petitions_version_of_the_roll_is_kept_as_long_as_the_petition(server: &Serv
 }
 
 /// Everything that the initiator can read, as one text.
-fn read_as_initiator(community: &Community<'_>, petition: &Opened) -> String {
+fn read_as_initiator(community: &PetitionCommunity<'_>, petition: &Opened) -> String {
     let mut details = community.as_initiator("GET", petition, "").ok(200);
     // Random digits could look like a flat or an area.
     let signatures = details["signatures"].as_array_mut().unwrap();
@@ -175,7 +176,7 @@ fn read_as_initiator(community: &Community<'_>, petition: &Opened) -> String {
 }
 
 #[track_caller]
-fn assert_withheld(community: &Community<'_>, petition: &Opened) {
+fn assert_withheld(community: &PetitionCommunity<'_>, petition: &Opened) {
     let seen = read_as_initiator(community, petition);
     assert!(seen.contains(&name_of(102)), "{seen}");
     for secret in [CO_OWNER, "909", "12345", "123.45"] {
@@ -191,7 +192,7 @@ fn assert_withheld(community: &Community<'_>, petition: &Opened) {
 }
 
 fn before_submission_the_initiator_sees_only_the_details_entered(server: &Server) {
-    let community = Community::new(server);
+    let community = PetitionCommunity::new(server);
     import(&community, &roll_with_a_couple());
     let petition = open_recall(&community);
     community.enter(&petition, &owner(102)).ok(200);
@@ -217,7 +218,7 @@ fn before_submission_the_initiator_sees_only_the_details_entered(server: &Server
 }
 
 fn submitting_a_petition_that_needs_no_support_reveals_nothing_of_the_roll(server: &Server) {
-    let mut community = Community::under(server, "national");
+    let mut community = PetitionCommunity::under(server, "national");
     import(&community, &roll_with_a_couple());
     let first_meeting = json!({ "kind": "first_meeting" });
     for _ in 0..5 {
@@ -241,7 +242,7 @@ fn submitting_a_petition_that_needs_no_support_reveals_nothing_of_the_roll(serve
 }
 
 fn an_initiator_can_try_only_a_limited_number_of_names(server: &Server) {
-    let mut community = Community::new(server);
+    let mut community = PetitionCommunity::new(server);
     import(&community, &roll("3", phone_of));
     let petition = open_recall(&community);
     let guess = merge(owner(102), &json!({ "name": "别人" }));
@@ -259,7 +260,7 @@ fn an_initiator_can_try_only_a_limited_number_of_names(server: &Server) {
 fn a_signature_withdrawn_from_a_changed_phone_number_can_be_reentered_and_is_flagged(
     server: &Server,
 ) {
-    let mut community = Community::new(server);
+    let mut community = PetitionCommunity::new(server);
     import(&community, &roll("3", phone_of));
     // The owner of 103 changed numbers long ago. The chair then puts his own number on flat 102.
     let new_phone = "13904318888";
@@ -315,7 +316,7 @@ fn a_signature_withdrawn_from_a_changed_phone_number_can_be_reentered_and_is_fla
 }
 
 fn a_withdrawal_counts_on_an_instance_whose_clock_is_behind(server: &Server) {
-    let community = Community::new(server);
+    let community = PetitionCommunity::new(server);
     import(&community, &roll("3", phone_of));
     let petition = open_recall(&community);
     let pass = community.pass(&petition, &owner(102), &phone_of(102));

@@ -4,208 +4,24 @@
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
-use crate::base::privacy::assert_not_leaked;
-use crate::governance::named_lists::{counted, id_number, merge};
+use crate::builders::clock::wait_days;
+use crate::builders::consultations::counted;
+use crate::builders::petitions::{
+    CHAIRS_PHONE, PetitionCommunity, name_of, owner, phone_of, roll, secret,
+};
+use crate::builders::sms::{is_told_of, list_sms_messages, with_code};
 use crate::stories;
-use crate::support::server::{Answer, PASSWORD, Person, Server};
+use crate::support::assertions::assert_not_leaked;
+use crate::support::database::{alter, tables};
+use crate::support::server::{PASSWORD, Server};
+use crate::support::values::merge;
 use crate::support::wait::wait_for;
-use crate::upkeep::rehearsal::tables;
-use crate::upkeep::retention::wait_days;
-use crate::voting::casting::world::{alter, is_told_of};
 
-pub(super) const CHAIRS_PHONE: &str = "13904319999";
 const DEMAND: &str = "主任两年没有公布公共收益";
 const SIGNATURE: &str = "M20 150L580 160";
 
-pub(super) fn name_of(room: u32) -> String {
-    format!(
-        "慕容{}",
-        "甲乙丙丁戊己庚辛壬癸子丑寅卯辰巳午未申酉"
-            .chars()
-            .nth(usize::try_from(room - 101).unwrap())
-            .unwrap()
-    )
-}
-
-pub(super) fn phone_of(room: u32) -> String {
-    format!("13904310{room}")
-}
-
-pub(super) fn owner(room: u32) -> Value {
-    json!({
-        "unit": { "building": "3栋", "stair": "1单元", "room": room.to_string() },
-        "name": name_of(room)
-    })
-}
-
-/// Builds a roll of twenty owners and 1,200 m², of which flat 101 has 250 m². One fifth is four
-/// people and 240 m².
-pub(super) fn roll(building: &str, phone: impl Fn(u32) -> String) -> String {
-    let row = |room| {
-        format!(
-            "{building},1,{room},{},{},{},{}\n",
-            if room == 101 { 250 } else { 50 },
-            name_of(room),
-            id_number(room),
-            phone(room)
-        )
-    };
-    format!(
-        "楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n{}",
-        (101..=120).map(row).collect::<String>()
-    )
-}
-
-fn list_sms_messages(server: &Server, phone: &str) -> Vec<String> {
-    let outbox = server.get("/api/test-outbox").ok(200);
-    outbox
-        .as_array()
-        .unwrap()
-        .iter()
-        .filter(|sms| sms["phone"] == phone)
-        .map(|sms| sms["text"].as_str().unwrap().to_owned())
-        .collect()
-}
-
-/// Requests a code, waits for it to reach `phone`, and adds the code and its challenge to `body`.
-#[track_caller]
-pub(crate) fn with_code(
-    server: &Server,
-    path: &str,
-    request: &Value,
-    phone: &str,
-    body: Value,
-) -> Value {
-    let list_codes = || {
-        list_sms_messages(server, phone)
-            .into_iter()
-            .filter(|text| text.contains("验证码"))
-            .collect::<Vec<_>>()
-    };
-    let before = list_codes().len();
-    if before > 0 {
-        // A phone gets one code a minute.
-        server.wait(61);
-    }
-
-    let challenge = server.post(path, request).ok(202)["challenge"].clone();
-    wait_for("the code", || list_codes().len() > before);
-    let code: String =
-        list_codes().pop().unwrap().chars().filter(char::is_ascii_digit).take(6).collect();
-    merge(body, &json!({ "challenge": challenge, "code": code }))
-}
-
-/// A community in Jilin. A petition there needs a fifth of both owners and area, or a twentieth of
-/// either to request a first assembly.
-pub(super) struct Community<'s> {
-    server: &'s Server,
-    pub(super) operator: Person<'s>,
-    pub(super) chair: Person<'s>,
-    pub(super) supervisor: Person<'s>,
-    pub(super) id: String,
-}
-
-/// A petition's id and its initiator's token.
-pub(super) struct Opened {
-    pub(super) id: String,
-    pass: String,
-}
-
-fn secret(pass: &Value) -> String {
-    pass["secret"].as_str().unwrap().to_owned()
-}
-
-impl<'s> Community<'s> {
-    pub(super) fn new(server: &'s Server) -> Self {
-        Self::under(server, "jilin-changchun")
-    }
-
-    pub(super) fn under(server: &'s Server, place: &str) -> Self {
-        server.wait_until(9);
-        let operator = server.operator();
-        let community = operator.create_community_with_rules("湖光小区", place);
-        let chair = operator.add_staff(&community, "chair");
-        let supervisor = operator.add_staff(&community, "supervisor");
-        Self { server, operator, chair, supervisor, id: community }
-    }
-
-    pub(super) fn path(&self, rest: &str) -> String {
-        format!("/api/v1/communities/{}/{rest}", self.id)
-    }
-
-    pub(super) fn public(&self, rest: &str) -> String {
-        format!("/api/v1/public/communities/{}/{rest}", self.id)
-    }
-
-    /// Lets days pass, and signs the staff in again.
-    pub(super) fn wait_days(&mut self, days: u32) {
-        wait_days(self.server, &mut self.chair, days);
-        self.supervisor = self.server.sign_in(&self.supervisor.login, PASSWORD);
-    }
-
-    /// Triggers the erasure notices by placing and lifting a hold, then waits out their 30 days.
-    pub(super) fn announce_erasures(&mut self) {
-        self.chair.post(&self.path("retention/hold"), &json!({ "reason": "诉讼" })).ok(204);
-        self.chair.request("DELETE", &self.path("retention/hold")).send().ok(204);
-        self.wait_days(30);
-    }
-
-    fn call(&self, method: &str, rest: &str, pass: &str) -> Answer {
-        self.server.request(method, &self.public(rest)).header("Yepiao-Secret", pass).send()
-    }
-
-    pub(super) fn try_open(&self, who: &Value, phone: &str, petition: &Value) -> Answer {
-        let body = with_code(
-            self.server,
-            &self.public("petition-code"),
-            who,
-            phone,
-            merge(json!({ "owner": who }), petition),
-        );
-        self.server.post(&self.public("petitions"), &body)
-    }
-
-    pub(super) fn open(&self, who: &Value, phone: &str, petition: &Value) -> Opened {
-        let opened = self.try_open(who, phone, petition).ok(201);
-        Opened { id: opened["id"].as_str().unwrap().to_owned(), pass: secret(&opened["pass"]) }
-    }
-
-    /// Returns a signer's token, using a code sent to `phone`.
-    pub(super) fn pass(&self, petition: &Opened, who: &Value, phone: &str) -> String {
-        let path = self.public(&format!("petitions/{}", petition.id));
-        let body =
-            with_code(self.server, &format!("{path}/code"), who, phone, json!({ "owner": who }));
-        secret(&self.server.post(&format!("{path}/pass"), &body).ok(201))
-    }
-
-    /// `PUT` signs, `DELETE` withdraws.
-    pub(super) fn signature(&self, method: &str, petition: &Opened, pass: &str) -> Answer {
-        self.call(method, &format!("petitions/{}/signature", petition.id), pass)
-    }
-
-    pub(super) fn as_initiator(&self, method: &str, petition: &Opened, rest: &str) -> Answer {
-        self.call(method, &format!("initiator/petitions/{}{rest}", petition.id), &petition.pass)
-    }
-
-    pub(super) fn enter(&self, petition: &Opened, body: &Value) -> Answer {
-        let path = self.public(&format!("initiator/petitions/{}/signatures", petition.id));
-        self.server.request("POST", &path).header("Yepiao-Secret", &petition.pass).json(body).send()
-    }
-
-    /// Returns every view in which the chair might find a trace of a petition.
-    fn list_chairs_views(&self) -> Vec<Value> {
-        let staff = ["audit?limit=200", "messages", "lists", "petitions", "retention"]
-            .map(|rest| self.path(rest));
-        let public = ["lists", "petitions", "board"].map(|rest| self.public(rest));
-        let mut views: Vec<Value> =
-            staff.iter().chain(&public).map(|path| self.chair.get(path).ok(200)).collect();
-        views.push(self.chair.get("/api/v1/work").ok(200)["communities"][0].clone());
-        views
-    }
-}
-
 fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: &Server) {
-    let mut community = Community::new(server);
+    let mut community = PetitionCommunity::new(server);
     community.chair.import_roll(&community.id, roll("3", phone_of).as_bytes());
     let chair = &community.chair;
     let before = community.list_chairs_views();
@@ -473,7 +289,7 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
 }
 
 fn owners_can_petition_for_a_first_assembly_before_a_roll_exists(server: &Server) {
-    let community = Community::new(server);
+    let community = PetitionCommunity::new(server);
     let stated = |room, phone: &str| merge(owner(room), &json!({ "phone": phone, "area": 6_000 }));
     let initiator = stated(102, &phone_of(102));
     let first = json!({ "kind": "first_meeting", "entitled": counted(60, 600_000) });
@@ -596,7 +412,7 @@ stories!(
 #[test]
 fn an_owner_is_notified_of_a_paper_signature_and_can_withdraw_it() {
     let server = Server::spawn_with(None, &["--sms-templates", "3", "--sms-signature", "湖光社区"]);
-    let community = Community::new(&server);
+    let community = PetitionCommunity::new(&server);
     community.chair.import_roll(&community.id, roll("3", phone_of).as_bytes());
     let petition =
         community.open(&owner(101), &phone_of(101), &json!({ "kind": "recall", "text": DEMAND }));

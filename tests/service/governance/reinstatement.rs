@@ -2,15 +2,15 @@
 
 use serde_json::{Value, json};
 
-use crate::governance::terms::{Community, current, member, names};
-use crate::owners::namesakes::import_without_ids;
+use crate::builders::rolls::import_without_ids;
+use crate::builders::tasks::{find_task, list_kinds, read_list};
+use crate::builders::terms::{TermCommunity, current, member, names};
 use crate::stories;
 use crate::support::server::{PASSWORD, Person, Server};
-use crate::upkeep::tasks::{find_task, list_kinds, read_list};
 
 const MEMBERS: [&str; 6] = ["张三", "李四", "王五", "赵六", "孙七", "周八"];
 
-fn set_up(server: &Server) -> (Community<'_>, Person<'_>) {
+fn set_up(server: &Server) -> (TermCommunity<'_>, Person<'_>) {
     let operator = server.operator();
     let id = operator.create_community("湖光小区");
     let chair = operator.add_staff(&id, "chair");
@@ -21,12 +21,12 @@ fn set_up(server: &Server) -> (Community<'_>, Person<'_>) {
     }
     import_without_ids(&chair, &id, file.as_bytes());
 
-    let community = Community::new(server, &chair, &id, &MEMBERS, &["冯十"], 700);
+    let community = TermCommunity::new(server, &chair, &id, &MEMBERS, &["冯十"], 700);
     (community, chair)
 }
 
 /// Enters the wrong owner for 李四's flat, which ends her membership.
-fn unseat_by_mistake(server: &Server) -> (Community<'_>, Person<'_>) {
+fn unseat_by_mistake(server: &Server) -> (TermCommunity<'_>, Person<'_>) {
     let (community, chair) = set_up(server);
     community.correct_owner(&chair, "102", &json!({ "name": "吴兰" }));
     assert_eq!(names(&current(&chair, &community.id), "left"), ["李四"]);
@@ -36,7 +36,7 @@ fn unseat_by_mistake(server: &Server) -> (Community<'_>, Person<'_>) {
 
 /// Does what the task says, and returns the term.
 #[track_caller]
-fn follow_task(community: &Community<'_>, chair: &Person<'_>) -> Value {
+fn follow_task(community: &TermCommunity<'_>, chair: &Person<'_>) -> Value {
     let tasks = read_list(chair, &community.id);
     for contrary in ["record_sale", "fill_seat", "return_papers"] {
         assert!(!list_kinds(&tasks).contains(&contrary), "{contrary} in {tasks}");

@@ -3,17 +3,17 @@
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
-use crate::governance::issues::{Raised, assign, leak};
-use crate::governance::named_lists::Community;
-use crate::governance::second_party::Working;
-use crate::governance::terms::day;
+use crate::builders::approvals::Working;
+use crate::builders::consultations::ListCommunity;
+use crate::builders::drafts::{Stage, matter};
+use crate::builders::issues::{Raised, assign, leak};
+use crate::builders::notices::{begun, filled, request_freeze};
+use crate::builders::terms::day;
 use crate::stories;
 use crate::support::server::{Person, Server};
-use crate::voting::notices::{begun, filled, request_freeze};
-use crate::voting::polls::{Stage, matter};
 
 fn posts_on_behalf_of_another_body_show_the_authors_role(server: &Server) {
-    let community = Community::new(server);
+    let community = ListCommunity::new(server);
     let operator = server.operator();
     let [member, supervisor] =
         ["member", "supervisor"].map(|role| operator.add_staff(&community.id, role));
@@ -88,7 +88,7 @@ fn posts_on_behalf_of_another_body_show_the_authors_role(server: &Server) {
 }
 
 fn a_consultation_published_for_another_body_and_its_result_are_marked_as_relayed(server: &Server) {
-    let community = Community::new(server);
+    let community = ListCommunity::new(server);
     let questions = json!([{ "text": "换物业吗？", "options": ["换", "不换"] }]);
     let list = community.draft(&json!({
         "purpose": "opinion",
@@ -201,7 +201,7 @@ fn a_poll_signed_on_behalf_of_another_group_shows_the_authors_role(server: &Serv
 }
 
 fn a_relayed_notice_names_the_subdistrict_office_and_omits_the_seal_box(server: &Server) {
-    let community = Community::new(server);
+    let community = ListCommunity::new(server);
     let operator = server.operator();
     let office =
         operator.post("/api/v1/offices", &json!({ "kind": "street", "name": "湖滨街道" })).ok(201);

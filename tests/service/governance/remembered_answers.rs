@@ -3,18 +3,18 @@
 
 use serde_json::{Value, json};
 
-use crate::governance::named_lists::{Community, name_of, phone_of};
+use crate::builders::browser::Browser;
+use crate::builders::consultations::{ListCommunity, name_of, phone_of};
 use crate::stories;
-use crate::support::owner::Browser;
 use crate::support::server::Server;
 
-fn publish(community: &Community<'_>, body: &Value) -> String {
+fn publish(community: &ListCommunity<'_>, body: &Value) -> String {
     let list = community.draft(body);
     community.step(&list, "publish").ok(200);
     list
 }
 
-fn publish_lift(community: &Community<'_>) -> String {
+fn publish_lift(community: &ListCommunity<'_>) -> String {
     let scope = json!([{ "building": "3" }]);
     let convener = "residents_committee";
     publish(
@@ -37,7 +37,7 @@ fn flat(room: u32) -> Value {
 fn a_remembered_owner_needs_a_code_for_recorded_votes_but_not_for_surveys_or_comments(
     server: &Server,
 ) {
-    let mut community = Community::new(server);
+    let mut community = ListCommunity::new(server);
     let vote = publish_lift(&community);
     community.wait_days(27);
     let questions = json!([{ "text": "建在哪里？", "options": ["北门", "地库"] }]);
@@ -81,7 +81,7 @@ fn a_remembered_owner_needs_a_code_for_recorded_votes_but_not_for_surveys_or_com
 }
 
 fn an_owner_sees_the_cost_share_of_their_own_flat(server: &Server) {
-    let community = Community::new(server);
+    let community = ListCommunity::new(server);
     let vote = publish_lift(&community);
     let passes = [101, 201, 601].map(|room| community.pass("3", room, room));
     let list_shares = || {

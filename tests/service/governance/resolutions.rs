@@ -2,9 +2,9 @@
 
 use serde_json::{Value, json};
 
-use super::meetings::{plan, record, scan, step};
-use super::second_party::{Working, decide, set};
-use super::terms::day;
+use crate::builders::approvals::{Working, decide, set};
+use crate::builders::meetings::{plan, record, scan, step};
+use crate::builders::terms::day;
 use crate::stories;
 use crate::support::server::Server;
 

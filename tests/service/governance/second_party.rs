@@ -1,128 +1,14 @@
 //! A manually entered change to who controls a committee takes effect only after a second approver
 //! confirms it.
 
-use serde_json::{Value, json};
+use serde_json::json;
 
-use super::terms::{Community, SEVEN, current, day, file, names};
-use crate::accounts::offices;
+use crate::builders::approvals::{Working, decide, enter, proposals, set};
+use crate::builders::clock::DAY;
+use crate::builders::offices;
+use crate::builders::terms::{SEVEN, TermCommunity, day, names};
 use crate::stories;
-use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
-use crate::voting::opening::DAY;
-
-/// A committee of five, in office since last year. Its director and one member have staff accounts.
-pub(super) struct Working<'s> {
-    pub(super) server: &'s Server,
-    pub(super) community: Community<'s>,
-    pub(super) operator: Person<'s>,
-    pub(super) director: Person<'s>,
-    pub(super) member: Person<'s>,
-    pub(super) supervisor: Person<'s>,
-    /// The id of the roll's version.
-    pub(super) roll: Value,
-}
-
-impl<'s> Working<'s> {
-    /// Records the term and waits a day, so that it can no longer be corrected. It then has
-    /// `days_left` days to run.
-    pub(super) fn new(server: &'s Server, days_left: i64) -> Self {
-        let operator = server.operator();
-        let community_id = operator.create_community("湖光小区");
-        let leader = operator.add_staff(&community_id, "chair");
-        let supervisor = operator.add_staff(&community_id, "supervisor");
-        let roll = leader.import_roll(&community_id, file(&[]).as_bytes())["id"].clone();
-        let community =
-            Community::new(server, &leader, &community_id, &SEVEN[..5], &[], days_left + 1);
-        let [director, member] =
-            ["张三", "李四"].map(|name| server.accept_invitation(&community.invite(&leader, name)));
-        community.hand_over(&director).ok(204);
-        let mut working = Self { server, community, operator, director, member, supervisor, roll };
-        working.wait(1);
-        working
-    }
-
-    pub(super) fn wait(&mut self, days: u32) {
-        let server = self.server;
-        server.wait(days * DAY);
-        for person in
-            [&mut self.operator, &mut self.director, &mut self.member, &mut self.supervisor]
-        {
-            *person = server.sign_in(&person.login, PASSWORD);
-        }
-    }
-
-    pub(super) fn term(&self) -> Value {
-        current(&self.supervisor, &self.community.id)
-    }
-
-    fn enter(&self, by: &Person<'_>, starts_in: i64, ends_in: i64) -> Answer {
-        enter(self.server, by, &self.community.path, starts_in, ends_in)
-    }
-
-    /// Changes one of the current term's settings.
-    fn set(&self, by: &Person<'_>, field: &str, value: Value) -> Answer {
-        set(by, &self.community.id, field, value)
-    }
-
-    /// Confirms or rejects the newest proposal.
-    fn decide(&self, by: &Person<'_>, verb: &str) -> Answer {
-        decide(by, &self.community.path, verb)
-    }
-
-    pub(super) fn invite_caretaker(&self) -> Answer {
-        self.supervisor.post(&format!("{}/invitations", self.community.term), &json!({}))
-    }
-
-    pub(super) fn bring_caretaker(&self) -> Person<'s> {
-        self.server
-            .accept_invitation(&secret(self.invite_caretaker().ok(201)["link"].as_str().unwrap()))
-    }
-}
-
-fn enter(
-    server: &Server,
-    by: &Person<'_>,
-    community: &str,
-    starts_in: i64,
-    ends_in: i64,
-) -> Answer {
-    let members =
-        json!([{ "name": "冯十", "office": "director" }, { "name": "褚林" }, { "name": "钱八" }]);
-    let term = json!({
-        "starts_on": day(server, starts_in),
-        "ends_on": day(server, ends_in),
-        "seats": 3,
-        "members": members
-    });
-    by.post(&format!("{community}/terms"), &term)
-}
-
-pub(super) fn set(by: &Person<'_>, community: &str, field: &str, value: Value) -> Answer {
-    let term = current(by, community);
-    let mut body = json!({
-        "starts_on": term["starts_on"],
-        "ends_on": term["ends_on"],
-        "director": term["members"][0]["id"]
-    });
-    body[field] = value;
-    let path = format!("/api/v1/communities/{community}/terms/{}", term["id"].as_str().unwrap());
-    by.put(&path, &format!("\"{}\"", term["version"]), &body)
-}
-
-fn proposals(reader: &Person<'_>, community: &str) -> Vec<Value> {
-    reader.get(&format!("{community}/term-proposals")).ok(200)["proposals"]
-        .as_array()
-        .unwrap()
-        .clone()
-}
-
-pub(super) fn decide(by: &Person<'_>, community: &str, verb: &str) -> Answer {
-    let newest = proposals(by, community).pop().unwrap();
-    by.request(
-        "POST",
-        &format!("{community}/term-proposals/{}/{verb}", newest["id"].as_str().unwrap()),
-    )
-    .send()
-}
+use crate::support::server::{PASSWORD, Person, Server, secret};
 
 fn has_approval_task(person: &Person<'_>) -> bool {
     person.get("/api/v1/work").text.contains("term_proposals")
@@ -240,7 +126,7 @@ fn a_supervisor_cannot_replace_a_chair_whose_account_is_not_linked_to_a_seat(ser
     let chair = operator.add_staff(&community_id, "chair");
     let supervisor = operator.add_staff(&community_id, "supervisor");
     let helper = chair.add_staff(&community_id, "member");
-    let community = Community::new(server, &chair, &community_id, &SEVEN[..5], &[], 900);
+    let community = TermCommunity::new(server, &chair, &community_id, &SEVEN[..5], &[], 900);
 
     supervisor
         .post(
@@ -295,7 +181,7 @@ fn without_a_supervisor_a_term_takes_effect_and_is_marked_unconfirmed(server: &S
     let operator = server.operator();
     let community_id = operator.create_community("湖光小区");
     let chair = operator.add_staff(&community_id, "chair");
-    let community = Community::new(server, &chair, &community_id, &SEVEN[..5], &[], 1);
+    let community = TermCommunity::new(server, &chair, &community_id, &SEVEN[..5], &[], 1);
     assert!(community.public("terms/current").contains("\"unconfirmed\":false"));
 
     let next = enter(server, &chair, &community.path, 1, 1800).ok(201);
@@ -320,7 +206,7 @@ fn a_mistyped_year_can_be_corrected_on_the_same_day(server: &Server) {
     let community_id = operator.create_community("湖光小区");
     let [chair, colleague, _] =
         ["chair", "chair", "supervisor"].map(|role| operator.add_staff(&community_id, role));
-    let community = Community::new(server, &chair, &community_id, &SEVEN[..5], &[], -30);
+    let community = TermCommunity::new(server, &chair, &community_id, &SEVEN[..5], &[], -30);
     assert_eq!(
         (&community.first["has_ended"], &community.first["outlook"]["may_correct"]),
         (&json!(true), &json!(true))
@@ -358,8 +244,7 @@ fn a_chair_cannot_add_members_alone_and_roll_edits_cannot_dissolve_the_committee
     assert_eq!(names(&working.term(), "sitting"), ["张三", "李四", "王小明", "赵六"]);
 
     for (room, name, person) in [("104", "甲一", 204), ("103", "乙二", 203)] {
-        let buyer =
-            json!({ "name": name, "id_number": crate::voting::casting::world::number(person) });
+        let buyer = json!({ "name": name, "id_number": crate::builders::rolls::number(person) });
         community.correct_owner(member, room, &buyer);
     }
     let term = working.term();

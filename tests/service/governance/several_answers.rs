@@ -3,11 +3,12 @@
 
 use serde_json::{Value, json};
 
-use crate::governance::named_lists::{Community, counted, merge};
+use crate::builders::consultations::{ListCommunity, counted};
 use crate::stories;
 use crate::support::server::Server;
+use crate::support::values::merge;
 
-fn publish_survey(community: &Community<'_>) -> String {
+fn publish_survey(community: &ListCommunity<'_>) -> String {
     let questions = json!([
         { "text": "要办哪些？", "options": ["电梯", "停车", "绿化"], "multiple": true },
         { "text": "愿意帮忙吗？", "options": ["是", "否"] },
@@ -19,14 +20,14 @@ fn publish_survey(community: &Community<'_>) -> String {
 }
 
 /// Enters a paper form for a flat in Building 3 and returns the household.
-fn enter_paper(community: &Community<'_>, list: &str, room: u32, more: &Value) -> Value {
+fn enter_paper(community: &ListCommunity<'_>, list: &str, room: u32, more: &Value) -> Value {
     let paper = merge(json!({ "way": "paper", "scan": community.scan(list) }), more);
     community.enter(&community.chair, list, &community.line(list, "3", room, &paper)).ok(200)["household"]
         .take()
 }
 
 fn each_chosen_option_counts_the_owner_once(server: &Server) {
-    let community = Community::new(server);
+    let community = ListCommunity::new(server);
     let list = publish_survey(&community);
     let pass = community.pass("3", 101, 101);
 
@@ -78,7 +79,7 @@ fn each_chosen_option_counts_the_owner_once(server: &Server) {
 }
 
 fn a_recorded_vote_accepts_only_one_choice(server: &Server) {
-    let mut community = Community::new(server);
+    let mut community = ListCommunity::new(server);
     let question = json!({ "text": "装吗？", "options": ["装", "不装"], "multiple": true });
     let list = community.draft(&json!({
         "purpose": "signed_vote",
@@ -102,7 +103,7 @@ fn a_recorded_vote_accepts_only_one_choice(server: &Server) {
 }
 
 fn a_mistyped_withdrawal_is_corrected_and_stays_readable(server: &Server) {
-    let mut community = Community::new(server);
+    let mut community = ListCommunity::new(server);
     let list = publish_survey(&community);
     let first_day = community.read(&list, "households")["now"].take();
     community.wait_days(2);

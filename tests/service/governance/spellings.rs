@@ -3,16 +3,18 @@
 
 use serde_json::{Value, json};
 
-use crate::base::lists::rows;
-use crate::governance::issues::{Raised, assign};
-use crate::governance::meetings::plan;
-use crate::governance::named_lists::{Community, counted, id_number, merge};
-use crate::governance::petitions::{self, with_code};
+use crate::builders::consultations::{ListCommunity, counted, id_number};
+use crate::builders::drafts::{ROLL, Stage, matter};
+use crate::builders::issues::{Raised, assign};
+use crate::builders::meetings::plan;
+use crate::builders::nominations::{Election, form};
+use crate::builders::petitions::PetitionCommunity;
+use crate::builders::sms::with_code;
 use crate::stories;
-use crate::support::election::{Election, form};
+use crate::support::exports::rows;
 use crate::support::server::{Answer, Server};
+use crate::support::values::{escaped, merge};
 use crate::support::wait::wait_for;
-use crate::voting::polls::{ROLL, Stage, matter};
 
 const COUPLES_PHONE: &str = "19900010004";
 
@@ -33,11 +35,7 @@ fn identity(flat: &str, name: &str) -> Value {
     json!({ "unit": { "building": "", "stair": "", "room": flat }, "name": name })
 }
 
-fn encode(text: &str) -> String {
-    text.bytes().map(|byte| format!("%{byte:02X}")).collect()
-}
-
-fn get_pass(community: &Community<'_>, owner: &Value, phone: &str) -> String {
+fn get_pass(community: &ListCommunity<'_>, owner: &Value, phone: &str) -> String {
     let proof =
         with_code(community.server, &community.public("owner/code"), owner, phone, owner.clone());
     community.server.post(&community.public("owner/pass"), &proof).ok(201)["secret"]
@@ -46,7 +44,7 @@ fn get_pass(community: &Community<'_>, owner: &Value, phone: &str) -> String {
         .to_owned()
 }
 
-fn publish_survey(community: &Community<'_>, scope: &Value) -> String {
+fn publish_survey(community: &ListCommunity<'_>, scope: &Value) -> String {
     let questions = [json!({ "text": "先办哪件？", "options": ["电梯", "停车"] })];
     let list = community.draft(
         &json!({ "purpose": "opinion", "title": "问问", "questions": questions, "extent": scope }),
@@ -60,12 +58,12 @@ fn list_items(answer: &Answer) -> Vec<Value> {
 }
 
 /// The path of a unit of the roll.
-fn find_unit(community: &Community<'_>, flat: &str) -> String {
+fn find_unit(community: &ListCommunity<'_>, flat: &str) -> String {
     let units = list_items(&community.chair.get(&community.path(&format!("roll/units?q={flat}"))));
     community.path(&format!("roll/units/{}", units[0]["id"].as_str().unwrap()))
 }
 
-fn list_phones(community: &Community<'_>, flat: &str) -> Vec<Value> {
+fn list_phones(community: &ListCommunity<'_>, flat: &str) -> Vec<Value> {
     let looked = community
         .chair
         .post(&format!("{}/look", find_unit(community, flat)), &json!({ "purpose": "call" }))
@@ -90,7 +88,7 @@ fn assert_refused(answer: &Answer, pointer: &str) {
 }
 
 fn an_owner_gets_a_code_however_name_and_flat_are_written(server: &Server) {
-    let community = Community::with_roll(server, &roll());
+    let community = ListCommunity::with_roll(server, &roll());
     let list = publish_survey(&community, &json!([]));
     for (flat, name, phone) in [
         ("三棟一單元一〇一", "陳國華", "19900010001"),
@@ -116,7 +114,7 @@ fn an_owner_gets_a_code_however_name_and_flat_are_written(server: &Server) {
 }
 
 fn adding_a_prefix_to_the_name_does_not_reset_the_sms_code_limit(server: &Server) {
-    let community = Community::with_roll(server, &roll());
+    let community = ListCommunity::with_roll(server, &roll());
     let ask = |stranger: char| identity("3-1-101", &format!("王{stranger}、陈国华"));
 
     // Most of these codes are never sent, but each could still be guessed.
@@ -135,7 +133,7 @@ fn adding_a_prefix_to_the_name_does_not_reset_the_sms_code_limit(server: &Server
 }
 
 fn a_co_owners_phone_gives_access_only_to_the_shared_flat(server: &Server) {
-    let community = Community::with_roll(server, &roll());
+    let community = ListCommunity::with_roll(server, &roll());
     let [together, alone] =
         ["3", "5"].map(|building| publish_survey(&community, &json!([{ "building": building }])));
     let wife = identity("3-1-501", "宋美琴");
@@ -199,7 +197,7 @@ fn a_co_owners_phone_gets_no_code_for_a_nomination(server: &Server) {
 }
 
 fn a_reassigned_phone_number_is_replaced_or_removed(server: &Server) {
-    let community = Community::with_roll(server, &roll());
+    let community = ListCommunity::with_roll(server, &roll());
     let pass = get_pass(&community, &identity("3-1-601", "杜春生"), "19900010006");
     let correct = |owner: Value| {
         let body = json!({
@@ -224,7 +222,7 @@ fn a_reassigned_phone_number_is_replaced_or_removed(server: &Server) {
 }
 
 fn search_ignores_chinese_script_letter_case_and_numeral_style(server: &Server) {
-    let community = Community::with_roll(server, &roll());
+    let community = ListCommunity::with_roll(server, &roll());
     for (words, room) in [
         ("陳國", "101"),
         ("anna", "201"),
@@ -233,7 +231,7 @@ fn search_ignores_chinese_script_letter_case_and_numeral_style(server: &Server) 
         ("叁棟 1 601", "601"),
     ] {
         let found = list_items(
-            &community.chair.get(&community.path(&format!("roll/units?q={}", encode(words)))),
+            &community.chair.get(&community.path(&format!("roll/units?q={}", escaped(words)))),
         );
         assert_eq!(found.iter().map(|unit| &unit["room"]).collect::<Vec<_>>(), [room], "{words}");
     }
@@ -249,7 +247,7 @@ fn search_ignores_chinese_script_letter_case_and_numeral_style(server: &Server) 
         ("东方明珠三号院", "東方明珠3號院"),
     ] {
         let found =
-            list_items(&server.get(&format!("/api/v1/public/communities?q={}", encode(words))));
+            list_items(&server.get(&format!("/api/v1/public/communities?q={}", escaped(words))));
         assert_eq!(
             found.iter().map(|community| &community["name"]).collect::<Vec<_>>(),
             [name],
@@ -259,7 +257,7 @@ fn search_ignores_chinese_script_letter_case_and_numeral_style(server: &Server) 
 }
 
 fn without_a_roll_a_flat_counts_once_and_a_phone_signs_once(server: &Server) {
-    let community = petitions::Community::new(server);
+    let community = PetitionCommunity::new(server);
     let declare = |address: [&str; 3], name: &str| {
         let [building, stair, room] = address;
         json!({
@@ -317,7 +315,7 @@ fn without_a_roll_a_flat_counts_once_and_a_phone_signs_once(server: &Server) {
 }
 
 fn household_search_excludes_addresses_that_conflict_with_the_query(server: &Server) {
-    let community = Community::with_roll(server, &roll());
+    let community = ListCommunity::with_roll(server, &roll());
     let list = publish_survey(&community, &json!([]));
     for (words, expected) in [
         ("五栋1单元501", &["5-501"][..]),
@@ -328,7 +326,7 @@ fn household_search_excludes_addresses_that_conflict_with_the_query(server: &Ser
         ("五栋1单元101", &[]),
         ("3栋2单元501", &[]),
     ] {
-        let found = community.read(&list, &format!("households?q={}", encode(words)));
+        let found = community.read(&list, &format!("households?q={}", escaped(words)));
         let to_flat = |home: &Value| {
             format!("{}-{}", home["building"].as_str().unwrap(), home["room"].as_str().unwrap())
         };
@@ -341,7 +339,7 @@ fn household_search_excludes_addresses_that_conflict_with_the_query(server: &Ser
 }
 
 fn details_withheld_by_an_issues_author_are_neither_shown_nor_published(server: &Server) {
-    let community = Community::with_roll(server, &roll());
+    let community = ListCommunity::with_roll(server, &roll());
     let company = community.chair.add_staff(&community.id, "property_company");
     let rest = "101 102 201 202 四户都停水，2027-10-15 - 2027-10-18";
     let text = format!(
@@ -419,7 +417,7 @@ fn the_published_answer_does_not_identify_the_objector(server: &Server) {
 }
 
 fn a_comment_cannot_be_published_with_details_that_identify_its_author(server: &Server) {
-    let community = Community::with_roll(server, &roll());
+    let community = ListCommunity::with_roll(server, &roll());
     let list = community
         .draft(&json!({ "purpose": "comments", "title": "管理规约", "text": "第一条 不养犬" }));
     community.step(&list, "publish").ok(200);
@@ -466,7 +464,7 @@ fn the_lift_installation_form_suggests_only_unambiguous_values(server: &Server) 
         "楼栋,单元,房号,专有面积,用途,权利人姓名,证件号码\n{}",
         (1..).zip(units).map(row).collect::<String>()
     );
-    let community = Community::with_roll(server, &roll);
+    let community = ListCommunity::with_roll(server, &roll);
 
     let load_form = |text: &str| {
         let lift = json!({
@@ -495,7 +493,7 @@ fn the_lift_installation_form_suggests_only_unambiguous_values(server: &Server) 
 }
 
 fn a_pasted_agenda_is_numbered_once(server: &Server) {
-    let community = Community::with_roll(server, &roll());
+    let community = ListCommunity::with_roll(server, &roll());
     let mut members = ["赵一", "钱二", "孙三", "李四", "周五"].map(|name| json!({ "name": name }));
     members[0]["office"] = json!("director");
     let term = json!({
@@ -515,7 +513,7 @@ fn a_pasted_agenda_is_numbered_once(server: &Server) {
 }
 
 fn survey_remarks_are_exported_in_the_workbook(server: &Server) {
-    let community = Community::with_roll(server, &roll());
+    let community = ListCommunity::with_roll(server, &roll());
     let list = publish_survey(&community, &json!([]));
     for remark in ["写错了", "先修路灯"] {
         let line = community.line(

@@ -4,34 +4,32 @@
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
-use crate::base::privacy::assert_not_leaked;
-use crate::governance::issues::{Raised, assign, leak};
-use crate::governance::named_lists::{Community, merge, name_of, phone_of};
-use crate::governance::petitions::with_code;
-use crate::governance::{meetings, terms};
+use crate::builders::attachments::{attach, pdf};
+use crate::builders::clock::wait_days;
+use crate::builders::consultations::{ListCommunity, name_of, phone_of};
+use crate::builders::drafts::DAY;
+use crate::builders::issues::{Raised, assign, leak};
+use crate::builders::sms::with_code;
+use crate::builders::{meetings, terms};
 use crate::stories;
+use crate::support::assertions::assert_not_leaked;
 use crate::support::server::{Answer, Person, Server};
+use crate::support::values::{merge, text};
 use crate::support::wait::wait_for;
-use crate::upkeep::retention::wait_days;
-use crate::voting::annexes::{attach, pdf};
 
 const ACCUSATION: &str = "司马贪了钱，电话13904319876";
 const HIDDEN: [(&str, &str); 2] = [("name", "司马"), ("phone", "13904319876")];
 
-fn text(value: &Value) -> &str {
-    value.as_str().unwrap()
-}
-
 /// A community with an operator and a supervisor.
 struct Fixture<'s> {
-    community: Community<'s>,
+    community: ListCommunity<'s>,
     operator: Person<'s>,
     supervisor: Person<'s>,
 }
 
 impl<'s> Fixture<'s> {
     fn new(server: &'s Server) -> Self {
-        let community = Community::new(server);
+        let community = ListCommunity::new(server);
         let operator = server.operator();
         Self { supervisor: operator.add_staff(&community.id, "supervisor"), community, operator }
     }
@@ -605,7 +603,7 @@ fn an_issue_retains_its_original_due_date_and_earlier_text(server: &Server) {
 }
 
 fn the_preview_of_an_entry_points_out_phone_numbers(server: &Server) {
-    let community = Community::new(server);
+    let community = ListCommunity::new(server);
     let find_numbers = |words: &str| {
         community.chair.post(&community.path("board/preview"), &json!({ "text": words })).ok(200)
     };
@@ -699,8 +697,8 @@ fn staff_who_can_undo_a_take_down_can_preview_the_removed_text(server: &Server) 
     let mark = fixture.take_entry_down(&posted["id"]).ok(200)["taken_down"].take();
     assert_eq!(mark["undoable_by"], everybody);
     let [taken_at, until] = ["at", "staff_undo_until"]
-        .map(|field| crate::voting::polls::time(mark[field].as_str().unwrap()));
-    assert_eq!(until - taken_at, 7 * crate::voting::polls::DAY);
+        .map(|field| crate::builders::drafts::time(mark[field].as_str().unwrap()));
+    assert_eq!(until - taken_at, 7 * DAY);
 
     // Reading the list is not logged, so it must not reveal a title that was taken down.
     assert_eq!(list_rows(&fixture), [json!([1, "", everybody]), json!([1, "", []])]);

@@ -3,149 +3,21 @@
 
 use serde_json::{Value, json};
 
+use crate::builders::clock::DAY;
+use crate::builders::open_polls::Open;
+use crate::builders::polls::{Announced, later, step};
+use crate::builders::rolls::{number, roll};
+use crate::builders::rulings;
+use crate::builders::terms::{SEVEN, TermCommunity, current, day, file, member, names};
 use crate::stories;
 use crate::support::pictures::PAPER;
-use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
-use crate::voting::casting::world::{Open, number, roll};
-use crate::voting::opening::{Announced, DAY, later};
-use crate::voting::rulings;
-
-/// Returns the date in China `days` days from now.
-pub(crate) fn day(server: &Server, days: i64) -> String {
-    let then =
-        jiff::Timestamp::from_second(server.now().as_second() + 8 * 3600 + days * 86_400).unwrap();
-    then.to_string()[..10].to_owned()
-}
-
-/// Returns the names of the members with the given standing, in list order.
-pub(crate) fn names<'t>(term: &'t Value, standing: &str) -> Vec<&'t str> {
-    let members =
-        term["members"].as_array().unwrap().iter().filter(|member| member["standing"] == standing);
-    members.map(|member| member["name"].as_str().unwrap()).collect()
-}
-
-pub(crate) fn current(reader: &Person<'_>, community: &str) -> Value {
-    reader.get(&format!("/api/v1/communities/{community}/terms")).ok(200)["items"][0].clone()
-}
-
-pub(super) fn member(term: &Value, name: &str) -> Value {
-    term["members"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .find(|member| member["name"] == name)
-        .unwrap()
-        .clone()
-}
+use crate::support::server::{PASSWORD, Person, Server, secret};
 
 /// Returns the term's open duties that are not tied to an event.
 fn duties(term: &Value) -> Vec<&str> {
     let open =
         term["outlook"]["duties"].as_array().unwrap().iter().filter(|duty| duty["event"].is_null());
     open.map(|duty| duty["duty"].as_str().unwrap()).collect()
-}
-
-/// A community whose committee was entered manually.
-pub(super) struct Community<'s> {
-    server: &'s Server,
-    pub(super) id: String,
-    pub(super) path: String,
-    /// The term as it was first entered.
-    pub(super) first: Value,
-    pub(super) term: String,
-}
-
-impl<'s> Community<'s> {
-    /// The first of `members` is the director. The term ends in `days_left` days.
-    pub(super) fn new(
-        server: &'s Server,
-        chair: &Person<'_>,
-        community: &str,
-        members: &[&str],
-        alternates: &[&str],
-        days_left: i64,
-    ) -> Self {
-        let entries =
-            |names: &[&str]| names.iter().map(|name| json!({ "name": name })).collect::<Value>();
-        let mut body = json!({ "starts_on": day(server, -400), "ends_on": day(server, days_left), "seats": members.len(),
-            "members": entries(members), "alternates": entries(alternates) });
-        body["members"][0]["office"] = json!("director");
-        let path = format!("/api/v1/communities/{community}");
-        let first = chair.post(&format!("{path}/terms"), &body).ok(201);
-        let term = format!("{path}/terms/{}", first["id"].as_str().unwrap());
-        Self { server, id: community.to_owned(), path, first, term }
-    }
-
-    pub(super) fn member_id(&self, name: &str) -> Value {
-        member(&self.first, name)["id"].clone()
-    }
-
-    pub(super) fn invite(&self, by: &Person<'_>, name: &str) -> String {
-        let made = by
-            .post(&format!("{}/invitations", self.term), &json!({ "member": self.member_id(name) }))
-            .ok(201);
-        secret(made["link"].as_str().unwrap())
-    }
-
-    pub(super) fn record(&self, by: &Person<'_>, kind: &str, name: &str) -> Answer {
-        by.post(
-            &format!("{}/events", self.term),
-            &json!({ "kind": kind, "member": self.member_id(name) }),
-        )
-    }
-
-    pub(super) fn hand_over(&self, by: &Person<'_>) -> Answer {
-        by.request("POST", &format!("{}/hand-over", self.term)).send()
-    }
-
-    pub(super) fn begin(&self, by: &Person<'_>, body: &Value) -> Answer {
-        by.post(&format!("{}/polls", self.term), body)
-    }
-
-    pub(super) fn has_access(&self, person: &Person<'_>) -> bool {
-        person.get(&self.path).status == 200
-    }
-
-    pub(super) fn correct_owner(&self, by: &Person<'_>, room: &str, owner: &Value) {
-        let units = by.get(&format!("{}/roll/units", self.path)).ok(200);
-        let unit = units["items"]
-            .as_array()
-            .unwrap()
-            .iter()
-            .find(|unit| unit.to_string().contains(&format!("\"{room}\"")))
-            .unwrap();
-        let path = format!("{}/roll/units/{}/correct", self.path, unit["id"].as_str().unwrap());
-        by.post(&path, &json!({ "owners": [owner], "reason": "核对产权证" })).ok(200);
-    }
-
-    pub(super) fn public(&self, rest: &str) -> String {
-        let answer = self.server.get(&format!("/api/v1/public/communities/{}/{rest}", self.id));
-        answer.ok(200).to_string()
-    }
-}
-
-pub(crate) fn step(chair: &Person<'_>, poll: &str, step: &str, body: &Value) -> Answer {
-    chair
-        .request("POST", &format!("{poll}/{step}"))
-        .header("If-Match", &chair.get(poll).etag())
-        .json(body)
-        .send()
-}
-
-pub(super) const SEVEN: [&str; 7] = ["张三", "李四", "王小明", "赵六", "孙七", "钱八", "陈九"];
-
-/// Builds a roll with the seven members in flats 101 to 107, then two alternates and a second flat
-/// for 李四. `replaced` assigns other owners to some rooms.
-pub(super) fn file(replaced: &[(u32, &str)]) -> String {
-    let mut file = String::from("楼栋,单元,房号,专有面积,权利人姓名,证件号码\n");
-    for (room, name) in (101..).zip(SEVEN.into_iter().chain(["冯十", "褚林", "李四"])) {
-        let (name, person) = match replaced.iter().find(|(other, _)| *other == room) {
-            Some((_, buyer)) => (*buyer, room + 100),
-            None => (name, if room == 110 { 102 } else { room }),
-        };
-        file.push_str(&format!("1,1,{room},80.00,{name},{}\n", number(person)));
-    }
-    file
 }
 
 fn staff_access_follows_the_handover_and_later_membership_changes(server: &Server) {
@@ -182,7 +54,8 @@ fn staff_access_follows_the_handover_and_later_membership_changes(server: &Serve
         );
     }
 
-    let community = Community::new(server, &leader, &community_id, &SEVEN, &["冯十", "褚林"], 1000);
+    let community =
+        TermCommunity::new(server, &leader, &community_id, &SEVEN, &["冯十", "褚林"], 1000);
     let now = |reader: &Person<'_>| current(reader, &community_id);
     assert_eq!(
         duties(&community.first),
@@ -258,10 +131,10 @@ fn staff_access_follows_the_handover_and_later_membership_changes(server: &Serve
     assert_eq!(member(&now(&wang), "李四")["unit"]["room"], "110");
 
     // The buyer of 赵六's flat registers.
-    crate::owners::claims::submit(
+    crate::builders::claims::submit(
         server,
         &community_id,
-        &crate::owners::claims::of("1-1-104", "吴兰", "13904310001"),
+        &crate::builders::claims::of("1-1-104", "吴兰", "13904310001"),
     );
     let claims = format!("{}/claims", community.path);
     let claim =
@@ -346,7 +219,7 @@ fn a_member_cannot_manage_their_own_recall_and_loses_the_seat_if_it_passes(serve
     let leader = operator.add_staff(&community_id, "chair");
     let supervisor = operator.add_staff(&community_id, "supervisor");
     let version = leader.import_roll(&community_id, roll(3).as_bytes())["id"].clone();
-    let community = Community::new(server, &leader, &community_id, &SEVEN[..5], &[], 1000);
+    let community = TermCommunity::new(server, &leader, &community_id, &SEVEN[..5], &[], 1000);
     let [director, deputy] =
         ["张三", "李四"].map(|name| server.accept_invitation(&community.invite(&leader, name)));
     community.hand_over(&director).ok(204);
@@ -390,9 +263,9 @@ fn a_member_cannot_manage_their_own_recall_and_loses_the_seat_if_it_passes(serve
     assert_eq!(state(), "withdrawn");
 
     // The same applies to an invitation from a subdistrict office employee.
-    let street = crate::accounts::offices::create(&operator, "street", "湖滨街道", None);
-    crate::accounts::offices::assign(&operator, &community_id, &street);
-    let employee = server.accept_invitation(&crate::accounts::offices::invite(&operator, &street));
+    let street = crate::builders::offices::create(&operator, "street", "湖滨街道", None);
+    crate::builders::offices::assign(&operator, &community_id, &street);
+    let employee = server.accept_invitation(&crate::builders::offices::invite(&operator, &street));
     let link = json!({ "secret": community.invite(&employee, SEVEN[2]) });
     let state = || server.post("/api/v1/invitations/look", &link).ok(200)["state"].take();
     assert_eq!(state(), "good");
@@ -408,8 +281,12 @@ fn a_member_cannot_manage_their_own_recall_and_loses_the_seat_if_it_passes(serve
     });
     deputy.post(&format!("{}/polls", community.path), &stranger).problem(422, "field_invalid");
 
-    let defence =
-        crate::voting::annexes::attach(&deputy, &community.path, "张三的申辩", PAPER.as_bytes());
+    let defence = crate::builders::attachments::attach(
+        &deputy,
+        &community.path,
+        "张三的申辩",
+        PAPER.as_bytes(),
+    );
     let recall = json!({
         "member": community.member_id("张三"),
         "grounds": "一年内缺席会议过半。",
@@ -524,7 +401,7 @@ fn major_matters_need_a_reason_during_re_election_and_are_refused_after_the_term
     let supervisor = operator.add_staff(&community_id, "supervisor");
     let version =
         json!({ "roll_version": chair.import_roll(&community_id, file(&[]).as_bytes())["id"] });
-    let community = Community::new(server, &chair, &community_id, &SEVEN[..6], &[], 20);
+    let community = TermCommunity::new(server, &chair, &community_id, &SEVEN[..6], &[], 20);
 
     let [first, second] = ["续聘", "再议续聘"].map(|title| {
         let item =
@@ -594,7 +471,7 @@ fn major_matters_need_a_reason_during_re_election_and_are_refused_after_the_term
             .contains("\"room\"")
     };
     assert!(has_flats(0));
-    Community::new(server, &caretaker, &community_id, &["冯十"], &[], 1000);
+    TermCommunity::new(server, &caretaker, &community_id, &["冯十"], &[], 1000);
     assert!(has_flats(0) && !has_flats(1));
     community.record(&caretaker, "resigned", "张三").problem(409, "term_replaced");
 }
@@ -603,7 +480,7 @@ fn two_polls_of_one_kind_in_a_year_get_different_titles(server: &Server) {
     let operator = server.operator();
     let community_id = operator.create_community("湖光小区");
     let chair = operator.add_staff(&community_id, "chair");
-    let community = Community::new(server, &chair, &community_id, &SEVEN, &[], 1000);
+    let community = TermCommunity::new(server, &chair, &community_id, &SEVEN, &[], 1000);
 
     let [first, second] = ["李四", "赵六"].map(|name| {
         let recall =

@@ -4,14 +4,14 @@ use std::io::{Cursor, Read as _};
 
 use serde_json::{Value, json};
 
-use crate::governance::named_lists::Community;
+use crate::builders::consultations::ListCommunity;
 use crate::support::cluster::Database;
+use crate::support::operator::{find_commands, find_doctors_line};
 use crate::support::server::{PASSWORD, Server, program};
 use crate::support::stamp_authority::{Behavior, StampAuthority};
 use crate::support::wait::wait_for;
-use crate::voting::time_stamps::{find_commands, find_doctors_line};
 
-fn post_notice(community: &Community<'_>, title: &str) -> Value {
+fn post_notice(community: &ListCommunity<'_>, title: &str) -> Value {
     community
         .chair
         .post(
@@ -24,7 +24,7 @@ fn post_notice(community: &Community<'_>, title: &str) -> Value {
 /// Saves an entry's evidence file and timestamps next to the authority's root certificate. Returns
 /// the file's path and the timestamps' file names.
 fn save_evidence(
-    community: &Community<'_>,
+    community: &ListCommunity<'_>,
     authority: &StampAuthority,
     entry: &Value,
 ) -> (String, Vec<String>) {
@@ -51,7 +51,7 @@ fn save_evidence(
 /// Waits until an entry's evidence has `count` timestamps, then checks them with the verifier and
 /// with the commands that it prints.
 fn await_stamps(
-    community: &Community<'_>,
+    community: &ListCommunity<'_>,
     authority: &StampAuthority,
     entry: &Value,
     count: usize,
@@ -74,7 +74,7 @@ fn boards_and_lists_are_timestamped_and_invalid_replies_are_discarded(postgres: 
     let authority = StampAuthority::new();
     authority.set_behavior(Behavior::IsDown);
     let server = Server::spawn_with(postgres, &["--tsa-url", &authority.url]);
-    let mut community = Community::new(&server);
+    let mut community = ListCommunity::new(&server);
     let first = post_notice(&community, "停水");
 
     let wait_for_failure = |failure: &str| {

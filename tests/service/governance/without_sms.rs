@@ -3,18 +3,18 @@
 
 use serde_json::{Value, json};
 
-use super::issues::leak;
-use super::list_evidence::assert_evidence_passes;
-use super::named_lists::{Community, id_number, name_of, phone_of};
-use super::petitions::with_code;
-use crate::owners::namesakes::import_without_ids;
+use crate::builders::browser::Browser;
+use crate::builders::consultations::{ListCommunity, id_number, name_of, phone_of};
+use crate::builders::evidence::assert_evidence_passes;
+use crate::builders::identity_checks::{announce, owner};
+use crate::builders::issues::leak;
+use crate::builders::nominations::{Election, form, unit};
+use crate::builders::open_polls::Open;
+use crate::builders::rolls::import_without_ids;
+use crate::builders::sms::with_code;
 use crate::stories;
-use crate::support::election::{Election, form, unit};
-use crate::support::identity_check::{announce, owner};
-use crate::support::owner::Browser;
 use crate::support::server::{Answer, Person, Server};
 use crate::support::wait::wait_for;
-use crate::voting::casting::world::Open;
 
 /// A member of staff who checks owners through the community's routes.
 struct Witness<'s> {
@@ -103,7 +103,7 @@ fn a_witness_cannot_nominate_an_owner_through_a_check(server: &Server) {
 }
 
 fn a_check_is_fresh_for_an_hour_and_can_sign_out_everywhere(server: &Server) {
-    let community = Community::new(server);
+    let community = ListCommunity::new(server);
     let teller = Witness::invite(&community.chair, &community.id, "teller");
     let phone = Browser::new(server, &community.id);
     let leave = |pass: &str| {
@@ -130,7 +130,7 @@ fn a_check_is_fresh_for_an_hour_and_can_sign_out_everywhere(server: &Server) {
 fn a_number_that_is_removed_after_a_check_is_notified() {
     let server = Server::spawn_with(None, &["--sms-templates", "4"]);
     server.wait_until(12);
-    let community = Community::new(&server);
+    let community = ListCommunity::new(&server);
     let teller = Witness::invite(&community.chair, &community.id, "teller");
     let phone = Browser::new(&server, &community.id);
     let remove = |pass: &str| phone.request("DELETE", "phone").header("Yepiao-Secret", pass).send();
@@ -146,7 +146,7 @@ fn a_number_that_is_removed_after_a_check_is_notified() {
 }
 
 fn a_checked_owner_reads_and_answers_a_recorded_vote_and_the_result_says_so(server: &Server) {
-    let mut community = Community::new(server);
+    let mut community = ListCommunity::new(server);
     let vote = community.draft(&json!({
         "purpose": "signed_vote",
         "title": "加装电梯",
@@ -193,7 +193,7 @@ fn a_checked_owner_reads_and_answers_a_recorded_vote_and_the_result_says_so(serv
 }
 
 fn a_checked_owner_starts_a_petition_that_no_witness_can_take_over(server: &Server) {
-    let community = Community::new(server);
+    let community = ListCommunity::new(server);
     let supervisor = Witness::invite(&server.operator(), &community.id, "supervisor");
     let [phone, other_phone] = [(); 2].map(|()| Browser::new(server, &community.id));
     let who = resident(101);

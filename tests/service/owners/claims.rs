@@ -3,66 +3,17 @@
 use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
-
-use crate::base::races::race_with_lock;
-use crate::owners::own_claims::sign_in;
-use crate::stories;
-use crate::support::election::Election;
-use crate::support::pictures::{GPS, PAPER, contains, photo};
-use crate::support::server::{Answer, PASSWORD, Person, Server};
 use yepiao::api::Rates;
+
+use crate::builders::claims::{Held, of, sign_in, submit};
+use crate::builders::nominations::Election;
+use crate::stories;
+use crate::support::pictures::{GPS, PAPER, contains, photo};
+use crate::support::races::race_with_lock;
+use crate::support::server::{PASSWORD, Person, Server};
 
 const ROLL: &str = "楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n\
     1,1,101,89.56,张三,990104194702218134,13904317788\n1,1,102,70.10,李四,990104196705178472,\n";
-
-/// The reference number and secret that a claimant receives.
-pub(crate) struct Held {
-    pub(crate) number: String,
-    pub(crate) secret: String,
-}
-
-pub(crate) fn of(unit: &str, name: &str, phone: &str) -> Value {
-    json!({
-        "unit": { "room": unit },
-        "name": name,
-        "phone": phone,
-        "basis": "certificate",
-        "note": "2021年买的二手房"
-    })
-}
-
-pub(crate) fn submit(server: &Server, community: &str, claim: &Value) -> Held {
-    let made =
-        server.post(&format!("/api/v1/public/communities/{community}/claims"), claim).ok(201);
-    Held {
-        number: made["number"].as_str().unwrap().into(),
-        secret: made["secret"].as_str().unwrap().into(),
-    }
-}
-
-impl Held {
-    fn path(&self) -> String {
-        format!("/api/v1/public/claims/{}", self.number)
-    }
-
-    pub(crate) fn asks(&self, server: &Server) -> Answer {
-        server.request("GET", &self.path()).header("Yepiao-Secret", &self.secret).send()
-    }
-
-    pub(crate) fn attaches(&self, server: &Server, kind: &str, bytes: &[u8]) -> Answer {
-        let path = format!("{}/files", self.path());
-        server.request("POST", &path).header("Yepiao-Secret", &self.secret).raw(kind, bytes).send()
-    }
-
-    fn remove_file(&self, server: &Server, file: &str) -> Answer {
-        let path = format!("{}/files/{file}", self.path());
-        server.request("DELETE", &path).header("Yepiao-Secret", &self.secret).send()
-    }
-
-    fn withdraw(&self, server: &Server) -> Answer {
-        server.request("DELETE", &self.path()).header("Yepiao-Secret", &self.secret).send()
-    }
-}
 
 fn a_claim_with_attachments_can_be_rejected_with_a_reason(server: &Server) {
     let operator = server.operator();

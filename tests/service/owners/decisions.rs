@@ -2,11 +2,10 @@
 
 use serde_json::{Value, json};
 
-use crate::owners::claims::{of, submit};
-use crate::support::election::{Election, form};
+use crate::builders::claims::{of, submit};
+use crate::builders::nominations::{Election, form};
+use crate::builders::sms::{is_told_of, received_messages};
 use crate::support::server::Server;
-use crate::voting::casting::remote::received_messages;
-use crate::voting::casting::world::is_told_of;
 
 /// Decides two nominations, two registrations and three objections. Returns the templates of all
 /// notices that were queued.

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::rolls::ZHANG;
+use crate::builders::rolls::ZHANG;
 use crate::stories;
 use crate::support::server::{Answer, Person, Server};
 

@@ -3,29 +3,16 @@
 
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use diesel::Connection as _;
 use diesel::connection::SimpleConnection as _;
 use serde_json::{Value, json};
 
+use crate::builders::polls::Announced;
+use crate::builders::rolls::large_roll;
 use crate::stories;
+use crate::support::database::execute;
 use crate::support::server::{PASSWORD, Person, Server};
 use crate::support::sqlite::connect_sqlite;
 use crate::support::wait::wait_for_some;
-use crate::voting::casting::size::large_roll;
-use crate::voting::opening::Announced;
-
-/// Runs SQL statements directly on the service's database.
-pub(crate) fn execute(server: &Server, statements: &str) {
-    match server.database().strip_prefix("sqlite:") {
-        Some(path) => connect_sqlite(path)
-            .batch_execute(&format!("BEGIN IMMEDIATE; {statements} COMMIT;"))
-            .unwrap(),
-        None => {
-            let mut connection = diesel::PgConnection::establish(server.database()).unwrap();
-            connection.batch_execute(&format!("BEGIN; {statements} COMMIT;")).unwrap();
-        }
-    }
-}
 
 /// Returns the number of flats on the roll, summed over its buildings.
 fn count_flats(person: &Person<'_>, community: &str) -> u64 {

@@ -4,11 +4,12 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
+use crate::builders::sms::reports;
 use crate::support::cluster::Database;
+use crate::support::database::alter;
 use crate::support::gateway::{Gateway, GatewayKey, Reply};
-use crate::support::server::{Answer, PASSWORD, Person, Server, program};
+use crate::support::server::{PASSWORD, Person, Server, program};
 use crate::support::wait::{Job, retry, wait_for, wait_for_round};
-use crate::voting::casting::world::alter;
 
 const PHONE: &str = "13804312345";
 
@@ -70,15 +71,6 @@ fn wait_for_state(chair: &Person<'_>, community: &str, state: &str) -> Value {
         let message = all.remove(0);
         if message["state"] == state { Ok(message) } else { Err(format!("not {state}: {message}")) }
     })
-}
-
-pub(crate) fn reports(server: &Server, id: &str, state: &str) -> Answer {
-    let body = json!({ "reports": [{ "id": id, "state": state }] });
-    server
-        .request("POST", "/api/v1/messages/reports")
-        .signed(&GatewayKey::demo())
-        .json(&body)
-        .send()
 }
 
 gateway_tests! {

@@ -2,59 +2,12 @@
 
 use serde_json::{Value, json};
 
+use crate::builders::drafts::{Stage, matter};
+use crate::builders::nominations::id_number;
+use crate::builders::notices::begun;
+use crate::builders::rolls::{answer_first_question, import_without_ids, list_questions};
 use crate::stories;
-use crate::support::election::id_number;
-use crate::support::server::{Answer, Person, Server};
-use crate::voting::notices::begun;
-use crate::voting::polls::{Stage, matter};
-
-/// Imports a file, accepting missing ID numbers and unknown owners, and returns the version's id.
-pub(crate) fn import_without_ids(chair: &Person<'_>, community: &str, file: &[u8]) -> String {
-    let import = chair.upload_roll(community, file);
-    let post = |path: &str, etag: &str, body: &Value| {
-        chair
-            .request("POST", &format!("{import}/{path}"))
-            .header("If-Match", etag)
-            .json(body)
-            .send()
-    };
-
-    let mut etag = "\"1\"".to_owned();
-    while let Some(cause) = chair.get(&format!("{import}/causes")).ok(200)["causes"].get(0) {
-        let id = cause["id"].as_str().unwrap();
-        let answer = if cause["code"] == "id_missing" {
-            let actions = json!([{ "action": "confirm", "code": "id_missing" }]);
-            post("causes/decisions", &etag, &json!({ "cause": id, "actions": actions }))
-        } else {
-            let question = chair.get(&format!("{import}/causes/question?cause={id}")).ok(200);
-            let body = json!({ "cause": id, "line": question["line"], "answer": "owner_unknown" });
-            post("causes/answers", &etag, &body)
-        };
-        assert_eq!(answer.status, 201, "{cause}: {}", answer.text);
-        etag = answer.etag();
-    }
-
-    let taken = post("take", &etag, &json!({}));
-    assert!(matches!(taken.status, 200 | 201), "{}", taken.text);
-    taken.ok(taken.status)["version"]["id"].as_str().unwrap().to_owned()
-}
-
-/// Returns the questions of the community at this path.
-pub(crate) fn list_questions(person: &Person<'_>, community: &str) -> Value {
-    person.request("POST", &format!("{community}/roll/namesakes/look")).send().ok(200)
-}
-
-/// Answers the first question of the community at this path.
-pub(crate) fn answer_first_question(
-    person: &Person<'_>,
-    community: &str,
-    mut answer: Value,
-) -> Answer {
-    let questions = list_questions(person, community);
-    answer["question"] = questions["items"][0]["id"].clone();
-    let body = json!({ "base": questions["base"], "answers": [answer] });
-    person.post(&format!("{community}/roll/namesakes/answers"), &body)
-}
+use crate::support::server::{Answer, Server};
 
 /// A community with a draft poll.
 struct Fixture<'s>(Stage<'s>);

@@ -3,11 +3,12 @@
 
 use serde_json::{Value, json};
 
+use crate::builders::drafts::matter;
+use crate::builders::nominations::{Election, Nominee, form, id_number, next_code, roll};
+use crate::builders::notices::{begun, filled, request_freeze, seen};
 use crate::stories;
-use crate::support::election::{Election, Nominee, form, id_number, next_code, roll};
 use crate::support::server::{Answer, PASSWORD, Server};
-use crate::voting::notices::{begun, encoded, filled, request_freeze, seen};
-use crate::voting::polls::matter;
+use crate::support::values::escaped;
 
 /// Builds a roll from rows of building, stairwell, room and name. Phone numbers start at
 /// 13900000001.
@@ -71,7 +72,7 @@ fn announce(election: &Election<'_>) -> Answer {
 }
 
 fn find_roll_entry(election: &Election<'_>, room: &str) -> Value {
-    election.server.get(&election.public(&format!("roll?room={}", encoded(room)))).ok(200)["voters"]
+    election.server.get(&election.public(&format!("roll?room={}", escaped(room)))).ok(200)["voters"]
         ["items"][0]
         .clone()
 }
@@ -285,7 +286,7 @@ fn invisible_characters_are_stripped_from_pasted_text(server: &Server) {
     let search = format!(
         "{}/nominations?q={}",
         election.path(),
-        encoded(&format!("\u{202d}{}\u{202c}", nominee.number))
+        escaped(&format!("\u{202d}{}\u{202c}", nominee.number))
     );
     assert_eq!(election.chair.get(&search).ok(200)["items"].as_array().unwrap().len(), 1);
 
@@ -305,7 +306,7 @@ fn invisible_characters_are_stripped_from_pasted_text(server: &Server) {
         "湖光小区 筹备组成立公告"
     );
     assert_eq!(
-        seen(&election.chair, &notice, &format!("place={}&seen=hangs", encoded(place))).ok(201)["place"],
+        seen(&election.chair, &notice, &format!("place={}&seen=hangs", escaped(place))).ok(201)["place"],
         "小区 东门"
     );
 

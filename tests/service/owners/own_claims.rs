@@ -3,65 +3,22 @@
 
 use serde_json::{Value, json};
 
-use crate::governance::named_lists::merge;
-use crate::governance::petitions::with_code;
-use crate::owners::claims::{Held, of, submit};
-use crate::owners::large::execute;
+use crate::builders::claims::{Held, confirm_phone_change, of, public_path, sign_in, submit};
+use crate::builders::nominations::Election;
+use crate::builders::sms::with_code;
 use crate::stories;
-use crate::support::election::{Election, unit};
+use crate::support::database::execute;
 use crate::support::pictures::PAPER;
 use crate::support::server::Server;
+use crate::support::values::merge;
 
 const NEW_PHONE: &str = "13904312468";
-
-fn public_path(election: &Election<'_>, rest: &str) -> String {
-    format!("/api/v1/public/communities/{}/{rest}", election.community)
-}
 
 fn verify_phone_number(server: &Server, election: &Election<'_>, phone: &str) -> Value {
     let body = json!({ "phone": phone });
     let proof =
         with_code(server, &public_path(election, "claims/code"), &body, phone, body.clone());
     server.post(&public_path(election, "claims/pass"), &proof).ok(201)
-}
-
-pub(crate) fn sign_in(
-    server: &Server,
-    election: &Election<'_>,
-    room: &str,
-    name: &str,
-    phone: &str,
-) -> String {
-    server.wait(61);
-    let owner = json!({ "unit": unit(room), "name": name });
-    let proof =
-        with_code(server, &public_path(election, "owner/code"), &owner, phone, owner.clone());
-    server.post(&public_path(election, "owner/pass"), &proof).ok(201)["secret"]
-        .as_str()
-        .unwrap()
-        .to_owned()
-}
-
-/// Confirms the newest claim as a change of number, and returns what the staff saw.
-pub(crate) fn confirm_phone_change(election: &Election<'_>) -> Value {
-    let claims = format!("/api/v1/communities/{}/claims", election.community);
-    let listed = election.chair.get(&claims).ok(200);
-    let path = format!(
-        "{claims}/{}",
-        listed["items"].as_array().unwrap().last().unwrap()["id"].as_str().unwrap()
-    );
-
-    let looked = election.chair.request("POST", &format!("{path}/look")).send();
-    let body =
-        json!({ "base": looked.ok(200)["base"], "becomes": "contact", "answer": "已经核对。" });
-    election
-        .chair
-        .request("POST", &format!("{path}/confirm"))
-        .header("If-Match", &looked.etag())
-        .json(&body)
-        .send()
-        .ok(200);
-    looked.ok(200)
 }
 
 fn open_with(claim: &Held, secret: &str) -> Held {

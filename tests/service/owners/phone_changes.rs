@@ -3,16 +3,15 @@
 
 use serde_json::{Value, json};
 
-use crate::governance::named_lists::{id_number, merge};
-use crate::governance::petitions::with_code;
-use crate::owners::claims::{of, submit};
+use crate::builders::claims::{of, submit};
+use crate::builders::consultations::id_number;
+use crate::builders::nominations::{self, Election, Nominee, form, with_check_digit};
+use crate::builders::polls::Announced;
+use crate::builders::sms::{is_told_of, received_messages, with_code};
 use crate::stories;
-use crate::support::election::{self, Election, Nominee, form, with_check_digit};
 use crate::support::server::{Answer, Person, Server};
+use crate::support::values::merge;
 use crate::support::wait::wait_for;
-use crate::voting::casting::remote::received_messages;
-use crate::voting::casting::world::is_told_of;
-use crate::voting::opening::Announced;
 
 const HEADINGS: &str = "楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n";
 const MEMBERS_PHONE: &str = "13904319999";
@@ -398,7 +397,7 @@ fn reviewers_see_when_a_nominee_was_verified_with_a_changed_phone_number(server:
         );
     };
 
-    let identity = json!({ "unit": election::unit("102"), "name": "李四" });
+    let identity = json!({ "unit": nominations::unit("102"), "name": "李四" });
     change(MEMBERS_PHONE);
     let body = merge(identity.clone(), &json!({ "form": form() }));
     let proof =
@@ -433,7 +432,7 @@ fn register_phone(server: &Server, election: &Election<'_>, phone: &str) {
 
 /// Submits a registration for flat 102, which the chair approves with the change `becomes`.
 fn register(server: &Server, election: &Election<'_>, name: &str, phone: &str, becomes: &str) {
-    let claim = merge(of("102", name, phone), &json!({ "unit": election::unit("102") }));
+    let claim = merge(of("102", name, phone), &json!({ "unit": nominations::unit("102") }));
     submit(server, &election.community, &claim);
 
     let community = format!("/api/v1/communities/{}", election.community);
@@ -449,7 +448,7 @@ fn register(server: &Server, election: &Election<'_>, name: &str, phone: &str, b
 
 /// Nominates an owner of flat 102 with a code.
 fn nominate(server: &Server, election: &Election<'_>, name: &str, phone: &str) -> Nominee {
-    let identity = json!({ "unit": election::unit("102"), "name": name });
+    let identity = json!({ "unit": nominations::unit("102"), "name": name });
     let body = merge(identity.clone(), &json!({ "form": form() }));
     let proof = with_code(server, &election.public("nominations/code"), &identity, phone, body);
 
@@ -514,7 +513,7 @@ fn a_new_owners_registration_adds_no_warning_at_publication(server: &Server) {
 
 fn a_registration_forged_by_staff_does_not_displace_the_real_owner(server: &Server) {
     let election = Election::nominating(server);
-    let body = json!({ "unit": election::unit("102"), "name": "李四", "form": form() });
+    let body = json!({ "unit": nominations::unit("102"), "name": "李四", "form": form() });
     let real = Nominee::of(&server.post(&election.public("nominations/forms"), &body).ok(201));
     let review = json!({ "verdict": "accept", "saw_document": true });
     election.does(&election.members[0], &real, "reviews", &review).ok(200);

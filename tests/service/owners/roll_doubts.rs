@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::namesakes::import_without_ids;
+use crate::builders::rolls::import_without_ids;
 use crate::stories;
 use crate::support::server::{Person, Server};
 

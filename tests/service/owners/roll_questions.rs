@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
+use crate::builders::nominations::with_check_digit;
 use crate::stories;
-use crate::support::election::with_check_digit;
 use crate::support::server::{Answer, Person, Server};
 
 /// Returns a valid ID number for the nth adult.

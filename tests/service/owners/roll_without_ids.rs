@@ -2,8 +2,8 @@
 
 use serde_json::{Value, json};
 
+use crate::builders::nominations::id_number;
 use crate::stories;
-use crate::support::election::id_number;
 use crate::support::server::{Person, Server};
 
 const AS_CONSOLE: &str = "?accept_without_ids=true";

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::base::routes::OVERLAPPING;
+use crate::builders::rolls::{OVERLAPPING, ZHANG};
 use crate::stories;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
 
@@ -10,7 +10,6 @@ fn sample(name: &str) -> Vec<u8> {
     std::fs::read(format!("{}/tests/data/huguang/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap()
 }
 
-pub(crate) const ZHANG: &str = "990104194702218134";
 const LI: &str = "990104196705178472";
 const WANG: &str = "99010419781216883X";
 

@@ -2,32 +2,17 @@
 
 use serde_json::json;
 
-use crate::owners::claims;
+use crate::builders::claims;
+use crate::builders::drafts::matter;
+use crate::builders::polls::Announced;
+use crate::builders::rolls::{CODED, explain};
+use crate::builders::trustees::make_key;
 use crate::stories;
-use crate::support::server::{Person, Server};
-use crate::voting::notices::encoded;
-use crate::voting::opening::{Announced, make_key};
-use crate::voting::polls::matter;
+use crate::support::server::Server;
+use crate::support::values::escaped;
 
-/// A roll in which one flat's use is a numeric code from another system.
-pub(crate) const CODED: &str = "房号,用途,面积,业主,身份证\n101,110,80,张三,990104194702218134\n102,商铺,70,李四,990104196705178472\n";
 const ROLL_WITH_PHASES: &str = "期数,楼栋,房号,面积,业主,身份证\n1,3,101,80,张三,990104194702218134\n2,3,101,70,李四,990104196705178472\n\
     2,8号别墅,,300,王五,99010419781216883X\n";
-
-/// Answers the first question of a new import for all its rows, and returns the decision's id.
-pub(crate) fn explain(chair: &Person<'_>, import: &str) -> String {
-    let cause = &chair.get(&format!("{import}/causes")).ok(200)["causes"][0];
-    let action = match cause["word"].as_str().unwrap() {
-        "****" => json!({ "action": "confirm", "code": "id_missing" }),
-        _ => json!({ "action": "fix", "column": "use", "text": "住宅" }),
-    };
-    let request =
-        chair.request("POST", &format!("{import}/causes/decisions")).header("If-Match", "\"1\"");
-    request.json(&json!({ "cause": cause["id"], "actions": [action] })).send().ok(201)["id"]
-        .as_str()
-        .unwrap()
-        .to_owned()
-}
 
 fn a_decision_about_a_word_is_remembered_per_community_and_can_be_undone(server: &Server) {
     let operator = server.operator();
@@ -78,11 +63,11 @@ fn phase_and_villa_names_are_preserved_from_import_to_voting_slip(server: &Serve
     for (typed, name) in [("2期3号楼101室", "李**"), ("一期3-101", "张**"), ("二期8号别墅", "王**")]
     {
         let found = server
-            .get(&format!("/api/v1/public/polls/{second}/roll?room={}", encoded(typed)))
+            .get(&format!("/api/v1/public/polls/{second}/roll?room={}", escaped(typed)))
             .ok(200);
         assert_eq!(found["voters"]["items"][0]["name"], name, "{typed}: {found}");
-        chair.get(&format!("{community}/roll/card?unit={}", encoded(typed))).ok(200);
-        let listed = chair.get(&format!("{community}/roll/units?q={}", encoded(typed))).ok(200);
+        chair.get(&format!("{community}/roll/card?unit={}", escaped(typed))).ok(200);
+        let listed = chair.get(&format!("{community}/roll/units?q={}", escaped(typed))).ok(200);
         assert_eq!(listed["items"].as_array().unwrap().len(), 1, "{typed}: {listed}");
     }
 
@@ -116,7 +101,7 @@ fn a_partial_file_uses_the_building_names_of_the_roll(server: &Server) {
     let one = "期数,楼栋,房号,面积,业主,身份证\n2,3,101,70,李四,990104196705178472\n";
     chair.import_roll(&community, one.as_bytes());
     let card = chair
-        .get(&format!("/api/v1/communities/{community}/roll/card?unit={}", encoded("二期3栋101")));
+        .get(&format!("/api/v1/communities/{community}/roll/card?unit={}", escaped("二期3栋101")));
     assert!(card.ok(200).to_string().contains(r#""building":"3""#), "{}", card.text);
 
     let take = chair.request(

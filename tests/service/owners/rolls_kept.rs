@@ -4,11 +4,11 @@ use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 
-use crate::base::routes::OVERLAPPING;
+use crate::builders::nominations::with_check_digit;
+use crate::builders::rolls::OVERLAPPING;
 use crate::support::cluster::Database;
-use crate::support::election::with_check_digit;
+use crate::support::operator::{reseal, rotate_vault_key};
 use crate::support::server::{Answer, PASSWORD, Person, Server};
-use crate::upkeep::durability::{reseal, rotate_vault_key};
 
 /// Returns the nth valid ID number.
 fn number(n: u32) -> String {

@@ -3,14 +3,13 @@
 
 use serde_json::{Value, json};
 
-use crate::governance::named_lists::id_number;
-use crate::governance::petitions::with_code;
+use crate::builders::browser::Browser;
+use crate::builders::clock::DAY;
+use crate::builders::consultations::id_number;
+use crate::builders::nominations::{codes, next_code};
+use crate::builders::sms::with_code;
 use crate::stories;
-use crate::support::election::{codes, next_code};
-use crate::support::owner::Browser;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
-
-const DAY: u32 = 86_400;
 
 fn unit(room: u32) -> Value {
     json!({ "building": "3", "stair": "1", "room": room.to_string() })

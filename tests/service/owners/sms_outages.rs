@@ -5,29 +5,15 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::{Arc, Barrier};
 
-use serde_json::{Value, json};
+use serde_json::json;
 
-use crate::owners::messages::reports;
-use crate::owners::sms_providers::count_rows;
+use crate::builders::sms::{reports, show_state};
+use crate::builders::tasks::list_tasks;
 use crate::support::cluster::Database;
+use crate::support::database::count_rows;
 use crate::support::gateway::{Gateway, Reply};
 use crate::support::server::{Person, Server};
 use crate::support::wait::wait_for;
-
-pub(super) fn show_state(server: &Server) -> Value {
-    server.get("/api/v1/public/sms").ok(200)
-}
-
-/// Returns the kinds of the tasks in the person's only community.
-pub(super) fn list_tasks(person: &Person<'_>) -> Vec<String> {
-    let work = person.get("/api/v1/work").ok(200);
-    work["communities"][0]["tasks"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|task| task["kind"].as_str().unwrap().to_owned())
-        .collect()
-}
 
 /// A community without a roll, where petitioners enter their own phone numbers.
 struct Fixture<'s> {

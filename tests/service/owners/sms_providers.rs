@@ -3,21 +3,21 @@
 use std::io::Write as _;
 use std::process::{Command, Stdio};
 
-use diesel::{Connection as _, PgConnection, RunQueryDsl as _};
 use serde_json::{Value, json};
 
-use crate::owners::sms_outages::{list_tasks, show_state};
+use crate::builders::clock::DAY;
+use crate::builders::nominations::{Election, form, id_number, roll};
+use crate::builders::open_polls::{Open, find_voter_by_room};
+use crate::builders::polls::{Announced, later};
+use crate::builders::sms::show_state;
+use crate::builders::sms_slips::{advance_to_noon, asks, send_sms_slip};
+use crate::builders::tasks::list_tasks;
 use crate::support::cluster::Database;
-use crate::support::election::{Election, form, id_number, roll};
+use crate::support::database::{alter, count_rows};
 use crate::support::gateway::Gateway;
 use crate::support::server::{CommandOutput, PASSWORD, Person, Server, program};
 use crate::support::sms_mock::{SmsMock, add_keys};
-use crate::support::sqlite::connect_sqlite;
 use crate::support::wait::{Job, wait_for, wait_for_round, wait_for_some};
-use crate::voting::casting::organiser::find_voter_by_room;
-use crate::voting::casting::remote::{advance_to_noon, asks, send_sms_slip};
-use crate::voting::casting::world::{Open, alter};
-use crate::voting::opening::{Announced, DAY, later};
 
 /// The phone number of every staff account.
 const PHONE: &str = "13804312345";
@@ -58,23 +58,6 @@ fn run_with_input(arguments: &[&str], input: &str) -> CommandOutput {
     let output = child.wait_with_output().unwrap();
     let text = |bytes| String::from_utf8(bytes).unwrap();
     CommandOutput { code: output.status.code(), out: text(output.stdout), err: text(output.stderr) }
-}
-
-/// Counts the rows of `TABLE WHERE …`.
-pub(crate) fn count_rows(server: &Server, rows: &str) -> i64 {
-    #[derive(diesel::QueryableByName)]
-    struct Counted {
-        #[diesel(sql_type = diesel::sql_types::BigInt)]
-        count: i64,
-    }
-
-    let query = diesel::sql_query(format!("SELECT count(*) AS count FROM {rows}"));
-    let url = server.database();
-    let counted: Counted = match url.strip_prefix("sqlite:") {
-        Some(path) => query.get_result(&mut connect_sqlite(path)).unwrap(),
-        None => query.get_result(&mut PgConnection::establish(url).unwrap()).unwrap(),
-    };
-    counted.count
 }
 
 impl Fixture {

@@ -2,7 +2,7 @@
 
 use std::time::{Duration, Instant};
 
-use crate::support::server::Server;
+use crate::support::server::{Answer, Server};
 
 /// Ends a test that hangs. It is far longer than any step takes, even on a busy machine.
 pub(crate) const HANG_LIMIT: Duration = Duration::from_secs(300);
@@ -90,4 +90,11 @@ pub(crate) fn wait_for_round(servers: &[&Server], jobs: &[Job]) {
     for (server, metric, target) in targets {
         wait_for_metric(server, metric, target);
     }
+}
+
+/// Retries while the service is busy, as the web app does.
+pub(crate) fn retry_while_busy(ask: impl Fn() -> Answer) -> Answer {
+    wait_for_some("the service is no longer busy", || {
+        Some(ask()).filter(|answer| !answer.text.contains(r#""code":"busy""#))
+    })
 }

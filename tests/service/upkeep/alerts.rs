@@ -7,16 +7,12 @@ use std::os::unix::fs::FileExt as _;
 
 use serde_json::Value;
 
+use crate::support::backups::rotate;
 use crate::support::cluster::Database;
 use crate::support::gateway::{Gateway, Reply};
+use crate::support::operator::read_metric;
 use crate::support::server::{Server, program};
 use crate::support::wait::wait_for;
-use crate::upkeep::backups::rotate;
-
-pub(super) fn read_metric(server: &Server, name: &str) -> Option<i64> {
-    let text = server.get("/metrics").text;
-    text.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' ')?.parse().ok())
-}
 
 fn next_webhook_message(webhook: &Gateway) -> String {
     let body = webhook.next().json();

@@ -8,17 +8,19 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 
-use crate::base::lists::rows;
-use crate::owners::claims::{of, submit};
+use crate::builders::claims::{of, submit};
+use crate::builders::nominations::{codes, next_code};
+use crate::builders::open_polls::Open;
+use crate::builders::papers::{Desk, tally, weight};
+use crate::builders::rolls::roll;
 use crate::stories;
 use crate::support::cluster::is_root;
-use crate::support::election::{codes, next_code};
+use crate::support::database::alter;
+use crate::support::exports::rows;
 use crate::support::gateway::{Gateway, Reply};
 use crate::support::pictures::{PAPER, photo};
 use crate::support::server::{Answer, PASSWORD, Person, Server, program};
 use crate::support::wait::wait_for;
-use crate::voting::casting::world::{Open, alter, roll};
-use crate::voting::paper::{Desk, tally, weight};
 
 const USAGE: &str = "/api/v1/system/usage";
 const LIMITS: &str = "/api/v1/system/limits";
@@ -615,7 +617,7 @@ fn an_unsent_staff_code_does_not_count_towards_the_quota() {
     gateway.answers([422; 10].map(Reply::Status));
     let chair = operator.add_staff(&operator.create_community("湖光小区"), "chair");
     assert_eq!(
-        crate::accounts::second_factor::admin(
+        crate::support::operator::admin(
             &server,
             &["second-factor", "on", "--sms-templates", "4"],
             ""

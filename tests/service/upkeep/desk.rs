@@ -2,10 +2,10 @@
 
 use serde_json::{Value, json};
 
-use crate::owners::claims;
+use crate::builders::claims;
+use crate::builders::drafts::{Stage, matter};
 use crate::stories;
 use crate::support::server::{Person, Server};
-use crate::voting::polls::{Stage, matter};
 
 const ROLL: &str = "楼栋,单元,房号,用途,专有面积,权利人姓名,证件号码,手机号\n\
     1,1,101,住宅,89.56,张三,990104194702218134,13904310001\n1,1,102,住宅,70.10,李四,990104196705178472,13904310002\n\
@@ -67,7 +67,7 @@ fn the_preparatory_group_notice_includes_its_formation_date(server: &Server) {
     });
     stage.chair.put(community, &stage.chair.get(community).etag(), &details).ok(200);
 
-    let (_, draft) = crate::voting::notices::begun(
+    let (_, draft) = crate::builders::notices::begun(
         &stage.chair,
         &stage.poll,
         &json!({ "kind": "group_formed" }),
@@ -188,7 +188,7 @@ fn the_flat_details_include_all_related_data_and_access_is_logged(server: &Serve
     let path = |unit: &str| {
         format!(
             "/api/v1/communities/{community}/roll/card?unit={}",
-            crate::base::lists::escaped(unit)
+            crate::support::values::escaped(unit)
         )
     };
 

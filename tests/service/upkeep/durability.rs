@@ -6,8 +6,9 @@ use std::sync::mpsc::{Sender, channel};
 
 use serde_json::{Value, json};
 
-use crate::base::routes::OVERLAPPING;
+use crate::builders::rolls::OVERLAPPING;
 use crate::support::cluster::{Database, programs};
+use crate::support::operator::{reseal, rotate_vault_key};
 use crate::support::server::{Answer, PASSWORD, Person, Server, program};
 use crate::support::sqlite::connect_sqlite;
 
@@ -392,44 +393,6 @@ fn audit_log_tampering_is_blocked_or_detected_sqlite() {
 #[ignore = "needs PostgreSQL"]
 fn audit_log_tampering_is_blocked_or_detected_postgres() {
     audit_log_tampering_is_blocked_or_detected(Some(Database::new()));
-}
-
-/// Adds a new current vault key to the secrets file, as an operator would. Returns a function that
-/// removes the old key.
-pub(crate) fn rotate_vault_key(server: &Server) -> impl FnOnce() + use<> {
-    let file = server.folder().join("secrets.toml");
-    let old = std::fs::read_to_string(&file).unwrap();
-    let more = server.folder().join("more.toml");
-    program(&["secrets", "--test", "--out", more.to_str().unwrap()]).ok();
-    let more = std::fs::read_to_string(more).unwrap();
-
-    let value = |text: &str| {
-        text.split("[vault.keys]\n").nth(1).unwrap().split('"').nth(3).unwrap().to_owned()
-    };
-    let today = old.split("current = \"").nth(1).unwrap().split('"').next().unwrap().to_owned();
-    let both = old.replacen(&format!("current = \"{today}\""), "current = \"next\"", 1).replacen(
-        "[vault.keys]\n",
-        &format!("[vault.keys]\n\"next\" = \"{}\"\n", value(&more)),
-        1,
-    );
-    std::fs::write(&file, &both).unwrap();
-
-    let without = both.replacen(&format!("\"{today}\" = \"{}\"\n", value(&old)), "", 1);
-    move || std::fs::write(&file, without).unwrap()
-}
-
-/// Runs `yepiao admin reseal` and returns its output.
-pub(crate) fn reseal(server: &Server) -> String {
-    let file = server.folder().join("secrets.toml");
-    program(&[
-        "admin",
-        "reseal",
-        "--database",
-        server.database(),
-        "--secrets-file",
-        file.to_str().unwrap(),
-    ])
-    .ok()
 }
 
 fn data_stays_readable_after_key_rotation(postgres: Option<Database>) {

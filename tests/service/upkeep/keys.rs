@@ -7,12 +7,12 @@ use diesel::Connection as _;
 use diesel::connection::SimpleConnection as _;
 use serde_json::Value;
 
-use crate::governance::issues::{Raised, leak};
-use crate::governance::named_lists::Community;
+use crate::builders::consultations::ListCommunity;
+use crate::builders::issues::{Raised, leak};
 use crate::support::cluster::Database;
+use crate::support::operator::{read_key, reseal, rotate_vault_key};
 use crate::support::server::{CommandOutput, PASSWORD, Server, program};
 use crate::support::sqlite::connect_sqlite;
-use crate::upkeep::durability::{reseal, rotate_vault_key};
 
 fn run(server: &Server, command: &[&str], secrets: &str) -> CommandOutput {
     let secrets = server.folder().join(secrets);
@@ -48,14 +48,6 @@ fn forget_keys(server: &Server) {
             diesel::PgConnection::establish(server.database()).unwrap().batch_execute(sql).unwrap();
         }
     }
-}
-
-/// The name and the value of the first key of a section.
-pub(crate) fn read_key(server: &Server, file: &str, ring: &str) -> (String, String) {
-    let text = fs::read_to_string(server.folder().join(file)).unwrap();
-    let parts: Vec<&str> =
-        text.split(&format!("[{ring}.keys]\n")).nth(1).unwrap().split('"').collect();
-    (parts[1].to_owned(), parts[3].to_owned())
 }
 
 fn read_finding(server: &Server, login: &str) -> Value {
@@ -170,7 +162,7 @@ fn a_missing_old_key_is_reported_but_does_not_prevent_startup() {
 fn a_changed_lookup_key_is_reported() {
     let server = Server::spawn(None);
     let login = server.operator().login;
-    Community::new(&server);
+    ListCommunity::new(&server);
 
     let file = server.folder().join("secrets.toml");
     let other = server.folder().join("other.toml");

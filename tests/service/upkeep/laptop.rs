@@ -1,51 +1,24 @@
 //! A service without SMS or a public address, and a computer that sleeps.
 
-use serde_json::{Value, json};
+use serde_json::json;
 
-use crate::governance::named_lists::Community;
-use crate::owners::large::execute;
-use crate::owners::namesakes::import_without_ids;
-use crate::support::election::Election;
+use crate::builders::clock::DAY;
+use crate::builders::consultations::ListCommunity;
+use crate::builders::nominations::Election;
+use crate::builders::notices::begun;
+use crate::builders::polls::{Announced, ROLL, edit_poll, later, publish_paper_poll};
+use crate::builders::tasks::{count_undelivered, list_kinds, read_list};
+use crate::builders::trustees::make_key;
+use crate::support::database::execute;
 use crate::support::server::{Answer, Server};
-use crate::upkeep::tasks::{count_undelivered, list_kinds, read_list};
-use crate::voting::notices::begun;
-use crate::voting::opening::{Announced, DAY, ROLL, later, make_key};
 
 fn start_laptop() -> Server {
     Server::spawn_with(None, &["--test-without", "sms,public-url"])
 }
 
-fn poll_body() -> Value {
-    let item = json!({ "type": "matter", "subject": "other_major", "title": "是否修水泵" });
-    json!({ "title": "业主大会", "items": [item] })
-}
-
-fn edit_poll(poll: &Announced<'_>, paper_only: Option<bool>) -> Answer {
-    let mut body = poll_body();
-    body["paper_only"] = json!(paper_only);
-
-    poll.chair.put(&poll.path, &poll.chair.get(&poll.path).etag(), &body)
-}
-
 fn freeze_voters(poll: &Announced<'_>) {
     let body = json!({ "made_by": "service", "because": "没有制作方" });
     poll.chair.post(&format!("{}/voters", poll.path), &body).ok(201);
-}
-
-/// Returns a paper-only poll whose roll is on display.
-pub(crate) fn publish_paper_poll<'s>(server: &'s Server, roll: &str) -> Announced<'s> {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
-    let version = import_without_ids(&chair, &community, roll.as_bytes());
-
-    let polls = format!("/api/v1/communities/{community}/polls");
-    let id = chair.post(&polls, &poll_body()).ok(201)["id"].as_str().unwrap().to_owned();
-    let poll = Announced { chair, community, path: format!("{polls}/{id}"), poll: id, waited: 0 };
-
-    edit_poll(&poll, Some(true)).ok(200);
-    poll.step("publish-roll", &json!({ "roll_version": version }));
-    poll
 }
 
 #[track_caller]
@@ -208,7 +181,7 @@ fn consultations_offer_phone_responses_only_when_available() {
 
     for (missing, is_online) in [("sms", true), ("sms,public-url", false)] {
         let server = Server::spawn_with(None, &["--test-without", missing]);
-        let community = Community::new(&server);
+        let community = ListCommunity::new(&server);
 
         for body in [&survey, &vote] {
             let list = community.draft(body);

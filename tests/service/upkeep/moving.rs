@@ -8,12 +8,12 @@ use diesel::dsl::sql;
 use diesel::sql_types::BigInt;
 use diesel::{Connection as _, PgConnection, RunQueryDsl as _};
 
-use crate::accounts::offices;
+use crate::builders::offices;
+use crate::builders::open_polls::Open;
+use crate::support::backups::rotate;
 use crate::support::cluster::Database;
 use crate::support::server::{CommandOutput, PASSWORD, Server, program};
 use crate::support::wait::wait_for;
-use crate::upkeep::backups::rotate;
-use crate::voting::casting::world::Open;
 
 fn run_move(source: &str, target: &Database) -> CommandOutput {
     program(&["move", "--database", source, "--to", target.url()])

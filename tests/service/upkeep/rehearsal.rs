@@ -1,19 +1,13 @@
 //! Tests rehearsals: practice copies of a community that are clearly marked and can be deleted
 //! without a trace.
 
-use std::collections::BTreeMap;
-
-use diesel::connection::SimpleConnection as _;
-use diesel::{Connection as _, RunQueryDsl as _};
 use serde_json::{Value, json};
 
-use crate::owners::claims;
+use crate::builders::claims;
+use crate::builders::drafts::{Stage, matter, rfc3339};
+use crate::builders::nominations::id_number;
 use crate::stories;
-use crate::support::election::id_number;
 use crate::support::server::{Person, Server};
-use crate::support::sqlite::connect_sqlite;
-use crate::support::wait::wait_for;
-use crate::voting::polls::{Stage, matter, rfc3339};
 
 /// Four flats of three voters: one owns two of them, and two own one together.
 fn roll() -> String {
@@ -28,120 +22,6 @@ fn roll() -> String {
         format!("3,2,{room},80,{name},{},1390431000{id},{share}\n", id_number(id))
     };
     format!("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号,份额\n{}", owners.map(row).concat())
-}
-
-/// Service-wide tables, which may still have rows after a community is deleted.
-pub(crate) const SERVICE_TABLES: [&str; 24] = [
-    "accounts",
-    "alerts",
-    "answers",
-    "audit_entries",
-    "chains",
-    "clock",
-    "code_limits",
-    "communities",
-    "database_identity",
-    "holiday_years",
-    "invitations",
-    "known_keys",
-    "public_url",
-    "refresh_tokens",
-    "restorations",
-    "schema_migrations",
-    "sessions",
-    "sign_in_attempts",
-    "sign_ins",
-    "sms_counts",
-    "sms_holds",
-    "sms_results",
-    "sms_signatures",
-    "used_nonces",
-];
-
-#[derive(diesel::QueryableByName)]
-struct Named {
-    #[diesel(sql_type = diesel::sql_types::Text)]
-    name: String,
-}
-
-#[derive(diesel::QueryableByName)]
-struct Counted {
-    #[diesel(sql_type = diesel::sql_types::BigInt)]
-    count: i64,
-}
-
-/// Runs a statement, then counts the rows of each table.
-pub(crate) fn tables(database: &str, statement: &str) -> BTreeMap<String, i64> {
-    macro_rules! counted {
-        ($connection:expr, $tables:expr) => {{
-            let mut connection = $connection;
-            connection.batch_execute(statement).unwrap();
-            let names: Vec<Named> = diesel::sql_query($tables).load(&mut connection).unwrap();
-            let count = |name: String| {
-                let counted: Counted =
-                    diesel::sql_query(format!("SELECT count(*) AS count FROM {name}"))
-                        .get_result(&mut connection)
-                        .unwrap();
-                (name, counted.count)
-            };
-            names.into_iter().map(|named| named.name).map(count).collect()
-        }};
-    }
-
-    match database.strip_prefix("sqlite:") {
-        Some(path) => {
-            counted!(
-                connect_sqlite(path),
-                "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%'"
-            )
-        }
-        None => counted!(
-            diesel::PgConnection::establish(database).unwrap(),
-            "SELECT tablename::text AS name FROM pg_tables WHERE schemaname = current_schema()"
-        ),
-    }
-}
-
-/// Turns a fully populated community into an expired rehearsal and asserts that all its data is
-/// deleted.
-pub(crate) fn assert_fully_erased(server: &Server, community: &str) {
-    let before = tables(server.database(), "SELECT 1");
-    let used = before.values().filter(|rows| **rows > 0).count();
-    assert!(used >= 45, "{used} tables have rows: {before:?}");
-
-    // Also populate the tables that the calling test did not use.
-    let over = format!(
-        "INSERT INTO releases SELECT id, id, 1 FROM slips;INSERT INTO slip_deliveries SELECT id, \
-         poll_id, number, id, 'post', issued_by, 1, issued_by, 1 FROM slips;INSERT INTO \
-         slip_deliveries_taken_back SELECT id, poll_id, 'other', handed_by, 1 FROM \
-         slip_deliveries;INSERT INTO door_visits SELECT id, poll_id, number, 0, how, slip_id, id, \
-         NULL, TRUE, NULL, handed_by, 1, 1, NULL FROM slip_deliveries LIMIT 1;INSERT INTO \
-         door_photos SELECT id, poll_id, '' FROM door_visits;INSERT INTO photo_rules SELECT \
-         poll_id, 'always' FROM door_visits;INSERT INTO box_ticks SELECT poll_id, number, 1 FROM \
-         door_visits;INSERT INTO ticked_stairs SELECT poll_id, '1', '1', 1, 1 FROM \
-         door_visits;INSERT INTO voter_reminders (poll_id, number, due_at, \
-         done) SELECT poll_id, number, 1, TRUE FROM door_visits;INSERT INTO stair_reminders \
-         SELECT poll_id, '1', '1', 1 FROM door_visits;INSERT INTO voter_requests SELECT id, \
-         poll_id, number, 'paper', TRUE, TRUE, 1, NULL, NULL, FALSE FROM door_visits;INSERT INTO \
-         named_lists (id, community_id, version, purpose, state, content, roll_id, created_at) \
-         SELECT id, community_id, 1, 'comments', 'closed', '{{}}', id, 1 FROM rolls;INSERT INTO \
-         list_lines SELECT id, id, 1, '', '', '', NULL, 1, 1 FROM rolls;INSERT INTO list_comments \
-         SELECT id, id, community_id, 1, NULL, 1, NULL FROM rolls;INSERT INTO list_tables SELECT \
-         id, '' FROM rolls;INSERT INTO sms_reports SELECT id, community_id, NULL, '', \
-         9000000000000, 9000000000000 FROM polls;INSERT INTO communities (id, version, name, \
-         address, rules, time_zone, created_at) VALUES ('real', 1, '另一个小区', '', 'national', \
-         'Asia/Shanghai', 1);INSERT INTO chains (id, next_seq, head) VALUES ('real', 0, \
-         '');UPDATE communities SET rehearsal_of = 'real', wipe_at = 1 WHERE id = '{community}'"
-    );
-    tables(server.database(), &over);
-    wait_for("the rehearsal is deleted", || {
-        tables(server.database(), "SELECT 1")["communities"] <= 1
-    });
-
-    // Count again, because the previous pass may have started before the deletion.
-    let mut left = tables(server.database(), "SELECT 1");
-    left.retain(|name, rows| *rows > 0 && !SERVICE_TABLES.contains(&name.as_str()));
-    assert_eq!(left, BTreeMap::new());
 }
 
 fn a_rehearsal_copies_the_flats_but_not_the_real_owners(server: &Server) {

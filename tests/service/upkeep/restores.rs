@@ -2,12 +2,12 @@
 
 use serde_json::json;
 
-use crate::governance::issues::{Raised, leak};
-use crate::governance::named_lists::merge;
+use crate::builders::issues::{Raised, leak};
 use crate::support::cluster::Database;
+use crate::support::operator::read_metric;
 use crate::support::server::{PASSWORD, Server, program};
+use crate::support::values::merge;
 use crate::support::wait::wait_for;
-use crate::upkeep::alerts::read_metric;
 
 /// Raises an issue and posts a notice. Returns their numbers.
 fn create_issue_and_notice(server: &Server, community: &str, chair: &str) -> [u64; 2] {

@@ -4,32 +4,21 @@
 use ring::{digest, hmac};
 use serde_json::{Value, json};
 
-use crate::accounts::offices;
-use crate::owners::claims;
-use crate::owners::rolls_brought::CODED;
+use crate::builders::clock::{DAY, wait_days};
+use crate::builders::erasure::{SERVICE_TABLES, begins_from_an_erased_poll};
+use crate::builders::nominations::id_number;
+use crate::builders::open_polls::Open;
+use crate::builders::rolls::{CODED, roll};
+use crate::builders::{claims, offices};
 use crate::stories;
+use crate::support::database::{count_tables, tables};
 use crate::support::pictures::PAPER;
 use crate::support::server::{PASSWORD, Person, Server, program};
 use crate::support::wait::wait_for;
-use crate::upkeep::rehearsal::{SERVICE_TABLES, tables};
-use crate::voting::casting::world::{Open, roll};
-use crate::voting::opening::DAY;
 
 /// The files that contain per-voter data.
 const FILES: [&str; 5] =
     ["record", "people.bel", "area.bel", "opening/people.json", "opening/area.json"];
-
-/// Advances the clock by `days` and signs the user in again.
-pub(crate) fn wait_days<'s>(server: &'s Server, person: &mut Person<'s>, days: u32) {
-    (0..days / 40).for_each(|_| server.wait(40 * DAY));
-    server.wait(days % 40 * DAY + 1);
-    *person = server.sign_in(&person.login, PASSWORD);
-}
-
-pub(crate) fn count_rows<const N: usize>(server: &Server, names: [&str; N]) -> [i64; N] {
-    let all = tables(server.database(), "SELECT 1");
-    names.map(|name| all[name])
-}
 
 fn find_task(person: &Person<'_>, kind: &str) -> Option<Value> {
     let work = person.get("/api/v1/work").ok(200);
@@ -204,7 +193,7 @@ fn erasure_is_announced_first_and_skips_data_on_hold_or_in_use(server: &Server) 
                 if line.contains("业主丙") {
                     format!(
                         "1,1,102,82.00,{name},{},{phone}",
-                        crate::support::election::id_number(phone[10..].parse().unwrap())
+                        id_number(phone[10..].parse().unwrap())
                     )
                 } else {
                     line.to_owned()
@@ -224,7 +213,7 @@ fn erasure_is_announced_first_and_skips_data_on_hold_or_in_use(server: &Server) 
     let running = chair
         .post(
             &at("polls"),
-            &json!({ "title": "再次表决", "items": [crate::voting::polls::matter("换物业")] }),
+            &json!({ "title": "再次表决", "items": [crate::builders::drafts::matter("换物业")] }),
         )
         .ok(201);
     let publish = chair
@@ -232,7 +221,7 @@ fn erasure_is_announced_first_and_skips_data_on_hold_or_in_use(server: &Server) 
     publish.header("If-Match", "\"1\"").json(&json!({ "roll_version": second })).send().ok(200);
 
     let kept = ["ballots", "poll_voters", "roll_units", "roll_contacts", "file_contents"];
-    assert_eq!(count_rows(server, kept), [1, 4, 6, 4, 2]);
+    assert_eq!(count_tables(server, kept), [1, 4, 6, 4, 2]);
 
     // Nothing is announced before the last 30 days of the three years.
     wait_days(server, &mut chair, 3 * 365 - 62);
@@ -272,7 +261,7 @@ fn erasure_is_announced_first_and_skips_data_on_hold_or_in_use(server: &Server) 
 
     wait_days(server, &mut chair, 29);
     wait_for("the claim is announced too", || upcoming(&chair).len() == 3);
-    assert_eq!(count_rows(server, kept), [1, 4, 6, 4, 3]);
+    assert_eq!(count_tables(server, kept), [1, 4, 6, 4, 3]);
     assert_eq!(chair.get(&record).status, 200);
     assert_eq!(
         chair.request("POST", &format!("{claim}/look")).send().ok(200)["claimant"]["name"],
@@ -282,7 +271,7 @@ fn erasure_is_announced_first_and_skips_data_on_hold_or_in_use(server: &Server) 
     let import = chair.upload_roll(&community, CODED.as_bytes());
     wait_days(server, &mut chair, 3);
     wait_for("all is erased", || upcoming(&chair).is_empty());
-    assert_eq!(count_rows(server, kept), [0, 0, 5, 3, 0]);
+    assert_eq!(count_tables(server, kept), [0, 0, 5, 3, 0]);
     chair.get(&record).problem(410, "erased");
 
     let voters = |version: &str| chair.get(&at(&format!("roll/versions/{version}/voters")));
@@ -312,7 +301,7 @@ fn erasure_is_announced_first_and_skips_data_on_hold_or_in_use(server: &Server) 
     assert_eq!(json!(phones), json!([["13804310000"], ["13904310002"], [], []]));
 
     assert!(open.begin(&open.voters[0]).status < 500);
-    crate::voting::next_vote::begins_from_an_erased_poll(&chair, &open.poll.path, &newest);
+    begins_from_an_erased_poll(&chair, &open.poll.path, &newest);
 
     wait_days(server, &mut chair, 30);
     wait_for("the import is announced", || find_task(&chair, "erasures").is_some());
@@ -377,7 +366,7 @@ fn erases_only_the_named_community(server: &Server) {
     chair.request("DELETE", &at("/retention/hold")).send().ok(204);
 
     assert!(erase(&["--confirm", "湖光小区"]).ok().contains("only to it (1)"));
-    assert_eq!((counts(), count_rows(server, ["communities", "memberships"])), (before, [1, 1]));
+    assert_eq!((counts(), count_tables(server, ["communities", "memberships"])), (before, [1, 1]));
     assert_eq!(
         (chair.get("/api/v1/me").status, server.try_sign_in(&chair.login, PASSWORD).status),
         (401, 401)

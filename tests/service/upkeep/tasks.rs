@@ -3,71 +3,27 @@
 
 use serde_json::{Value, json};
 
-use crate::accounts::offices::{read_first_row, supervise};
-use crate::base::routes::OVERLAPPING;
-use crate::governance::issues::{Raised, leak};
-use crate::governance::meetings::step;
-use crate::governance::terms::{current, day};
+use crate::builders::clock::{DAY, wait_days};
+use crate::builders::drafts::{ROLL, Stage, election, matter, time};
+use crate::builders::issues::{Raised, leak};
+use crate::builders::meetings::step;
+use crate::builders::nominations::{Election, form};
+use crate::builders::notices::{
+    begun, filled, freeze_notice, record_posting, request_freeze, seen,
+};
+use crate::builders::offices::{read_first_row, supervise};
+use crate::builders::open_polls::Open;
+use crate::builders::papers::Desk;
+use crate::builders::polls::{Announced, BOARDS};
+use crate::builders::rolls::OVERLAPPING;
+use crate::builders::tasks::{count_undelivered, find_task, list_kinds, read_list};
+use crate::builders::terms::{current, day};
+use crate::builders::trustees::make_key;
 use crate::stories;
-use crate::support::election::{Election, form};
+use crate::support::database::alter;
 use crate::support::server::{PASSWORD, Person, Server};
+use crate::support::values::escaped;
 use crate::support::wait::wait_for;
-use crate::upkeep::retention::wait_days;
-use crate::voting::casting::world::{Open, alter};
-use crate::voting::notices::{begun, encoded, filled, request_freeze, seen};
-use crate::voting::opening::{Announced, BOARDS, DAY, make_key};
-use crate::voting::paper::Desk;
-use crate::voting::polls::{ROLL, Stage, election, matter, time};
-
-/// Fetches the task list and asserts that its keys are unique.
-pub(crate) fn read_list(person: &Person<'_>, community: &str) -> Value {
-    let list = person
-        .get(&format!("/api/v1/communities/{}/tasks", community.rsplit('/').next().unwrap()))
-        .ok(200);
-    let keys: Vec<&str> = list["tasks"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|task| task["key"].as_str().unwrap())
-        .collect();
-    assert_eq!(
-        keys.iter().collect::<std::collections::BTreeSet<_>>().len(),
-        keys.len(),
-        "{keys:?}"
-    );
-    list
-}
-
-/// Returns the kinds of the user's own required tasks, in order.
-pub(crate) fn list_kinds(list: &Value) -> Vec<&str> {
-    let own = list["tasks"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .filter(|task| task["mine"] == true && task["urgency"] != "optional");
-    own.map(|task| task["kind"].as_str().unwrap()).collect()
-}
-
-#[track_caller]
-pub(crate) fn find_task<'l>(list: &'l Value, kind: &str) -> &'l Value {
-    let found = list["tasks"].as_array().unwrap().iter().find(|task| task["kind"] == kind);
-    found.unwrap_or_else(|| panic!("no {kind} in {list}"))
-}
-
-pub(crate) fn count_undelivered(person: &Person<'_>, community: &str) -> Value {
-    find_task(&read_list(person, community), "deliveries")["count"].clone()
-}
-
-pub(crate) fn freeze_notice(chair: &Person<'_>, poll: &str, kind: &str) -> String {
-    let (notice, draft) = begun(chair, poll, &json!({ "kind": kind }));
-    chair.put(&notice, "\"1\"", &filled(&draft, &json!(["大门"]))).ok(200);
-    request_freeze(chair, &notice, "\"2\"").ok(200);
-    notice
-}
-
-pub(crate) fn record_posting(chair: &Person<'_>, notice: &str) {
-    seen(chair, notice, &format!("place={}&seen=hangs", encoded("大门"))).ok(201);
-}
 
 /// Records a sitting committee of five whose last member resigned `days` ago. Returns the term's
 /// path.
@@ -225,7 +181,7 @@ fn blocking_tasks_come_first_in_the_task_list_and_the_office_overview(server: &S
 
     let (notice, _) = poll.notice();
     for place in BOARDS {
-        seen(&poll.chair, &notice, &format!("place={}&seen=hangs", encoded(place))).ok(201);
+        seen(&poll.chair, &notice, &format!("place={}&seen=hangs", escaped(place))).ok(201);
     }
     let office = supervise(server, &community);
 

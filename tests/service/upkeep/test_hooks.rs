@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::support::election::{Election, codes};
+use crate::builders::nominations::{Election, codes};
 use crate::support::server::{Server, program};
 
 #[test]

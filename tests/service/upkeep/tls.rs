@@ -6,9 +6,9 @@ use std::net::TcpListener;
 use std::path::PathBuf;
 use std::process::{Child, ChildStdout, Command, Stdio};
 
+use crate::support::backups::{rotate, wrap_tool};
 use crate::support::cluster::{is_root, programs};
 use crate::support::server::program;
-use crate::upkeep::backups::{rotate, wrap_tool};
 
 /// Starts a local cluster that requires TLS and a password. Its first certificate is for
 /// `localhost` and signed by `ca.crt`. Each line on standard input names a certificate to switch

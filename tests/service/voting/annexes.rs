@@ -6,25 +6,15 @@ use std::io::{Cursor, Write as _};
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
+use crate::builders::attachments::{attach, pdf, upload};
+use crate::builders::clock::wait_days;
+use crate::builders::drafts::{ROLL, Stage, matter};
+use crate::builders::notices::{begun, filled, request_freeze};
 use crate::stories;
 use crate::support::pictures::{GPS, PAPER, contains, photo};
-use crate::support::server::{Answer, Person, Server};
+use crate::support::server::{Answer, Server};
+use crate::support::values::escaped;
 use crate::support::wait::wait_for;
-use crate::upkeep::retention::wait_days;
-use crate::voting::notices::{begun, encoded, filled, request_freeze};
-use crate::voting::polls::{ROLL, Stage, matter};
-
-/// Uploads a file to the community at the given path. The content type is always PDF, as it would
-/// be for a renamed file.
-fn upload(person: &Person<'_>, community: &str, file: &[u8]) -> Answer {
-    person.request("POST", &format!("{community}/annexes")).raw("application/pdf", file).send()
-}
-
-/// Uploads a file and returns an attachment that refers to it.
-pub(crate) fn attach(person: &Person<'_>, community: &str, title: &str, file: &[u8]) -> Value {
-    let stored = upload(person, community, file).ok(201);
-    json!({ "title": title, "sha256": stored["sha256"], "bytes": stored["bytes"] })
-}
 
 fn path_of(annex: &Value) -> String {
     format!("/annexes/{}", annex["sha256"].as_str().unwrap())
@@ -97,11 +87,6 @@ fn an_unsupported_file_is_rejected_with_advice(server: &Server) {
     upload(&chair, &community, &padded(10 << 20)).ok(201);
     let refusal = upload(&chair, &community, &padded((10 << 20) + 1)).problem(413, "too_large");
     assert!(refusal["detail"].as_str().unwrap().contains("分成几份"), "{refusal}");
-}
-
-/// Builds a PDF that is made unique by `words`.
-pub(crate) fn pdf(words: &str) -> Vec<u8> {
-    PAPER.replace("trailer", &format!("% {words}\ntrailer")).into_bytes()
 }
 
 /// Builds a poll with attachments on the poll itself, a proposal, a choice and an option.
@@ -203,8 +188,8 @@ fn the_announcement_freezes_and_publishes_attachments(server: &Server) {
     let file = stage.public(&path_of(&contract));
     let name = format!(
         "inline; filename=\"annex.pdf\"; filename*=UTF-8''{}%5F%5F{}%5F.pdf",
-        encoded("合同"),
-        encoded("草案")
+        escaped("合同"),
+        escaped("草案")
     );
     assert_eq!(
         (file.header("content-type"), file.header("content-disposition")),

@@ -2,8 +2,8 @@
 
 use serde_json::{Value, json};
 
+use crate::builders::nominations::{Election, Nominee, form, id_number, next_code};
 use crate::stories;
-use crate::support::election::{Election, Nominee, form, id_number, next_code};
 use crate::support::server::{Answer, Server};
 
 fn nominate_all<'s>(server: &'s Server, names: &[&str]) -> Election<'s> {

@@ -3,16 +3,17 @@
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
-use crate::governance::terms::{day, step};
+use crate::builders::clock::DAY;
+use crate::builders::open_polls::Open;
+use crate::builders::papers::{Desk, weight};
+use crate::builders::polls::{Announced, later, step};
+use crate::builders::rolls::roll;
+use crate::builders::tasks::read_list;
+use crate::builders::terms::day;
 use crate::stories;
 use crate::support::pictures::PAPER;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
-use crate::upkeep::tasks::read_list;
-use crate::voting::casting::world::{Open, roll};
-use crate::voting::opening::{Announced, later};
-use crate::voting::paper::{Desk, weight};
 
-const DAY: u32 = 24 * 3600;
 const OFFERS: [&str; 3] = ["绿园物业", "万家物业", "安居物业"];
 const NONE_OF_THESE: &str = "都不同意";
 

@@ -3,16 +3,16 @@
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 
-use crate::governance::terms::step;
-use crate::owners::large::execute;
+use crate::builders::clock::DAY;
+use crate::builders::disclosure::verify_record;
+use crate::builders::notices::{freeze_notice, seen};
+use crate::builders::open_polls::{DetachedPoll, Open};
+use crate::builders::papers::Desk;
+use crate::builders::polls::{ROLL, later, publish_paper_poll, step};
+use crate::builders::trustees::make_key;
+use crate::support::database::execute;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
-use crate::upkeep::laptop::publish_paper_poll;
-use crate::upkeep::tasks::freeze_notice;
-use crate::voting::casting::world::{DetachedPoll, Open};
-use crate::voting::disclosure::verify_record;
-use crate::voting::notices::{encoded, seen};
-use crate::voting::opening::{DAY, ROLL, later, make_key};
-use crate::voting::paper::Desk;
+use crate::support::values::escaped;
 
 const LAPTOP: &[&str] = &["--test-without", "public-url"];
 const SERVER: &[&str] = &[];
@@ -190,12 +190,12 @@ fn a_clock_far_behind_cannot_backdate_a_display_period() {
     let roll = json!({ "roll_version": versions.ok(200)["items"][0]["id"] });
 
     let server = server.restarted_at(today - days(12));
-    let draft = json!({ "title": "临时会议", "items": super::paper::matter() });
+    let draft = json!({ "title": "临时会议", "items": crate::builders::papers::matter() });
     let id = sign_in(&server, CHAIR).post(&polls, &draft).ok(201)["id"].take();
     let path = format!("{polls}/{}", id.as_str().unwrap());
     let publish = || step(&sign_in(&server, CHAIR), &path, "publish-roll", &roll);
     let post = || {
-        seen(&sign_in(&server, CHAIR), &notice, &format!("place={}&seen=hangs", encoded("大门")))
+        seen(&sign_in(&server, CHAIR), &notice, &format!("place={}&seen=hangs", escaped("大门")))
     };
 
     publish().problem(503, "clock_doubted");
@@ -221,7 +221,7 @@ fn a_posting_before_its_notice_points_to_the_clock() {
     let server = server.restarted_at(today - days(12));
     confirm(&server, OPERATOR).ok(204);
 
-    let query = format!("place={}&seen=hangs", encoded("大门"));
+    let query = format!("place={}&seen=hangs", escaped("大门"));
     let refusal = seen(&sign_in(&server, CHAIR), &notice, &query).text;
     assert!(refusal.contains("请核对电脑的时间"), "{refusal}");
 }

@@ -2,41 +2,20 @@
 //! record with their own clients, then sign and decrypt the tally. The final record must pass both
 //! the library's audit and `belenios-tool`.
 
-use std::io::Cursor;
-
 use serde_json::{Value, json};
-use yepiao::crypto::hash::Digest;
-use yepiao::election::json::to_canonical;
-use yepiao::election::log::closing::Closing;
-use yepiao::election::record::{AuditedRecord, Record, RecordStage, ToDecrypt, audit};
+use yepiao::election::record::RecordStage;
 
-use crate::governance::terms::step;
+use crate::builders::clock::DAY;
+use crate::builders::counting::verify_with_belenios;
+use crate::builders::notices::begun;
+use crate::builders::open_polls::Open;
+use crate::builders::polls::step;
+use crate::builders::tasks::{find_task, read_list};
+use crate::builders::trustees::{TRUSTEES, falsify_share};
 use crate::stories;
-use crate::support::server::{Answer, Person, Server, program};
+use crate::support::server::{Server, program};
 use crate::support::sqlite::connect_sqlite;
-use crate::support::wait::{Job, retry, wait_for_round};
-use crate::tool::Tool;
-use crate::upkeep::tasks::{find_task, read_list};
-use crate::voting::casting::world::{Open, rng};
-use crate::voting::notices::begun;
-use crate::voting::opening::{Program, TRUSTEES};
-
-const DAY: u32 = 24 * 3600;
-
-/// Verifies the archive independently of `yepiao verify`. The tests can run without Belenios, but
-/// CI fails if it is not installed.
-fn verify_with_belenios(archive: &std::path::Path) {
-    for tool in Tool::installed() {
-        tool.agrees(archive).unwrap();
-    }
-}
-
-/// Replaces one decryption factor with another, so that the share is well-formed but invalid.
-pub(crate) fn falsify_share(share: &str) -> String {
-    let parsed: Value = serde_json::from_str(share).unwrap();
-    let factor = |at: usize| parsed["people"]["decryption_factors"][0][at].as_str().unwrap();
-    share.replacen(factor(0), factor(1), 1)
-}
+use crate::support::wait::{Job, wait_for_round};
 
 /// Corrupts the strong proof, leaving both partial decryptions intact.
 fn with_invalid_strong_proof(share: &str) -> String {
@@ -65,155 +44,7 @@ fn count_voters_with_secrets(database: &str) -> i64 {
     left.unwrap().count
 }
 
-impl Program {
-    pub(crate) fn signature_body(&mut self, what: &ToDecrypt) -> Value {
-        self.custody.lock(&what.statement).unwrap();
-        let signed = self.custody.sign(what, &mut rng()).unwrap();
-        json!({
-            "secret": self.secret,
-            "signature": String::from_utf8(to_canonical(&signed).unwrap()).unwrap()
-        })
-    }
-
-    /// Signs the closing statement and submits the signature.
-    pub(crate) fn submit_signature(&mut self, server: &Server, what: &ToDecrypt) -> Answer {
-        server.post("/api/v1/public/trustee/signature", &self.signature_body(what))
-    }
-
-    /// Computes the partial decryptions of the headcount and area tallies.
-    pub(crate) fn compute_share(&mut self, what: &ToDecrypt, closing: &Closing) -> String {
-        String::from_utf8(self.custody.decrypt(what, closing, &mut rng()).unwrap()).unwrap()
-    }
-
-    pub(crate) fn gives(&self, server: &Server, share: &str) -> Answer {
-        server
-            .post("/api/v1/public/trustee/share", &json!({ "secret": self.secret, "share": share }))
-    }
-}
-
 impl Open<'_> {
-    /// Casts a ballot for a voter whose identity is confirmed by `witness`.
-    pub(crate) fn votes(&self, witness: &Person<'_>, voter: usize, choice: usize, seed: u8) {
-        let voter = &self.voters[voter];
-        let ballot = self.ballot(voter, choice, seed);
-        let hints = self.hints(&ballot);
-        self.cast(&self.token(witness, voter), &ballot, Some(&hints)).ok(201);
-    }
-
-    /// Advances the clock past the close of voting and waits for the encrypted tally.
-    pub(crate) fn ends(&mut self, beside: Option<&Server>) {
-        if let Some(beside) = beside {
-            beside.wait(10 * DAY);
-        }
-        self.poll.wait(self.server, 10 * DAY);
-        self.poll.comes_to("closed");
-        self.count_comes_to("signing");
-    }
-
-    pub(crate) fn count(&self) -> Value {
-        self.server.get(&self.path("count")).ok(200)
-    }
-
-    #[track_caller]
-    pub(crate) fn count_comes_to(&self, stage: &str) {
-        retry(|| {
-            self.server.run_jobs_if_simulated();
-
-            let count = self.count();
-            if count["stage"] == stage { Ok(()) } else { Err(format!("not {stage}: {count}")) }
-        });
-    }
-
-    /// Downloads the public record and asserts that it passes the audit.
-    #[track_caller]
-    pub(crate) fn record(&self, stage: RecordStage) -> AuditedRecord {
-        let answer = self.server.get(&self.path("record"));
-        assert_eq!(
-            (answer.status, answer.header("content-type")),
-            (200, Some("application/zip")),
-            "{}",
-            answer.text
-        );
-
-        let record = Record::open(Cursor::new(answer.bytes)).unwrap();
-        let audited = audit(&record, &mut |_| {});
-        let wrong: Vec<String> = audited
-            .report
-            .checks
-            .iter()
-            .flat_map(|ran| &ran.findings)
-            .map(|f| format!("{f:?}"))
-            .collect();
-        assert!(audited.report.is_valid(), "{wrong:?}");
-        assert_eq!(audited.report.stage, stage);
-        audited
-    }
-
-    /// Derives the data to decrypt from the public record, as a trustee would.
-    pub(crate) fn to_decrypt(&self, stage: RecordStage) -> ToDecrypt {
-        self.record(stage).decryption.unwrap()
-    }
-
-    /// Has two of the three trustees sign and decrypt the tally.
-    pub(crate) fn opens(&mut self) {
-        let what = self.to_decrypt(RecordStage::Closed);
-        let server = self.server;
-        for trustee in [0, 2] {
-            self.trustees[trustee].submit_signature(server, &what).ok(200);
-        }
-
-        self.count_comes_to("decrypting");
-        let what = self.to_decrypt(RecordStage::Signed);
-        let closing = what.closing.clone().unwrap();
-        for trustee in [0, 2] {
-            let share = self.trustees[trustee].compute_share(&what, &closing);
-            self.trustees[trustee].gives(server, &share).ok(200);
-        }
-        self.count_comes_to("counted");
-        self.poll.comes_to("counted");
-    }
-
-    /// Returns the result after checking the record and archives with every available verifier.
-    pub(crate) fn result(&self) -> Value {
-        let result = self.server.get(&self.path("result")).ok(200);
-        let counted = self.record(RecordStage::Counted);
-
-        let folder = tempfile::tempdir().unwrap();
-        let download = |name: &str, path: &str| {
-            let answer = self.server.get(&self.path(path));
-            let file = folder.path().join(name);
-            std::fs::write(&file, &answer.bytes).unwrap();
-            (file, answer)
-        };
-        let (record, answer) = download("record.zip", "record");
-        assert_eq!(result["record_digest"], Digest::of(&answer.bytes).to_string());
-        program(&["verify", record.to_str().unwrap()]).ok();
-
-        for archive in ["people.bel", "area.bel"] {
-            let (file, answer) = download(archive, archive);
-            assert_eq!(
-                result["certified"]["files"][archive],
-                Digest::of(&answer.bytes).to_string()
-            );
-            program(&["verify", file.to_str().unwrap()]).ok();
-            verify_with_belenios(&file);
-        }
-
-        let certificate = self.server.get(&self.path("certificate.jws"));
-        assert_eq!(
-            result["certificate_digest"],
-            Digest::of(certificate.text.as_bytes()).to_string()
-        );
-
-        let expected = counted.decision.unwrap();
-        assert_eq!(result["certified"]["items"], serde_json::to_value(&expected.items).unwrap());
-        assert_eq!(
-            result["certified"]["participation"],
-            serde_json::to_value(expected.participation).unwrap()
-        );
-        result
-    }
-
     /// Asserts that an interrupted download can be resumed unless the file has changed.
     #[track_caller]
     fn assert_download_resumes(&self, file: &str) {
@@ -268,34 +99,6 @@ impl Open<'_> {
         let wrong = send("DELETE", &[]);
         wrong.problem(405, "method_not_allowed");
         assert_eq!(wrong.header("allow"), Some("GET, HEAD"));
-    }
-
-    /// Asserts that a checkpoint newer than the record verifies once the later log entries are
-    /// supplied.
-    pub(crate) fn assert_latest_checkpoint_verifies(&self, state: &str) {
-        let folder = tempfile::tempdir().unwrap();
-        let download = |name: &str, path: &str| {
-            let file = folder.path().join(name);
-            std::fs::write(&file, self.server.get(path).bytes).unwrap();
-            file.to_str().unwrap().to_owned()
-        };
-        let record = download("record.zip", &self.path("record"));
-        let head = download("checkpoint", &self.path("log/checkpoint"));
-
-        let alone = program(&["verify", &record, "--checkpoint", &head]);
-        assert_eq!(alone.code, Some(1), "{alone:?}");
-        assert!(!alone.out.contains("contradicts"), "nobody is accused: {}", alone.out);
-
-        let address = alone
-            .out
-            .lines()
-            .find_map(|line| line.strip_prefix("https://vote.example.cn"))
-            .expect("an address");
-        let later = download("later.json", address);
-        let output = program(&["verify", &record, "--checkpoint", &head, "--later", &later]).ok();
-        // Ignore line wrapping.
-        let words = output.split_whitespace().collect::<Vec<_>>().join(" ");
-        assert!(words.contains(&format!("the poll's latest state is: {state}")), "{output}");
     }
 
     /// Asserts that five of the six voters are listed in flat order, without their choices or
@@ -358,15 +161,6 @@ impl Open<'_> {
         ] {
             assert!(!all.text.contains(hidden), "{hidden}: {}", all.text);
         }
-    }
-
-    pub(crate) fn step(&self, step: &str) -> Answer {
-        let etag = self.poll.chair.get(&self.poll.path).etag();
-        self.poll
-            .chair
-            .request("POST", &format!("{}/{step}", self.poll.path))
-            .header("If-Match", &etag)
-            .send()
     }
 }
 
@@ -496,7 +290,7 @@ fn two_of_three_trustees_decrypt_the_tally_and_a_faulty_one_is_named(server: &Se
     );
     server.get(&open.path("participants")).problem(409, "not_published");
     let duties = || {
-        crate::governance::meetings::duties(&open.poll.chair)
+        crate::builders::meetings::duties(&open.poll.chair)
             .iter()
             .map(|open| open["duty"].clone())
             .collect::<Vec<_>>()

@@ -3,15 +3,18 @@
 
 use serde_json::{Value, json};
 
-use crate::accounts::offices::{read_first_row, supervise};
+use crate::builders::clock::DAY;
+use crate::builders::drafts::{DAY as MILLIS, ROLL, Stage, election, matter, rfc3339, time};
+use crate::builders::nominations::{Election, form};
+use crate::builders::notices::{begun, filled, request_freeze, seen};
+use crate::builders::offices::{read_first_row, supervise};
+use crate::builders::polls::{Announced, BOARDS, later};
+use crate::builders::tasks::{find_task, list_kinds, read_list};
+use crate::builders::trustees::make_key;
 use crate::stories;
-use crate::support::election::{Election, form};
 use crate::support::server::{Answer, Server};
+use crate::support::values::escaped;
 use crate::support::wait::{Job, wait_for_round};
-use crate::upkeep::tasks::{find_task, list_kinds, read_list};
-use crate::voting::notices::{begun, encoded, filled, request_freeze, seen};
-use crate::voting::opening::{Announced, BOARDS, DAY, later, make_key};
-use crate::voting::polls::{DAY as MILLIS, ROLL, Stage, election, matter, rfc3339, time};
 
 /// Returns an announced poll and the path of its notice. Everything is ready except the photo of
 /// the second notice board.
@@ -31,7 +34,7 @@ fn prepare_poll<'s>(server: &'s Server, plan: &Value) -> (Announced<'s>, String)
 }
 
 fn post_notice(poll: &Announced<'_>, notice: &str, board: &str) {
-    seen(&poll.chair, notice, &format!("place={}&seen=hangs", encoded(board))).ok(201);
+    seen(&poll.chair, notice, &format!("place={}&seen=hangs", escaped(board))).ok(201);
 }
 
 /// Attempts a step as the chair, without checking the response.
@@ -378,7 +381,7 @@ fn a_corrected_roll_must_be_posted_before_nominations_open(server: &Server) {
     };
     let post_on = |stage: &Stage<'_>, notice: &str, boards: &[&str]| {
         for board in boards {
-            seen(&stage.chair, notice, &format!("place={}&seen=hangs", encoded(board))).ok(201);
+            seen(&stage.chair, notice, &format!("place={}&seen=hangs", escaped(board))).ok(201);
         }
     };
 

@@ -5,11 +5,11 @@ use diesel::{Connection as _, RunQueryDsl as _};
 use serde_json::json;
 use yepiao::election::record::RecordStage;
 
+use crate::builders::open_polls::Open;
 use crate::stories;
 use crate::support::server::Server;
 use crate::support::sqlite::connect_sqlite;
 use crate::support::wait::{Job, wait_for_round};
-use crate::voting::casting::world::Open;
 
 #[derive(diesel::QueryableByName)]
 struct LeafRow {

@@ -3,10 +3,10 @@
 
 use serde_json::{Value, json};
 
+use crate::builders::open_polls::Open;
+use crate::builders::papers::Desk;
 use crate::stories;
 use crate::support::server::{Answer, PASSWORD, Person, Server, program};
-use crate::voting::casting::world::Open;
-use crate::voting::paper::Desk;
 
 /// Submits an objection and returns its number.
 fn submit_objection(open: &Open<'_>, about: &str, room: &str, flat: &Value) -> i64 {

@@ -4,13 +4,15 @@ use std::path::{Path, PathBuf};
 
 use serde_json::{Value, json};
 
-use crate::governance::terms::day;
+use crate::builders::clock::DAY;
+use crate::builders::nominations::{Election, Nominee, form, id_number, next_code};
+use crate::builders::open_polls::Open;
+use crate::builders::polls::{Announced, later};
+use crate::builders::terms::day;
 use crate::stories;
-use crate::support::election::{Election, Nominee, form, id_number, next_code};
+use crate::support::assertions::assert_released_verifier_refuses;
 use crate::support::server::{PASSWORD, Person, Server, program};
 use crate::verifier::run_released_verifier;
-use crate::voting::casting::world::Open;
-use crate::voting::opening::{Announced, DAY, later};
 
 /// The candidates in stroke order, followed by the other owners.
 const OWNERS: [&str; 12] = [
@@ -113,16 +115,6 @@ fn assert_committee(report: &Value, least: usize, verdict: &str) {
     assert_eq!(report["verdict"], "valid");
     assert_eq!((&item["least"], &reading["verdict"]), (&json!(least), &json!(verdict)));
     assert_eq!(reading["elected"], json!((0..WINNERS).collect::<Vec<_>>()));
-}
-
-/// Checks that a record with rules of schema 2 is refused, so that no wrong winners are named.
-#[track_caller]
-pub(crate) fn assert_released_verifier_refuses(record: &Path) {
-    let report = run_released_verifier(record);
-
-    assert_eq!(report["verdict"], "invalid");
-    assert!(report["checks"].to_string().contains("unknown field `formation`"), "{report}");
-    assert!(report["items"].as_array().is_none_or(Vec::is_empty), "{}", report["items"]);
 }
 
 fn eight_of_nine_form_a_committee_by_default(server: &Server) {

@@ -2,12 +2,12 @@
 
 use serde_json::json;
 
+use crate::builders::nominations::{Election, Nominee, form, id_number, unit};
+use crate::builders::rolls::set_owners;
+use crate::builders::tasks::read_list;
 use crate::stories;
-use crate::support::election::{Election, Nominee, form, id_number, unit};
 use crate::support::pictures::photo;
 use crate::support::server::Server;
-use crate::upkeep::tasks::read_list;
-use crate::voting::owner_changes::set_owners;
 
 fn publish_five_candidates(election: &Election<'_>) -> [Nominee; 5] {
     let nominees = ["101", "102", "103", "104", "105"].map(|room| election.nominate(room, &form()));

@@ -2,11 +2,11 @@
 
 use serde_json::{Value, json};
 
-use crate::accounts::holiday_years::{HOLIDAYS, fictional_holidays};
+use crate::builders::drafts::{election, time};
+use crate::builders::holidays::{HOLIDAYS, fictional_holidays};
+use crate::builders::nominations::roll;
 use crate::stories;
-use crate::support::election::roll;
 use crate::support::server::{PASSWORD, Person, Server};
-use crate::voting::polls::{election, time};
 
 /// A small election under the national rules, whose roll is ready to be published.
 struct Draft<'s> {

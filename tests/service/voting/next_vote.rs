@@ -3,22 +3,16 @@
 
 use serde_json::{Value, json};
 
+use crate::builders::clock::DAY;
+use crate::builders::drafts::renewal;
+use crate::builders::notices::{begun, filled, request_freeze};
+use crate::builders::open_polls::Open;
+use crate::builders::papers::Desk;
+use crate::builders::polls::{Announced, later};
+use crate::builders::rolls::roll;
+use crate::builders::trustees::{TRUSTEES, make_key};
 use crate::stories;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
-use crate::voting::casting::world::{Open, roll};
-use crate::voting::notices::{begun, filled, request_freeze};
-use crate::voting::opening::{Announced, DAY, TRUSTEES, later, make_key};
-use crate::voting::paper::Desk;
-
-fn renewal(title: &str) -> Value {
-    let item = json!({
-        "type": "matter",
-        "subject": "property_company",
-        "title": "是否续聘绿园物业",
-        "text": "续聘三年。"
-    });
-    json!({ "title": title, "items": [item] })
-}
 
 fn without_effective_rules(mut rules: Value) -> Value {
     rules.as_object_mut().unwrap().remove("effective").unwrap();
@@ -194,19 +188,6 @@ fn a_new_poll_inherits_settings_from_the_previous_one(server: &Server) {
     let by_member =
         chair.add_staff(&last.community, "member").post(&next, &renewal("另一次表决")).ok(201);
     assert_eq!(chair.get(&format!("{}/staff", path_of(&by_member))).ok(200)["items"], json!([]));
-}
-
-/// Checks that a new poll can be based on an erased one. The erasure test calls this because it has
-/// already advanced the clock by years.
-pub(crate) fn begins_from_an_erased_poll(chair: &Person<'_>, erased: &str, newest_roll: &str) {
-    let handover = chair.get(&format!("{erased}/next")).ok(200);
-    assert_eq!((&handover["erased"], &handover["staff"]), (&json!(true), &json!([])), "{handover}");
-    assert_eq!(handover["roll"], json!({ "version": newest_roll }));
-    assert_eq!(handover["trustees"]["names"], json!(TRUSTEES));
-    assert_eq!(
-        chair.post(&format!("{erased}/next"), &renewal("续聘表决")).ok(201)["state"],
-        "draft"
-    );
 }
 
 fn every_new_poll_starts_from_the_community_rules(server: &Server) {
@@ -413,10 +394,7 @@ fn two_polls_of_a_community_can_be_open_at_once(server: &Server) {
     }
 
     // Print the same documents with a public authority as the convener.
-    crate::voting::casting::world::alter(
-        server,
-        "UPDATE poll_origins SET convener = 'street_office'",
-    );
+    crate::support::database::alter(server, "UPDATE poll_origins SET convener = 'street_office'");
     for sheet in ["summary", "details", "minutes", "poster"] {
         let text =
             second.open.poll.chair.get(&format!("{}/sheets/{sheet}", second.open.poll.path)).text;

@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
-use crate::owners::large::execute;
+use crate::builders::nominations::{Election, Nominee, form, roll, unit};
+use crate::builders::notices::begun;
 use crate::stories;
-use crate::support::election::{Election, Nominee, form, roll, unit};
+use crate::support::database::execute;
 use crate::support::pictures::photo;
 use crate::support::server::{Answer, Person, Server};
-use crate::voting::notices::begun;
 
 fn nomination_body(room: &str, name: &str) -> Value {
     json!({ "unit": unit(room), "name": name, "form": form() })

@@ -3,14 +3,13 @@
 use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
-
-use crate::stories;
-use crate::support::election::{Election, Nominee, codes, form, next_code, unit};
-use crate::support::pictures::{GPS, PAPER, contains, photo};
-use crate::support::server::{Person, Server};
 use yepiao::api::Rates;
 
-const DAY: u32 = 24 * 3600;
+use crate::builders::clock::DAY;
+use crate::builders::nominations::{Election, Nominee, codes, form, next_code, unit};
+use crate::stories;
+use crate::support::pictures::{GPS, PAPER, contains, photo};
+use crate::support::server::{Person, Server};
 
 fn with_field(mut value: Value, name: &str, other: Value) -> Value {
     value[name] = other;
@@ -97,7 +96,7 @@ fn an_owner_can_self_nominate_with_a_code_and_become_a_candidate(server: &Server
 
     let poll = format!("/api/v1/communities/{}/polls/{}", election.community, election.poll);
     let (notice, _) =
-        crate::voting::notices::begun(&election.chair, &poll, &json!({ "kind": "candidates" }));
+        crate::builders::notices::begun(&election.chair, &poll, &json!({ "kind": "candidates" }));
     let poster = election.chair.get(&format!("{notice}/sheet")).text;
     assert!(
         poster.contains(&format!("src=\"{shown}\"")) && poster.contains("在湖光住了二十年。"),
@@ -700,10 +699,10 @@ fn candidates_are_in_stroke_order_and_a_changed_list_is_posted_again(server: &Se
 fn tied_names_are_ordered_manually_with_a_reason(server: &Server) {
     let election = Election::nominating(server);
     // Register a second owner called 张三 in another building.
-    let claim = crate::owners::claims::submit(
+    let claim = crate::builders::claims::submit(
         server,
         &election.community,
-        &crate::owners::claims::of("2-1-201", "张三", "13900000009"),
+        &crate::builders::claims::of("2-1-201", "张三", "13900000009"),
     );
     let claims = format!("/api/v1/communities/{}/claims", election.community);
     let id = election.chair.get(&claims).ok(200)["items"][0]["id"].as_str().unwrap().to_owned();

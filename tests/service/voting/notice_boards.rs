@@ -2,11 +2,11 @@
 
 use serde_json::{Value, json};
 
-use super::notices::{begun, encoded, filled, request_freeze, seen};
-use super::opening::Announced;
+use crate::builders::notices::{begun, filled, request_freeze, seen};
+use crate::builders::polls::{Announced, publish_paper_poll};
 use crate::stories;
 use crate::support::server::{Answer, Server};
-use crate::upkeep::laptop::publish_paper_poll;
+use crate::support::values::escaped;
 
 const ROLL: &str = "楼栋,单元,房号,用途,专有面积,权利人姓名\n\
     1,1,101,住宅,80.00,张三\n2,1,201,住宅,81.00,李四\n10,1,301,住宅,82.00,王五\n\
@@ -61,7 +61,7 @@ fn only_the_main_board_gets_every_flat(server: &Server) {
 fn a_board_is_dropped_in_public_and_can_be_restored(server: &Server) {
     let poll = publish_paper_poll(server, ROLL);
     let (notice, frozen) = freeze_roll_notice(&poll, &["1栋公告栏", GARAGE]);
-    let query = format!("place={}&seen=hangs", encoded("1栋公告栏"));
+    let query = format!("place={}&seen=hangs", escaped("1栋公告栏"));
     let posting = seen(&poll.chair, &notice, &query).ok(201);
 
     let refused = drop_place(&poll, &notice, "1栋公告栏").problem(422, "field_invalid");

@@ -4,11 +4,11 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 
+use crate::builders::notices::{begun, filled, frozen, request_freeze, seen};
 use crate::stories;
 use crate::support::pictures::{GPS, contains, photo};
-use crate::support::server::{Answer, PASSWORD, Person, Server};
-
-const GAP: &str = "【请填写】";
+use crate::support::server::{PASSWORD, Person, Server};
+use crate::support::values::escaped;
 
 /// Creates a poll in a new community with two buildings. Returns the poll's path and the chair.
 fn create_poll(server: &Server) -> (String, Person<'_>) {
@@ -25,52 +25,8 @@ fn create_poll(server: &Server) -> (String, Person<'_>) {
     (format!("{polls}/{}", poll["id"].as_str().unwrap()), chair)
 }
 
-/// Drafts a notice of the given kind and returns its path and content.
-pub(crate) fn begun(chair: &Person<'_>, poll: &str, kind: &Value) -> (String, Value) {
-    let made = chair.post(&format!("{poll}/notices"), kind).ok(201);
-    (format!("{poll}/notices/{}", made["id"].as_str().unwrap()), made)
-}
-
-/// Returns the draft with all placeholders filled in.
-pub(crate) fn filled(draft: &Value, places: &Value) -> Value {
-    let mut parts = draft["parts"].clone();
-    for part in parts.as_array_mut().unwrap() {
-        part["text"] = json!(part["text"].as_str().unwrap().replace(GAP, "小区门卫室"));
-    }
-    let mut body = json!({ "parts": parts, "places": places });
-    if !draft["window"].is_null() {
-        body["window"] = draft["window"].clone();
-    }
-    body
-}
-
-pub(crate) fn request_freeze(chair: &Person<'_>, notice: &str, etag: &str) -> Answer {
-    chair.request("POST", &format!("{notice}/freeze")).header("If-Match", etag).send()
-}
-
-/// Freezes a notice announcing the preparatory group, and returns its path and content.
-pub(crate) fn frozen(chair: &Person<'_>, poll: &str, places: &Value) -> (String, Value) {
-    let (notice, draft) = begun(chair, poll, &json!({ "kind": "group_formed" }));
-    chair.put(&notice, "\"1\"", &filled(&draft, places)).ok(200);
-    let frozen = request_freeze(chair, &notice, "\"2\"").ok(200);
-    (notice, frozen)
-}
-
-/// Records the state of a notice board, with a photo.
-pub(crate) fn seen(person: &Person<'_>, notice: &str, query: &str) -> Answer {
-    person
-        .request("POST", &format!("{notice}/postings?{query}"))
-        .raw("application/octet-stream", &photo(64, 48))
-        .send()
-}
-
 fn sha256(bytes: &[u8]) -> String {
     hex::encode(ring::digest::digest(&ring::digest::SHA256, bytes))
-}
-
-/// Percent-encodes text for a query string.
-pub(crate) fn encoded(text: &str) -> String {
-    text.bytes().map(|byte| format!("%{byte:02X}")).collect()
 }
 
 fn a_notice_becomes_public_and_immutable_when_frozen(server: &Server) {
@@ -357,8 +313,8 @@ fn a_notice_for_a_later_stage_is_refused(server: &Server) {
 fn postings_are_recorded_with_location_and_photo(server: &Server) {
     let (poll, chair) = create_poll(server);
     let (draft, _) = begun(&chair, &poll, &json!({ "kind": "group_formed" }));
-    let one = encoded("1号楼公告栏");
-    let two = encoded("2号楼公告栏");
+    let one = escaped("1号楼公告栏");
+    let two = escaped("2号楼公告栏");
     seen(&chair, &draft, &format!("place={one}&seen=hangs")).problem(409, "notice_not_frozen");
 
     let (notice, made) = frozen(&chair, &poll, &json!(["1号楼公告栏", "2号楼公告栏"]));
@@ -368,7 +324,7 @@ fn postings_are_recorded_with_location_and_photo(server: &Server) {
     );
 
     for (query, status, code) in [
-        (format!("place={}&seen=hangs", encoded("3号楼")), 422, "field_invalid"),
+        (format!("place={}&seen=hangs", escaped("3号楼")), 422, "field_invalid"),
         ("seen=hangs".to_owned(), 422, "field_invalid"),
         (format!("place={one}&seen=seen"), 422, "field_invalid"),
         (format!("place={one}&seen=hangs&at=yesterday"), 422, "field_invalid"),
@@ -424,7 +380,7 @@ fn postings_are_recorded_with_location_and_photo(server: &Server) {
 fn retrying_a_photo_upload_creates_only_one_posting(server: &Server) {
     let (poll, chair) = create_poll(server);
     let (notice, _) = frozen(&chair, &poll, &json!(["1号楼公告栏"]));
-    let path = format!("{notice}/postings?seen=hangs&place={}", encoded("1号楼公告栏"));
+    let path = format!("{notice}/postings?seen=hangs&place={}", escaped("1号楼公告栏"));
     let sent = || {
         let request = chair.request("POST", &path).header("Idempotency-Key", "photo-1");
         request.raw("application/octet-stream", &photo(64, 48)).send().ok(201)["id"].clone()

@@ -9,308 +9,22 @@ use serde_json::{Value, json};
 use yepiao::crypto::group::Point;
 use yepiao::crypto::hash::Digest;
 use yepiao::election::authority::{PrivateList, Voters};
-use yepiao::election::ceremony::Shape;
 use yepiao::election::credential::{CredentialList, PrivateCredential};
-use yepiao::election::custody::{Custody, Step, Table};
 use yepiao::election::log::opening::Opening;
 use yepiao::election::parameters::Election;
 use yepiao::election::poll::serial::Serial;
-use yepiao::election::trustees::Trustees;
 
-use crate::base::races::race_with_lock;
+use crate::builders::clock::DAY;
+use crate::builders::nominations::id_number;
+use crate::builders::notices::seen;
+use crate::builders::open_polls::{Open, Voter};
+use crate::builders::polls::{Announced, BOARDS, later};
+use crate::builders::trustees::{Program, TRUSTEES, make_key};
 use crate::stories;
-use crate::support::election::id_number;
-use crate::support::server::{PASSWORD, Person, Server, unset_clock};
-use crate::support::wait::{Job, retry, wait_for_round, wait_for_some};
-use crate::voting::casting::world::{Open, Voter};
-use crate::voting::notices::{begun, encoded, filled, request_freeze, seen};
-
-pub(crate) const ROLL: &str = "楼栋,单元,房号,专有面积,权利人姓名,证件号码\n\
-    1,1,101,89.56,张三,990104194702218134\n1,1,102,70.10,李四,990104196705178472\n2,1,101,120.00,李四,990104196705178472\n";
-pub(crate) const DAY: u32 = 24 * 3600;
-pub(crate) const BOARDS: [&str; 2] = ["1号楼公告栏", "2号楼公告栏"];
-pub(crate) const TRUSTEES: [&str; 3] = ["街道赵书记", "居委会钱主任", "业主孙老师"];
-
-/// Returns the time `days` from now, on a server whose clock is `waited` seconds ahead.
-pub(crate) fn later(waited: u32, days: u32) -> String {
-    let then = unset_clock().as_second() + i64::from(waited) + i64::from(days * DAY);
-    jiff::Timestamp::from_second(then).unwrap().to_string()
-}
-
-/// An announced poll.
-pub(crate) struct Announced<'s> {
-    pub(crate) chair: Person<'s>,
-    pub(crate) community: String,
-    pub(crate) poll: String,
-    pub(crate) path: String,
-    /// How far the server's clock has been advanced, in seconds.
-    pub(crate) waited: u32,
-}
-
-impl<'s> Announced<'s> {
-    /// Creates a teller or canvasser and appoints them to this poll.
-    pub(crate) fn appoints(&self, role: &str) -> Person<'s> {
-        let person = self.chair.add_staff(&self.community, role);
-        self.office("PUT", &person, role).ok(204);
-        person
-    }
-
-    /// Appoints someone to this poll (`PUT`) or dismisses them (`DELETE`).
-    pub(crate) fn office(
-        &self,
-        method: &str,
-        person: &Person<'_>,
-        role: &str,
-    ) -> crate::support::server::Answer {
-        self.chair
-            .request(method, &format!("{}/staff/{}/roles/{role}", self.path, person.id))
-            .send()
-    }
-
-    /// Announces a poll that opens in 21 days and closes 10 days later.
-    pub(crate) fn new(server: &'s Server) -> Self {
-        Self::asking(
-            server,
-            ROLL,
-            &json!([{
-                "type": "matter",
-                "subject": "property_company",
-                "title": "是否选聘绿园物业"
-            }]),
-        )
-    }
-
-    /// Announces a poll with the given roll and agenda items.
-    pub(crate) fn asking(server: &'s Server, roll: &str, items: &Value) -> Self {
-        Self::ruled(server, roll, items, &[])
-    }
-
-    /// Announces a poll with the given roll, agenda items and rule changes.
-    pub(crate) fn ruled(server: &'s Server, roll: &str, items: &Value, changes: &[Value]) -> Self {
-        Self::by(server, &server.operator(), 0, roll, items, changes)
-    }
-
-    /// Announces a poll in a new community of an existing operator. The server's clock is already
-    /// `waited` seconds ahead.
-    pub(crate) fn by(
-        server: &'s Server,
-        operator: &Person<'s>,
-        waited: u32,
-        roll: &str,
-        items: &Value,
-        changes: &[Value],
-    ) -> Self {
-        let community = operator.create_community("湖光小区");
-        let chair = operator.add_staff(&community, "chair");
-        let version =
-            chair.import_roll(&community, roll.as_bytes())["id"].as_str().unwrap().to_owned();
-        Self::of(server, chair, community, &version, waited, items, changes)
-    }
-
-    /// Announces a poll that uses an existing version of a community's roll.
-    pub(crate) fn of(
-        server: &'s Server,
-        chair: Person<'s>,
-        community: String,
-        version: &str,
-        waited: u32,
-        items: &Value,
-        changes: &[Value],
-    ) -> Self {
-        let polls = format!("/api/v1/communities/{community}/polls");
-        let poll =
-            chair.post(&polls, &json!({ "title": "业主大会", "items": items })).ok(201)["id"]
-                .as_str()
-                .unwrap()
-                .to_owned();
-        let path = format!("{polls}/{poll}");
-        let mut poll = Self { chair, community, poll, path, waited };
-
-        if !changes.is_empty() {
-            let etag = poll.chair.get(&poll.path).etag();
-            poll.chair
-                .put(&format!("{}/rules", poll.path), &etag, &json!({ "changes": changes }))
-                .ok(200);
-        }
-
-        poll.step("publish-roll", &json!({ "roll_version": version }));
-        poll.wait(server, 13 * DAY);
-        poll.step(
-            "announce",
-            &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }),
-        );
-        poll
-    }
-
-    pub(crate) fn step(&self, step: &str, body: &Value) -> Value {
-        let etag = self.chair.get(&self.path).etag();
-        self.chair
-            .request("POST", &format!("{}/{step}", self.path))
-            .header("If-Match", &etag)
-            .json(body)
-            .send()
-            .ok(200)
-    }
-
-    /// Advances the clock and signs the chair in again.
-    pub(crate) fn wait(&mut self, server: &'s Server, seconds: u32) {
-        server.wait(seconds);
-        self.waited += seconds;
-        self.chair = server.sign_in(&self.chair.login, PASSWORD);
-    }
-
-    pub(crate) fn state(&self) -> String {
-        self.chair.get(&self.path).ok(200)["state"].as_str().unwrap().to_owned()
-    }
-
-    /// Waits until the poll is in this state.
-    #[track_caller]
-    pub(crate) fn comes_to(&self, state: &str) {
-        retry(|| {
-            let actual = self.state();
-            if actual == state {
-                Ok(())
-            } else {
-                Err(format!("the poll is {actual} and not {state}"))
-            }
-        });
-    }
-
-    /// Appoints three trustees with a threshold of two, and returns the secrets of their links.
-    fn appoint_trustees(&self) -> Vec<String> {
-        let named = json!({ "members": TRUSTEES, "threshold": 2 });
-        let made = self.chair.post(&format!("{}/trustees", self.path), &named).ok(201);
-        let secret = |link: &Value| {
-            link["link"]
-                .as_str()
-                .unwrap()
-                .strip_prefix("https://vote.example.cn/trustee#")
-                .unwrap()
-                .to_owned()
-        };
-        made["links"].as_array().unwrap().iter().map(secret).collect()
-    }
-
-    pub(crate) fn files(&self, server: &Server, file: &str) -> String {
-        let answer = server.get(&format!("/api/v1/public/polls/{}/opening/{file}", self.poll));
-        answer.ok(200);
-        answer.text
-    }
-
-    pub(crate) fn prepares(&self) -> Value {
-        self.prepare_with(&json!({}))
-    }
-
-    /// Posts the meeting notice and prepares the opening with the given settings.
-    pub(crate) fn prepare_with(&self, plan: &Value) -> Value {
-        self.post_meeting_notice();
-        self.chair.post(&format!("{}/opening", self.path), plan).ok(201)
-    }
-
-    /// Freezes the meeting notice and returns its path and content.
-    pub(crate) fn notice(&self) -> (String, Value) {
-        let (notice, draft) = begun(&self.chair, &self.path, &json!({ "kind": "meeting" }));
-        self.chair.put(&notice, "\"1\"", &filled(&draft, &json!(BOARDS))).ok(200);
-        let frozen = request_freeze(&self.chair, &notice, "\"2\"").ok(200);
-        (notice, frozen)
-    }
-
-    /// Posts the meeting notice on every board, with photos.
-    fn post_meeting_notice(&self) {
-        let (notice, _) = self.notice();
-        self.post_on_boards(&notice);
-    }
-
-    pub(crate) fn post_on_boards(&self, notice: &str) {
-        for place in BOARDS {
-            seen(&self.chair, notice, &format!("place={}&seen=hangs", encoded(place))).ok(201);
-        }
-    }
-}
-
-/// A trustee's client, which holds the link secret and the private key.
-pub(crate) struct Program {
-    pub(crate) secret: String,
-    pub(crate) custody: Custody,
-    pub(crate) rng: ChaCha20Rng,
-}
-
-impl Program {
-    fn new(secret: &str, member: usize) -> Self {
-        let mut rng = ChaCha20Rng::from_seed([u8::try_from(member).unwrap(); 32]);
-        let custody = Custody::member("", Shape::new(3, 2).unwrap(), member, &mut rng).unwrap();
-        Self { secret: secret.to_owned(), custody, rng }
-    }
-
-    /// Fetches the other trustees' messages and sends the next ones. Returns the joint key once it
-    /// is complete.
-    fn exchange_messages(&mut self, server: &Server) -> Option<Vec<u8>> {
-        let seen =
-            server.post("/api/v1/public/trustee/table", &json!({ "secret": self.secret })).ok(200);
-        let mut table = Table::default();
-        for message in seen["table"]["messages"].as_array().unwrap() {
-            let step = Step::ALL[usize::try_from(message["step"].as_u64().unwrap()).unwrap() - 1];
-            let member = usize::try_from(message["place"].as_u64().unwrap()).unwrap();
-            table.put(step, member, message["message"].as_str().unwrap().as_bytes().to_vec());
-        }
-
-        let progress = self.custody.advance(&table, &mut self.rng).unwrap().unwrap();
-        for (step, message) in &progress.publish {
-            self.submit_message(server, step.number(), message).ok(200);
-            // Resending a message is harmless.
-            self.submit_message(server, step.number(), message).ok(200);
-        }
-        progress.joint
-    }
-
-    fn submit_message(
-        &self,
-        server: &Server,
-        step: usize,
-        message: &str,
-    ) -> crate::support::server::Answer {
-        let body = json!({ "secret": self.secret, "step": step, "message": message });
-        server.post("/api/v1/public/trustee/messages", &body)
-    }
-}
-
-/// Runs key generation with three trustee clients.
-pub(crate) fn make_key(server: &Server, poll: &Announced<'_>) -> Vec<Program> {
-    let secrets = poll.appoint_trustees();
-    let mut programs: Vec<Program> =
-        (1..).zip(&secrets).map(|(member, secret)| Program::new(secret, member)).collect();
-
-    // Invalid or premature messages are rejected and not stored.
-    let wrong = programs[1].submit_message(server, 1, "{}").problem(422, "field_invalid");
-    assert!(wrong["errors"][0]["detail"].as_str().unwrap().contains(TRUSTEES[1]), "{wrong}");
-    programs[1].submit_message(server, 2, "{}").problem(409, "step_too_early");
-
-    for round in 0..4 {
-        for program in &mut programs {
-            assert!(program.exchange_messages(server).is_none() || round >= 2);
-        }
-    }
-    programs[0].submit_message(server, 1, "{}").problem(409, "message_given");
-
-    let list = poll.chair.get(&format!("{}/trustees", poll.path)).ok(200)["list"]
-        .as_str()
-        .unwrap()
-        .to_owned();
-    let joint = programs[0].exchange_messages(server).unwrap();
-    assert_eq!(list.as_bytes(), [b"[", joint.as_slice(), b"]"].concat());
-    assert_eq!(Trustees::parse(list.as_bytes()).1, []);
-
-    // Trustees cannot be replaced by accident once they have started.
-    let again = json!({ "members": TRUSTEES, "threshold": 2 });
-    poll.chair.post(&format!("{}/trustees", poll.path), &again).problem(409, "trustees_began");
-
-    // Replacing a lost link invalidates the old one.
-    let another =
-        poll.chair.request("POST", &format!("{}/trustees/2/link", poll.path)).send().ok(201);
-    programs[1].submit_message(server, 1, "{}").problem(410, "trustee_link_worthless");
-    programs[1].secret = another["link"].as_str().unwrap().split_once('#').unwrap().1.to_owned();
-    programs
-}
+use crate::support::races::race_with_lock;
+use crate::support::server::Server;
+use crate::support::values::escaped;
+use crate::support::wait::{Job, wait_for_round, wait_for_some};
 
 /// Asserts that the opening files match their digests, and returns the area credentials.
 fn verify_opening(server: &Server, poll: &Announced<'_>, prepared: &Value) -> CredentialList {
@@ -502,7 +216,7 @@ fn a_poll_does_not_open_without_proof_that_its_notice_was_posted(server: &Server
 
     // Only one of the two boards has a photo.
     let (notice, frozen) = poll.notice();
-    seen(&poll.chair, &notice, &format!("place={}&seen=hangs", encoded(BOARDS[0]))).ok(201);
+    seen(&poll.chair, &notice, &format!("place={}&seen=hangs", escaped(BOARDS[0]))).ok(201);
     assert_eq!(blockers(&poll), ["too_early", "notice_not_posted"]);
 
     poll.wait(server, 21 * DAY);
@@ -513,8 +227,8 @@ fn a_poll_does_not_open_without_proof_that_its_notice_was_posted(server: &Server
     assert_eq!((refused, poll.state()), (json!("notice_not_posted"), "announced".to_owned()));
 
     // The second photo was taken on time but is uploaded late.
-    let at = encoded(frozen["frozen_at"].as_str().unwrap());
-    seen(&poll.chair, &notice, &format!("place={}&seen=hangs&at={at}", encoded(BOARDS[1]))).ok(201);
+    let at = escaped(frozen["frozen_at"].as_str().unwrap());
+    seen(&poll.chair, &notice, &format!("place={}&seen=hangs&at={at}", escaped(BOARDS[1]))).ok(201);
     poll.comes_to("open");
 }
 

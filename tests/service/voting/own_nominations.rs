@@ -3,11 +3,10 @@
 
 use serde_json::{Value, json};
 
-use crate::owners::claims::{of, submit};
-use crate::owners::own_claims::{confirm_phone_change, sign_in};
+use crate::builders::browser::Browser;
+use crate::builders::claims::{confirm_phone_change, of, sign_in, submit};
+use crate::builders::nominations::{Election, Nominee, form, unit};
 use crate::stories;
-use crate::support::election::{Election, Nominee, form, unit};
-use crate::support::owner::Browser;
 use crate::support::server::{Answer, Server};
 
 struct Owner {

@@ -2,17 +2,17 @@
 
 use serde_json::{Value, json};
 
-use crate::owners::namesakes::import_without_ids;
+use crate::builders::browser::Browser;
+use crate::builders::drafts::{matter, rfc3339};
+use crate::builders::notices::begun;
+use crate::builders::open_polls::Open;
+use crate::builders::papers::Desk;
+use crate::builders::polls::Announced;
+use crate::builders::rolls::{import_without_ids, number, set_owners};
+use crate::builders::tasks::read_list;
 use crate::stories;
-use crate::support::owner::Browser;
 use crate::support::pictures::photo;
 use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
-use crate::upkeep::tasks::read_list;
-use crate::voting::casting::world::{Open, number};
-use crate::voting::notices::begun;
-use crate::voting::opening::Announced;
-use crate::voting::paper::Desk;
-use crate::voting::polls::{matter, rfc3339};
 
 const ROLL: &str = "楼栋,单元,房号,专有面积,权利人姓名\n\
     1,1,101,80.00,王建国\n1,1,102,80.00,赵德明\n1,1,103,80.00,孙立军\n1,1,104,80.00,周桂应\n";
@@ -23,15 +23,6 @@ fn announce<'s>(server: &'s Server, roll: &str) -> Announced<'s> {
     let chair = operator.add_staff(&community, "chair");
     let version = import_without_ids(&chair, &community, roll.as_bytes());
     Announced::of(server, chair, community, &version, 0, &json!([matter("是否续聘物业")]), &[])
-}
-
-/// Replaces the owners of a flat on the newest roll.
-pub(crate) fn set_owners(staff: &Person<'_>, community: &str, room: &str, owners: &Value) {
-    let units = format!("/api/v1/communities/{community}/roll/units");
-    let found = staff.get(&format!("{units}?q={room}")).ok(200);
-    let id = found["items"][0]["id"].as_str().unwrap();
-    let correction = json!({ "reason": "看过产权证明", "owners": owners });
-    staff.post(&format!("{units}/{id}/correct"), &correction).ok(200);
 }
 
 fn person(room: &str, name: &str) -> Value {

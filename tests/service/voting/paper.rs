@@ -4,148 +4,18 @@ use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 use yepiao::election::record::RecordStage;
 
-use crate::base::privacy::assert_not_leaked;
-use crate::base::races::race_with_lock;
+use crate::builders::papers::{Desk, tally, weight};
+use crate::builders::sms::is_told_of;
 use crate::stories;
+use crate::support::assertions::assert_not_leaked;
 use crate::support::cluster::Database;
 use crate::support::pictures::photo;
-use crate::support::server::{Answer, PASSWORD, Person, Server};
-use crate::voting::casting::world::{Open, is_told_of};
+use crate::support::races::race_with_lock;
+use crate::support::server::{Answer, Server};
 
 /// Returns the rule that a paper ballot overrides an electronic one.
 fn paper_override_rule() -> Vec<Value> {
     vec![json!({ "key": "conflict", "value": "paper", "basis": "S", "source": "议事规则" })]
-}
-
-pub(crate) fn matter() -> Value {
-    json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }])
-}
-
-/// An open poll with two tellers and a stock of paper ballots.
-pub(crate) struct Desk<'s> {
-    pub(crate) server: &'s Server,
-    pub(crate) open: Open<'s>,
-    pub(crate) tellers: [Person<'s>; 2],
-}
-
-impl<'s> Desk<'s> {
-    pub(crate) fn new(server: &'s Server, voters: u32, rules: &[Value], stock: u32) -> Self {
-        Self::asking(server, voters, &matter(), rules, stock)
-    }
-
-    pub(crate) fn asking(
-        server: &'s Server,
-        voters: u32,
-        items: &Value,
-        rules: &[Value],
-        stock: u32,
-    ) -> Self {
-        let desk = Self::of(Open::ruled(server, voters, items, rules));
-        let printed = desk.does(0, "", &json!({ "count": stock })).ok(201);
-        assert_eq!(printed["serials"].as_array().unwrap().len(), usize::try_from(stock).unwrap());
-        desk
-    }
-
-    /// Appoints two tellers, without printing any ballots.
-    pub(crate) fn of(open: Open<'s>) -> Self {
-        let tellers = [0, 1].map(|_| open.poll.chair.add_staff(&open.poll.community, "teller"));
-        let desk = Self { server: open.server, open, tellers };
-        for teller in &desk.tellers {
-            desk.appoint(teller, "teller").ok(204);
-        }
-        desk
-    }
-
-    pub(crate) fn appoint(&self, person: &Person<'_>, office: &str) -> Answer {
-        let path = format!("{}/staff/{}/roles/{office}", self.open.poll.path, person.id);
-        self.open.poll.chair.request("PUT", &path).send()
-    }
-
-    fn path(&self, rest: &str) -> String {
-        let path = format!("{}/papers/{rest}", self.open.poll.path);
-        path.trim_end_matches('/').to_owned()
-    }
-
-    /// Posts to a paper ballot endpoint as the given teller.
-    pub(crate) fn does(&self, teller: usize, what: &str, body: &Value) -> Answer {
-        self.tellers[teller].post(&self.path(what), body)
-    }
-
-    /// Has the first teller issue a paper ballot to a voter, and returns its serial.
-    #[track_caller]
-    pub(crate) fn gives(&self, voter: usize) -> String {
-        let voters = json!([{ "number": self.open.voters[voter].number }]);
-        let issued = self.does(0, "issue", &json!({ "voters": voters, "handed": true })).ok(200);
-        issued["papers"][0]["serial"].as_str().unwrap().to_owned()
-    }
-
-    /// Has the second teller record a returned envelope.
-    pub(crate) fn takes(&self, serial: &str, envelope: &str) -> Answer {
-        self.does(1, "return", &json!({ "serial": serial, "envelope": envelope }))
-    }
-
-    /// Issues a paper ballot to a voter and records its return.
-    #[track_caller]
-    pub(crate) fn votes(&self, voter: usize) -> Value {
-        self.takes(&self.gives(voter), "sound").ok(200)
-    }
-
-    /// Returns the voters' total area, in units of 0.01 m².
-    pub(crate) fn area(&self, voters: &[usize]) -> u64 {
-        let printed = self
-            .open
-            .poll
-            .chair
-            .post(&format!("{}/slips/print", self.open.poll.path), &json!({}))
-            .ok(200);
-        let of = |voter: &usize| {
-            let number = self.open.voters[*voter].number;
-            let slips = printed["slips"].as_array().unwrap();
-            slips.iter().find(|slip| slip["number"] == number).unwrap()["area"].as_u64().unwrap()
-        };
-        voters.iter().map(of).sum()
-    }
-
-    fn state(&self) -> Value {
-        self.open.poll.chair.get(&self.path("")).ok(200)
-    }
-
-    /// Advances past the close of voting and signs the staff in again.
-    pub(crate) fn closes(&mut self) {
-        self.close_after(12 * 24 * 3600);
-    }
-
-    pub(crate) fn close_after(&mut self, seconds: u32) {
-        self.open.poll.wait(self.server, seconds);
-        self.open.poll.comes_to("closed");
-        self.tellers =
-            self.tellers.each_ref().map(|teller| self.server.sign_in(&teller.login, PASSWORD));
-    }
-
-    pub(crate) fn scans(&self, teller: usize, bytes: &[u8]) -> Answer {
-        self.tellers[teller]
-            .request("PUT", &self.path("scan"))
-            .raw("application/octet-stream", bytes)
-            .send()
-    }
-}
-
-pub(crate) fn weight(people: u64, area: u64) -> Value {
-    json!({ "people": people, "area": area })
-}
-
-/// Builds a tally for one proposal, in which every ballot that is not in favour is against.
-pub(crate) fn tally(pile: [u64; 4], favour: &Value, all: &Value) -> Value {
-    let [unused, valid, void, duplicate] = pile;
-    let none = weight(0, 0);
-    json!({
-        "pile": { "unused": unused, "valid": valid, "void": void, "duplicate": duplicate },
-        "questions": [{
-            "options": [favour, weight(all["people"].as_u64().unwrap() - favour["people"].as_u64().unwrap(),
-                all["area"].as_u64().unwrap() - favour["area"].as_u64().unwrap()), none],
-            "valid": all, "blank": none, "invalid": none,
-        }],
-    })
 }
 
 /// Asserts that the page has no scripts or external resources.

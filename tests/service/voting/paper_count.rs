@@ -2,12 +2,14 @@
 
 use serde_json::{Value, json};
 
-use crate::base::privacy::assert_not_leaked;
-use crate::owners::sms_providers::count_rows;
+use crate::builders::papers::{
+    Desk, count_draft_keys, count_stored_totals, request_key, tally, weight,
+};
 use crate::stories;
+use crate::support::assertions::assert_not_leaked;
+use crate::support::database::count_rows;
 use crate::support::pictures::photo;
-use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
-use crate::voting::paper::{Desk, tally, weight};
+use crate::support::server::{PASSWORD, Server, secret};
 
 /// Returns a closed poll with three paper ballots, and two counts that differ by one ballot.
 fn close_with_papers(server: &Server) -> (Desk<'_>, [Value; 2]) {
@@ -20,18 +22,6 @@ fn close_with_papers(server: &Server) -> (Desk<'_>, [Value; 2]) {
     let in_favour = [weight(2, desk.area(&[0, 1])), weight(1, desk.area(&[0]))];
     desk.closes();
     (desk, in_favour.map(|favour| tally([0, 3, 0, 0], &favour, &all)))
-}
-
-pub(crate) fn count_stored_totals(server: &Server) -> i64 {
-    count_rows(server, "paper_tallies WHERE content LIKE '%area%'")
-}
-
-pub(crate) fn count_draft_keys(server: &Server) -> i64 {
-    count_rows(server, "memos WHERE kind = 'draft_key'")
-}
-
-pub(crate) fn request_key(desk: &Desk<'_>, person: &Person<'_>) -> Answer {
-    person.request("POST", &format!("{}/papers/draft-key", desk.open.poll.path)).send()
 }
 
 /// The chair resets both tellers' passwords and uses the links herself.

@@ -2,10 +2,10 @@
 
 use serde_json::{Value, json};
 
-use crate::owners::large::execute;
+use crate::builders::drafts::{ROLL, Stage, matter};
 use crate::stories;
+use crate::support::database::execute;
 use crate::support::server::Server;
-use crate::voting::polls::{ROLL, Stage, matter};
 
 const PLACE_WARNINGS: [&str; 3] = ["official_platform", "platform_not_counted", "named_votes"];
 

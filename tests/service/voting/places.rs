@@ -3,10 +3,10 @@
 use serde_json::{Value, json};
 use yepiao::election::rules::RuleSet;
 
-use crate::owners::large::execute;
+use crate::builders::drafts::{ROLL, Stage, matter};
 use crate::stories;
+use crate::support::database::execute;
 use crate::support::server::Server;
-use crate::voting::polls::{ROLL, Stage, matter};
 
 /// The Changchun rule set as shipped in earlier releases.
 const UNCORRECTED: &str = include_str!("jilin-changchun-uncorrected.toml");

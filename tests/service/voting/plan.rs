@@ -2,13 +2,15 @@
 
 use serde_json::{Value, json};
 
+use crate::builders::drafts::{DAY, ROLL, Stage, election, matter, rfc3339, time};
+use crate::builders::nominations::{Election, Nominee, form, id_number, next_code, roll};
+use crate::builders::notices::{begun, filled, request_freeze, seen};
+use crate::builders::polls::{Announced, BOARDS};
+use crate::builders::tasks::{find_task, read_list};
+use crate::builders::trustees::TRUSTEES;
 use crate::stories;
-use crate::support::election::{Election, Nominee, form, id_number, next_code, roll};
 use crate::support::server::{Person, Server};
-use crate::upkeep::tasks::{find_task, read_list};
-use crate::voting::notices::{begun, encoded, filled, request_freeze, seen};
-use crate::voting::opening::{Announced, BOARDS, TRUSTEES};
-use crate::voting::polls::{DAY, ROLL, Stage, election, matter, rfc3339, time};
+use crate::support::values::escaped;
 
 fn read_timeline(chair: &Person<'_>, poll: &str) -> Value {
     chair.get(&format!("{poll}/road")).ok(200)
@@ -41,7 +43,7 @@ fn freeze(chair: &Person<'_>, poll: &str, kind: &str) -> String {
 
 fn post(chair: &Person<'_>, notice: &str, boards: &[&str]) {
     for board in boards {
-        seen(chair, notice, &format!("place={}&seen=hangs", encoded(board))).ok(201);
+        seen(chair, notice, &format!("place={}&seen=hangs", escaped(board))).ok(201);
     }
 }
 

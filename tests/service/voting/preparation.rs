@@ -3,12 +3,12 @@
 
 use serde_json::{Value, json};
 
+use crate::builders::drafts::{DAY, ROLL, Stage, election, matter, rfc3339};
+use crate::builders::nominations::Election;
+use crate::builders::notices::{begun, filled, frozen, request_freeze};
 use crate::stories;
-use crate::support::election::Election;
+use crate::support::database::alter;
 use crate::support::server::Server;
-use crate::voting::casting::world::alter;
-use crate::voting::notices::{begun, filled, frozen, request_freeze};
-use crate::voting::polls::{DAY, ROLL, Stage, election, matter, rfc3339};
 
 const HINT: &str = "【本文按范本起草，不是法律意见。请按本小区情况和本地规定修改，交律师或街道办事处审阅后，删去这一行。】";
 

@@ -1,12 +1,12 @@
 //! Tests of a poll's public pages and of objections.
 
 use serde_json::{Value, json};
+use yepiao::api::Rates;
 
+use crate::builders::drafts::{ROLL, Stage, election, matter};
 use crate::stories;
 use crate::support::cluster::Database;
 use crate::support::server::Server;
-use crate::voting::polls::{ROLL, Stage, election, matter};
-use yepiao::api::Rates;
 
 fn the_masked_roll_is_public_during_its_display_period(server: &Server) {
     let mut stage = Stage::new(server, &[matter("是否选聘绿园物业")]);

@@ -2,16 +2,16 @@
 
 use serde_json::{Value, json};
 
-use crate::owners::claims;
-use crate::owners::namesakes::import_without_ids;
+use crate::builders::claims;
+use crate::builders::clock::DAY;
+use crate::builders::disclosure::verify_record;
+use crate::builders::drafts::matter;
+use crate::builders::nominations::id_number;
+use crate::builders::open_polls::Open;
+use crate::builders::polls::{Announced, later};
+use crate::builders::rolls::{import_without_ids, set_owners};
 use crate::stories;
-use crate::support::election::id_number;
 use crate::support::server::{Answer, Server};
-use crate::voting::casting::world::Open;
-use crate::voting::disclosure::verify_record;
-use crate::voting::opening::{Announced, DAY, later};
-use crate::voting::owner_changes::set_owners;
-use crate::voting::polls::matter;
 
 const OLD_ROWS: [(usize, &str); 3] = [(101, "张三"), (102, "李四"), (103, "王五")];
 const REGISTERED: [&str; 4] = ["101 吴**", "102 李**", "103 王**", "104 郑**"];

@@ -5,15 +5,15 @@ use std::io::{Cursor, Read as _};
 use calamine::{Data, Reader as _, Xlsx};
 use serde_json::{Value, json};
 
+use crate::builders::clock::DAY;
+use crate::builders::notices;
+use crate::builders::open_polls::Open;
+use crate::builders::papers::{Desk, tally, weight};
+use crate::builders::polls::{Announced, later};
+use crate::builders::rolls::{number, roll};
 use crate::stories;
 use crate::support::pictures::PAPER;
 use crate::support::server::{Answer, Server};
-use crate::voting::casting::world::{Open, number, roll};
-use crate::voting::notices;
-use crate::voting::opening::{Announced, later};
-use crate::voting::paper::{Desk, tally, weight};
-
-const DAY: u32 = 24 * 3600;
 
 /// Building 3 has three flats. Its first owner also has a larger flat in building 5.
 fn community_roll() -> String {

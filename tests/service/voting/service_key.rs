@@ -2,15 +2,18 @@
 
 use serde_json::{Value, json};
 
-use crate::owners::large::execute;
+use crate::builders::clock::DAY;
+use crate::builders::open_polls::Open;
+use crate::builders::papers::{tally, weight};
+use crate::builders::polls::{Announced, later};
+use crate::builders::rolls::roll;
+use crate::builders::tasks::{list_kinds, read_list};
+use crate::builders::trustees::{TRUSTEES, make_key};
 use crate::stories;
+use crate::support::database::execute;
 use crate::support::pictures::PAPER;
 use crate::support::server::{Answer, PASSWORD, Server, program};
 use crate::support::wait::wait_for;
-use crate::upkeep::tasks::{list_kinds, read_list};
-use crate::voting::casting::world::{Open, roll};
-use crate::voting::opening::{Announced, DAY, TRUSTEES, later, make_key};
-use crate::voting::paper::{tally, weight};
 
 /// The area of the only flat, in 0.01 m².
 const AREA: u64 = 8000;

@@ -3,13 +3,14 @@
 
 use serde_json::json;
 
-use crate::base::document::{document, operations};
+use crate::builders::drafts::{Stage, matter};
+use crate::builders::open_polls::Open;
+use crate::builders::papers::Desk;
+use crate::builders::rolls::roll;
 use crate::stories;
+use crate::support::document::{document, operations};
 use crate::support::server::Server;
 use crate::support::sheets::REHEARSAL_MARK;
-use crate::voting::casting::world::{Open, roll};
-use crate::voting::paper::Desk;
-use crate::voting::polls::{Stage, matter};
 
 const LETTERHEAD: &str = "<p class=\"issuer\">湖光小区业主大会筹备组</p>";
 

@@ -4,23 +4,16 @@
 use serde_json::{Value, json};
 use yepiao::election::record::RecordStage;
 
+use crate::builders::clock::DAY;
+use crate::builders::open_polls::{DetachedPoll, Open};
+use crate::builders::polls::{Announced, later};
+use crate::builders::rolls::roll;
+use crate::builders::trustees::make_key;
 use crate::support::cluster::Database;
 use crate::support::server::{PASSWORD, Server};
 use crate::support::wait::{Job, wait_for_round};
-use crate::voting::casting::world::{DetachedPoll, Open, roll};
-use crate::voting::opening::{Announced, later, make_key};
-
-const DAY: u32 = 24 * 3600;
 
 impl Open<'_> {
-    /// Counts the public log entries that contain the given text.
-    pub(crate) fn count_log_entries(&self, what: &str) -> usize {
-        let entries = self.server.get(&self.path("log/entries?limit=200")).ok(200)["items"].clone();
-        let contains_text =
-            |entry: &Value| entry["entry"].as_str().is_some_and(|entry| entry.contains(what));
-        entries.as_array().unwrap().iter().filter(|entry| contains_text(entry)).count()
-    }
-
     /// Counts how often the action appears in the poll's history.
     fn count_steps(&self, action: &str) -> usize {
         let steps = self.poll.chair.get(&format!("{}/steps?limit=200", self.poll.path)).ok(200);

@@ -2,12 +2,13 @@
 
 use serde_json::{Value, json};
 
+use crate::builders::drafts::{Stage, election};
+use crate::builders::notices::begun;
+use crate::builders::polls::Announced;
+use crate::builders::tasks::{list_kinds, read_list};
+use crate::builders::trustees::make_key;
 use crate::stories;
 use crate::support::server::{Answer, Person, Server, secret};
-use crate::upkeep::tasks::{list_kinds, read_list};
-use crate::voting::notices::begun;
-use crate::voting::opening::{Announced, make_key};
-use crate::voting::polls::{Stage, election};
 
 fn newcomer(name: &str) -> Value {
     json!({ "name": name, "side": "owners" })

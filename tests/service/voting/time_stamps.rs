@@ -5,50 +5,20 @@ use std::net::TcpListener;
 use serde_json::json;
 use yepiao::crypto::hash::Digest;
 
+use crate::builders::open_polls::Open;
 use crate::support::cluster::Database;
+use crate::support::operator::{find_commands, find_doctors_line, run_doctor};
 use crate::support::server::{Server, program};
 use crate::support::stamp_authority::{Behavior, StampAuthority};
 use crate::support::wait::wait_for;
-use crate::voting::casting::world::Open;
 
 const LOGIN: &str = "[tsa]\nuser = 'Aladdin'\npassword = 'open sesame'\n";
-
-/// Returns the line about timestamps in the output of `yepiao doctor`, if any.
-pub(crate) fn find_doctors_line(server: &Server, tsa_url: &str) -> Option<String> {
-    let printed = run_doctor(server, tsa_url);
-
-    printed.lines().find(|line| line.contains("  time stamps: ")).map(str::to_owned)
-}
-
-/// `doctor` never contacts the authority.
-fn run_doctor(server: &Server, tsa_url: &str) -> String {
-    let secrets = server.folder().join("secrets.toml");
-    let now = server.now().to_string();
-    let command = [
-        "doctor",
-        "--database",
-        server.database(),
-        "--secrets-file",
-        secrets.to_str().unwrap(),
-        "--tsa-url",
-        tsa_url,
-    ];
-    program(&[&command[..], &["--test-clock", "--test-clock-from", &now]].concat()).out
-}
 
 fn add_to_secrets(server: &Server, lines: &str) {
     let path = server.folder().join("secrets.toml");
     let secrets = std::fs::read_to_string(&path).unwrap();
 
     std::fs::write(path, secrets + lines).unwrap();
-}
-
-/// The `openssl` commands in the output of `yepiao verify`.
-pub(crate) fn find_commands(printed: &str) -> Vec<&str> {
-    printed
-        .lines()
-        .filter_map(|line| line.find("openssl ts -verify").map(|start| &line[start..]))
-        .collect()
 }
 
 fn a_poll_is_timestamped_without_changing_its_record(postgres: Option<Database>) {

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use super::{ROLES, Route, Who, World, code, request_as, routes};
+use super::table::{Route, Who, code, request_as, routes};
+use super::world::{ROLES, World};
 use crate::stories;
 use crate::support::server::{Person, Server};
 

@@ -5,10 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::{Value, json};
 
 use super::credentials::Credential;
-use super::{Route, Who, World, allowed, code, request, routes};
-use crate::accounts::api_tokens::{create_client, expiring_in};
-use crate::base::document::{document, operations};
+use super::table::{Route, Who, allowed, code, request, routes};
+use super::world::World;
+use crate::builders::api_tokens::{create_client, expiring_in};
 use crate::stories;
+use crate::support::document::{document, operations};
 use crate::support::server::{Answer, Person, Server};
 
 const ACCEPTS_READ_ONLY: &str = "**Read-only tokens:** accepted.";

@@ -2,8 +2,8 @@
 
 use serde_json::json;
 
-use super::Who::{Anybody, Roles};
-use super::{RouteCase, none, possession};
+use super::table::Who::{Anybody, Roles};
+use super::table::{RouteCase, none, possession};
 
 pub(super) const TABLE: &[RouteCase] = &[
     // Voting has not opened. The casting tests cover the success cases.

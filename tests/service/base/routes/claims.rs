@@ -2,9 +2,9 @@
 
 use serde_json::json;
 
-use super::Who::{Anybody, Roles};
-use super::{RouteCase, none};
-use crate::owners::claims;
+use super::table::Who::{Anybody, Roles};
+use super::table::{RouteCase, none};
+use crate::builders::claims;
 use crate::support::pictures::PAPER;
 
 pub(super) const TABLE: &[RouteCase] = &[

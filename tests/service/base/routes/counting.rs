@@ -2,8 +2,9 @@
 
 use serde_json::json;
 
-use super::Who::{Anybody, Roles};
-use super::{ROLES, RouteCase, none};
+use super::table::Who::{Anybody, Roles};
+use super::table::{RouteCase, none};
+use super::world::ROLES;
 
 pub(super) const TABLE: &[RouteCase] = &[
     // Voting has not closed. The counting tests cover the success cases.

@@ -2,7 +2,8 @@
 
 use serde_json::{Value, json};
 
-use super::{Route, World, code};
+use super::table::{Route, code};
+use super::world::World;
 
 /// What an operation's description says about authentication.
 #[derive(Clone, Copy)]
@@ -36,8 +37,14 @@ pub(super) fn call_as_declared(world: &World<'_>, route: &Route) -> Result<(), S
         let request = world.server.request(known.method, &world.path(known.path));
         route.complete(request, &body).send()
     };
-    let send_with_credential =
-        || route.complete(super::request(world, super::allowed(world, known), known), &body).send();
+    let send_with_credential = || {
+        route
+            .complete(
+                super::table::request(world, super::table::allowed(world, known), known),
+                &body,
+            )
+            .send()
+    };
 
     let answer = match route.credential {
         Credential::StaffSession => send_with_credential(),

@@ -4,10 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::json;
 
-use super::{ROLES, Route, Who, World, code, routes};
-use crate::accounts::api_tokens::create_client;
-use crate::accounts::offices::assign;
-use crate::governance::issues;
+use super::table::{POSTINGS, Route, Who, code, routes};
+use super::world::{ROLES, World};
+use crate::builders::api_tokens::create_client;
+use crate::builders::issues;
+use crate::builders::offices::assign;
 use crate::stories;
 use crate::support::server::{Person, Server};
 
@@ -29,7 +30,7 @@ fn list_paths(world: &World<'_>, route: &Route) -> Vec<String> {
     } else {
         let path = world.path(&template);
         // The query for creating a posting is not valid for listing them.
-        let is_listing = route.known.method == "GET" && route.known.path == super::POSTINGS;
+        let is_listing = route.known.method == "GET" && route.known.path == POSTINGS;
         return vec![if is_listing { path.split('?').next().unwrap().to_owned() } else { path }];
     };
     values.iter().map(|value| world.path(&template.replace(parameter, value))).collect()

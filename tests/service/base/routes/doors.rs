@@ -3,8 +3,8 @@
 
 use serde_json::json;
 
-use super::Who::{Anybody, Roles};
-use super::{RouteCase, none};
+use super::table::Who::{Anybody, Roles};
+use super::table::{RouteCase, none};
 
 const SEE: &[&str] = &["chair", "member", "supervisor", "teller", "canvasser"];
 const LOOK: &[&str] = &["chair", "member", "supervisor", "canvasser"];

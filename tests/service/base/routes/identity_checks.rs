@@ -2,8 +2,8 @@
 
 use serde_json::json;
 
-use super::Who::{Anybody, Roles};
-use super::{RouteCase, none};
+use super::table::Who::{Anybody, Roles};
+use super::table::{RouteCase, none};
 
 pub(super) const TABLE: &[RouteCase] = &[
     RouteCase {

@@ -2,9 +2,10 @@
 
 use serde_json::Value;
 
-use super::{Route, World, allowed, code, request_as, routes};
-use crate::base::document::{document, operations};
+use super::table::{Route, allowed, code, request_as, routes};
+use super::world::World;
 use crate::stories;
+use crate::support::document::{document, operations};
 use crate::support::server::Server;
 
 /// Values that a schema does not allow.

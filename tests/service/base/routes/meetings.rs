@@ -4,10 +4,11 @@ use std::cell::RefCell;
 
 use serde_json::{Value, json};
 
-use super::Who::Roles;
-use super::{RouteCase, Who, World, none};
-use crate::governance::meetings::{plan, record, scan, step};
-use crate::governance::terms::day;
+use super::table::Who::{self, Roles};
+use super::table::{RouteCase, none};
+use super::world::World;
+use crate::builders::meetings::{plan, record, scan, step};
+use crate::builders::terms::day;
 use crate::support::server::{Person, Server};
 
 const READERS: Who = Roles(&["chair", "member", "supervisor"]);

@@ -1,7 +1,8 @@
 //! Checks that a community's governance data reads the same after `yepiao move` copies it from
 //! SQLite to PostgreSQL.
 
-use super::{World, allowed, routes};
+use super::table::{allowed, routes};
+use super::world::World;
 use crate::support::cluster::Database;
 use crate::support::server::{Server, program};
 

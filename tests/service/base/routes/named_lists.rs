@@ -2,8 +2,9 @@
 
 use serde_json::{Value, json};
 
-use super::Who::{Anybody, Roles};
-use super::{ROLES, RouteCase, Who, World, none};
+use super::table::Who::{self, Anybody, Roles};
+use super::table::{RouteCase, none};
+use super::world::{ROLES, World};
 use crate::support::pictures::PAPER;
 use crate::support::server::Person;
 

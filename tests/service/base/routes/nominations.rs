@@ -4,9 +4,10 @@ use std::cell::RefCell;
 
 use serde_json::{Value, json};
 
-use super::RouteCase;
-use super::Who::{Anybody, Roles};
-use crate::support::election::{Nominee, form, unit};
+use super::table::RouteCase;
+use super::table::Who::{Anybody, Roles};
+use super::world::World;
+use crate::builders::nominations::{Nominee, form, unit};
 use crate::support::pictures::photo;
 use crate::support::server::Person;
 
@@ -123,7 +124,7 @@ fn nominated(name: &str, room: &str) -> Value {
     })
 }
 
-fn none(_: &super::World<'_>) -> Value {
+fn none(_: &World<'_>) -> Value {
     Value::Null
 }
 

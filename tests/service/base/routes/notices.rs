@@ -2,8 +2,9 @@
 
 use serde_json::json;
 
-use super::Who::{Anybody, Roles};
-use super::{NOTICE, NOTICES, POSTINGS, ROLES, RouteCase, none};
+use super::table::Who::{Anybody, Roles};
+use super::table::{NOTICE, NOTICES, POSTINGS, RouteCase, none};
+use super::world::ROLES;
 
 pub(super) const TABLE: &[RouteCase] = &[
     RouteCase { method: "GET", path: NOTICES, who: Roles(&ROLES), body: none, status: 200 },

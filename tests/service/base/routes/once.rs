@@ -1,8 +1,9 @@
 //! Checks that every route that documents `Idempotency-Key` honours it.
 
-use super::{Route, RouteCase, World, allowed, code, request, routes};
-use crate::base::document::{document, operations};
+use super::table::{Route, RouteCase, allowed, code, request, routes};
+use super::world::World;
 use crate::stories;
+use crate::support::document::{document, operations};
 use crate::support::server::Server;
 
 /// The routes that document an idempotency key.

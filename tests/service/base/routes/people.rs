@@ -2,8 +2,10 @@
 
 use serde_json::json;
 
-use super::Who::{Anybody, Roles, SignedIn};
-use super::{ROLES, RouteCase, about, none};
+use super::table::Who::{Anybody, Roles, SignedIn};
+use super::table::{RouteCase, about, none};
+use super::world::ROLES;
+use crate::builders::holidays::fictional_holidays;
 use crate::support::server::{PASSWORD, secret};
 
 pub(super) const TABLE: &[RouteCase] = &[
@@ -202,7 +204,7 @@ pub(super) const TABLE: &[RouteCase] = &[
         method: "POST",
         path: "/api/v1/system/holidays",
         who: Roles(&["operator"]),
-        body: |_| crate::accounts::holiday_years::fictional_holidays(2028),
+        body: |_| fictional_holidays(2028),
         status: 204,
     },
     RouteCase {

@@ -2,9 +2,10 @@
 
 use serde_json::{Value, json};
 
-use super::Who::{Anybody, Roles};
-use super::{RouteCase, Who, World, none};
-use crate::governance::petitions::with_code;
+use super::table::Who::{self, Anybody, Roles};
+use super::table::{RouteCase, none};
+use super::world::World;
+use crate::builders::sms::with_code;
 use crate::support::server::Server;
 
 const PHONE: &str = "13904317788";

@@ -2,8 +2,9 @@
 
 use serde_json::{Value, json};
 
-use super::Who::{Anybody, Roles};
-use super::{ROLES, RouteCase};
+use super::table::RouteCase;
+use super::table::Who::{Anybody, Roles};
+use super::world::{ROLES, World};
 use crate::support::server::{Person, Server};
 
 /// Polls in every state that the routes need. Each transition gets its own poll.
@@ -110,7 +111,7 @@ fn objection() -> Value {
     })
 }
 
-fn none(_: &super::World<'_>) -> Value {
+fn none(_: &World<'_>) -> Value {
     Value::Null
 }
 

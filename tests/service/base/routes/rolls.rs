@@ -2,8 +2,9 @@
 
 use serde_json::json;
 
-use super::Who::{Roles, SignedIn};
-use super::{RouteCase, WAITING, World, none};
+use super::table::Who::{Roles, SignedIn};
+use super::table::{RouteCase, none};
+use super::world::{WAITING, World};
 
 /// The path of the import under test.
 fn import(world: &World<'_>) -> String {

@@ -2,8 +2,8 @@
 
 use serde_json::json;
 
-use super::Who::Roles;
-use super::{RouteCase, none};
+use super::table::Who::Roles;
+use super::table::{RouteCase, none};
 use crate::support::pictures::PAPER;
 
 const PANEL: &[&str] = &["operator", "chair", "member", "supervisor", "teller"];

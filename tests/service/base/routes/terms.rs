@@ -2,8 +2,9 @@
 
 use serde_json::{Value, json};
 
-use super::Who::{Anybody, Roles};
-use super::{RouteCase, Who, World, none};
+use super::table::Who::{self, Anybody, Roles};
+use super::table::{RouteCase, none};
+use super::world::World;
 use crate::support::server::{Person, Server};
 
 const KEEPERS: Who = Roles(&["chair", "supervisor"]);
@@ -14,8 +15,8 @@ fn committee(server: &Server) -> Value {
     let members =
         json!([{ "name": "周五", "office": "director" }, { "name": "吴八" }, { "name": "赵六" }]);
     json!({
-        "starts_on": crate::governance::terms::day(server, -30),
-        "ends_on": crate::governance::terms::day(server, 1000),
+        "starts_on": crate::builders::terms::day(server, -30),
+        "ends_on": crate::builders::terms::day(server, 1000),
         "seats": 5,
         "members": members
     })

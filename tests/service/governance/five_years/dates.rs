@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use super::{Simulation, items, text};
+use super::community::{Simulation, items, text};
 
 /// Each group lists task kinds that are stages of a single duty.
 const STAGES: [&[&str]; 4] = [

@@ -3,13 +3,13 @@
 use jiff::civil::Date;
 use serde_json::{Value, json};
 
-use super::{OWNERS, Simulation, items, text};
-use crate::governance::meetings::{plan, record, scan, step};
-use crate::governance::terms::day;
-use crate::support::election::id_number;
+use super::community::{OWNERS, Simulation, items, text};
+use crate::builders::attachments::attach;
+use crate::builders::meetings::{plan, record, scan, step};
+use crate::builders::nominations::id_number;
+use crate::builders::terms::day;
 use crate::support::pictures::PAPER;
 use crate::support::server::{Person, secret};
-use crate::voting::annexes::attach;
 
 pub(super) fn phone(owner: usize) -> String {
     format!("1390000000{owner}")

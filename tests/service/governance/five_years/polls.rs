@@ -5,13 +5,15 @@ use yepiao::crypto::seed::Seed;
 use yepiao::election::ballot::make::{Sealer, Selection};
 use yepiao::election::json::to_canonical;
 
+use super::community::{OWNERS, Simulation, items, text};
 use super::doing::phone;
-use super::{OWNERS, Simulation, items, text};
-use crate::governance::terms::day;
-use crate::support::election::{codes, form, next_code, unit};
-use crate::voting::casting::world::{Open, rng};
-use crate::voting::notices::{begun, encoded, filled, request_freeze, seen};
-use crate::voting::opening::{Announced, make_key};
+use crate::builders::nominations::{codes, form, next_code, unit};
+use crate::builders::notices::{begun, filled, request_freeze, seen};
+use crate::builders::open_polls::{Open, rng};
+use crate::builders::polls::Announced;
+use crate::builders::terms::day;
+use crate::builders::trustees::make_key;
+use crate::support::values::escaped;
 
 const BOARD: &str = "1号楼公告栏";
 /// The roll positions of the candidates in the first election, the by-election and the renewal
@@ -48,7 +50,7 @@ impl<'s> Simulation<'s> {
                     seen(
                         chair,
                         &self.notices[&notice_key],
-                        &format!("place={}&seen=hangs", encoded(BOARD)),
+                        &format!("place={}&seen=hangs", escaped(BOARD)),
                     )
                     .ok(201),
                 );

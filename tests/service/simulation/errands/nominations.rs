@@ -5,10 +5,10 @@ use serde_json::{Value, json};
 use super::owners::sign_bystander_in;
 use super::resource::Resource;
 use super::{Errand, errand};
+use crate::builders::nominations::form;
 use crate::simulation::client::Actor::{Member, OtherMember, Visitor};
 use crate::simulation::client::Stage::{Candidates, Nomination};
 use crate::simulation::scene::Scene;
-use crate::support::election::form;
 
 pub(super) const ERRANDS: &[Errand] = &[
     errand("nomination-by-sms", &[Nomination], nominate_by_sms),

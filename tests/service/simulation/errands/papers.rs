@@ -4,9 +4,9 @@ use jiff::SignedDuration;
 use serde_json::json;
 
 use super::{Errand, WHILE_BALLOTS_ARE_OUT, errand};
+use crate::builders::nominations::id_number;
 use crate::simulation::client::Actor::Teller;
 use crate::simulation::scene::Scene;
-use crate::support::election::id_number;
 
 pub(super) const ERRANDS: &[Errand] = &[
     errand("revoked-proxy", WHILE_BALLOTS_ARE_OUT, revoke_proxy),

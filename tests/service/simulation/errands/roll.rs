@@ -4,10 +4,10 @@ use serde_json::json;
 
 use super::resource::Resource;
 use super::{ALWAYS, Errand, errand};
+use crate::builders::nominations::id_number;
 use crate::simulation::client::Actor::{Chair, Member};
 use crate::simulation::client::text;
 use crate::simulation::scene::Scene;
-use crate::support::election::id_number;
 
 pub(super) const ERRANDS: &[Errand] = &[
     errand("abandoned-import", ALWAYS, abandon_import),

@@ -13,8 +13,8 @@ use crate::simulation::failure::Invariant::ViewsAgree;
 use crate::simulation::run::Run;
 use crate::simulation::world::law::SMALLEST_COMMITTEE;
 use crate::simulation::world::round::Question;
+use crate::support::assertions::assert_released_verifier_refuses;
 use crate::verifier::assert_released_verifier_accepts;
-use crate::voting::formation::assert_released_verifier_refuses;
 
 impl Run<'_> {
     /// Compares the views that must agree at every moment from the count onwards.

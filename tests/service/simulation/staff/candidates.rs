@@ -2,11 +2,11 @@
 
 use serde_json::{Value, json};
 
+use crate::builders::nominations::form;
 use crate::simulation::client::{Actor, items, text};
 use crate::simulation::run::Run;
 use crate::simulation::step::Step;
 use crate::simulation::world::{Person, address};
-use crate::support::election::form;
 
 impl Run<'_> {
     pub(super) fn open_nomination(&mut self) -> Option<()> {

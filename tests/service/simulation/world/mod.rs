@@ -9,7 +9,7 @@ use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use self::round::{Round, Voter};
-use crate::support::election::id_number;
+use crate::builders::nominations::id_number;
 
 /// All flats are in one stairwell, so a room number identifies a flat.
 pub(super) type Room = usize;

@@ -8,10 +8,10 @@ use std::path::PathBuf;
 use serde_json::json;
 
 use super::window::{Laptop, NOTHING_TO_RESTORE, RESTORED, list};
+use crate::builders::open_polls::Open;
+use crate::builders::papers::Desk;
+use crate::builders::polls::Announced;
 use crate::support::server::{Server, program};
-use crate::voting::casting::world::Open;
-use crate::voting::opening::Announced;
-use crate::voting::paper::Desk;
 
 /// Writes a stick as the menu would, and returns the path of the backup.
 fn write_stick(laptop: &Laptop, name: &str, server: &Server, open: &Open<'_>) -> PathBuf {

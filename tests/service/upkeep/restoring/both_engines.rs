@@ -3,8 +3,8 @@
 use std::fs::{self, File};
 
 use super::{Engine, Machine, assert_says, find_saved_copy, finish, read_contents};
+use crate::support::backups::new_backup;
 use crate::support::server::Server;
-use crate::upkeep::backups::new_backup;
 
 fn a_restore_describes_the_backup_first_and_can_be_repeated(engine: Engine) {
     let machine = Machine::new(engine);

@@ -5,8 +5,8 @@ use std::net::TcpListener;
 use std::process::Command;
 
 use super::{Engine, Machine, assert_says, finish, read_contents, tools};
+use crate::support::backups::{new_backup, wrap_tool};
 use crate::support::server::{CommandOutput, Server};
-use crate::upkeep::backups::{new_backup, wrap_tool};
 
 fn run_tool(machine: &Machine, name: &str, arguments: &[&str]) -> CommandOutput {
     let mut command = Command::new(tools().join(name));

@@ -5,8 +5,8 @@ use std::os::unix::fs::{PermissionsExt as _, symlink};
 use std::process::Stdio;
 
 use super::{Engine, Machine, assert_says, find_saved_copy, read_contents};
+use crate::support::backups::list_names;
 use crate::support::wait::wait_for;
-use crate::upkeep::backups::list_names;
 
 #[test]
 fn an_unreadable_database_and_an_orphaned_journal_are_kept_privately() {

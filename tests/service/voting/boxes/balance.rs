@@ -2,10 +2,11 @@
 
 use serde_json::json;
 
-use super::{BOX, Team, Who, find_line, list_levels, verify_record};
+use super::{BOX, Team, Who, find_line, list_levels};
+use crate::builders::disclosure::verify_record;
+use crate::builders::drafts::rfc3339;
 use crate::stories;
 use crate::support::server::Server;
-use crate::voting::polls::rfc3339;
 
 fn the_opening_waits_for_every_envelope(server: &Server) {
     let mut team = Team::start(server, 3);

@@ -2,8 +2,9 @@
 
 use serde_json::json;
 
-use super::{BOX, Team, Who, assert_contains};
+use super::{BOX, Team, Who};
 use crate::stories;
+use crate::support::assertions::assert_contains;
 use crate::support::pictures::photo;
 use crate::support::server::Server;
 

@@ -3,10 +3,11 @@
 use serde_json::{Value, json};
 
 use super::{BOX, Team, Who, find_line};
+use crate::builders::clock::DAY;
+use crate::builders::polls::Announced;
+use crate::builders::tasks::{find_task, read_list};
 use crate::stories;
 use crate::support::server::Server;
-use crate::upkeep::tasks::{find_task, read_list};
-use crate::voting::opening::{Announced, DAY};
 
 const REASON: &str = "公告的照片传晚了";
 

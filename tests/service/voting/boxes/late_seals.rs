@@ -3,10 +3,11 @@
 use serde_json::{Value, json};
 use yepiao::election::record::RecordStage;
 
-use super::{BOX, Team, Who, list_levels, weight};
+use super::{BOX, Team, Who, list_levels};
+use crate::builders::disclosure::weight;
+use crate::builders::drafts::rfc3339;
 use crate::stories;
 use crate::support::server::Server;
-use crate::voting::polls::rfc3339;
 
 /// Describes a box that was sealed three minutes late, with `late` or `no_late_ballots` set.
 fn seal_late(team: &Team<'_>, envelopes: usize, flag: &str) -> Value {

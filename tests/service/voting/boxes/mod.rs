@@ -16,15 +16,17 @@ use yepiao::election::log::opening::Opening;
 use yepiao::election::parameters::Election;
 use yepiao::election::record::RecordStage;
 
-use super::disclosure::{assert_contains, assert_disclosed, verify_record, weight};
-use crate::support::identity_check::write_roll;
+use crate::builders::clock::DAY;
+use crate::builders::disclosure::{assert_disclosed, verify_record, weight};
+use crate::builders::drafts::{rfc3339, time};
+use crate::builders::identity_checks::write_roll;
+use crate::builders::open_polls::Open;
+use crate::builders::papers::tally;
+use crate::builders::polls::{Announced, later, publish_paper_poll};
+use crate::builders::trustees::make_key;
+use crate::support::assertions::assert_contains;
 use crate::support::pictures::PAPER;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
-use crate::upkeep::laptop::publish_paper_poll;
-use crate::voting::casting::world::Open;
-use crate::voting::opening::{Announced, DAY, later, make_key};
-use crate::voting::paper::tally;
-use crate::voting::polls::{rfc3339, time};
 
 const BOX: &str = "北门";
 

@@ -2,13 +2,15 @@
 
 use serde_json::json;
 
-use super::{BOX, Team, Who, assert_contains};
+use super::{BOX, Team, Who};
+use crate::builders::clock::DAY;
+use crate::builders::identity_checks::write_roll;
+use crate::builders::notices::{begun, seen};
+use crate::builders::polls::{BOARDS, later, publish_paper_poll};
 use crate::stories;
-use crate::support::identity_check::write_roll;
+use crate::support::assertions::assert_contains;
 use crate::support::server::Server;
-use crate::upkeep::laptop::publish_paper_poll;
-use crate::voting::notices::{begun, encoded, seen};
-use crate::voting::opening::{BOARDS, DAY, later};
+use crate::support::values::escaped;
 
 fn notices_about_voting_name_every_box(server: &Server) {
     let issue = json!({ "box_names": [BOX, "南门岗亭"], "handed": true });
@@ -62,7 +64,7 @@ fn dropping_a_board_after_voting_began_does_not_hide_its_missing_notice(server: 
     let mut team = Team::announce_with(server, 3, issue, |poll| {
         notice = poll.notice().0;
         for place in &BOARDS[1..] {
-            seen(&poll.chair, &notice, &format!("place={}&seen=hangs", encoded(place))).ok(201);
+            seen(&poll.chair, &notice, &format!("place={}&seen=hangs", escaped(place))).ok(201);
         }
         poll.chair.post(&format!("{}/opening", poll.path), &json!({})).ok(201)
     });

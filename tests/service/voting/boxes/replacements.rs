@@ -2,7 +2,8 @@
 
 use serde_json::{Value, json};
 
-use super::{BOX, Team, Who, find_line, list_levels, weight};
+use super::{BOX, Team, Who, find_line, list_levels};
+use crate::builders::disclosure::weight;
 use crate::stories;
 use crate::support::server::Server;
 

@@ -3,10 +3,10 @@
 use serde_json::{Value, json};
 
 use super::{BOX, Team, Who};
+use crate::builders::identity_checks::write_roll;
+use crate::builders::polls::Announced;
 use crate::stories;
-use crate::support::identity_check::write_roll;
 use crate::support::server::{Answer, Server, program};
-use crate::voting::opening::Announced;
 
 /// Words that are wrong wherever ballots are signed.
 const SECRET_WORDS: [&str; 8] = ["信封", "拆", "剪", "保密", "不记名", "推算", "nvelope", "deduce"];

@@ -2,17 +2,20 @@
 
 use serde_json::{Value, json};
 
-use super::world::{Open, alter, number};
-use crate::governance::issues::leak;
+use crate::builders::browser::Browser;
+use crate::builders::clock::DAY;
+use crate::builders::identity_checks::{FIRST_OWNERS_PHONE, announce, owner, write_roll};
+use crate::builders::issues::leak;
+use crate::builders::nominations::{Election, form, unit};
+use crate::builders::notices::begun;
+use crate::builders::open_polls::Open;
+use crate::builders::polls::Announced;
+use crate::builders::rolls::number;
 use crate::stories;
-use crate::support::election::{Election, form, unit};
-use crate::support::identity_check::{FIRST_OWNERS_PHONE, announce, owner, write_roll};
-use crate::support::owner::Browser;
+use crate::support::database::alter;
 use crate::support::queries;
 use crate::support::server::{Answer, PASSWORD, Server};
 use crate::support::wait::wait_for;
-use crate::voting::notices::begun;
-use crate::voting::opening::{Announced, DAY};
 
 fn open_home(phone: &Browser<'_>, pass: &str) -> Answer {
     phone.request("GET", "home").header("Yepiao-Secret", pass).send()

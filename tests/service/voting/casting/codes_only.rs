@@ -2,12 +2,11 @@
 
 use serde_json::json;
 
+use crate::builders::open_polls::{Open, find_voter_by_room};
+use crate::builders::sms_slips::send_sms_slip;
 use crate::support::gateway::Gateway;
 use crate::support::server::Server;
 use crate::support::sms_mock::add_keys;
-use crate::voting::casting::organiser::find_voter_by_room;
-use crate::voting::casting::remote::send_sms_slip;
-use crate::voting::casting::world::Open;
 
 #[test]
 fn other_messages_are_refused_when_the_provider_only_sends_codes() {

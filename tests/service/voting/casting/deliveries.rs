@@ -1,16 +1,11 @@
 //! Tests of slip delivery records. Staff who deliver a slip cannot confirm that voter's identity.
 
-use serde_json::{Value, json};
+use serde_json::json;
 
-use super::organiser::find_voter_by_room;
-use super::world::{Open, Voter};
+use crate::builders::deliveries::{assign_buildings, deliveries_path, delivery_row};
+use crate::builders::open_polls::{Open, Voter, find_voter_by_room};
 use crate::stories;
 use crate::support::server::{Answer, Person, Server};
-
-/// The path of a poll's deliveries.
-fn deliveries_path(open: &Open<'_>, rest: &str) -> String {
-    format!("{}/slips/deliveries{rest}", open.poll.path)
-}
 
 fn record_delivery(open: &Open<'_>, staff: &Person<'_>, voter: &Voter, how: &str) -> Answer {
     staff.post(&deliveries_path(open, ""), &json!({ "serial": voter.serial, "how": how }))
@@ -26,29 +21,6 @@ fn retract_delivery(open: &Open<'_>, staff: &Person<'_>, delivery: &str) -> Answ
         &deliveries_path(open, &format!("/{delivery}/take-back")),
         &json!({ "because": "other_slip" }),
     )
-}
-
-/// Assigns buildings to a canvasser who has none yet.
-#[track_caller]
-pub(super) fn assign_buildings(open: &Open<'_>, canvasser: &Person<'_>, buildings: &Value) {
-    let path = format!(
-        "/api/v1/communities/{}/staff/{}/roles/canvasser/buildings",
-        open.poll.community, canvasser.id
-    );
-    open.poll.chair.put(&path, "\"1\"", &json!({ "buildings": buildings })).ok(200);
-}
-
-/// The row of a voter in the list of slips.
-#[track_caller]
-pub(super) fn delivery_row(open: &Open<'_>, voter: &Voter) -> Value {
-    let list = open.poll.chair.get(&deliveries_path(open, "/list")).ok(200);
-    list["items"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .find(|row| row["number"] == voter.number)
-        .unwrap()
-        .clone()
 }
 
 fn staff_who_delivered_a_slip_cannot_confirm_its_voter(server: &Server) {

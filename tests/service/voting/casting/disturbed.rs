@@ -5,45 +5,12 @@ use std::io::{Read as _, Write as _};
 use std::net::TcpStream;
 use std::time::Duration;
 
-use serde_json::Value;
-
-use super::world::Open;
+use crate::builders::ballots::{PreparedBallot, assert_each_logged_once, prepare_ballots};
+use crate::builders::open_polls::Open;
 use crate::stories;
 use crate::support::cluster::Database;
 use crate::support::server::Server;
 use crate::support::wait::wait_for;
-
-/// A ballot that is ready to be cast.
-pub(super) struct PreparedBallot {
-    pub(super) token: String,
-    pub(super) ballot: String,
-    pub(super) hints: String,
-}
-
-/// Prepares a token, ballot and hints for each voter.
-pub(super) fn prepare_ballots(open: &Open<'_>) -> Vec<PreparedBallot> {
-    let teller = open.poll.appoints("teller");
-    let make = |voter| {
-        let ballot = open.ballot(voter, 1, 1);
-        PreparedBallot { token: open.token(&teller, voter), hints: open.hints(&ballot), ballot }
-    };
-    open.voters.iter().map(make).collect()
-}
-
-/// Casts every ballot, asserting that each is logged once and that acknowledged ballots get their
-/// original receipts.
-pub(super) fn assert_each_logged_once(
-    open: &Open<'_>,
-    ready: &[PreparedBallot],
-    acknowledged: &BTreeMap<usize, Value>,
-) {
-    for (index, PreparedBallot { token, ballot, hints }) in ready.iter().enumerate() {
-        let cast = open.cast(token, ballot, Some(hints)).ok(201);
-        assert!(acknowledged.get(&index).is_none_or(|before| *before == cast));
-        open.keeps(&open.promise(&cast));
-    }
-    assert_eq!(open.checkpoint().size, 1 + u64::try_from(ready.len()).unwrap());
-}
 
 #[test]
 #[cfg_attr(not(target_os = "linux"), ignore = "needs Linux")]

@@ -5,15 +5,17 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 
-use super::deliveries::{assign_buildings, delivery_row};
-use super::world::{Open, is_told_of, phone};
+use crate::builders::clock::DAY;
+use crate::builders::deliveries::{assign_buildings, delivery_row};
+use crate::builders::notices;
+use crate::builders::open_polls::Open;
+use crate::builders::papers::Desk;
+use crate::builders::rolls::phone;
+use crate::builders::sms::is_told_of;
+use crate::builders::tasks::count_undelivered;
 use crate::stories;
 use crate::support::pictures;
 use crate::support::server::{Answer, Person, Server};
-use crate::upkeep::tasks::count_undelivered;
-use crate::voting::notices;
-use crate::voting::opening::DAY;
-use crate::voting::paper::Desk;
 
 fn path(open: &Open<'_>, rest: &str) -> String {
     format!("{}/{rest}", open.poll.path)

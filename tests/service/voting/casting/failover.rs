@@ -7,10 +7,11 @@ use diesel::connection::SimpleConnection as _;
 use diesel::{Connection as _, PgConnection};
 use serde_json::json;
 
-use super::world::Open;
+use crate::builders::open_polls::Open;
 use crate::support::cluster::{is_root, programs};
-use crate::support::server::{Answer, CommandOutput, Server, program};
-use crate::support::wait::wait_for_some;
+use crate::support::operator::run_command;
+use crate::support::server::{Server, program};
+use crate::support::wait::retry_while_busy;
 
 /// Runs each line of its input as a command and answers with its exit code. When the input ends, it
 /// removes the servers.
@@ -103,21 +104,6 @@ impl Drop for Servers {
         drop(self.keeper.stdin.take());
         let _ = self.keeper.wait();
     }
-}
-
-/// Retries while the service is busy, as the web app does.
-pub(super) fn retry_while_busy(ask: impl Fn() -> Answer) -> Answer {
-    wait_for_some("the service is no longer busy", || {
-        Some(ask()).filter(|answer| !answer.text.contains(r#""code":"busy""#))
-    })
-}
-
-/// Runs an operator command against the service's database.
-pub(super) fn run_command(server: &Server, command: &[&str]) -> CommandOutput {
-    let secrets = server.folder().join("secrets.toml");
-    let now = server.now().to_string();
-    let service = ["--database", server.database(), "--secrets-file", secrets.to_str().unwrap()];
-    program(&[command, &service, &["--test-clock", "--test-clock-from", &now]].concat())
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use super::world::Open;
+use crate::builders::open_polls::Open;
 use crate::stories;
 use crate::support::server::Server;
 

@@ -6,15 +6,18 @@ use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 
-use super::rate::for_each_parallel;
-use super::size::{env_numbers, large_roll, paths};
-use super::world::Open;
-use crate::accounts::offices::{Office, supervise};
+use crate::builders::clock::DAY;
+use crate::builders::offices::{Office, supervise};
+use crate::builders::open_polls::{Open, Voter};
+use crate::builders::papers::{Desk, tally, weight};
+use crate::builders::polls::{Announced, later};
+use crate::builders::rolls::large_roll;
+use crate::builders::trustees::make_key;
 use crate::support::cluster::Database;
+use crate::support::document::paths;
+use crate::support::load::{env_numbers, for_each_parallel};
 use crate::support::pictures::PAPER;
 use crate::support::server::{Answer, PASSWORD, Server};
-use crate::voting::opening::{Announced, DAY, later, make_key};
-use crate::voting::paper::{Desk, tally, weight};
 
 /// The service's limit, 200 MB, in MiB.
 const MEMORY_LIMIT_MIB: u64 = 190;
@@ -181,7 +184,7 @@ fn open_poll<'s>(meter: &Meter<'s>, flats: u32) -> (Open<'s>, String) {
 
 /// Has a tenth of the voters vote on paper, and returns the tellers' tally.
 fn vote_on_paper(meter: &Meter<'_>, desk: &Desk<'_>) -> Value {
-    let issue = |batch: &[super::world::Voter]| {
+    let issue = |batch: &[Voter]| {
         desk.does(0, "", &json!({ "count": batch.len() })).ok(201);
         let voters: Vec<Value> =
             batch.iter().map(|voter| json!({ "number": voter.number })).collect();

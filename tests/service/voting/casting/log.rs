@@ -6,7 +6,7 @@ use yepiao::election::log::rules::Rules;
 use yepiao::election::log::tree::verify_consistency;
 use yepiao::election::rules::{BuiltIn, RuleSet};
 
-use super::world::{Open, digests};
+use crate::builders::open_polls::{Open, digests};
 use crate::stories;
 use crate::support::server::Server;
 

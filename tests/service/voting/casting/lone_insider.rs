@@ -2,10 +2,11 @@
 
 use serde_json::json;
 
-use super::world::{Open, Voter, alter};
+use crate::builders::browser::Browser;
+use crate::builders::identity_checks::{announce, owner};
+use crate::builders::open_polls::{Open, Voter};
 use crate::stories;
-use crate::support::identity_check::{announce, owner};
-use crate::support::owner::Browser;
+use crate::support::database::alter;
 use crate::support::server::{PASSWORD, Person, Server, secret};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -10,13 +10,17 @@ use diesel::connection::SimpleConnection;
 use diesel::{Connection as _, PgConnection, RunQueryDsl as _};
 use serde_json::json;
 
-use super::disturbed::{PreparedBallot, assert_each_logged_once, prepare_ballots};
-use super::world::{Open, alter, roll};
+use crate::builders::ballots::{PreparedBallot, assert_each_logged_once, prepare_ballots};
+use crate::builders::clock::DAY;
+use crate::builders::open_polls::Open;
+use crate::builders::polls::{Announced, later};
+use crate::builders::rolls::roll;
+use crate::builders::trustees::make_key;
 use crate::stories;
+use crate::support::database::alter;
 use crate::support::server::{Answer, PASSWORD, Server};
 use crate::support::sqlite::connect_sqlite;
 use crate::support::wait::{Job, read_metric, wait_for_metric, wait_for_round};
-use crate::voting::opening::{Announced, DAY, later, make_key};
 
 const POLL_LOADS: &str = "yepiao_cache_loads_total{kind=\"poll\"}";
 const RECORD_LOADS: &str = "yepiao_cache_loads_total{kind=\"record\"}";

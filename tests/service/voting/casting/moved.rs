@@ -2,8 +2,9 @@
 
 use serde_json::json;
 
-use super::world::{ORIGIN, Open, alter};
+use crate::builders::open_polls::{ORIGIN, Open};
 use crate::stories;
+use crate::support::database::alter;
 use crate::support::server::{Answer, Server, program};
 
 const NEW_ORIGIN: &str = "https://new.example.cn";

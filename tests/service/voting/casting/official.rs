@@ -3,14 +3,14 @@
 
 use serde_json::{Value, json};
 
-use super::organiser::find_voter_by_room;
-use super::world::{Open, Page, Voter, last_four, name};
-use crate::base::privacy::assert_not_leaked;
+use crate::builders::nominations::id_number;
+use crate::builders::open_polls::{Open, Page, Voter, find_voter_by_room};
+use crate::builders::polls::Announced;
+use crate::builders::rolls::{last_four, name};
 use crate::stories;
-use crate::support::election::id_number;
+use crate::support::assertions::assert_not_leaked;
 use crate::support::gateway::GatewayKey;
 use crate::support::server::{Answer, PASSWORD, REAL_NAMES, Server};
-use crate::voting::opening::Announced;
 
 fn request_referral(open: &Open<'_>, page: &Page) -> Answer {
     open.server.post(&open.path("cast-sessions/official"), &json!({ "session": page.session }))

@@ -2,43 +2,14 @@
 
 use serde_json::{Value, json};
 
-use super::world::{Open, Voter, is_told_of, roll};
-use crate::owners::claims::{of, submit};
+use crate::builders::claims::{STAFF_PHONE, register_staff_phone};
+use crate::builders::nominations::codes;
+use crate::builders::open_polls::{Open, Voter, find_voter_by_room};
+use crate::builders::polls::Announced;
+use crate::builders::rolls::roll;
+use crate::builders::sms::is_told_of;
 use crate::stories;
-use crate::support::election::codes;
 use crate::support::server::{PASSWORD, Person, Server};
-use crate::voting::opening::Announced;
-
-/// A phone number that belongs to a staff member rather than an owner.
-const STAFF_PHONE: &str = "13900009999";
-
-/// Returns the voter who owns the given flat.
-pub(crate) fn find_voter_by_room<'o>(open: &'o Open<'_>, room: &str) -> &'o Voter {
-    let printed =
-        open.poll.chair.post(&format!("{}/slips/print", open.poll.path), &json!({})).ok(200);
-    let slips = printed["slips"].as_array().unwrap();
-    let number = slips.iter().find(|slip| slip["room"] == room).unwrap()["number"].clone();
-    open.voters.iter().find(|voter| json!(voter.number) == number).unwrap()
-}
-
-/// Forges and approves a registration with the staff member's phone number.
-#[track_caller]
-pub(super) fn register_staff_phone(open: &Open<'_>, room: &str, name: &str) {
-    submit(open.server, &open.poll.community, &of(room, name, STAFF_PHONE));
-    let community = format!("/api/v1/communities/{}", open.poll.community);
-    let listed = open.poll.chair.get(&format!("{community}/claims")).ok(200);
-    let id = listed["items"].as_array().unwrap().last().unwrap()["id"].as_str().unwrap().to_owned();
-    let path = format!("{community}/claims/{id}");
-    let looked = open.poll.chair.request("POST", &format!("{path}/look")).send();
-    let body = json!({ "base": looked.ok(200)["base"], "answer": "已登记", "becomes": "contact" });
-    open.poll
-        .chair
-        .request("POST", &format!("{path}/confirm"))
-        .header("If-Match", &looked.etag())
-        .json(&body)
-        .send()
-        .ok(200);
-}
 
 fn a_phone_number_corrected_during_voting_gets_no_voting_code(server: &Server) {
     let open = Open::new(server, 4);

@@ -2,14 +2,17 @@
 
 use serde_json::{Value, json};
 
-use super::organiser::find_voter_by_room;
-use super::remote::{PHONE, advance_to_noon, count_rows, next_message, received_messages};
-use super::world::{Open, Voter, alter, is_told_of, roll};
+use crate::builders::nominations::{codes, next_code};
+use crate::builders::open_polls::{Open, Voter, find_voter_by_room};
+use crate::builders::papers::Desk;
+use crate::builders::polls::Announced;
+use crate::builders::rolls::roll;
+use crate::builders::sms::{is_told_of, received_messages};
+use crate::builders::sms_slips::{PHONE, advance_to_noon, next_message};
 use crate::stories;
-use crate::support::election::{codes, next_code};
+use crate::support::database::{alter, count_rows};
 use crate::support::server::{Answer, Person, Server};
 use crate::support::wait::wait_for;
-use crate::voting::opening::Announced;
 
 /// Opens a poll with six owners, after replacing each given phone number on the roll.
 fn with_phones<'s>(server: &'s Server, phones: &[(&str, &str)]) -> Open<'s> {
@@ -69,7 +72,7 @@ fn a_landline_does_not_block_notifications_to_mobile_numbers(server: &Server) {
 
     let tellers = [teller, open.poll.appoints("teller")];
     let voter = open.voters.iter().position(|own| own.number == landline.number).unwrap();
-    let desk = crate::voting::paper::Desk { server, open, tellers };
+    let desk = Desk { server, open, tellers };
     for teller in &desk.tellers {
         desk.appoint(teller, "teller").ok(204);
     }

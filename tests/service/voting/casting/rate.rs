@@ -15,34 +15,23 @@
 //! socket. TCP, through `TEST_DATABASE_URL`, costs slightly more, because Yepiao relays each
 //! connection so that it can close one that stops responding.
 
-use std::io::{Read as _, Write as _};
-use std::net::TcpStream;
-use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
-use yepiao::crypto::seed::Seed;
-use yepiao::election::ballot::make::{Sealer, Selection};
-use yepiao::election::json::to_canonical;
 
-use super::world::{Open, Voter, name, rng, roll};
+use crate::builders::ballots::ballot_request;
+use crate::builders::clock::DAY;
+use crate::builders::nominations::form;
+use crate::builders::open_polls::{Open, Voter};
+use crate::builders::polls::Announced;
+use crate::builders::rolls::{name, roll};
 use crate::support::cluster::Database;
-use crate::support::election::form;
+use crate::support::load::{BENCHMARK_ARGS, Connection, RawRequest, env_number, for_each_parallel};
 use crate::support::server::{PASSWORD, Person, Server};
-use crate::voting::opening::Announced;
 
-const DAY: u32 = 24 * 3600;
 const CANDIDATES: u32 = 9;
 /// Ballots are prepared and cast in batches, because tokens expire after ten minutes.
 const BATCH_SIZE: usize = 1000;
-
-/// Arguments that select the production log level.
-pub(super) const BENCHMARK_ARGS: [&str; 2] = ["--log", "info"];
-
-/// Reads a number from an environment variable, with a default.
-pub(super) fn env_number(variable: &str, otherwise: u32) -> u32 {
-    std::env::var(variable).map_or(otherwise, |text| text.parse().expect("a number"))
-}
 
 /// Returns the number of concurrent connections.
 fn connections() -> usize {
@@ -132,110 +121,6 @@ fn nominate_and_accept(poll: &str, members: &[Person<'_>; 2], voter: u32) {
     for person in members {
         post_action(person, "reviews", &json!({ "verdict": "accept" }));
     }
-}
-
-/// An HTTP request, built in advance because real clients do not use the server's CPU.
-pub(super) struct RawRequest(String);
-
-impl RawRequest {
-    pub(super) fn post(path: &str, token: Option<&str>, body: &str) -> Self {
-        let authorization =
-            token.map_or(String::new(), |token| format!("Authorization: Bearer {token}\r\n"));
-        Self(format!(
-            "POST {path} HTTP/1.1\r\nHost: vote.example.cn\r\n{authorization}Content-Type: application/json\r\nContent-Length: {}\r\n\r\n{body}",
-            body.len()
-        ))
-    }
-}
-
-/// A keep-alive connection, like a browser's.
-pub(super) struct Connection {
-    stream: TcpStream,
-}
-
-impl Connection {
-    pub(super) fn to(server: &Server) -> Self {
-        let stream = TcpStream::connect(server.address()).unwrap();
-        stream.set_nodelay(true).unwrap();
-        Self { stream }
-    }
-
-    /// Sends the request and asserts that the status is 201.
-    pub(super) fn send(&mut self, ready: &RawRequest) {
-        self.stream.write_all(ready.0.as_bytes()).unwrap();
-
-        let mut answer = Vec::new();
-        let mut buffer = [0; 4096];
-        let end = loop {
-            let read = self.stream.read(&mut buffer).unwrap();
-            assert!(read > 0, "the service hung up");
-            answer.extend_from_slice(&buffer[..read]);
-            if let Some(at) = answer.windows(4).position(|four| four == b"\r\n\r\n") {
-                break at + 4;
-            }
-        };
-
-        let head = String::from_utf8(answer[..end].to_vec()).unwrap().to_lowercase();
-        let length = head.lines().find_map(|line| line.strip_prefix("content-length: ")).unwrap();
-        let mut rest =
-            vec![0; (end + length.parse::<usize>().unwrap()).saturating_sub(answer.len())];
-        self.stream.read_exact(&mut rest).unwrap();
-        answer.extend_from_slice(&rest);
-        assert!(head.starts_with("http/1.1 201 "), "{}", String::from_utf8_lossy(&answer));
-    }
-}
-
-/// A voter's ballot, with the token of a session that the teller has witnessed.
-pub(super) fn ballot_request(
-    open: &Open<'_>,
-    teller: &Person<'_>,
-    voter: &Voter,
-    hinted: bool,
-) -> RawRequest {
-    let questions = &open.election.parameters().questions;
-    let chosen =
-        |answers: usize| Selection::Answers((0..answers).map(|answer| answer % 2 == 0).collect());
-    let one = |answers: usize| Selection::Answers((0..answers).map(|answer| answer == 0).collect());
-    let answer = |question: &yepiao::election::parameters::Question| {
-        if question.max > 1 { chosen(question.answers.len()) } else { one(question.answers.len()) }
-    };
-    let selections: Vec<Selection> = questions.iter().map(answer).collect();
-
-    let point = voter.credential.decode().unwrap();
-    let sealed =
-        Sealer::new(&open.election).seal(&point, &selections, Seed::random(&mut rng())).unwrap();
-    let ballot =
-        String::from_utf8(to_canonical(&sealed.sign(&voter.secret, &mut rng()).unwrap()).unwrap())
-            .unwrap();
-
-    let hints = hinted.then(|| open.hints(&ballot));
-    RawRequest::post(
-        &open.path("ballots"),
-        Some(&open.token(teller, voter)),
-        &json!({ "ballot": ballot, "hints": hints }).to_string(),
-    )
-}
-
-/// Runs `work` on every item in parallel. Each thread gets its own state from `init`.
-pub(super) fn for_each_parallel<T: Sync, O>(
-    threads: usize,
-    all: &[T],
-    init: impl Fn() -> O + Sync,
-    work: impl Fn(&mut O, usize, &T) + Sync,
-) {
-    let next = AtomicUsize::new(0);
-    std::thread::scope(|scope| {
-        for _ in 0..threads {
-            scope.spawn(|| {
-                let mut state = init();
-                loop {
-                    let at = next.fetch_add(1, Ordering::SeqCst);
-                    let Some(one) = all.get(at) else { return };
-                    work(&mut state, at, one);
-                }
-            });
-        }
-    });
 }
 
 fn prepare_ballots(

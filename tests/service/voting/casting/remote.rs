@@ -4,94 +4,19 @@
 use serde_json::{Value, json};
 use yepiao::api::Rates;
 
-use super::organiser::{find_voter_by_room, register_staff_phone};
-use super::world::{ORIGIN, Open, Page, Voter, last_four, roll};
-use crate::base::privacy::{assert_not_leaked, has_code};
-use crate::owners::claims::{of, submit};
+use crate::builders::claims::{of, register_staff_phone, submit};
+use crate::builders::nominations::codes;
+use crate::builders::open_polls::{Open, Voter, find_voter_by_room};
+use crate::builders::polls::Announced;
+use crate::builders::rolls::{last_four, roll};
+use crate::builders::sms::received_messages;
+use crate::builders::sms_slips::{
+    PHONE, advance_to_noon, asks, count_stored_secrets, next_serial, obtain_code,
+    release_credential, send_sms_slip, start_released_session,
+};
 use crate::stories;
-use crate::support::election::{codes, next_code};
+use crate::support::assertions::{assert_not_leaked, has_code};
 use crate::support::server::{Answer, PASSWORD, Person, Server};
-use crate::support::sqlite::connect_sqlite;
-use crate::support::wait::wait_for_some;
-use crate::voting::opening::Announced;
-
-/// The phone number of the owner of 1-1-101 on the frozen roll.
-pub(super) const PHONE: &str = "13804310000";
-
-/// Advances to noon, because slips are not sent at night, and signs the chair in again.
-pub(crate) fn advance_to_noon<'s>(server: &'s Server, chair: &Person<'s>) -> Person<'s> {
-    server.wait_until(12);
-    server.sign_in(&chair.login, PASSWORD)
-}
-
-pub(crate) fn send_sms_slip(chair: &Person<'_>, poll: &str, number: i64) -> Answer {
-    chair.request("POST", &format!("{poll}/voters/{number}/slip/send")).send()
-}
-
-/// Returns the texts sent to a phone with the given template, oldest first.
-pub(crate) fn received_messages(server: &Server, phone: &str, template: &str) -> Vec<String> {
-    let outbox = server.get("/api/test-outbox").ok(200);
-    let to = outbox
-        .as_array()
-        .unwrap()
-        .iter()
-        .filter(|message| message["phone"] == phone && message["template"] == template);
-    to.map(|message| message["text"].as_str().unwrap().to_owned()).collect()
-}
-
-/// Waits for the next message to [`PHONE`], skipping the first `before`.
-#[track_caller]
-pub(super) fn next_message(server: &Server, template: &str, before: usize) -> String {
-    wait_for_some(template, || received_messages(server, PHONE, template).get(before).cloned())
-}
-
-/// Returns the serial of the next SMS slip, skipping the first `before`.
-#[track_caller]
-pub(super) fn next_serial(server: &Server, before: usize) -> String {
-    extract_serial(&next_message(server, "slip_sent", before))
-}
-
-/// Extracts the serial from an SMS slip, asserting that its URL contains no secret.
-#[track_caller]
-pub(crate) fn extract_serial(text: &str) -> String {
-    assert!(text.contains(" vote.example.cn/r ") && !text.contains('#'), "{text}");
-    text.split_once("编号是 ").unwrap().1.split_once('。').unwrap().0.to_owned()
-}
-
-pub(crate) fn asks(server: &Server, serial: &str) -> Answer {
-    server.post("/api/v1/public/sent-slips/code", &json!({ "serial": serial }))
-}
-
-pub(crate) fn release_credential(
-    server: &Server,
-    serial: &str,
-    challenge: &str,
-    code: &str,
-    last_four: &str,
-) -> Answer {
-    let body =
-        json!({ "serial": serial, "challenge": challenge, "code": code, "last_four": last_four });
-    server.post("/api/v1/public/sent-slips/release", &body)
-}
-
-/// Requests a code and returns the challenge and the code received.
-#[track_caller]
-pub(super) fn obtain_code(server: &Server, serial: &str) -> (String, String) {
-    let before = codes(server, PHONE).len();
-    let sent = asks(server, serial).ok(201);
-    assert_eq!(sent["phone"], "138****0000");
-    (sent["challenge"].as_str().unwrap().to_owned(), next_code(server, PHONE, before))
-}
-
-/// Starts a voting session with a release token.
-pub(crate) fn start_released_session(open: &Open<'_>, voter: &Voter, release: &Value) -> Page {
-    let nonce = open.nonce();
-    let body = json!({ "credential": voter.credential.to_string(), "serial": voter.serial, "nonce": nonce,
-        "proof": open.proof(voter, &nonce, ORIGIN), "release": release });
-    let begun = open.server.post(&open.path("cast-sessions"), &body).ok(201);
-    let text = |name: &str| begun[name].as_str().unwrap().to_owned();
-    Page { session: text("session"), pairing: text("pairing") }
-}
 
 /// Changes the last character, keeping the format valid.
 fn with_typo(typed: &str) -> String {
@@ -107,29 +32,6 @@ fn normalized_error(answer: &Answer) -> (u16, Vec<(String, String)>, Value) {
     let headers =
         answer.headers.iter().map(|(name, value)| (name.to_ascii_lowercase(), value.clone()));
     (answer.status, headers.filter(|(name, _)| fixed(name)).collect(), problem)
-}
-
-/// Counts rows directly in the database.
-pub(super) fn count_rows(server: &Server, rows: &str) -> i64 {
-    use diesel::{Connection as _, QueryableByName, RunQueryDsl as _};
-    #[derive(QueryableByName)]
-    struct Count {
-        #[diesel(sql_type = diesel::sql_types::BigInt)]
-        count: i64,
-    }
-    let asked = diesel::sql_query(format!("SELECT count(*) AS count FROM {rows}"));
-    let found: Count = match server.database().strip_prefix("sqlite:") {
-        Some(path) => asked.get_result(&mut connect_sqlite(path)).unwrap(),
-        None => asked
-            .get_result(&mut diesel::PgConnection::establish(server.database()).unwrap())
-            .unwrap(),
-    };
-    found.count
-}
-
-/// Counts the voters whose private credential or phone number is still stored.
-pub(super) fn count_stored_secrets(server: &Server) -> i64 {
-    count_rows(server, "poll_voters WHERE credential IS NOT NULL OR phone IS NOT NULL")
 }
 
 /// Creates a roll with two owners who have no ID number, one imported and one registered. Returns

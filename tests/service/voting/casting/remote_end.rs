@@ -2,19 +2,19 @@
 
 use serde_json::{Value, json};
 
-use super::organiser::find_voter_by_room;
-use super::remote::{
-    PHONE, advance_to_noon, asks, count_rows, count_stored_secrets, next_message, next_serial,
-    obtain_code, received_messages, release_credential, send_sms_slip, start_released_session,
+use crate::builders::clock::DAY;
+use crate::builders::open_polls::{Open, Voter, find_voter_by_room};
+use crate::builders::polls::Announced;
+use crate::builders::rolls::{last_four, roll};
+use crate::builders::sms::{received_messages, reports};
+use crate::builders::sms_slips::{
+    PHONE, advance_to_noon, asks, count_stored_secrets, next_message, next_serial, obtain_code,
+    release_credential, send_sms_slip, start_released_session,
 };
-use super::world::{Open, Voter, last_four, roll};
-use crate::owners::messages::reports;
 use crate::stories;
+use crate::support::database::count_rows;
 use crate::support::server::{PASSWORD, Person, Server};
 use crate::support::wait::{Job, wait_for, wait_for_round};
-use crate::voting::opening::Announced;
-
-const DAY: u32 = 24 * 3600;
 
 /// Advances the clock to the given hour and signs the chair in again.
 fn sign_in_at_hour<'s>(server: &'s Server, chair: &Person<'s>, hour: i64) -> Person<'s> {

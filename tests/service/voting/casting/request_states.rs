@@ -2,15 +2,17 @@
 
 use serde_json::{Value, json};
 
-use super::deliveries::assign_buildings;
-use super::organiser::find_voter_by_room;
-use super::remote::{PHONE, advance_to_noon, send_sms_slip};
-use super::world::{Open, is_told_of, roll};
+use crate::builders::browser::Browser;
+use crate::builders::clock::DAY;
+use crate::builders::deliveries::assign_buildings;
+use crate::builders::open_polls::{Open, find_voter_by_room};
+use crate::builders::polls::Announced;
+use crate::builders::rolls::roll;
+use crate::builders::sms::is_told_of;
+use crate::builders::sms_slips::{PHONE, advance_to_noon, send_sms_slip};
+use crate::builders::tasks::find_task;
 use crate::stories;
-use crate::support::owner::Browser;
 use crate::support::server::{Answer, Person, Server};
-use crate::upkeep::tasks::find_task;
-use crate::voting::opening::{Announced, DAY};
 
 /// A phone number that is not on the roll.
 const NEW_PHONE: &str = "13900002468";

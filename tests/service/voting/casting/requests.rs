@@ -3,11 +3,12 @@
 use serde_json::{Value, json};
 use yepiao::api::Rates;
 
-use super::world::{Open, number, roll};
+use crate::builders::open_polls::Open;
+use crate::builders::papers::Desk;
+use crate::builders::polls::Announced;
+use crate::builders::rolls::{number, roll};
 use crate::stories;
 use crate::support::server::{Answer, Person, Server, secret};
-use crate::voting::opening::Announced;
-use crate::voting::paper::Desk;
 
 fn request_by_address(open: &Open<'_>, building: &str, room: &str, wants: &str) -> Answer {
     open.server.post(

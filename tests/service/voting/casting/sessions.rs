@@ -2,12 +2,11 @@
 
 use serde_json::{Value, json};
 
-use super::organiser::find_voter_by_room;
-use super::remote::PHONE;
-use super::world::{ORIGIN, Open, Page, Voter};
-use crate::governance::petitions::with_code;
+use crate::builders::browser::Browser;
+use crate::builders::open_polls::{ORIGIN, Open, Page, Voter, find_voter_by_room};
+use crate::builders::sms::with_code;
+use crate::builders::sms_slips::PHONE;
 use crate::stories;
-use crate::support::owner::Browser;
 use crate::support::server::{Answer, Server, secret};
 
 fn begin_session_with(

@@ -3,19 +3,11 @@
 use serde_json::json;
 use yepiao::crypto::hash::Digest;
 
-use super::world::{Open, alter};
+use crate::builders::ballots::short_code;
+use crate::builders::open_polls::Open;
 use crate::stories;
+use crate::support::database::alter;
 use crate::support::server::Server;
-
-/// Returns a tracker's 12-character short code, without hyphens.
-pub(super) fn short_code(tracker: &str) -> String {
-    let bits = usize::from_str_radix(&Digest::from_base64(tracker).unwrap().to_string()[..15], 16)
-        .unwrap();
-    (0..12)
-        .rev()
-        .map(|place| char::from(b"0123456789ABCDEFGHJKMNPQRSTVWXYZ"[bits >> (5 * place) & 31]))
-        .collect()
-}
 
 fn a_short_code_finds_the_trackers_with_that_prefix(server: &Server) {
     let open = Open::new(server, 4);

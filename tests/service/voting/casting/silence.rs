@@ -5,16 +5,18 @@ use std::io::{Read, Write};
 use std::net::{Shutdown, TcpListener};
 use std::os::unix::net::UnixStream;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering::SeqCst};
+use std::sync::atomic::Ordering::SeqCst;
+use std::sync::atomic::{AtomicBool, AtomicUsize};
 
 use diesel::connection::SimpleConnection as _;
 use diesel::{Connection as _, PgConnection};
 use serde_json::json;
 
-use super::failover::{retry_while_busy, run_command};
-use super::world::Open;
+use crate::builders::open_polls::Open;
 use crate::support::cluster::Database;
+use crate::support::operator::run_command;
 use crate::support::server::{PASSWORD, Server};
+use crate::support::wait::retry_while_busy;
 
 /// A proxy for the cluster's socket that can drop a connection's traffic without closing it.
 #[derive(Default)]

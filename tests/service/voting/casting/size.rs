@@ -6,55 +6,18 @@ use std::time::{Duration, Instant};
 
 use diesel::connection::SimpleConnection as _;
 use diesel::{Connection as _, SqliteConnection};
-use serde_json::{Value, json};
+use serde_json::json;
 
-use super::world::{Open, name, number, phone};
+use crate::builders::clock::DAY;
+use crate::builders::open_polls::Open;
+use crate::builders::polls::{Announced, later};
+use crate::builders::rolls::large_roll;
+use crate::support::document::paths;
+use crate::support::load::env_numbers;
 use crate::support::server::{PASSWORD, Person, Server};
-use crate::voting::opening::{Announced, later};
 
-const DAY: u32 = 24 * 3600;
 /// The number of requests over which CPU time is averaged.
 const SAMPLES: u32 = 20;
-
-/// Builds a roll with 60 flats per stairwell and 4 stairwells per building. Every fifth flat has
-/// the same owner as the previous one.
-pub(crate) fn large_roll(flats: u32) -> String {
-    let mut file = String::from("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n");
-    for flat in 0..flats {
-        let owner = flat - flat / 5 - u32::from(flat % 5 == 4);
-        let building = 1 + flat / 240;
-        let stair = 1 + flat / 60 % 4;
-        let room = 100 * (1 + flat % 60 / 2) + 1 + flat % 2;
-        let name = name(owner);
-        let number = number(owner);
-        let phone = phone(owner);
-        file.push_str(&format!(
-            "{building},{stair},{room},{}.00,业主{name},{number},{phone}\n",
-            80 + flat % 100
-        ));
-    }
-    file
-}
-
-/// Returns the API's GET paths with the given prefix, optionally only those that take `parameter`.
-pub(super) fn paths(prefix: &str, parameter: Option<&str>) -> Vec<String> {
-    let document: Value = serde_norway::from_str(include_str!("../../../../openapi.yaml")).unwrap();
-    let fits = |(path, item): &(&String, &Value)| {
-        let named = |name: &str| {
-            item["get"]["parameters"]
-                .as_array()
-                .is_some_and(|all| all.iter().any(|one| one["name"] == name))
-        };
-        path.starts_with(prefix) && !item["get"].is_null() && parameter.is_none_or(named)
-    };
-    document["paths"]
-        .as_object()
-        .unwrap()
-        .iter()
-        .filter(fits)
-        .map(|(path, _)| path.clone())
-        .collect()
-}
 
 /// The cost of each request, by community size.
 #[derive(Default)]
@@ -120,14 +83,6 @@ impl Costs {
         }
         assert!(rows[0].0 <= 200, "{}", rows[0].1);
     }
-}
-
-/// Reads comma-separated numbers from an environment variable, with a default.
-pub(super) fn env_numbers(variable: &str, otherwise: &[u32]) -> Vec<u32> {
-    let read = |text: String| {
-        text.split(',').map(|number| number.parse().expect("numbers with commas")).collect()
-    };
-    std::env::var(variable).map_or(otherwise.to_vec(), read)
 }
 
 /// Marks two thirds of the voters as having voted, without casting ballots.

@@ -2,12 +2,12 @@
 
 use serde_json::{Value, json};
 
-use super::world::Open;
+use crate::builders::clock::DAY;
+use crate::builders::offices::read_first_row;
+use crate::builders::open_polls::Open;
+use crate::builders::papers::Desk;
 use crate::stories;
 use crate::support::server::{PASSWORD, Person, Server, secret};
-use crate::voting::paper::Desk;
-
-const DAY: u32 = 24 * 3600;
 
 fn days(open: &Open<'_>, person: &Person<'_>) -> Vec<Value> {
     person.get(&format!("{}/turnout/days", open.poll.path)).ok(200)["days"]
@@ -92,7 +92,7 @@ fn stairwell_turnout_lists_canvassers_who_each_see_only_their_own_buildings(serv
         stairs[1]["turnout"]["took_part"]
     );
 
-    let saved = crate::base::lists::rows(&crate::base::lists::saves(
+    let saved = crate::support::exports::rows(&crate::support::exports::saves(
         &canvasser,
         &format!("{}/turnout", open.poll.path),
     ));
@@ -103,10 +103,8 @@ fn stairwell_turnout_lists_canvassers_who_each_see_only_their_own_buildings(serv
     );
 
     // The subdistrict office sees the turnout of the whole community.
-    let row = crate::accounts::offices::read_first_row(
-        server,
-        &crate::accounts::offices::supervise(server, &open.poll.community),
-    );
+    let row =
+        read_first_row(server, &crate::builders::offices::supervise(server, &open.poll.community));
     let whole = server.get(&open.path("turnout")).ok(200);
     assert_eq!(
         (&row["poll"]["state"], &row["next"]["kind"]),

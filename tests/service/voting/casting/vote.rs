@@ -9,8 +9,9 @@ use serde_json::{Value, json};
 use yepiao::election::log::note::Note;
 use yepiao::election::log::receipt::Receipt;
 
-use super::organiser::find_voter_by_room;
-use super::world::{Open, Voter, last_four, name};
+use crate::builders::ballots::short_code;
+use crate::builders::open_polls::{Open, Voter, find_voter_by_room};
+use crate::builders::rolls::{last_four, name};
 use crate::support::gateway::GatewayKey;
 use crate::support::server::Server;
 use crate::support::wait::wait_for_some;
@@ -246,10 +247,7 @@ fn a_command_line_voter_gets_a_receipt_and_an_sms_confirmation() {
     let credential = voter.link.split_once('#').unwrap().1.split_once('.').unwrap().0;
     assert!(output.contains("matches the public log") && !output.contains(credential), "{output}");
     let value_of = |label: &str| output.lines().find_map(|line| line.strip_prefix(label)).unwrap();
-    assert_eq!(
-        value_of("short code: ").replace('-', ""),
-        super::short_code::short_code(value_of("tracker: "))
-    );
+    assert_eq!(value_of("short code: ").replace('-', ""), short_code(value_of("tracker: ")));
 
     let note = Note::parse(&std::fs::read(&receipt).unwrap()).unwrap();
     let promise =

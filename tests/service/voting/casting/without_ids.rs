@@ -3,16 +3,17 @@
 use serde_json::{Value, json};
 use yepiao_migrations::MIGRATIONS;
 
-use super::world::{Open, Voter, alter};
-use crate::owners::claims;
-use crate::owners::namesakes::{answer_first_question, import_without_ids};
+use crate::builders::browser::Browser;
+use crate::builders::claims;
+use crate::builders::drafts::matter;
+use crate::builders::notices::begun;
+use crate::builders::open_polls::{Open, Voter};
+use crate::builders::papers::Desk;
+use crate::builders::polls::Announced;
+use crate::builders::rolls::{answer_first_question, import_without_ids};
 use crate::stories;
-use crate::support::owner::Browser;
+use crate::support::database::alter;
 use crate::support::server::{Answer, Person, Server};
-use crate::voting::notices::begun;
-use crate::voting::opening::Announced;
-use crate::voting::paper::Desk;
-use crate::voting::polls::matter;
 
 /// 24 flats. 王建国 owns two, and three owners are unknown.
 const ROLL: &[u8] = include_bytes!("../../../data/rolls/without-ids.xlsx");

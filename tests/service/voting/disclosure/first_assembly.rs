@@ -2,16 +2,21 @@
 
 use serde_json::{Value, json};
 
-use super::committee::{OWNERS, election, publish_candidates, wait_for_term, write_owners};
+use super::cast_all;
 use super::local::{
     is_warned, open_with_desk, proposal, publish_in, read_printouts, read_result, read_term_warning,
 };
-use super::{assert_contains, cast_all, read_sheet};
+use crate::builders::clock::DAY;
+use crate::builders::committee_elections::{
+    OWNERS, election, publish_candidates, wait_for_term, write_owners,
+};
+use crate::builders::disclosure::read_sheet;
+use crate::builders::identity_checks::write_roll;
+use crate::builders::open_polls::Open;
+use crate::builders::polls::Announced;
 use crate::stories;
-use crate::support::identity_check::write_roll;
+use crate::support::assertions::assert_contains;
 use crate::support::server::Server;
-use crate::voting::casting::world::Open;
-use crate::voting::opening::{Announced, DAY};
 
 const WARNING: &str = "议事规则和管理规约都通过了，业主大会才算成立";
 const FOR: usize = 0;

@@ -6,16 +6,18 @@ use serde_json::{Value, json};
 use yepiao::election::log::opening::Opening;
 use yepiao::election::parameters::Election;
 
-use super::committee::{OWNERS, phone, publish_candidates};
-use super::desk::Desk;
-use super::periods::publish_poll;
-use super::{assert_contains, read_disclosure, read_sheet, verify_record};
+use crate::builders::clock::DAY;
+use crate::builders::committee_elections::{OWNERS, phone, publish_candidates};
+use crate::builders::disclosure::{read_disclosure, read_sheet, verify_record};
+use crate::builders::drafts::{rfc3339, time};
+use crate::builders::nominations::id_number;
+use crate::builders::open_polls::Open;
+use crate::builders::polls::{Announced, later, publish_poll};
+use crate::builders::tellers::Desk;
+use crate::builders::trustees::make_key;
 use crate::stories;
-use crate::support::election::id_number;
+use crate::support::assertions::assert_contains;
 use crate::support::server::{PASSWORD, Person, Server, program};
-use crate::voting::casting::world::Open;
-use crate::voting::opening::{Announced, DAY, later, make_key};
-use crate::voting::polls::{rfc3339, time};
 
 const BOX: &str = "北门";
 const FLATS: usize = 25;

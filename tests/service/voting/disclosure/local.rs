@@ -2,12 +2,14 @@
 
 use serde_json::{Value, json};
 
-use super::desk::Desk;
-use super::read_sheet;
+use crate::builders::clock::DAY;
+use crate::builders::disclosure::read_sheet;
+use crate::builders::notices::begun;
+use crate::builders::open_polls::Open;
+use crate::builders::polls::{Announced, later};
+use crate::builders::tellers::Desk;
+use crate::builders::trustees::make_key;
 use crate::support::server::{PASSWORD, Server, program};
-use crate::voting::casting::world::Open;
-use crate::voting::notices::begun;
-use crate::voting::opening::{Announced, DAY, later, make_key};
 
 pub(super) fn proposal(subject: &str, title: &str) -> Value {
     json!({ "type": "matter", "subject": subject, "title": title, "text": "全文如下。" })
@@ -96,7 +98,7 @@ pub(super) fn read_term_warning(open: &Open<'_>) -> Value {
     let public = open.server.get(&format!("/api/v1/public/communities/{community}/terms/current"));
     let warning = public.ok(200)["term"]["election_warning"].clone();
 
-    let term = crate::governance::terms::current(&open.poll.chair, community);
+    let term = crate::builders::terms::current(&open.poll.chair, community);
     assert_eq!(term["election_warning"], warning);
     warning
 }

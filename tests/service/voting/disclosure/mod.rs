@@ -1,7 +1,6 @@
 //! Tests that every page and printout accounts for uncounted ballots, short periods and rulings.
 
 mod committee;
-mod desk;
 mod first_assembly;
 mod honest;
 mod local;
@@ -18,10 +17,9 @@ mod voids;
 
 use serde_json::{Value, json};
 
-use crate::support::identity_check::announce;
-use crate::support::server::{Person, Server, program};
-use crate::verifier::assert_released_verifier_accepts;
-use crate::voting::casting::world::Open;
+use crate::builders::identity_checks::announce;
+use crate::builders::open_polls::Open;
+use crate::support::server::{Person, Server};
 
 /// Opens a poll on one proposal. Each flat has 80 m².
 fn open_poll(server: &Server, flats: usize) -> Open<'_> {
@@ -70,67 +68,4 @@ fn uphold(open: &Open<'_>, number: &Value) {
     });
     let path = format!("{}/objections/{number}/answer", open.poll.path);
     open.poll.chair.put(&path, "\"1\"", &answer).ok(200);
-}
-
-pub(super) fn weight(people: u64) -> Value {
-    json!({ "people": people, "area": people * 8000 })
-}
-
-pub(super) fn read_disclosure(open: &Open<'_>) -> Value {
-    open.server.get(&open.path("result")).ok(200)["disclosure"].clone()
-}
-
-fn read_sheet(open: &Open<'_>, name: &str) -> String {
-    let sheet = open.poll.chair.get(&format!("{}/sheets/{name}", open.poll.path));
-    assert_eq!(sheet.status, 200, "{}", sheet.text);
-    sheet.text
-}
-
-/// Checks the record with the released and current verifiers, and returns the latter's disclosure.
-pub(super) fn verify_record(open: &Open<'_>) -> Value {
-    let file = open.server.folder().join("record.zip");
-    std::fs::write(&file, open.server.get(&open.path("record")).bytes).unwrap();
-    assert_released_verifier_accepts(&file);
-
-    let report = program(&["verify", "--json", file.to_str().unwrap()]).ok();
-    serde_json::from_str::<Value>(&report).unwrap()["disclosure"].clone()
-}
-
-/// Asserts that the result and the summary of a counted poll contain these sentences. So must the
-/// notice, the poster and the minutes, unless a sentence belongs only in the full report.
-#[track_caller]
-pub(super) fn assert_disclosed(open: &Open<'_>, sentences: &[&str]) {
-    let chair = &open.poll.chair;
-    let preview = chair
-        .request("POST", &format!("{}/preview", open.poll.path))
-        .header("If-Match", &chair.get(&open.poll.path).etag())
-        .json(&json!({ "step": "publish_result" }))
-        .send()
-        .ok(200);
-    assert_eq!(preview["disclosure"], read_disclosure(open));
-
-    assert_contains(&preview["disclosure"].to_string(), sentences);
-    assert_contains(&read_sheet(open, "summary"), sentences);
-
-    let lines = preview["disclosure"]["lines"].as_array().unwrap();
-    let notice = preview["notice"].to_string();
-    let [poster, minutes] = ["poster", "minutes"].map(|name| read_sheet(open, name));
-    for sentence in sentences {
-        let is_posted = lines
-            .iter()
-            .filter(|line| line["level"] != "fact" || line["with_figures"] == true)
-            .any(|line| line["zh"].as_str().unwrap().contains(sentence));
-        if is_posted {
-            for text in [&notice, &poster, &minutes] {
-                assert_contains(text, &[sentence]);
-            }
-        }
-    }
-}
-
-#[track_caller]
-pub(super) fn assert_contains(text: &str, sentences: &[&str]) {
-    for sentence in sentences {
-        assert!(text.contains(sentence), "{sentence} is missing from {text}");
-    }
 }

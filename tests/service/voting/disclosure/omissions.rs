@@ -2,15 +2,16 @@
 
 use serde_json::json;
 
-use super::{
-    assert_contains, assert_disclosed, cast_before, read_disclosure, uphold, verify_record, weight,
-};
-use crate::owners::claims;
+use super::{cast_before, uphold};
+use crate::builders::claims;
+use crate::builders::disclosure::{assert_disclosed, read_disclosure, verify_record, weight};
+use crate::builders::open_polls::Open;
+use crate::builders::papers::{self, Desk};
+use crate::builders::rolls::roll;
+use crate::builders::rulings::{open_with_team, ruling};
 use crate::stories;
+use crate::support::assertions::assert_contains;
 use crate::support::server::Server;
-use crate::voting::casting::world::{Open, roll};
-use crate::voting::paper::{self, Desk};
-use crate::voting::rulings::{open_with_team, ruling};
 
 fn admit_omitted_flat(open: &Open<'_>, number: usize) {
     register_omitted_flat(open, number);
@@ -133,7 +134,7 @@ fn one_objection_for_several_omitted_owners_is_weighed_once(server: &Server) {
 
     // The two new flats have 92 and 93 m².
     let area = 9200 + 9300;
-    let flats = paper::weight(2, area);
+    let flats = papers::weight(2, area);
     let omitted = json!({ "kind": "owners_omitted", "omitted": flats, "upheld": flats });
     assert_eq!(dispute(2, area), json!([omitted]));
 
@@ -147,7 +148,7 @@ fn the_chair_cannot_dismiss_an_omission_while_the_papers_are_counted(server: &Se
     for voter in 0..2 {
         desk.votes(voter);
     }
-    let all = paper::weight(2, desk.area(&[0, 1]));
+    let all = papers::weight(2, desk.area(&[0, 1]));
 
     // During voting, a wrong answer can still be corrected.
     let open = &desk.open;
@@ -162,7 +163,7 @@ fn the_chair_cannot_dismiss_an_omission_while_the_papers_are_counted(server: &Se
     open.poll.chair.import_roll(&open.poll.community, roll(3).as_bytes());
     open.answer_with(objection, &json!({ "decision": "rejected" })).problem(409, "finding_stands");
 
-    open.count_papers(desk.tellers.each_ref(), &paper::tally([0, 2, 0, 0], &all, &all));
+    open.count_papers(desk.tellers.each_ref(), &papers::tally([0, 2, 0, 0], &all, &all));
     open.count_comes_to("signing");
     open.opens();
     open.step("publish-result").ok(200);

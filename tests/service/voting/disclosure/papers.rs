@@ -2,12 +2,13 @@
 
 use serde_json::json;
 
-use super::desk::Desk;
-use super::{
-    assert_contains, assert_disclosed, open_poll, raise_objection, read_disclosure, read_sheet,
-    uphold, uphold_objection, verify_record, weight,
+use super::{open_poll, raise_objection, uphold, uphold_objection};
+use crate::builders::disclosure::{
+    assert_disclosed, read_disclosure, read_sheet, verify_record, weight,
 };
+use crate::builders::tellers::Desk;
 use crate::stories;
+use crate::support::assertions::assert_contains;
 use crate::support::server::Server;
 
 fn an_owner_replaces_a_disowned_envelope(server: &Server) {

@@ -2,16 +2,19 @@
 
 use serde_json::{Value, json};
 
-use super::committee::{OWNERS, VOTES, election, publish_candidates, wait_for_term, write_owners};
 use super::local::{
     is_warned, open_with_desk, proposal, publish_in, read_printouts, read_report, read_result,
     read_term_warning,
 };
-use super::{assert_contains, read_sheet};
+use crate::builders::committee_elections::{
+    OWNERS, VOTES, election, publish_candidates, wait_for_term, write_owners,
+};
+use crate::builders::disclosure::read_sheet;
+use crate::builders::identity_checks::write_roll;
+use crate::builders::open_polls::Open;
 use crate::stories;
-use crate::support::identity_check::write_roll;
+use crate::support::assertions::assert_contains;
 use crate::support::server::Server;
-use crate::voting::casting::world::Open;
 
 const WARNING: &str = "没有计入业主在政府平台上投的票";
 const PLATFORM_DOCUMENT: &str = "政府平台的电子表决结果";
@@ -95,7 +98,7 @@ fn a_partial_election_warns_before_its_term_and_on_it(server: &Server) {
 
     // The office enters the committee that the combined count has elected.
     let community = &open.poll.community;
-    let term = crate::governance::terms::current(&open.poll.chair, community);
+    let term = crate::builders::terms::current(&open.poll.chair, community);
     let members = [0, 1, 2, 3, 5].map(|owner| json!({ "name": OWNERS[owner] }));
     let combined = json!({
         "starts_on": term["starts_on"], "ends_on": term["ends_on"], "seats": 5, "members": members

@@ -1,32 +1,17 @@
 //! Tests of legal periods that the chair shortened.
 
-use serde_json::{Value, json};
+use serde_json::json;
 
-use super::{assert_contains, assert_disclosed, cast_all, read_disclosure, verify_record};
+use super::cast_all;
+use crate::builders::clock::DAY;
+use crate::builders::disclosure::{assert_disclosed, read_disclosure, verify_record};
+use crate::builders::identity_checks::write_roll;
+use crate::builders::open_polls::Open;
+use crate::builders::polls::{later, publish_roll};
+use crate::builders::trustees::make_key;
 use crate::stories;
-use crate::support::identity_check::write_roll;
+use crate::support::assertions::assert_contains;
 use crate::support::server::Server;
-use crate::voting::casting::world::Open;
-use crate::voting::opening::{Announced, DAY, later, make_key};
-
-/// Creates a poll under the national rules and publishes its roll.
-pub(super) fn publish_roll<'s>(server: &'s Server, roll: &str, item: &Value) -> Announced<'s> {
-    publish_poll(server, roll, &json!({ "title": "业主大会", "items": [item] }))
-}
-
-pub(super) fn publish_poll<'s>(server: &'s Server, roll: &str, body: &Value) -> Announced<'s> {
-    let operator = server.operator();
-    let community = operator.create_community_with_rules("湖光小区", "national");
-    let chair = operator.add_staff(&community, "chair");
-    let version = chair.import_roll(&community, roll.as_bytes());
-
-    let polls = format!("/api/v1/communities/{community}/polls");
-    let created = chair.post(&polls, body).ok(201);
-    let id = created["id"].as_str().unwrap().to_owned();
-    let poll = Announced { chair, community, path: format!("{polls}/{id}"), poll: id, waited: 0 };
-    poll.step("publish-roll", &json!({ "roll_version": version["id"] }));
-    poll
-}
 
 fn the_record_and_the_printouts_state_shortened_periods(server: &Server) {
     let item = json!({ "type": "matter", "subject": "property_company", "title": "续聘" });

@@ -2,13 +2,16 @@
 
 use serde_json::json;
 
+use super::cast_before;
 use super::local::{open_with_desk, proposal, publish_in, read_printouts, read_result};
-use super::{assert_contains, cast_before, verify_record};
+use crate::builders::disclosure::verify_record;
+use crate::builders::identity_checks::write_roll;
+use crate::builders::open_polls::Open;
+use crate::builders::polls::Announced;
 use crate::stories;
-use crate::support::identity_check::write_roll;
+use crate::support::assertions::assert_contains;
+use crate::support::database::alter;
 use crate::support::server::Server;
-use crate::voting::casting::world::{Open, alter};
-use crate::voting::opening::Announced;
 
 const WARNING: &str = "网上表决要用政府的平台，这些票可能不被认可";
 

@@ -2,32 +2,18 @@
 
 use serde_json::{Value, json};
 
-use super::periods::publish_roll;
-use super::{assert_contains, cast_all, read_sheet, void_ballot};
+use super::{cast_all, void_ballot};
+use crate::builders::clock::DAY;
+use crate::builders::disclosure::read_sheet;
+use crate::builders::identity_checks::write_roll;
+use crate::builders::notices::{begun, filled, freeze_notice, record_posting, request_freeze};
+use crate::builders::open_polls::Open;
+use crate::builders::polls::{later, publish_roll};
+use crate::builders::rulings::{add_members, order, revoke, rule};
+use crate::builders::tasks::read_list;
 use crate::stories;
-use crate::support::identity_check::write_roll;
-use crate::support::server::{PASSWORD, Person, Server};
-use crate::upkeep::tasks::{freeze_notice, read_list, record_posting};
-use crate::voting::casting::world::Open;
-use crate::voting::notices::{begun, filled, request_freeze};
-use crate::voting::opening::{Announced, DAY, later};
-use crate::voting::rulings::{order, revoke};
-
-/// The logins and names of the two members who rule.
-const MEMBERS: [(&str, &str); 2] = [("du-qiang", "杜强"), ("dong-lihua", "董丽华")];
-
-pub(super) fn add_members(server: &Server, poll: &Announced<'_>) {
-    for (login, name) in MEMBERS {
-        let secret = poll.chair.invite(&poll.community, "member");
-        let account =
-            json!({ "secret": secret, "login": login, "name": name, "password": PASSWORD });
-        server.post("/api/v1/invitations/accept", &account).ok(201);
-    }
-}
-
-pub(super) fn sign_in_members(server: &Server) -> [Person<'_>; 2] {
-    MEMBERS.map(|(login, _)| server.sign_in(login, PASSWORD))
-}
+use crate::support::assertions::assert_contains;
+use crate::support::server::Server;
 
 /// Posts a result that one voided ballot decided. Returns the poll and the notice's path.
 fn post_doubtful_result(server: &Server) -> (Open<'_>, String) {
@@ -49,13 +35,6 @@ fn post_doubtful_result(server: &Server) -> (Open<'_>, String) {
     let notice = freeze_notice(&open.poll.chair, &open.poll.path, "result");
     record_posting(&open.poll.chair, &notice);
     (open, notice)
-}
-
-pub(super) fn rule(open: &Open<'_>, proposal: &Value) {
-    let [first, second] = sign_in_members(open.server);
-    let path = format!("{}/rulings", open.poll.path);
-    let number = &first.post(&path, proposal).ok(200)["proposals"][0]["number"];
-    second.request("POST", &format!("{path}/{number}/confirm")).send().ok(200);
 }
 
 fn has_task(open: &Open<'_>, screen: &str) -> bool {

@@ -2,22 +2,16 @@
 
 use serde_json::json;
 
-use super::committee::open_election;
-use super::{assert_contains, read_sheet, verify_record};
+use crate::builders::committee_elections::open_election;
+use crate::builders::disclosure::{read_sheet, verify_record};
+use crate::builders::notices::begun;
 use crate::stories;
+use crate::support::assertions::assert_order;
 use crate::support::server::Server;
-use crate::voting::notices::begun;
 
 const NOTE: &str = "没有计入：1 人";
 const FIGURE: &str = "没有交回：1 人";
 const DETAIL: &str = "至少要";
-
-/// Asserts that the parts first appear in this order.
-#[track_caller]
-pub(super) fn assert_order(text: &str, parts: &[&str]) {
-    assert_contains(text, parts);
-    assert!(parts.iter().map(|part| text.find(part)).is_sorted(), "{parts:?} in {text}");
-}
 
 fn the_winners_come_before_a_withdrawn_candidate_and_a_harmless_slip(server: &Server) {
     let (mut open, mut desk) = open_election(server);

@@ -2,17 +2,18 @@
 
 use serde_json::{Value, json};
 
-use super::committee::{election, publish_candidates, write_owners};
-use super::desk::Desk;
 use super::local::{
     open_with_desk, proposal, publish_in, read_printouts, read_report, read_result,
 };
-use super::{assert_contains, cast_before, void_ballot};
+use super::{cast_before, void_ballot};
+use crate::builders::committee_elections::{election, publish_candidates, write_owners};
+use crate::builders::identity_checks::write_roll;
+use crate::builders::open_polls::Open;
+use crate::builders::polls::Announced;
+use crate::builders::tellers::Desk;
 use crate::stories;
-use crate::support::identity_check::write_roll;
+use crate::support::assertions::assert_contains;
 use crate::support::server::Server;
-use crate::voting::casting::world::Open;
-use crate::voting::opening::Announced;
 
 fn publish<'s>(server: &'s Server, place: &str, roll: &str, items: &[Value]) -> Announced<'s> {
     let rule = json!({

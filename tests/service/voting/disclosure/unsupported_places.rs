@@ -2,11 +2,13 @@
 
 use serde_json::{Value, json};
 
-use super::{assert_contains, cast_all, open_poll, read_sheet};
+use super::{cast_all, open_poll};
+use crate::builders::disclosure::read_sheet;
+use crate::builders::drafts::{ROLL, Stage, matter};
+use crate::builders::notices::begun;
 use crate::stories;
+use crate::support::assertions::assert_contains;
 use crate::support::server::{Person, Server};
-use crate::voting::notices::begun;
-use crate::voting::polls::{ROLL, Stage, matter};
 
 const WARNING: &str = "当地领了票就算参加表决，所以结果可能不同";
 

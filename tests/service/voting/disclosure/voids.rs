@@ -3,17 +3,20 @@
 use serde_json::{Value, json};
 
 use super::{
-    assert_contains, assert_disclosed, cast_all, cast_before, open_poll, raise_objection,
-    read_disclosure, read_sheet, uphold, uphold_objection, verify_record, void_ballot, weight,
+    cast_all, cast_before, open_poll, raise_objection, uphold, uphold_objection, void_ballot,
 };
+use crate::builders::browser::Browser;
+use crate::builders::disclosure::{
+    assert_disclosed, read_disclosure, read_sheet, verify_record, weight,
+};
+use crate::builders::identity_checks::{FIRST_OWNERS_PHONE, owner, write_roll};
+use crate::builders::notices::{begun, filled, request_freeze};
+use crate::builders::open_polls::Open;
+use crate::builders::papers::matter;
+use crate::builders::polls::Announced;
 use crate::stories;
-use crate::support::identity_check::{FIRST_OWNERS_PHONE, owner, write_roll};
-use crate::support::owner::Browser;
+use crate::support::assertions::assert_contains;
 use crate::support::server::Server;
-use crate::voting::casting::world::Open;
-use crate::voting::notices::{begun, filled, request_freeze};
-use crate::voting::opening::Announced;
-use crate::voting::paper::matter;
 
 const CLEAN: &str = "没有未计入或有争议的选票";
 

@@ -7,14 +7,13 @@ use yepiao::crypto::seed::Seed;
 use yepiao::election::ballot::make::{Sealer, Selection};
 use yepiao::election::json::to_canonical;
 
-use crate::governance::terms;
+use crate::builders::nominations::{Election, Nominee, field_values, form, id_number};
+use crate::builders::notices::begun;
+use crate::builders::open_polls::{Open, rng};
+use crate::builders::tasks::{find_task, list_kinds, read_list};
+use crate::builders::terms;
 use crate::stories;
-use crate::support::election::{Election, Nominee, form, id_number};
 use crate::support::server::Server;
-use crate::upkeep::tasks::{find_task, list_kinds, read_list};
-use crate::voting::casting::world::{Open, rng};
-use crate::voting::notices::begun;
-use staff::field_values;
 
 const ROLL: &str = include_str!("nominees.csv");
 const QIAN_ID: &str = "990104196102021011";

@@ -4,20 +4,15 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use crate::owners::claims;
-use crate::owners::namesakes::import_without_ids;
-use crate::support::election::{Election, Nominee, form};
+use crate::builders::claims;
+use crate::builders::nominations::{Election, Nominee, field_values, form};
+use crate::builders::open_polls::Open;
+use crate::builders::polls::Announced;
+use crate::builders::rolls::import_without_ids;
 use crate::support::server::Answer;
-use crate::voting::casting::world::Open;
-use crate::voting::opening::{Announced, later};
 
 fn address(room: &str) -> Value {
     json!({ "building": "6", "stair": "2", "room": room })
-}
-
-/// Returns one text field of each object in an array.
-pub(super) fn field_values(items: &Value, field: &str) -> Vec<String> {
-    items.as_array().unwrap().iter().map(|item| item[field].as_str().unwrap().to_owned()).collect()
 }
 
 impl<'s> Election<'s> {
@@ -106,25 +101,6 @@ impl<'s> Election<'s> {
 
     pub(super) fn match_to_roll(&self, nominee: &Nominee, room: &str, name: &str) -> Answer {
         self.does(&self.chair, nominee, "match", &json!({ "unit": address(room), "name": name }))
-    }
-
-    pub(super) fn proposal(&self) -> Value {
-        self.chair.get(&format!("{}/candidates", self.path())).ok(200)
-    }
-
-    pub(crate) fn publish(&self) -> Answer {
-        let proposal = self.proposal();
-        let groups = proposal["groups"].as_array().unwrap().iter();
-        let order: Vec<String> =
-            groups.flat_map(|group| field_values(&group["members"], "number")).collect();
-        let body = json!({ "rule": "strokes", "order": order, "reason": "笔画相同的，按报名先后" });
-        self.step("publish-candidates", &body)
-    }
-
-    pub(crate) fn announce(&self) -> Answer {
-        let body =
-            json!({ "opens": later(0, 21), "closes": later(0, 31), "override_reason": "街道同意" });
-        self.step("announce", &body)
     }
 
     pub(super) fn open_voting(self) -> Open<'s> {

@@ -2,13 +2,14 @@
 
 use serde_json::{Value, json};
 
-use crate::accounts::offices::{read_first_row, supervise};
+use crate::builders::clock::DAY;
+use crate::builders::offices::{read_first_row, supervise};
+use crate::builders::open_polls::Open;
+use crate::builders::polls::Announced;
+use crate::builders::tasks::{find_task, read_list};
 use crate::stories;
 use crate::support::pictures::PAPER;
 use crate::support::server::{PASSWORD, Server};
-use crate::upkeep::tasks::{find_task, read_list};
-use crate::voting::casting::world::Open;
-use crate::voting::opening::{Announced, DAY};
 
 /// Runs a poll to its final result, with all three owners adopting both sets of rules.
 fn adopt_rules(server: &Server) -> Announced<'_> {

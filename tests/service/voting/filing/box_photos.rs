@@ -2,10 +2,10 @@
 
 use serde_json::json;
 
+use crate::builders::papers::{Desk, tally, weight};
+use crate::builders::tasks::{list_kinds, read_list};
 use crate::stories;
 use crate::support::server::Server;
-use crate::upkeep::tasks::{list_kinds, read_list};
-use crate::voting::paper::{Desk, tally, weight};
 
 fn the_chair_can_add_missing_ballot_box_photos_but_not_delete_them(server: &Server) {
     let mut desk = Desk::new(server, 4, &[], 1);
@@ -37,7 +37,7 @@ fn the_chair_can_add_missing_ballot_box_photos_but_not_delete_them(server: &Serv
     chair.request("DELETE", &path).send().problem(403, "forbidden");
 
     let name = chair.get("/api/v1/me").ok(200)["name"].as_str().unwrap().to_owned();
-    let files = super::bundle::unzip(chair.get(&desk.poll_path("filing/bundle")).bytes);
+    let files = crate::support::exports::unzip(chair.get(&desk.poll_path("filing/bundle")).bytes);
     let texts: String =
         files.values().filter_map(|bytes| std::str::from_utf8(bytes).ok()).collect();
     let (_, caption) = texts.split_once("计票/开箱照片-1.pdf　2026年").unwrap();

@@ -1,7 +1,6 @@
 //! Tests of `filing.zip`, the checklist and the subdistrict office's response.
 
-use std::collections::BTreeMap;
-use std::io::{Cursor, Read as _};
+use std::io::Cursor;
 
 use calamine::{Data, Reader as _, Xlsx};
 use serde_json::{Value, json};
@@ -9,24 +8,15 @@ use yepiao::crypto::hash::Digest;
 use yepiao::election::weight::SquareMetres;
 
 use super::assert_invalid_field;
+use crate::builders::attachments::{attach, pdf};
+use crate::builders::open_polls::Open;
+use crate::builders::papers::{Desk, matter, tally, weight};
+use crate::builders::polls::Announced;
+use crate::builders::rolls::roll;
 use crate::stories;
+use crate::support::exports::unzip;
 use crate::support::pictures::PAPER;
 use crate::support::server::Server;
-use crate::voting::annexes::{attach, pdf};
-use crate::voting::casting::world::{Open, roll};
-use crate::voting::opening::Announced;
-use crate::voting::paper::{Desk, matter, tally, weight};
-
-pub(crate) fn unzip(bytes: Vec<u8>) -> BTreeMap<String, Vec<u8>> {
-    let mut zip = zip::ZipArchive::new(Cursor::new(bytes)).unwrap();
-    let read = |at| {
-        let mut file = zip.by_index(at).ok()?;
-        let mut bytes = Vec::new();
-        file.read_to_end(&mut bytes).unwrap();
-        Some((String::from_utf8(file.name_raw().to_vec()).unwrap(), bytes))
-    };
-    (0..).map_while(read).collect()
-}
 
 /// The rows of a spreadsheet below its headings.
 fn read_rows(bytes: &[u8]) -> Vec<Vec<Data>> {

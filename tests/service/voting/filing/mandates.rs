@@ -5,14 +5,14 @@ use yepiao::election::envelope::EnvelopeCounts;
 use yepiao::election::record::RecordStage;
 
 use super::{assert_invalid_field, with_fields};
-use crate::base::privacy::assert_not_leaked;
+use crate::builders::drafts::{matter, rfc3339};
+use crate::builders::nominations::with_check_digit;
+use crate::builders::notices::begun;
+use crate::builders::papers::{Desk, tally, weight};
+use crate::builders::rolls::number;
 use crate::stories;
-use crate::support::election::with_check_digit;
+use crate::support::assertions::assert_not_leaked;
 use crate::support::server::{Answer, Server, secret};
-use crate::voting::casting::world::number;
-use crate::voting::notices::begun;
-use crate::voting::paper::{Desk, tally, weight};
-use crate::voting::polls::{matter, rfc3339};
 
 const ID: &str = "990104196705178472";
 

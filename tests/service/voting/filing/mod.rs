@@ -2,15 +2,15 @@
 
 mod afterwards;
 mod box_photos;
-pub(super) mod bundle;
+mod bundle;
 mod mandates;
 mod offline;
 
 use serde_json::{Value, json};
 
+use crate::builders::papers::Desk;
 use crate::support::pictures::PAPER;
 use crate::support::server::{Answer, Person};
-use crate::voting::paper::Desk;
 
 impl Desk<'_> {
     fn poll_path(&self, rest: &str) -> String {

@@ -5,11 +5,11 @@ use serde_json::json;
 use yepiao::election::record::RecordStage;
 
 use super::{assert_invalid_field, with_fields};
+use crate::builders::drafts::{rfc3339, time};
+use crate::builders::papers::{Desk, tally, weight};
+use crate::builders::tasks::{list_kinds, read_list};
 use crate::stories;
 use crate::support::server::{Answer, PASSWORD, Server};
-use crate::upkeep::tasks::{list_kinds, read_list};
-use crate::voting::paper::{Desk, tally, weight};
-use crate::voting::polls::{rfc3339, time};
 
 impl Desk<'_> {
     fn enable_offline_entry(&self) -> Answer {
@@ -27,16 +27,6 @@ impl Desk<'_> {
             u32::try_from((end - self.server.now().as_millisecond()) / 1000 + 60).unwrap(),
         );
         end
-    }
-
-    /// Issues a paper ballot that may be returned through a ballot box, and returns its serial.
-    pub(crate) fn issue_for_box(&self, voter: usize) -> String {
-        let issue = json!({
-            "voters": [{ "number": self.open.voters[voter].number }],
-            "handed": true,
-            "boxes": true
-        });
-        self.does(0, "issue", &issue).ok(200)["papers"][0]["serial"].as_str().unwrap().to_owned()
     }
 
     fn confirm_seal(&self, teller: usize, name: &str, sealed: i64, envelopes: u32) -> Answer {

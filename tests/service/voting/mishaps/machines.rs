@@ -5,10 +5,11 @@ use std::process::Command;
 use serde_json::Value;
 use yepiao::election::record::RecordStage;
 
+use crate::builders::open_polls::Open;
 use crate::support::cluster::{Database, SmallDisk, programs};
+use crate::support::database::alter;
 use crate::support::server::{Server, program};
 use crate::support::wait::{Job, wait_for_round};
-use crate::voting::casting::world::{Open, alter};
 
 const VOTERS: u32 = 16;
 /// How far the clock jumps, in seconds.

@@ -2,14 +2,18 @@
 
 use serde_json::json;
 
+use crate::builders::clock::DAY;
+use crate::builders::drafts::matter;
+use crate::builders::notices::seen;
+use crate::builders::open_polls::Open;
+use crate::builders::papers::{Desk, tally, weight};
+use crate::builders::polls::{Announced, BOARDS};
+use crate::builders::rolls::roll;
+use crate::builders::trustees::make_key;
 use crate::stories;
 use crate::support::pictures::photo;
 use crate::support::server::{PASSWORD, Person, Server, secret};
-use crate::voting::casting::world::{Open, roll};
-use crate::voting::notices::{encoded, seen};
-use crate::voting::opening::{Announced, BOARDS, DAY, make_key};
-use crate::voting::paper::{Desk, tally, weight};
-use crate::voting::polls::matter;
+use crate::support::values::escaped;
 
 /// Imports the wrong roll, restores the correct one and returns its version.
 fn import_wrong_roll_and_restore(chair: &Person<'_>, community: &str) -> String {
@@ -53,7 +57,7 @@ fn post_notice_late<'s>(server: &'s Server, poll: &mut Announced<'s>) {
         seen(
             &server.sign_in(&login, PASSWORD),
             &notice,
-            &format!("place={}&seen=hangs", encoded(board)),
+            &format!("place={}&seen=hangs", escaped(board)),
         )
         .ok(201);
     }

@@ -2,11 +2,12 @@
 
 use serde_json::json;
 
-use super::{publish_miscount, recount, ruling, verdict, wait};
+use super::{publish_miscount, verdict, wait};
+use crate::builders::clock::DAY;
+use crate::builders::disclosure::verify_record;
+use crate::builders::rulings::{recount, ruling};
 use crate::stories;
 use crate::support::server::Server;
-use crate::voting::disclosure::verify_record;
-use crate::voting::opening::DAY;
 
 fn two_colleagues_order_a_recount_after_seven_days_without_an_answer(server: &Server) {
     let (mut desk, right) = publish_miscount(server);

@@ -2,13 +2,13 @@
 
 use serde_json::{Value, json};
 
-use super::people::{request_reset, reset_password};
-use super::{decrypt, open_with_team, recount};
+use super::decrypt;
+use crate::builders::disclosure::verify_record;
+use crate::builders::papers::{Desk, count_stored_totals, request_key, tally, weight};
+use crate::builders::rulings::{open_with_team, recount};
+use crate::builders::staff::{request_reset, reset_password};
 use crate::stories;
 use crate::support::server::{Answer, Person, Server};
-use crate::voting::disclosure::verify_record;
-use crate::voting::paper::{Desk, tally, weight};
-use crate::voting::paper_count::{count_stored_totals, request_key};
 
 /// Returns a closed poll with one paper ballot, and its totals.
 fn close_with_paper(server: &Server) -> (Desk<'_>, Value) {

@@ -3,17 +3,15 @@
 use serde_json::json;
 use yepiao::election::record::RecordStage;
 
-use super::{
-    annul, count_phone_votes, decrypt, open_with_team, publish_decisive_void, revoke, ruling,
-    verdict, wait,
-};
-use crate::governance::terms::step;
+use super::{count_phone_votes, decrypt, publish_decisive_void, verdict, wait};
+use crate::builders::clock::DAY;
+use crate::builders::disclosure::verify_record;
+use crate::builders::papers::{tally, weight};
+use crate::builders::polls::step;
+use crate::builders::rulings::{annul, open_with_team, revoke, ruling};
 use crate::stories;
 use crate::support::server::Server;
 use crate::support::wait::{Job, wait_for_round};
-use crate::voting::disclosure::verify_record;
-use crate::voting::opening::DAY;
-use crate::voting::paper::{tally, weight};
 
 fn a_result_that_voided_ballots_decided_waits_until_two_people_let_it_stand(server: &Server) {
     let mut desk = publish_decisive_void(server);

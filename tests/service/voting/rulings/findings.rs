@@ -2,11 +2,12 @@
 
 use serde_json::{Value, json};
 
-use super::{count_phone_votes, publish_miscount, ruling, wait};
+use super::{count_phone_votes, publish_miscount, wait};
+use crate::builders::clock::DAY;
+use crate::builders::disclosure::verify_record;
+use crate::builders::rulings::ruling;
 use crate::stories;
 use crate::support::server::Server;
-use crate::voting::disclosure::verify_record;
-use crate::voting::opening::DAY;
 
 fn dispute(decision: &str, people: u64) -> Value {
     json!({ "decision": decision, "disputed": { "people": people, "area_centi_m2": people * 8000 } })

@@ -2,24 +2,14 @@
 
 use serde_json::json;
 
-use super::people::{request_reset, reset_password};
-use super::{count_phone_votes, publish_miscount, recount, ruling, wait};
+use super::{count_phone_votes, publish_miscount, wait};
+use crate::builders::clock::DAY;
+use crate::builders::disclosure::verify_record;
+use crate::builders::open_polls::Open;
+use crate::builders::rulings::{recount, ruling};
+use crate::builders::staff::{remove, request_reset, reset_password};
 use crate::stories;
-use crate::support::server::{Answer, Person, Server};
-use crate::voting::casting::world::Open;
-use crate::voting::disclosure::verify_record;
-use crate::voting::opening::DAY;
-
-pub(super) fn remove(
-    open: &Open<'_>,
-    chair: &Person<'_>,
-    colleague: &Person<'_>,
-    role: &str,
-) -> Answer {
-    let staff = format!("/api/v1/communities/{}/staff", open.poll.community);
-    let path = format!("{staff}/{}/roles/{role}", colleague.id);
-    chair.request("DELETE", &path).header("If-Match", "\"1\"").send()
-}
+use crate::support::server::Server;
 
 #[track_caller]
 fn reject(open: &Open<'_>, objection: i64) {

@@ -2,12 +2,12 @@
 
 use serde_json::json;
 
-use super::restored::restore;
-use super::{decrypt, open_with_team};
+use super::decrypt;
+use crate::builders::disclosure::verify_record;
+use crate::builders::open_polls::{Open, restore};
+use crate::builders::papers::{Desk, tally, weight};
+use crate::builders::rulings::open_with_team;
 use crate::support::server::{PASSWORD, Server};
-use crate::voting::casting::world::Open;
-use crate::voting::disclosure::verify_record;
-use crate::voting::paper::{Desk, tally, weight};
 
 const IN_FAVOUR: usize = 0;
 const AGAINST: usize = 1;

@@ -2,15 +2,13 @@
 
 use serde_json::{Value, json};
 
-use super::lock_outs::remove;
-use super::{
-    annul, count_phone_votes, order, publish_decisive_void, publish_miscount, recount, revoke,
-    ruling,
-};
+use super::{count_phone_votes, publish_decisive_void, publish_miscount};
+use crate::builders::disclosure::verify_record;
+use crate::builders::open_polls::Open;
+use crate::builders::rulings::{annul, order, recount, revoke, ruling};
+use crate::builders::staff::remove;
 use crate::stories;
 use crate::support::server::{Person, Server};
-use crate::voting::casting::world::Open;
-use crate::voting::disclosure::verify_record;
 
 fn record_order(open: &Open<'_>, person: &Person<'_>) -> i64 {
     let number = open.propose(person, &order(0));

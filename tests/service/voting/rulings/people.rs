@@ -2,31 +2,13 @@
 
 use serde_json::json;
 
-use super::{annul, open_with_team, publish_decisive_void, ruling};
+use super::publish_decisive_void;
+use crate::builders::open_polls::{ORIGIN, Open};
+use crate::builders::papers::{tally, weight};
+use crate::builders::rulings::{annul, open_with_team, ruling};
+use crate::builders::staff::{request_reset, reset_password};
 use crate::stories;
-use crate::support::server::{Answer, PASSWORD, Person, Server, program, secret};
-use crate::voting::casting::world::{ORIGIN, Open};
-use crate::voting::paper::{tally, weight};
-
-pub(super) fn request_reset(
-    open: &Open<'_>,
-    superior: &Person<'_>,
-    colleague: &Person<'_>,
-) -> Answer {
-    let path = format!("/api/v1/communities/{}/staff/{}/reset", open.poll.community, colleague.id);
-    superior.request("POST", &path).send()
-}
-
-pub(super) fn reset_password<'s>(
-    open: &Open<'s>,
-    superior: &Person<'_>,
-    colleague: &Person<'_>,
-) -> Person<'s> {
-    let reset = request_reset(open, superior, colleague).ok(201);
-    let body = json!({ "secret": secret(reset["link"].as_str().unwrap()), "password": PASSWORD });
-    open.server.post("/api/v1/invitations/reset", &body).ok(204);
-    open.server.sign_in(&colleague.login, PASSWORD)
-}
+use crate::support::server::{PASSWORD, Server, program, secret};
 
 fn accounts_that_one_person_reset_or_invited_late_are_one_person(server: &Server) {
     let mut desk = open_with_team(server, 3);

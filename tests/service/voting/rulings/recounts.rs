@@ -2,14 +2,15 @@
 
 use serde_json::json;
 
-use super::{annul, publish_miscount, recount, revoke, ruling, verdict, wait};
+use super::{publish_miscount, verdict, wait};
+use crate::builders::clock::DAY;
+use crate::builders::notices::{freeze_notice, record_posting};
+use crate::builders::papers::{count_draft_keys, count_stored_totals, request_key};
+use crate::builders::rulings::{annul, recount, revoke, ruling};
+use crate::builders::tasks::read_list;
 use crate::stories;
-use crate::support::server::Server;
-use crate::support::server::program;
+use crate::support::server::{Server, program};
 use crate::support::wait::{Job, wait_for_round};
-use crate::upkeep::tasks::{freeze_notice, read_list, record_posting};
-use crate::voting::opening::DAY;
-use crate::voting::paper_count::{count_draft_keys, count_stored_totals, request_key};
 
 fn an_admitted_miscount_is_recounted_and_both_tallies_stay_readable(server: &Server) {
     let (mut desk, right) = publish_miscount(server);

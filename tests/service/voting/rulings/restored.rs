@@ -3,12 +3,12 @@
 use jiff::{SignedDuration, Timestamp};
 use serde_json::json;
 
-use super::{publish_miscount, recount, verdict};
+use super::{publish_miscount, verdict};
+use crate::builders::clock::DAY;
+use crate::builders::disclosure::verify_record;
+use crate::builders::open_polls::{DetachedPoll, Open, restore};
+use crate::builders::rulings::recount;
 use crate::support::server::{PASSWORD, Server};
-use crate::support::wait::wait_for;
-use crate::voting::casting::world::{DetachedPoll, Open};
-use crate::voting::disclosure::verify_record;
-use crate::voting::opening::DAY;
 
 const HOUR: SignedDuration = SignedDuration::from_hours(1);
 
@@ -35,21 +35,6 @@ fn back_up_on_last_day() -> (Server, DetachedPoll, impl Fn(&Open<'_>)) {
         open.server.run_jobs();
     };
     (server, detached, count_again)
-}
-
-/// Stops the server, restores its backup and resumes with the latest checkpoint.
-pub(super) fn restore(open: &Open<'_>, now: Timestamp) {
-    let server = open.server;
-    let [backup, checkpoint] =
-        ["backup", "checkpoint"].map(|name| server.folder().join(name).display().to_string());
-    std::fs::write(&checkpoint, server.get(&open.path("log/checkpoint")).bytes).unwrap();
-
-    server.kill();
-    wait_for("the end of the server", || {
-        server.request("GET", "/health/live").try_send().is_none()
-    });
-    server.command_at(now, &["restore", "--replace", &backup]).ok();
-    server.command_at(now, &["admin", "resume", "--accept-loss", &checkpoint]).ok();
 }
 
 #[test]

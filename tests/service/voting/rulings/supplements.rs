@@ -6,12 +6,13 @@ use diesel::connection::SimpleConnection as _;
 use serde_json::json;
 use yepiao::election::record::{Record, RecordWriter, audit, files};
 
-use super::{count_phone_votes, order, publish_miscount, ruling};
+use super::{count_phone_votes, publish_miscount};
+use crate::builders::disclosure::verify_record;
+use crate::builders::open_polls::Open;
+use crate::builders::rulings::{order, ruling};
 use crate::stories;
 use crate::support::server::Server;
 use crate::support::sqlite::connect_sqlite;
-use crate::voting::casting::world::Open;
-use crate::voting::disclosure::verify_record;
 
 type Download = Record<Cursor<Vec<u8>>>;
 

@@ -9,20 +9,20 @@ use super::{
     list_questions, make_chair_a_teller, open_proposal, publish, receive, request_reset, reset,
     reset_teller, warns_about,
 };
-use crate::accounts::api_tokens::create_client;
+use crate::builders::api_tokens::create_client;
+use crate::builders::browser::Browser;
+use crate::builders::clock::DAY;
+use crate::builders::disclosure::{read_disclosure, verify_record};
+use crate::builders::drafts::matter;
+use crate::builders::identity_checks::owner;
+use crate::builders::nominations::{Election, form};
+use crate::builders::notices::begun;
+use crate::builders::papers::{Desk, tally, weight};
+use crate::builders::rulings::{recount, ruling};
+use crate::builders::tasks::{find_task, read_list};
 use crate::stories;
-use crate::support::election::{Election, form};
-use crate::support::identity_check::owner;
-use crate::support::owner::Browser;
+use crate::support::database::alter;
 use crate::support::server::{PASSWORD, Server};
-use crate::upkeep::tasks::{find_task, read_list};
-use crate::voting::casting::world::alter;
-use crate::voting::disclosure::{read_disclosure, verify_record};
-use crate::voting::notices::begun;
-use crate::voting::opening::DAY;
-use crate::voting::paper::{Desk, tally, weight};
-use crate::voting::polls::matter;
-use crate::voting::rulings::{recount, ruling};
 
 /// Returns a closed poll with one paper ballot, and its totals.
 fn close_with_one_paper(server: &Server) -> (Desk<'_>, Value) {

@@ -6,15 +6,15 @@ use super::{
     TELLERS, announce_and_open, assert_linked, count_in_favour, hand_out, list_questions,
     prepare_with_team, publish, receive, reset,
 };
+use crate::builders::disclosure::{read_disclosure, verify_record};
+use crate::builders::drafts::matter;
+use crate::builders::identity_checks::write_roll;
+use crate::builders::open_polls::Open;
+use crate::builders::papers::Desk;
+use crate::builders::polls::Announced;
+use crate::builders::rulings::recount;
 use crate::stories;
-use crate::support::identity_check::write_roll;
 use crate::support::server::{PASSWORD, Server};
-use crate::voting::casting::world::Open;
-use crate::voting::disclosure::{read_disclosure, verify_record};
-use crate::voting::opening::Announced;
-use crate::voting::paper::Desk;
-use crate::voting::polls::matter;
-use crate::voting::rulings::recount;
 
 fn vote_on_paper_and_publish(desk: &mut Desk<'_>) {
     for voter in 0..3 {

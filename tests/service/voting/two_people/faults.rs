@@ -6,12 +6,12 @@ use super::{
     TELLERS, confirm, hand_out, invite_teller, make_chair_a_teller, open_proposal, publish,
     receive, rename, reset, reset_teller, warns_about,
 };
+use crate::builders::browser::Browser;
+use crate::builders::identity_checks::owner;
+use crate::builders::nominations::{Election, Nominee, form, unit};
+use crate::builders::papers::{tally, weight};
 use crate::stories;
-use crate::support::election::{Election, Nominee, form, unit};
-use crate::support::identity_check::owner;
-use crate::support::owner::Browser;
 use crate::support::server::Server;
-use crate::voting::paper::{tally, weight};
 
 fn a_chair_cannot_receive_or_count_her_own_papers_through_a_reset(server: &Server) {
     let mut desk = open_proposal(server);

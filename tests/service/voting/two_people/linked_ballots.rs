@@ -6,16 +6,16 @@ use super::{
     assert_linked, confirm, count_in_favour, hand_out, invite_teller, make_chair_a_teller,
     open_with_team, publish, receive,
 };
+use crate::builders::browser::Browser;
+use crate::builders::clock::DAY;
+use crate::builders::disclosure::read_disclosure;
+use crate::builders::drafts::matter;
+use crate::builders::identity_checks::owner;
+use crate::builders::open_polls::Open;
+use crate::builders::papers::Desk;
 use crate::stories;
-use crate::support::identity_check::owner;
-use crate::support::owner::Browser;
 use crate::support::pictures::PAPER;
 use crate::support::server::{PASSWORD, Person, Server};
-use crate::voting::casting::world::Open;
-use crate::voting::disclosure::read_disclosure;
-use crate::voting::opening::DAY;
-use crate::voting::paper::Desk;
-use crate::voting::polls::matter;
 
 const SUBSTITUTE: &str = "赵青";
 

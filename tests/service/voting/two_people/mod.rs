@@ -7,14 +7,16 @@ mod linked_ballots;
 
 use serde_json::{Value, json};
 
-use crate::support::identity_check::write_roll;
+use crate::builders::clock::DAY;
+use crate::builders::disclosure::{read_disclosure, verify_record};
+use crate::builders::drafts::{Stage, matter};
+use crate::builders::identity_checks::write_roll;
+use crate::builders::notices::{begun, filled, request_freeze, seen};
+use crate::builders::open_polls::Open;
+use crate::builders::papers::{Desk, tally, weight};
+use crate::builders::polls::{Announced, BOARDS, later};
 use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
-use crate::voting::casting::world::Open;
-use crate::voting::disclosure::{read_disclosure, verify_record};
-use crate::voting::notices::{begun, encoded, filled, request_freeze, seen};
-use crate::voting::opening::{Announced, BOARDS, DAY, later};
-use crate::voting::paper::{Desk, tally, weight};
-use crate::voting::polls::{Stage, matter};
+use crate::support::values::escaped;
 
 const TELLERS: [&str; 2] = ["刘敏", "陈志远"];
 
@@ -151,7 +153,7 @@ fn announce_resets(poll: &Announced<'_>) -> Value {
 
     let frozen = request_freeze(&poll.chair, &notice, "\"2\"").ok(200);
     for place in BOARDS {
-        seen(&poll.chair, &notice, &format!("place={}&seen=hangs", encoded(place))).ok(201);
+        seen(&poll.chair, &notice, &format!("place={}&seen=hangs", escaped(place))).ok(201);
     }
     frozen
 }

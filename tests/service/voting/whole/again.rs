@@ -2,14 +2,15 @@
 
 use serde_json::{Value, json};
 
-use super::community::Owner;
-use super::timeline::PHOTOGRAPHED;
-use super::votes::{Choice, Voting};
-use super::{BACKERS_OF_TIED, DAY, OTHERS_CHOICE, TIED, choice, owner, voter_of};
-use crate::support::election::{codes, unit};
+use crate::builders::clock::DAY;
+use crate::builders::nominations::{codes, unit};
+use crate::builders::open_polls::Open;
+use crate::builders::polls::{Announced, later};
+use crate::builders::whole::community::{Owner, owner};
+use crate::builders::whole::tie::{BACKERS_OF_TIED, OTHERS_CHOICE, TIED, choice, voter_of};
+use crate::builders::whole::timeline::PHOTOGRAPHED;
+use crate::builders::whole::votes::{Choice, Voting};
 use crate::support::server::{PASSWORD, Server};
-use crate::voting::casting::world::Open;
-use crate::voting::opening::{Announced, later};
 
 /// Asserts that the tied candidate's photo was copied to the new poll, and no other photo was.
 fn assert_photos_copied(server: &Server, before: &str, now: &str) {
@@ -169,8 +170,8 @@ pub(super) fn run_tie_break_poll<'s>(
     voting.open.step("publish-result").ok(200);
     voting.open.poll.step("make-final", &json!({ "override_reason": "全体业主都已确认结果" }));
     let term =
-        crate::governance::terms::current(&voting.open.poll.chair, &voting.open.poll.community);
-    let sitting = crate::governance::terms::names(&term, "sitting");
+        crate::builders::terms::current(&voting.open.poll.chair, &voting.open.poll.community);
+    let sitting = crate::builders::terms::names(&term, "sitting");
     assert!(
         sitting.len() == 5 && sitting.contains(&TIED[1]) && term["outlook"]["tied_poll"].is_null(),
         "{term}"

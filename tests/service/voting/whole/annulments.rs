@@ -2,16 +2,16 @@
 
 use serde_json::{Value, json};
 
-use super::DAY;
-use super::committee::hold_election;
-use super::community::Community;
-use super::timeline::NOMINEES;
-use crate::governance::terms::current;
+use crate::builders::clock::DAY;
+use crate::builders::disclosure::verify_record;
+use crate::builders::open_polls::Open;
+use crate::builders::rulings::{order, revoke};
+use crate::builders::terms::current;
+use crate::builders::whole::community::MessyCommunity;
+use crate::builders::whole::results::{annul_and_reinstate, hold_election};
+use crate::builders::whole::timeline::NOMINEES;
 use crate::stories;
 use crate::support::server::{PASSWORD, Person, Server, program};
-use crate::voting::casting::world::Open;
-use crate::voting::disclosure::verify_record;
-use crate::voting::rulings::{order, revoke};
 
 /// Creates a draft without saying which poll it follows.
 fn draft(chair: &Person<'_>, community: &str, scope: &str, seats: u16) -> Value {
@@ -36,34 +36,15 @@ fn assert_standing(open: &Open<'_>, status: &str, winners: usize) {
     }
 }
 
-/// Annuls an election that `later` completed, checks both polls, and revokes the order.
-pub(super) fn annul_and_reinstate(first: &Open<'_>, later: &Open<'_>) {
-    let chair = &later.poll.chair;
-    let people = [chair, &first.sign_in_operator()];
-    let number = first.rule(people, &order(0));
-
-    let timeline = chair.get(&format!("{}/road", first.poll.path)).ok(200);
-    assert_eq!((&timeline["can_repeat"], &timeline["repeated_by"]), (&json!(true), &Value::Null));
-    let result = later.public_result();
-    assert_eq!(result["undermined_by"], first.poll.poll);
-    assert_eq!(result["headline_warning"]["zh"], "前一次表决结果已变");
-    assert!(result["disclosure"].to_string().contains("请向街道核实"));
-    chair.request("POST", &format!("{}/begin-again", first.poll.path)).send().ok(201);
-
-    first.rule(people, &revoke(number));
-    assert!(later.public_result()["undermined_by"].is_null());
-    verify_record(later);
-}
-
 fn an_election_that_forms_no_committee_has_no_winners(server: &Server) {
-    let community = Community::new(server);
+    let community = MessyCommunity::new(server);
     let poll = draft(&community.chair, &community.id, "whole", 5);
     let open = hold_election(server, &community, &poll, &NOMINEES, &NOMINEES[..2], 0);
     assert_standing(&open, "too_few_elected", 0);
 }
 
 fn a_by_election_depends_on_the_annulled_election_and_does_not_repeat_it(server: &Server) {
-    let community = Community::new(server);
+    let community = MessyCommunity::new(server);
     let poll = draft(&community.chair, &community.id, "whole", 5);
     let first = hold_election(server, &community, &poll, &NOMINEES, &NOMINEES[..5], 0);
 
@@ -76,7 +57,7 @@ fn a_by_election_depends_on_the_annulled_election_and_does_not_repeat_it(server:
 }
 
 fn an_order_can_be_revoked_after_a_handmade_repeat_is_final(server: &Server) {
-    let community = Community::new(server);
+    let community = MessyCommunity::new(server);
     let poll = draft(&community.chair, &community.id, "whole", 5);
     let first = hold_election(server, &community, &poll, &NOMINEES, &NOMINEES[..5], 0);
     assert_standing(&first, "complete", 5);

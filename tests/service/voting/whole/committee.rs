@@ -2,20 +2,19 @@
 
 use serde_json::{Value, json};
 
-use super::community::{Community, Owner};
-use super::timeline::{NOMINEES, announce_draft};
-use super::votes::{Choice, Voting};
-use super::{BACKERS_OF_TIED, DAY, owner, voter_of};
-use crate::governance::terms::{current, day, names};
+use crate::builders::clock::DAY;
+use crate::builders::terms::{current, day, names};
+use crate::builders::whole::community::{MessyCommunity, Owner, owner};
+use crate::builders::whole::results::hold_election;
+use crate::builders::whole::timeline::NOMINEES;
 use crate::stories;
 use crate::support::server::{PASSWORD, Server};
-use crate::voting::casting::world::Open;
 
 /// Runs a poll for the current term in which everyone votes for `winners`. Returns the resulting
 /// term.
 fn elect<'s>(
     server: &'s Server,
-    community: &Community<'s>,
+    community: &MessyCommunity<'s>,
     purpose: &str,
     nominees: &[&str],
     winners: &[&str],
@@ -34,44 +33,8 @@ fn elect<'s>(
     current(&open.poll.chair, &community.id)
 }
 
-/// Takes a draft to its final result. Everyone votes for `winners`.
-pub(super) fn hold_election<'s>(
-    server: &'s Server,
-    community: &Community<'s>,
-    draft: &Value,
-    nominees: &[&str],
-    winners: &[&str],
-    waited: u32,
-) -> Open<'s> {
-    let (poll, candidates) = announce_draft(
-        server,
-        community,
-        draft["id"].as_str().unwrap().to_owned(),
-        nominees,
-        waited,
-    );
-
-    let mut voting = Voting::new(Open::with_plan(server, poll, &json!({})), candidates);
-    let teller = voting.open.poll.appoints("teller");
-    let others = ["欧阳春", "赵六", "孙七", "钱八"].map(|name| *owner(name));
-    for voter in BACKERS_OF_TIED.map(|(name, _)| voter_of(name)).iter().chain(&others) {
-        voting.cast_and_verify(
-            server,
-            &voting.token_by_witness(&teller, voter),
-            voter,
-            Choice { elects: winners, favours: true },
-        );
-    }
-
-    voting.open.ends(None);
-    voting.open.opens();
-    voting.open.step("publish-result").ok(200);
-    voting.open.poll.step("make-final", &json!({ "override_reason": "全体业主都已确认结果" }));
-    voting.open
-}
-
 fn a_by_election_fills_the_seat_and_a_full_election_begins_the_next_term(server: &Server) {
-    let community = Community::new(server);
+    let community = MessyCommunity::new(server);
     let terms = format!("/api/v1/communities/{}/terms", community.id);
     let members = ["张三", "李四", "王小明", "欧阳春"].map(|name| json!({ "name": name }));
     let typed = json!({

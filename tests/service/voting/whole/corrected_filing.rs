@@ -2,52 +2,15 @@
 
 use serde_json::{Value, json};
 
-use super::rulings::{SWAPPED, elect_after_recount};
-use super::timeline::NOMINEES;
+use crate::builders::disclosure::verify_record;
+use crate::builders::filing::{build_scan, list_outdated, upload_documents};
+use crate::builders::open_polls::Open;
+use crate::builders::rulings::{order, revoke};
+use crate::builders::whole::results::{SWAPPED, elect_after_recount};
+use crate::builders::whole::timeline::NOMINEES;
 use crate::stories;
-use crate::support::pictures::PAPER;
+use crate::support::exports::unzip;
 use crate::support::server::Server;
-use crate::voting::casting::world::Open;
-use crate::voting::disclosure::verify_record;
-use crate::voting::filing::bundle::unzip;
-use crate::voting::rulings::{order, revoke};
-
-const FOLDERS: [&str; 5] = ["minutes", "summary", "covenant", "members", "pledges"];
-
-fn build_scan(folder: &str, edition: &str) -> Vec<u8> {
-    PAPER.replace("trailer", &format!("% {folder} {edition}\ntrailer")).into_bytes()
-}
-
-pub(super) fn upload_documents(open: &Open<'_>, edition: &str) {
-    for folder in FOLDERS {
-        let path = format!("{}/documents/{folder}", open.poll.path);
-        let request = open.poll.chair.request("POST", &path);
-        request.raw("application/pdf", &build_scan(folder, edition)).send().ok(201);
-    }
-}
-
-/// Lists the folders that have only outdated files, and checks that the checklist agrees.
-pub(super) fn list_outdated(open: &Open<'_>) -> Vec<&'static str> {
-    let read = |rest: &str| open.poll.chair.get(&format!("{}/{rest}", open.poll.path)).ok(200);
-    let filing = read("filing");
-    let checklist = filing["checklist"].as_array().unwrap();
-
-    let mut outdated = Vec::new();
-    for folder in FOLDERS {
-        let listed = read(&format!("documents/{folder}"));
-        let files = listed["documents"].as_array().unwrap();
-        assert!(!files.is_empty(), "outdated files are kept");
-
-        let is_outdated = files.iter().all(|file| file["outdated"] == true);
-        let line = checklist.iter().find(|line| line["key"] == folder).unwrap();
-        assert_eq!(line["missing"], is_outdated, "{line}");
-
-        let counts = ["files", "outdated_files"].map(|field| line[field].as_u64().unwrap_or(0));
-        assert_eq!(counts[0] + counts[1], u64::try_from(files.len()).unwrap(), "{line}");
-        outdated.extend(is_outdated.then_some(folder));
-    }
-    outdated
-}
 
 fn hand_in(open: &Open<'_>) {
     let at = open.server.now() - jiff::SignedDuration::from_mins(1);

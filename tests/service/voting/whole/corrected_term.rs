@@ -3,19 +3,20 @@
 use serde_json::{Value, json};
 
 use super::again::announce_revote;
-use super::community::{Community, LANDLORD, OWNERS};
-use super::papers::Desk;
-use super::timeline::{NOMINEES, announce_draft, announce_election};
-use super::votes::{Choice, Voting};
-use super::{BACKERS_OF_TIED, DAY, OTHERS_CHOICE, TIED, choice, owner, voter_of, weight};
-use crate::governance::terms::{current, day, names, step};
+use crate::builders::clock::DAY;
+use crate::builders::disclosure::verify_record;
+use crate::builders::open_polls::Open;
+use crate::builders::polls::{Announced, step};
+use crate::builders::rulings::{order, recount, revoke};
+use crate::builders::tasks::{find_task, list_kinds, read_list};
+use crate::builders::terms::{current, day, names};
+use crate::builders::whole::community::{LANDLORD, MessyCommunity, OWNERS, owner, weight};
+use crate::builders::whole::papers::Desk;
+use crate::builders::whole::tie::{BACKERS_OF_TIED, OTHERS_CHOICE, TIED, choice, voter_of};
+use crate::builders::whole::timeline::{NOMINEES, announce_draft, announce_election};
+use crate::builders::whole::votes::{Choice, Voting};
 use crate::stories;
 use crate::support::server::{PASSWORD, Person, Server, secret};
-use crate::upkeep::tasks::{find_task, list_kinds, read_list};
-use crate::voting::casting::world::Open;
-use crate::voting::disclosure::verify_record;
-use crate::voting::opening::Announced;
-use crate::voting::rulings::{order, recount, revoke};
 
 /// Keeps the periods of a re-vote clear of weekends and the May holidays.
 const PAUSE_BEFORE_REVOTE: u32 = 23 * DAY;
@@ -43,7 +44,7 @@ fn elect<'s>(server: &'s Server, (poll, candidates): Election<'s>, winners: &[&s
 
 /// Returns a final election with a tie for the fifth seat, and the version of its roll.
 fn elect_four(server: &Server) -> (Open<'_>, Value) {
-    let community = Community::new(server);
+    let community = MessyCommunity::new(server);
     let version = json!(community.version);
     let (poll, candidates) = announce_election(server, community, &[]);
     let voting = Voting::new(Open::with_plan(server, poll, &json!({})), candidates);
@@ -72,7 +73,7 @@ fn count_seats_and_members(open: &Open<'_>) -> (u64, usize) {
 }
 
 fn an_order_suspends_the_roles_of_the_committee_until_it_is_revoked(server: &Server) {
-    let community = Community::new(server);
+    let community = MessyCommunity::new(server);
     let operator = server.sign_in("person-0", PASSWORD);
     let supervisor = operator.add_staff(&community.id, "supervisor");
     let roll = json!({ "roll_version": community.version });
@@ -198,7 +199,7 @@ fn an_order_suspends_the_roles_of_the_committee_until_it_is_revoked(server: &Ser
 
 fn revoking_an_order_from_the_objection_period_starts_the_term(server: &Server) {
     let open =
-        elect(server, announce_election(server, Community::new(server), &[]), &NOMINEES[..5]);
+        elect(server, announce_election(server, MessyCommunity::new(server), &[]), &NOMINEES[..5]);
     let panel = [&open.poll.chair, &open.sign_in_operator()];
     let number = open.rule(panel, &order(0));
     open.try_finalize().ok(200);
@@ -211,7 +212,7 @@ fn revoking_an_order_from_the_objection_period_starts_the_term(server: &Server) 
 
 fn a_failed_first_election_can_be_repeated_after_its_filing(server: &Server) {
     let open =
-        elect(server, announce_election(server, Community::new(server), &[]), &NOMINEES[..2]);
+        elect(server, announce_election(server, MessyCommunity::new(server), &[]), &NOMINEES[..2]);
     open.try_finalize().ok(200);
     open.step("file").ok(200);
 
@@ -223,7 +224,7 @@ fn a_failed_first_election_can_be_repeated_after_its_filing(server: &Server) {
 
 fn an_order_on_a_filed_poll_does_not_bring_back_its_old_tasks(server: &Server) {
     let open =
-        elect(server, announce_election(server, Community::new(server), &[]), &NOMINEES[..5]);
+        elect(server, announce_election(server, MessyCommunity::new(server), &[]), &NOMINEES[..5]);
     open.try_finalize().ok(200);
     open.step("file").ok(200);
 
@@ -238,7 +239,7 @@ fn an_order_on_a_filed_poll_does_not_bring_back_its_old_tasks(server: &Server) {
 }
 
 fn a_by_election_enlarges_the_committee_within_the_legal_range(server: &Server) {
-    let community = Community::new(server);
+    let community = MessyCommunity::new(server);
     let path = format!("/api/v1/communities/{}", community.id);
     let members: Value = NOMINEES[..5].iter().map(|name| json!({ "name": name })).collect();
     let term = json!({
@@ -340,7 +341,7 @@ fn tally_tie(candidates: &[String], tied: [&str; 2]) -> Value {
 }
 
 fn a_revote_seats_nobody_if_a_recount_changes_who_is_tied(server: &Server) {
-    let community = Community::new(server);
+    let community = MessyCommunity::new(server);
     let version = json!(community.version);
     let logins = community.members.each_ref().map(|member| member.login.clone());
     let (poll, candidates) = announce_election(server, community, &[]);

@@ -4,16 +4,17 @@
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
-use super::community::Community;
-use super::corrected_filing::{list_outdated, upload_documents};
-use super::timeline::announce_election;
-use super::votes::Voting;
-use super::{BACKERS_OF_TIED, OTHERS_CHOICE, TIED, choice, owner, voter_of};
-use crate::governance::terms;
+use crate::builders::filing::{list_outdated, upload_documents};
+use crate::builders::open_polls::Open;
+use crate::builders::terms;
+use crate::builders::whole::community::{MessyCommunity, owner};
+use crate::builders::whole::tie::{BACKERS_OF_TIED, OTHERS_CHOICE, TIED, choice, voter_of};
+use crate::builders::whole::timeline::announce_election;
+use crate::builders::whole::votes::Voting;
 use crate::stories;
+use crate::support::database::alter;
 use crate::support::server::{Answer, PASSWORD, Server};
 use crate::support::wait::wait_for;
-use crate::voting::casting::world::{Open, alter};
 
 const SEED: &str = "03 08 11 19 25 31 + 07";
 
@@ -21,7 +22,7 @@ const SEED: &str = "03 08 11 19 25 31 + 07";
 fn tied_poll(server: &Server) -> Open<'_> {
     let rule =
         json!({ "key": "tie", "value": "lot", "basis": "S", "source": "业主大会议事规则 9" });
-    let (poll, candidates) = announce_election(server, Community::new(server), &[rule]);
+    let (poll, candidates) = announce_election(server, MessyCommunity::new(server), &[rule]);
     let voting = Voting::new(Open::with_plan(server, poll, &json!({})), candidates);
     let teller = voting.open.poll.appoints("teller");
 

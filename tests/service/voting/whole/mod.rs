@@ -3,79 +3,40 @@
 mod again;
 mod annulments;
 mod committee;
-mod community;
 mod corrected_filing;
 mod corrected_term;
 mod lot;
-mod papers;
 mod quorum;
 mod rulings;
 mod struck;
-mod timeline;
-mod votes;
 
 use serde_json::{Value, json};
 use yepiao::election::record::RecordStage;
 
-use crate::governance::terms;
+use crate::builders::clock::DAY;
+use crate::builders::erasure::assert_fully_erased;
+use crate::builders::nominations::id_number;
+use crate::builders::open_polls::Open;
+use crate::builders::polls::later;
+use crate::builders::terms;
+use crate::builders::trustees::{TRUSTEES, falsify_share};
+use crate::builders::whole::community::{
+    LANDLORD, MessyCommunity, OWNERS, Owner, UNSOLD, area, owner, weight,
+};
+use crate::builders::whole::papers::Desk;
+use crate::builders::whole::results;
+use crate::builders::whole::tie::{OTHERS_CHOICE, TIED, choice};
+use crate::builders::whole::timeline::announce_election;
+use crate::builders::whole::votes::Voting;
 use crate::stories;
-use crate::support::election::id_number;
 use crate::support::pictures::PAPER;
 use crate::support::server::Server;
-use crate::upkeep::rehearsal::assert_fully_erased;
-use crate::voting::casting::world::Open;
-use crate::voting::counting::falsify_share;
-use crate::voting::opening::{TRUSTEES, later};
-use community::{Community, LANDLORD, OWNERS, Owner, UNSOLD, area};
-use papers::Desk;
-use timeline::announce_election;
-use votes::{Choice, Voting};
-
-const DAY: u32 = 24 * 3600;
-
-/// Finds an owner by name.
-fn owner(name: &str) -> &'static Owner {
-    OWNERS.iter().find(|owner| owner.name == name).unwrap()
-}
 
 /// Advances the clocks of both instances and signs the staff in again.
 fn wait<'s>(voting: &mut Voting<'s>, desk: &mut Desk<'s>, beside: &Server, seconds: u32) {
     beside.wait(seconds);
     voting.open.poll.wait(voting.open.server, seconds);
     desk.sign_in_again(voting);
-}
-
-/// The two candidates who tie for the last seat.
-const TIED: [&str; 2] = ["丁一", "钱八"];
-/// Five of the nine voters, who each choose both tied candidates and three others.
-const BACKERS_OF_TIED: [(&str, [&str; 5]); 5] = [
-    ("吴兰", ["丁一", "钱八", "张三", "李四", "王小明"]),
-    ("", ["丁一", "钱八", "张三", "李四", "欧阳春"]),
-    ("张三", ["丁一", "钱八", "张三", "王小明", "欧阳春"]),
-    ("李四", ["丁一", "钱八", "李四", "王小明", "欧阳春"]),
-    ("王小明", ["丁一", "钱八", "张三", "李四", "王小明"]),
-];
-/// The choice of the other four voters.
-const OTHERS_CHOICE: Choice<'static> =
-    Choice { elects: &["张三", "李四", "王小明", "欧阳春"], favours: true };
-
-/// Finds a voter by name. An empty name means the developer.
-fn voter_of(who: &str) -> Owner {
-    match who {
-        "" => UNSOLD,
-        "吴兰" => LANDLORD,
-        who => *owner(who),
-    }
-}
-
-/// Returns a voter's choice. Only the developer, whose name is empty here, opposes the proposal.
-fn choice(who: &str) -> Choice<'static> {
-    let (who, elects) = BACKERS_OF_TIED.iter().find(|(known, _)| *known == who).unwrap();
-    Choice { elects, favours: !who.is_empty() }
-}
-
-fn weight(voters: &[&Owner]) -> Value {
-    json!({ "people": voters.len(), "area": voters.iter().map(|voter| voter.area).sum::<u64>() })
 }
 
 /// Has two of three trustees decrypt the tally. One of them first submits an invalid share.
@@ -162,7 +123,7 @@ fn assert_participants(server: &Server, open: &Open<'_>, took_part: &[&Owner]) {
 }
 
 fn an_election_runs_from_a_messy_roll_file_to_a_final_result(server: &Server) {
-    let community = Community::new(server);
+    let community = MessyCommunity::new(server);
     let version = json!(community.version);
     let (poll, candidates) = announce_election(server, community, &[]);
     let plan = json!({ "extend_until": later(poll.waited, 41) });
@@ -306,7 +267,7 @@ fn an_election_runs_from_a_messy_roll_file_to_a_final_result(server: &Server) {
 
     // The rules require a second vote between the tied candidates.
     let revote = again::run_tie_break_poll(server, &voting.open.poll, &version, &took_part);
-    annulments::annul_and_reinstate(&voting.open, &revote);
+    results::annul_and_reinstate(&voting.open, &revote);
 
     // The elected committee convenes future polls.
     let chair = server.sign_in(&voting.open.poll.chair.login, crate::support::server::PASSWORD);

@@ -2,16 +2,16 @@
 
 use serde_json::{Value, json};
 
-use super::community::Owner;
-use super::papers::Desk;
-use super::votes::{Choice, Voting};
-use super::weight;
+use crate::builders::open_polls::Open;
+use crate::builders::polls::{Announced, later};
+use crate::builders::rolls::roll;
+use crate::builders::tasks::{list_kinds, read_list};
+use crate::builders::whole::community::{Owner, weight};
+use crate::builders::whole::papers::Desk;
+use crate::builders::whole::votes::{Choice, Voting};
 use crate::stories;
 use crate::support::server::{Server, program};
 use crate::support::wait::{Job, wait_for_round};
-use crate::upkeep::tasks::{list_kinds, read_list};
-use crate::voting::casting::world::{Open, roll};
-use crate::voting::opening::{Announced, later};
 
 /// The owners in `casting::world::roll(6)`. The quorum is four owners and 330 of 495 m².
 const OWNERS: [Owner; 6] = [

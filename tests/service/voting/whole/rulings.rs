@@ -2,73 +2,13 @@
 
 use serde_json::{Value, json};
 
-use super::community::{Community, LANDLORD, OWNERS, Owner};
-use super::papers::Desk;
-use super::timeline::{NOMINEES, announce_election};
-use super::votes::{Choice, Voting};
-use super::{DAY, owner};
-use crate::governance::terms;
+use crate::builders::notices::{begun, freeze_notice};
+use crate::builders::rulings::{annul, order, revoke};
+use crate::builders::terms;
+use crate::builders::whole::results::{SWAPPED, elect_after_recount};
 use crate::stories;
 use crate::support::pictures::PAPER;
-use crate::support::server::{PASSWORD, Person, Server};
-use crate::upkeep::tasks::freeze_notice;
-use crate::voting::casting::world::Open;
-use crate::voting::notices::begun;
-use crate::voting::rulings::{annul, order, recount, revoke};
-
-/// The winners if tellers swap the rows of 丁一, whom everybody chose, and 钱八, whom nobody did.
-pub(super) const SWAPPED: &[&str] = &["张三", "李四", "王小明", "欧阳春", "钱八"];
-
-/// Holds a paper election whose tellers give all votes to `wrong_winners`. Two members recount it.
-/// Returns the poll and these members.
-pub(super) fn elect_after_recount<'s>(
-    server: &'s Server,
-    wrong_winners: &'static [&'static str],
-    after_publication: impl FnOnce(&Open<'_>),
-) -> (Open<'s>, [Person<'s>; 2]) {
-    let community = Community::new(server);
-    let logins = community.members.each_ref().map(|member| member.login.clone());
-    let (poll, candidates) = announce_election(server, community, &[]);
-    let mut voting = Voting::new(Open::of(server, poll), candidates);
-    let mut desk = Desk::new(&voting, 12);
-    let voters: Vec<&Owner> = OWNERS.iter().chain([&LANDLORD]).collect();
-    for voter in &voters {
-        desk.vote_on_paper(&voting, voter);
-    }
-
-    voting.open.poll.wait(server, 10 * DAY);
-    voting.open.poll.comes_to("closed");
-    desk.sign_in_again(&voting);
-    let pile = json!({ "unused": 0, "valid": 12, "void": 0, "duplicate": 0 });
-    let wrong = Choice { elects: wrong_winners, favours: true };
-    desk.count_and_seal(&voting, &pile, &voters, wrong);
-    voting.open.count_comes_to("signing");
-    voting.open.opens();
-
-    let open = &voting.open;
-    open.step("publish-result").ok(200);
-    after_publication(open);
-    open.answer_with(open.raise_objection("result"), &json!({ "miscount": true })).ok(200);
-    open.try_finalize().problem(409, "ruling_needed");
-    assert!(!open.has_own_task(&open.poll.chair, "first_meeting"), "the winners are in doubt");
-
-    let candidate = json!({
-        "secret": open.poll.chair.invite(&open.poll.community, "member"),
-        "login": "candidate",
-        "name": "钱八",
-        "phone": owner("钱八").phone,
-        "password": PASSWORD
-    });
-    server.post("/api/v1/invitations/accept", &candidate).ok(201);
-    let candidate = server.sign_in("candidate", PASSWORD);
-    open.try_propose(&candidate, &recount()).problem(409, "ruling_conflict");
-
-    desk.tellers = logins.map(|login| server.sign_in(&login, PASSWORD));
-    open.rule(desk.tellers.each_ref(), &recount());
-    assert!(!open.has_own_task(&open.poll.chair, "first_meeting"), "the recount is running");
-    desk.count_and_seal(&voting, &pile, &voters, Choice { elects: &NOMINEES[..5], favours: true });
-    (voting.open, desk.tellers)
-}
+use crate::support::server::Server;
 
 fn the_committee_follows_a_recount_an_order_and_its_revocation(server: &Server) {
     let (open, members) = elect_after_recount(server, SWAPPED, |_| {});

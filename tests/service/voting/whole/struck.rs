@@ -3,16 +3,16 @@
 
 use serde_json::{Value, json};
 
-use super::community::Community;
-use super::timeline::announce_election;
-use super::votes::Voting;
-use super::{BACKERS_OF_TIED, OTHERS_CHOICE, choice, owner, voter_of};
-use crate::accounts::offices::{read_first_row, supervise};
+use crate::builders::notices::begun;
+use crate::builders::offices::{read_first_row, supervise};
+use crate::builders::open_polls::Open;
+use crate::builders::tasks::{find_task, list_kinds, read_list};
+use crate::builders::whole::community::{MessyCommunity, owner};
+use crate::builders::whole::tie::{BACKERS_OF_TIED, OTHERS_CHOICE, choice, voter_of};
+use crate::builders::whole::timeline::announce_election;
+use crate::builders::whole::votes::Voting;
 use crate::stories;
 use crate::support::server::{Answer, Person, Server};
-use crate::upkeep::tasks::{find_task, list_kinds, read_list};
-use crate::voting::casting::world::Open;
-use crate::voting::notices::begun;
 
 /// Strikes off the candidate at the given position on the ballot.
 fn strike_off(chair: &Person<'_>, poll: &str, place: usize, body: &Value) -> Answer {
@@ -20,7 +20,7 @@ fn strike_off(chair: &Person<'_>, poll: &str, place: usize, body: &Value) -> Ans
 }
 
 fn a_disqualified_candidates_seat_goes_to_the_next_in_line(server: &Server) {
-    let (poll, candidates) = announce_election(server, Community::new(server), &[]);
+    let (poll, candidates) = announce_election(server, MessyCommunity::new(server), &[]);
     let place = |name: &str| candidates.iter().position(|known| known == name).unwrap();
 
     // Striking a candidate off requires a reason, and their name as a guard against mistakes.

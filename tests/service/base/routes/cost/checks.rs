@@ -4,9 +4,10 @@ use serde_json::{Value, json};
 
 use super::community::{locate, name};
 use super::meter::{Meter, REQUESTS};
-use crate::support::owner::Browser;
+use crate::builders::browser::Browser;
+use crate::builders::open_polls::Open;
+use crate::support::database::alter;
 use crate::support::server::Person;
-use crate::voting::casting::world::{Open, alter};
 
 fn owner(flat: usize) -> Value {
     let [building, stair, room] = locate(flat).map(|part| part.to_string());

@@ -5,19 +5,20 @@ use std::cell::RefCell;
 
 use serde_json::{Value, json};
 
-use super::super::{OVERLAPPING, World, allowed, request_as};
 use super::meter::{Meter, REQUESTS, is_wanted};
-use super::{Operation, list_measured_reads, list_operations, list_whole_reads};
-use crate::governance::issues::leak;
-use crate::governance::named_lists::merge;
-use crate::governance::petitions::with_code;
-use crate::owners::claims;
-use crate::owners::large::execute;
-use crate::support::election;
-use crate::support::owner::Browser;
+use super::operations::{Operation, list_measured_reads, list_operations, list_whole_reads};
+use crate::base::routes::table::{allowed, request_as};
+use crate::base::routes::world::World;
+use crate::builders::browser::Browser;
+use crate::builders::issues::leak;
+use crate::builders::open_polls::Open;
+use crate::builders::polls::Announced;
+use crate::builders::rolls::{OVERLAPPING, number};
+use crate::builders::sms::with_code;
+use crate::builders::{claims, nominations};
+use crate::support::database::execute;
 use crate::support::server::{PASSWORD, Request, Server};
-use crate::voting::casting::world::{Open, number};
-use crate::voting::opening::Announced;
+use crate::support::values::merge;
 
 /// The number of flats per response, signature, board entry and issue.
 const FLATS_PER_ITEM: usize = 8;
@@ -183,7 +184,7 @@ pub(super) fn measure_between_polls(server: &Server, meter: &Meter<'_>, flats: u
     let forms = world.path("/api/v1/public/polls/{poll}/nominations/forms");
     meter.measure("nominations_submit_form", "", |_| {
         let form =
-            json!({ "unit": election::unit("101"), "name": "张三", "form": election::form() });
+            json!({ "unit": nominations::unit("101"), "name": "张三", "form": nominations::form() });
         server.post(&forms, &form).ok(201);
     });
 

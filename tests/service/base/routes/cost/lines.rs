@@ -3,14 +3,14 @@
 use serde_json::json;
 
 use super::meter::{Meter, REQUESTS};
-use crate::governance::named_lists::Community;
-use crate::owners::large::execute;
+use crate::builders::consultations::ListCommunity;
+use crate::support::database::execute;
 use crate::support::server::Server;
 
 const CIRCUMSTANCES: &str = "by earlier lines";
 
 pub(super) fn measure_next_line(server: &Server, meter: &Meter<'_>, earlier_lines: usize) {
-    let community = Community::new(server);
+    let community = ListCommunity::new(server);
     let questions = json!([{ "text": "先办哪件？", "options": ["电梯", "停车"] }]);
     let list = community
         .draft(&json!({ "purpose": "opinion", "title": "先问问大家", "questions": questions }));

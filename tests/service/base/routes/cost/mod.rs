@@ -20,14 +20,14 @@ mod community;
 mod kinds;
 mod lines;
 mod meter;
+mod operations;
 
 use std::collections::BTreeSet;
 use std::time::Instant;
 
 use self::kinds::{CONSTANT, MEASURED, READS_EVERYTHING};
 use self::meter::{Costs, Meter, is_wanted};
-use super::{RouteCase, table};
-use crate::base::document::{document, operations};
+use self::operations::{list_measured_reads, list_operations, list_whole_read_ids};
 use crate::support::cluster::Database;
 use crate::support::server::Server;
 
@@ -35,56 +35,6 @@ use crate::support::server::Server;
 const MAX_RATIO: u128 = 200;
 /// The limit for routes that must read everything.
 const MAX_RATIO_OF_EVERYTHING: u128 = 1200;
-
-/// A route of the table, as the document describes it.
-struct Operation {
-    id: String,
-    known: &'static RouteCase,
-    /// The query with which the staff console requests the first page.
-    query: &'static str,
-}
-
-fn list_operations() -> Vec<Operation> {
-    let document = document();
-    let describe = |(path, method, operation): &(String, String, _)| {
-        let operation: &serde_json::Value = operation;
-        let known = table().find(|known| known.path == path && known.method == method);
-        let can_count = operation["parameters"]
-            .as_array()
-            .is_some_and(|all| all.iter().any(|one| one["name"] == "count"));
-        let query = match path.rsplit('/').next().unwrap() {
-            "inclusion" => "?index=0&size=1",
-            "consistency" => "?old=1&size=1",
-            "work" => "?limit=20",
-            _ if can_count => "?count=true",
-            _ => "",
-        };
-        let known = known.unwrap_or_else(|| panic!("{method} {path} is in no table of routes"));
-        Operation { id: operation["operationId"].as_str().unwrap().to_owned(), known, query }
-    };
-    operations(&document).iter().map(describe).collect()
-}
-
-fn list_measured_reads() -> Vec<Operation> {
-    let is_measured =
-        |operation: &Operation| MEASURED.split_whitespace().any(|id| id == operation.id);
-    list_operations()
-        .into_iter()
-        .filter(|operation| operation.known.method == "GET" && is_measured(operation))
-        .collect()
-}
-
-/// The measured routes that must read everything.
-fn list_whole_read_ids() -> impl Iterator<Item = &'static str> {
-    READS_EVERYTHING.iter().flat_map(|reading| reading.measured.split_whitespace())
-}
-
-fn list_whole_reads() -> Vec<Operation> {
-    list_operations()
-        .into_iter()
-        .filter(|operation| list_whole_read_ids().any(|id| id == operation.id))
-        .collect()
-}
 
 #[test]
 fn every_route_is_benchmarked_or_has_a_documented_exemption() {

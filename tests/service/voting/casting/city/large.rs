@@ -6,14 +6,15 @@ use std::time::{Duration, Instant};
 
 use serde_json::json;
 
+use super::settings::{Row, scale};
+use crate::builders::ballots::ballot_request;
+use crate::builders::open_polls::{Open, Voter};
+use crate::builders::polls::Announced;
+use crate::support::load::{Connection, RawRequest, for_each_parallel};
 use crate::support::server::Server;
 use crate::voting::casting::city::gauges::{Cost, Gauges};
 use crate::voting::casting::city::report::{Report, Target};
 use crate::voting::casting::city::seed::{City, map_parallel};
-use crate::voting::casting::city::{Row, scale};
-use crate::voting::casting::rate::{Connection, RawRequest, ballot_request, for_each_parallel};
-use crate::voting::casting::world::{Open, Voter};
-use crate::voting::opening::Announced;
 
 /// How often to alternate between casting in one poll and casting across all polls. Each
 /// single-poll round uses a different poll.

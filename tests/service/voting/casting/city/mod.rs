@@ -5,51 +5,19 @@ mod gauges;
 mod large;
 mod report;
 mod seed;
+mod settings;
 mod small;
 
+use self::settings::{Row, size};
+use crate::support::cluster::Database;
+use crate::support::load::{BENCHMARK_ARGS, env_number};
+use crate::support::server::Server;
 use gauges::Gauges;
 use report::Report;
 use seed::City;
 
-use crate::support::cluster::Database;
-use crate::support::server::Server;
-use crate::voting::casting::rate::{BENCHMARK_ARGS, env_number};
-
 /// The memory limit of an instance, excluding its caches, in MiB.
 const MEMORY_BESIDE_CACHES: u64 = 200;
-
-/// A measurement that `CITY_ROWS` can select. Memory is always measured.
-#[derive(Clone, Copy)]
-enum Row {
-    Ballots,
-    Request,
-    Idle,
-    Overview,
-    Opening,
-}
-
-impl Row {
-    fn is_chosen(self) -> bool {
-        let name = match self {
-            Self::Ballots => "ballots",
-            Self::Request => "request",
-            Self::Idle => "idle",
-            Self::Overview => "overview",
-            Self::Opening => "opening",
-        };
-        std::env::var("CITY_ROWS").ok().is_none_or(|rows| rows.split(',').any(|row| row == name))
-    }
-}
-
-/// Returns the size of this run as a percentage of a full run.
-fn size() -> usize {
-    usize::try_from(env_number("CITY_SIZE", 100)).unwrap()
-}
-
-/// Scales a full-size count to the size of this run.
-fn scale(full: usize) -> usize {
-    (full * size()).div_ceil(100)
-}
 
 fn measure_city(engine: &'static str, instances: &[Server]) {
     let city = City::new(instances);

@@ -14,12 +14,13 @@ use yepiao::election::json::to_canonical;
 use yepiao::election::log::opening::Opening;
 use yepiao::election::parameters::Election;
 
+use crate::builders::open_polls::{Open, Voter, rng};
+use crate::builders::polls::Announced;
+use crate::builders::rolls::large_roll;
+use crate::builders::trustees::TRUSTEES;
+use crate::support::load::for_each_parallel;
 use crate::support::server::{PASSWORD, Person, Server};
 use crate::voting::casting::city::gauges::Gauges;
-use crate::voting::casting::rate::for_each_parallel;
-use crate::voting::casting::size::large_roll;
-use crate::voting::casting::world::{Open, Voter, rng};
-use crate::voting::opening::{Announced, TRUSTEES};
 
 /// Six proposals with three answers each need 18 ciphertexts. The reference ballot has 19, but
 /// nominating its candidates is slow.

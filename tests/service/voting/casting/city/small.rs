@@ -5,11 +5,11 @@ use std::time::{Duration, Instant};
 
 use serde_json::json;
 
+use super::settings::{Row, scale};
 use crate::support::server::{PASSWORD, secret};
 use crate::voting::casting::city::gauges::{Gauges, IdleSecond};
 use crate::voting::casting::city::report::{Report, Target, hundredths};
 use crate::voting::casting::city::seed::{City, Wave, map_parallel};
-use crate::voting::casting::city::{Row, scale};
 
 const FLATS: usize = 40;
 /// The states in which a poll waits for days, in the order in which [`measure`] passes them.

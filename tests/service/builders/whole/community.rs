@@ -4,29 +4,16 @@
 
 use serde_json::{Value, json};
 
-use crate::support::election::id_number;
+use crate::builders::nominations::id_number;
 use crate::support::server::{Person, Server};
 
 /// The developer's registered name and unified social credit code.
-pub(super) const DEVELOPER: (&str, &str) =
-    ("长春市湖光示范房地产开发有限公司", "91990104MA5HE8CLD9");
+const DEVELOPER: (&str, &str) = ("长春市湖光示范房地产开发有限公司", "91990104MA5HE8CLD9");
 /// The number of flats that the landlord owns.
 const LANDLORD_FLATS: u64 = 16;
-
-/// A voter and the address of their first flat.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Owner {
-    pub(super) building: &'static str,
-    pub(super) room: &'static str,
-    /// The area of all their flats, in units of 0.01 m².
-    pub(super) area: u64,
-    pub(super) name: &'static str,
-    pub(super) phone: &'static str,
-}
-
 /// The correct data of the single-flat owners. Flat 106 has the phone number that `Server::accept_invitation`
 /// gives to all staff.
-pub(super) const OWNERS: [Owner; 11] = [
+pub(crate) const OWNERS: [Owner; 11] = [
     Owner { building: "1", room: "101", area: 8050, name: "张三", phone: "13900000001" },
     Owner { building: "1", room: "102", area: 8150, name: "李四", phone: "13900000002" },
     Owner { building: "1", room: "103", area: 8250, name: "王小明", phone: "13900000003" },
@@ -40,7 +27,7 @@ pub(super) const OWNERS: [Owner; 11] = [
     Owner { building: "2", room: "104", area: 7800, name: "褚林", phone: "13900000011" },
 ];
 /// The owner of sixteen flats, with their combined area.
-pub(super) const LANDLORD: Owner = Owner {
+pub(crate) const LANDLORD: Owner = Owner {
     building: "3",
     room: "101",
     area: LANDLORD_FLATS * 2000,
@@ -48,11 +35,22 @@ pub(super) const LANDLORD: Owner = Owner {
     phone: "13900000016",
 };
 /// The developer's three unsold flats.
-pub(super) const UNSOLD: Owner =
+pub(crate) const UNSOLD: Owner =
     Owner { building: "4", room: "101", area: 3 * 7000, name: DEVELOPER.0, phone: "" };
 
+/// A voter and the address of their first flat.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Owner {
+    pub(crate) building: &'static str,
+    pub(crate) room: &'static str,
+    /// The area of all their flats, in units of 0.01 m².
+    pub(crate) area: u64,
+    pub(crate) name: &'static str,
+    pub(crate) phone: &'static str,
+}
+
 /// Returns the community's total area, in units of 0.01 m².
-pub(super) fn area() -> u64 {
+pub(crate) fn area() -> u64 {
     OWNERS.iter().chain([&LANDLORD, &UNSOLD]).map(|owner| owner.area).sum()
 }
 
@@ -134,16 +132,16 @@ fn decisions_for(row: &Value) -> Vec<Value> {
 }
 
 /// A community with its preparatory group and roll version.
-pub(super) struct Community<'s> {
-    pub(super) id: String,
-    pub(super) chair: Person<'s>,
-    pub(super) members: [Person<'s>; 2],
-    pub(super) version: String,
+pub(crate) struct MessyCommunity<'s> {
+    pub(crate) id: String,
+    pub(crate) chair: Person<'s>,
+    pub(crate) members: [Person<'s>; 2],
+    pub(crate) version: String,
 }
 
-impl<'s> Community<'s> {
+impl<'s> MessyCommunity<'s> {
     /// Creates the community and imports its roll, resolving every row that needs review.
-    pub(super) fn new(server: &'s Server) -> Self {
+    pub(crate) fn new(server: &'s Server) -> Self {
         let operator = server.operator();
         // The national rules allow a tie to be broken by a second vote.
         let community = operator.create_community_with_rules("湖光小区", "national");
@@ -186,4 +184,13 @@ impl<'s> Community<'s> {
         let version = version["id"].as_str().unwrap().to_owned();
         Self { id: community, chair, members, version }
     }
+}
+
+/// Finds an owner by name.
+pub(crate) fn owner(name: &str) -> &'static Owner {
+    OWNERS.iter().find(|owner| owner.name == name).unwrap()
+}
+
+pub(crate) fn weight(voters: &[&Owner]) -> Value {
+    json!({ "people": voters.len(), "area": voters.iter().map(|voter| voter.area).sum::<u64>() })
 }

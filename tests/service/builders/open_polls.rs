@@ -1,6 +1,7 @@
-//! Fixtures for an open poll and its voters.
+//! Polls that are open for voting, and their voters.
 
 use chacha20::ChaCha20Rng;
+use jiff::Timestamp;
 use rand_core::SeedableRng as _;
 use serde_json::{Value, json};
 use yepiao::crypto::group::{Encoding, Point, Scalar};
@@ -18,60 +19,15 @@ use yepiao::election::parameters::Election;
 use yepiao::election::possession::Possession;
 use zeroize::Zeroizing;
 
-use crate::support::election::with_check_digit;
+use super::clock::DAY;
+use super::polls::Announced;
+use super::rolls::roll;
+use super::trustees::{Program, make_key};
 use crate::support::server::{Answer, PASSWORD, Person, Server};
-use crate::support::sqlite::connect_sqlite;
 use crate::support::wait::wait_for;
-use crate::voting::opening::{Announced, Program, make_key};
 
 /// The test service's public URL.
 pub(crate) const ORIGIN: &str = "https://vote.example.cn";
-const DAY: u32 = 24 * 3600;
-
-/// Builds a roll of owners with one flat each, split between two buildings.
-pub(crate) fn roll(voters: u32) -> String {
-    let mut file = String::from("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n");
-    for voter in 0..voters {
-        let building = 1 + voter % 2;
-        let room = 101 + voter / 2;
-        file.push_str(&format!(
-            "{building},1,{room},{}.00,业主{},{},{}\n",
-            80 + voter % 100,
-            name(voter),
-            number(voter),
-            phone(voter)
-        ));
-    }
-    file
-}
-
-pub(super) fn name(voter: u32) -> String {
-    let digits = ['甲', '乙', '丙', '丁', '戊', '己', '庚', '辛', '壬', '癸'];
-    voter
-        .to_string()
-        .chars()
-        .map(|c| digits[usize::try_from(c.to_digit(10).unwrap()).unwrap()])
-        .collect()
-}
-
-/// Returns a phone number for even-numbered voters, and an empty string for the rest.
-pub(super) fn phone(voter: u32) -> String {
-    if voter.is_multiple_of(2) { format!("138043{:05}", 10_000 + voter) } else { String::new() }
-}
-
-/// An ID number with its check character (GB 11643), of a region that does not exist.
-pub(crate) fn number(voter: u32) -> String {
-    // The three-digit serial only covers 999 voters, so the birth date varies too.
-    let day = voter / 999;
-    let serial = voter % 999 + 1;
-    let body = format!("9901041960{:02}{:02}{serial:03}", 1 + day / 28, 1 + day % 28);
-    with_check_digit(&body)
-}
-
-/// Returns the last four characters of the voter's ID number.
-pub(super) fn last_four(voter: u32) -> String {
-    number(voter).split_off(14)
-}
 
 /// A poll that is open for voting.
 pub(crate) struct Open<'s> {
@@ -94,7 +50,7 @@ pub(crate) struct DetachedPoll {
     waited: u32,
     election: Election,
     opening: Opening,
-    voters: Vec<Voter>,
+    pub(crate) voters: Vec<Voter>,
     trustees: Vec<Program>,
 }
 
@@ -409,33 +365,18 @@ impl<'s> Open<'s> {
         let proof = self.server.get(&self.path(&place)).ok(200);
         promise.verify_in(&checkpoint, &digests(&proof["proof"])).unwrap();
     }
+
+    /// Counts the public log entries that contain the given text.
+    pub(crate) fn count_log_entries(&self, what: &str) -> usize {
+        let entries = self.server.get(&self.path("log/entries?limit=200")).ok(200)["items"].clone();
+        let contains_text =
+            |entry: &Value| entry["entry"].as_str().is_some_and(|entry| entry.contains(what));
+        entries.as_array().unwrap().iter().filter(|entry| contains_text(entry)).count()
+    }
 }
 
 pub(crate) fn digests(list: &Value) -> Vec<Digest> {
     list.as_array().unwrap().iter().map(|text| text.as_str().unwrap().parse().unwrap()).collect()
-}
-
-/// Waits until a message with the given template is sent to the phone.
-#[track_caller]
-pub(crate) fn is_told_of(server: &Server, phone: &str, template: &str) {
-    wait_for(&format!("{template} for {phone}"), || {
-        let outbox = server.get("/api/test-outbox").ok(200);
-        outbox
-            .as_array()
-            .unwrap()
-            .iter()
-            .any(|message| message["phone"] == phone && message["template"] == template)
-    });
-}
-
-/// Runs SQL directly against the server's database.
-pub(crate) fn alter(server: &Server, sql: &str) {
-    use diesel::connection::SimpleConnection as _;
-    use diesel::{Connection as _, PgConnection};
-    match server.database().strip_prefix("sqlite:") {
-        Some(path) => connect_sqlite(path).batch_execute(sql).unwrap(),
-        None => PgConnection::establish(server.database()).unwrap().batch_execute(sql).unwrap(),
-    }
 }
 
 /// Returns a freshly seeded random number generator.
@@ -458,4 +399,28 @@ impl Voter {
         let credential = Point::generator_times(&secret).encode();
         Self { secret, credential, serial: serial.to_owned(), number, link: link.to_owned() }
     }
+}
+
+/// Returns the voter who owns the given flat.
+pub(crate) fn find_voter_by_room<'o>(open: &'o Open<'_>, room: &str) -> &'o Voter {
+    let printed =
+        open.poll.chair.post(&format!("{}/slips/print", open.poll.path), &json!({})).ok(200);
+    let slips = printed["slips"].as_array().unwrap();
+    let number = slips.iter().find(|slip| slip["room"] == room).unwrap()["number"].clone();
+    open.voters.iter().find(|voter| json!(voter.number) == number).unwrap()
+}
+
+/// Stops the server, restores its backup and resumes with the latest checkpoint.
+pub(crate) fn restore(open: &Open<'_>, now: Timestamp) {
+    let server = open.server;
+    let [backup, checkpoint] =
+        ["backup", "checkpoint"].map(|name| server.folder().join(name).display().to_string());
+    std::fs::write(&checkpoint, server.get(&open.path("log/checkpoint")).bytes).unwrap();
+
+    server.kill();
+    wait_for("the end of the server", || {
+        server.request("GET", "/health/live").try_send().is_none()
+    });
+    server.command_at(now, &["restore", "--replace", &backup]).ok();
+    server.command_at(now, &["admin", "resume", "--accept-loss", &checkpoint]).ok();
 }

@@ -2,11 +2,14 @@
 
 use serde_json::{Value, json};
 
-use crate::support::owner::Browser;
+use super::browser::Browser;
+use super::drafts::matter;
+use super::open_polls::{Open, Page};
+use super::polls::Announced;
+use super::rolls::number;
 use crate::support::server::{Answer, Person, Server};
-use crate::voting::casting::world::{Open, Page, number};
-use crate::voting::opening::Announced;
-use crate::voting::polls::matter;
+
+pub(crate) const FIRST_OWNERS_PHONE: &str = "13804310000";
 
 /// The flat and name of the owner at this position in [`write_roll`].
 pub(crate) fn owner(index: usize) -> Value {
@@ -14,8 +17,6 @@ pub(crate) fn owner(index: usize) -> Value {
     let unit = json!({ "building": "1", "stair": "1", "room": (101 + index).to_string() });
     json!({ "unit": unit, "name": format!("王{given_name}") })
 }
-
-pub(crate) const FIRST_OWNERS_PHONE: &str = "13804310000";
 
 /// A roll in which only the first owner has a phone number.
 pub(crate) fn write_roll(flats: usize) -> String {

@@ -6,30 +6,30 @@ use yepiao::election::ballot::make::{Sealer, Selection};
 use yepiao::election::json::to_canonical;
 
 use super::community::Owner;
-use crate::support::election::codes;
+use crate::builders::nominations::codes;
+use crate::builders::open_polls::{Open, Voter, rng};
+use crate::builders::sms::received_messages;
+use crate::builders::sms_slips::{
+    asks, extract_serial, release_credential, send_sms_slip, start_released_session,
+};
 use crate::support::server::{Answer, Person, Server};
 use crate::support::wait::wait_for_some;
-use crate::voting::casting::remote::{
-    asks, extract_serial, received_messages, release_credential, send_sms_slip,
-    start_released_session,
-};
-use crate::voting::casting::world::{Open, Voter, rng};
 
 /// An open poll with its candidates and printed slips.
-pub(super) struct Voting<'s> {
-    pub(super) open: Open<'s>,
+pub(crate) struct Voting<'s> {
+    pub(crate) open: Open<'s>,
     /// The candidates' names, in ballot order.
-    pub(super) candidates: Vec<String>,
+    pub(crate) candidates: Vec<String>,
     slips: Vec<Value>,
 }
 
 /// A voter's intended choices.
 #[derive(Clone, Copy)]
-pub(super) struct Choice<'c> {
+pub(crate) struct Choice<'c> {
     /// The names of the chosen candidates.
-    pub(super) elects: &'c [&'c str],
+    pub(crate) elects: &'c [&'c str],
     /// Whether the voter supports hiring the property company.
-    pub(super) favours: bool,
+    pub(crate) favours: bool,
 }
 
 /// Waits for a new message from either instance. `before` gives their earlier message counts.
@@ -48,7 +48,7 @@ fn wait_for_message(
 }
 
 impl<'s> Voting<'s> {
-    pub(super) fn new(open: Open<'s>, candidates: Vec<String>) -> Self {
+    pub(crate) fn new(open: Open<'s>, candidates: Vec<String>) -> Self {
         let printed =
             open.poll.chair.post(&format!("{}/slips/print", open.poll.path), &json!({})).ok(200);
         let slips = printed["slips"].as_array().unwrap().clone();
@@ -57,7 +57,7 @@ impl<'s> Voting<'s> {
 
     /// Finds an owner's slip by their first flat.
     #[track_caller]
-    pub(super) fn slip(&self, owner: &Owner) -> &Value {
+    pub(crate) fn slip(&self, owner: &Owner) -> &Value {
         let place = format!("{}-1-{}", owner.building, owner.room);
         let is_owners = |slip: &&Value| slip["room"] == place.as_str();
         self.slips
@@ -67,13 +67,13 @@ impl<'s> Voting<'s> {
     }
 
     #[track_caller]
-    pub(super) fn voter(&self, owner: &Owner) -> &Voter {
+    pub(crate) fn voter(&self, owner: &Owner) -> &Voter {
         let number = self.slip(owner)["number"].as_i64().unwrap();
         self.open.voters.iter().find(|voter| voter.number == number).unwrap()
     }
 
     /// Replaces a lost slip and updates the voter's serial.
-    pub(super) fn replace_slip(&mut self, owner: &Owner) {
+    pub(crate) fn replace_slip(&mut self, owner: &Owner) {
         let number = self.slip(owner)["number"].clone();
         let path = &self.open.poll.path;
         self.open
@@ -96,7 +96,7 @@ impl<'s> Voting<'s> {
         voter.serial = serial;
     }
 
-    pub(super) fn ballot(&self, owner: &Owner, choice: Choice<'_>, seed: u8) -> String {
+    pub(crate) fn ballot(&self, owner: &Owner, choice: Choice<'_>, seed: u8) -> String {
         let elects: Vec<bool> =
             self.candidates.iter().map(|name| choice.elects.contains(&name.as_str())).collect();
         assert_eq!(elects.iter().filter(|chosen| **chosen).count(), choice.elects.len());
@@ -119,7 +119,7 @@ impl<'s> Voting<'s> {
 
     /// Casts a ballot on the given instance and checks its receipt against the log.
     #[track_caller]
-    pub(super) fn cast_and_verify(
+    pub(crate) fn cast_and_verify(
         &self,
         server: &Server,
         token: &str,
@@ -134,13 +134,13 @@ impl<'s> Voting<'s> {
 
     /// Gets a casting token by having a witness check the owner's ID.
     #[track_caller]
-    pub(super) fn token_by_witness(&self, witness: &Person<'_>, owner: &Owner) -> String {
+    pub(crate) fn token_by_witness(&self, witness: &Person<'_>, owner: &Owner) -> String {
         self.open.token(witness, self.voter(owner))
     }
 
     /// Gets a casting token with an SMS code, which either instance may send.
     #[track_caller]
-    pub(super) fn token_by_sms_code(&self, beside: &Server, owner: &Owner) -> String {
+    pub(crate) fn token_by_sms_code(&self, beside: &Server, owner: &Owner) -> String {
         let server = self.open.server;
         let page = self.open.page(self.voter(owner));
         let before = [server, beside].map(|instance| codes(instance, owner.phone).len());
@@ -168,7 +168,7 @@ impl<'s> Voting<'s> {
 
     /// Gets a casting token with an SMS slip, a code and the last four characters of the ID number.
     #[track_caller]
-    pub(super) fn token_by_sms_slip(
+    pub(crate) fn token_by_sms_slip(
         &mut self,
         beside: &Server,
         owner: &Owner,
@@ -201,7 +201,7 @@ impl<'s> Voting<'s> {
     }
 
     /// Extends voting as the chair, using the current ETag.
-    pub(super) fn extend_until(&self, until: &str) -> Answer {
+    pub(crate) fn extend_until(&self, until: &str) -> Answer {
         let etag = self.open.poll.chair.get(&self.open.poll.path).etag();
         let request =
             self.open.poll.chair.request("POST", &format!("{}/extend", self.open.poll.path));

@@ -2,56 +2,56 @@
 
 use serde_json::{Value, json};
 
-use super::weight;
+use super::clock::DAY;
+use super::disclosure::weight;
+use super::open_polls::Open;
 use crate::support::pictures::photo;
 use crate::support::server::{Answer, PASSWORD, Person};
-use crate::voting::casting::world::Open;
-use crate::voting::opening::DAY;
 
-pub(super) struct Desk<'s> {
-    pub(super) tellers: [Person<'s>; 2],
-    pub(super) path: String,
+pub(crate) struct Desk<'s> {
+    pub(crate) tellers: [Person<'s>; 2],
+    pub(crate) path: String,
 }
 
 impl<'s> Desk<'s> {
-    pub(super) fn new(open: &Open<'s>) -> Self {
+    pub(crate) fn new(open: &Open<'s>) -> Self {
         let tellers = [0, 1].map(|_| open.poll.appoints("teller"));
         Self::with_tellers(open, tellers)
     }
 
-    pub(super) fn with_tellers(open: &Open<'s>, tellers: [Person<'s>; 2]) -> Self {
+    pub(crate) fn with_tellers(open: &Open<'s>, tellers: [Person<'s>; 2]) -> Self {
         let path = format!("{}/papers", open.poll.path);
         tellers[0].post(&path, &json!({ "count": 15 })).ok(201);
         Self { tellers, path }
     }
 
     /// Has the first teller hand out a paper, and returns its serial.
-    pub(super) fn hand_out(&self, voter: usize) -> Value {
+    pub(crate) fn hand_out(&self, voter: usize) -> Value {
         let body = json!({ "voters": [{ "number": voter + 1 }], "handed": true, "again": true });
         self.post(0, "issue", &body).ok(200)["papers"][0]["serial"].clone()
     }
 
-    pub(super) fn receive(&self, teller: usize, serial: &Value, envelope: &str) -> Answer {
+    pub(crate) fn receive(&self, teller: usize, serial: &Value, envelope: &str) -> Answer {
         self.post(teller, "return", &json!({ "serial": serial, "envelope": envelope }))
     }
 
     /// Hands out and receives a paper, and returns whether it counts.
-    pub(super) fn vote(&self, voter: usize) -> bool {
+    pub(crate) fn vote(&self, voter: usize) -> bool {
         self.receive(1, &self.hand_out(voter), "sound").ok(200)["fate"] == "valid"
     }
 
-    pub(super) fn read_state(&self) -> Value {
+    pub(crate) fn read_state(&self) -> Value {
         self.tellers[0].get(&self.path).ok(200)
     }
 
     /// Ends the voting and has both tellers enter the same totals.
-    pub(super) fn count(&mut self, open: &mut Open<'s>, votes: &[u64], invalid: u64) {
+    pub(crate) fn count(&mut self, open: &mut Open<'s>, votes: &[u64], invalid: u64) {
         self.end_voting(open);
         self.enter_totals(votes, invalid);
     }
 
     /// Like [`Self::count`], for several items and without invalid ballots.
-    pub(super) fn count_items(&mut self, open: &mut Open<'s>, items: &[&[u64]]) {
+    pub(crate) fn count_items(&mut self, open: &mut Open<'s>, items: &[&[u64]]) {
         self.end_voting(open);
         self.enter_items(items, 0);
     }
@@ -64,13 +64,13 @@ impl<'s> Desk<'s> {
     }
 
     /// Has two other people count again after a ruling.
-    pub(super) fn recount(&mut self, counters: [Person<'s>; 2], votes: &[u64]) {
+    pub(crate) fn recount(&mut self, counters: [Person<'s>; 2], votes: &[u64]) {
         self.tellers = counters;
         self.enter_totals(votes, 0);
         self.seal(&photo(60, 50));
     }
 
-    pub(super) fn enter_totals(&self, votes: &[u64], invalid: u64) {
+    pub(crate) fn enter_totals(&self, votes: &[u64], invalid: u64) {
         self.enter_items(&[votes], invalid);
     }
 
@@ -98,7 +98,7 @@ impl<'s> Desk<'s> {
         self.post(0, "seal", &json!({ "scan": uploaded["scan"] })).ok(200);
     }
 
-    pub(super) fn seal_and_decrypt(&self, open: &mut Open<'s>) {
+    pub(crate) fn seal_and_decrypt(&self, open: &mut Open<'s>) {
         self.seal(&photo(60, 40));
         open.count_comes_to("signing");
         open.opens();

@@ -1,9 +1,10 @@
-//! A committee election fixture that tests advance to the stage they need.
+//! A committee election that tests advance to the stage they need.
 
 use serde_json::{Value, json};
 
-use crate::owners::namesakes::import_without_ids;
-use crate::support::server::{Answer, Person, Server};
+use super::polls::later;
+use super::rolls::import_without_ids;
+use crate::support::server::{Answer, Person, Request, Server};
 use crate::support::wait::wait_for_some;
 
 /// Owners: room, name, phone.
@@ -216,6 +217,25 @@ impl<'s> Election<'s> {
             .map(|one| one["name"].as_str().unwrap().to_owned())
             .collect()
     }
+
+    pub(crate) fn proposal(&self) -> Value {
+        self.chair.get(&format!("{}/candidates", self.path())).ok(200)
+    }
+
+    pub(crate) fn publish(&self) -> Answer {
+        let proposal = self.proposal();
+        let groups = proposal["groups"].as_array().unwrap().iter();
+        let order: Vec<String> =
+            groups.flat_map(|group| field_values(&group["members"], "number")).collect();
+        let body = json!({ "rule": "strokes", "order": order, "reason": "笔画相同的，按报名先后" });
+        self.step("publish-candidates", &body)
+    }
+
+    pub(crate) fn announce(&self) -> Answer {
+        let body =
+            json!({ "opens": later(0, 21), "closes": later(0, 31), "override_reason": "街道同意" });
+        self.step("announce", &body)
+    }
 }
 
 impl Nominee {
@@ -229,12 +249,7 @@ impl Nominee {
         format!("/api/v1/public/nominations/{}", self.number)
     }
 
-    pub(crate) fn asks<'s>(
-        &self,
-        server: &'s Server,
-        method: &str,
-        rest: &str,
-    ) -> super::server::Request<'s> {
+    pub(crate) fn asks<'s>(&self, server: &'s Server, method: &str, rest: &str) -> Request<'s> {
         server
             .request(method, &format!("{}{rest}", self.path()))
             .header("Yepiao-Secret", &self.secret)
@@ -269,4 +284,9 @@ pub(crate) fn codes(server: &Server, phone: &str) -> Vec<String> {
 #[track_caller]
 pub(crate) fn next_code(server: &Server, phone: &str, before: usize) -> String {
     wait_for_some(&format!("a code for {phone}"), || codes(server, phone).get(before).cloned())
+}
+
+/// Returns one text field of each object in an array.
+pub(crate) fn field_values(items: &Value, field: &str) -> Vec<String> {
+    items.as_array().unwrap().iter().map(|item| item[field].as_str().unwrap().to_owned()).collect()
 }

@@ -2,19 +2,17 @@
 
 use serde_json::{Value, json};
 
-use super::community::{Community, OWNERS, Owner};
-use crate::support::election::{Election, Nominee, codes, form, next_code, unit};
+use super::community::{MessyCommunity, OWNERS, Owner};
+use crate::builders::clock::DAY;
+use crate::builders::nominations::{Election, Nominee, codes, form, next_code, unit};
+use crate::builders::polls::{Announced, later};
 use crate::support::pictures::photo;
 use crate::support::server::{PASSWORD, Person, Server};
-use crate::voting::opening::{Announced, later};
-
-const DAY: u32 = 24 * 3600;
 
 /// The owners who stand for election.
-pub(super) const NOMINEES: [&str; 6] = ["张三", "李四", "王小明", "欧阳春", "丁一", "钱八"];
-
+pub(crate) const NOMINEES: [&str; 6] = ["张三", "李四", "王小明", "欧阳春", "丁一", "钱八"];
 /// The candidates who have a photo. Only the first will be tied.
-pub(super) const PHOTOGRAPHED: [&str; 2] = ["丁一", "张三"];
+pub(crate) const PHOTOGRAPHED: [&str; 2] = ["丁一", "张三"];
 
 /// Has an owner nominate themselves with an SMS code.
 fn self_nominate(election: &Election<'_>, server: &Server, who: &str) -> Nominee {
@@ -61,9 +59,9 @@ fn items() -> Value {
 
 /// Announces an election that opens in 21 days and lasts 10. Returns it with the candidates in
 /// ballot order.
-pub(super) fn announce_election<'s>(
+pub(crate) fn announce_election<'s>(
     server: &'s Server,
-    community: Community<'s>,
+    community: MessyCommunity<'s>,
     rules: &[Value],
 ) -> (Announced<'s>, Vec<String>) {
     let polls = format!("/api/v1/communities/{}/polls", community.id);
@@ -80,9 +78,9 @@ pub(super) fn announce_election<'s>(
 }
 
 /// Takes an existing draft to its announcement. The clock is already `waited` seconds ahead.
-pub(super) fn announce_draft<'s>(
+pub(crate) fn announce_draft<'s>(
     server: &'s Server,
-    community: &Community<'s>,
+    community: &MessyCommunity<'s>,
     poll: String,
     nominees: &[&str],
     mut waited: u32,

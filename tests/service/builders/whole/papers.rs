@@ -8,13 +8,13 @@ use crate::support::pictures::photo;
 use crate::support::server::{PASSWORD, Person};
 
 /// Two appointed tellers with a stock of paper ballots.
-pub(super) struct Desk<'s> {
-    pub(super) tellers: [Person<'s>; 2],
+pub(crate) struct Desk<'s> {
+    pub(crate) tellers: [Person<'s>; 2],
     path: String,
 }
 
 impl<'s> Desk<'s> {
-    pub(super) fn new(voting: &Voting<'s>, stock: u32) -> Self {
+    pub(crate) fn new(voting: &Voting<'s>, stock: u32) -> Self {
         let poll = &voting.open.poll;
         let tellers = [0, 1].map(|_| poll.chair.add_staff(&poll.community, "teller"));
         for teller in &tellers {
@@ -30,7 +30,7 @@ impl<'s> Desk<'s> {
     }
 
     /// Signs the tellers in again after the clock has advanced.
-    pub(super) fn sign_in_again(&mut self, voting: &Voting<'s>) {
+    pub(crate) fn sign_in_again(&mut self, voting: &Voting<'s>) {
         self.tellers = self
             .tellers
             .each_ref()
@@ -39,7 +39,7 @@ impl<'s> Desk<'s> {
 
     /// Has one teller issue a ballot and the other receive it. Returns the outcome.
     #[track_caller]
-    pub(super) fn vote_on_paper(&self, voting: &Voting<'_>, owner: &Owner) -> Value {
+    pub(crate) fn vote_on_paper(&self, voting: &Voting<'_>, owner: &Owner) -> Value {
         let issue =
             json!({ "voters": [{ "number": voting.slip(owner)["number"] }], "handed": true });
         let issued = self.tellers[0].post(&format!("{}/issue", self.path), &issue).ok(200);
@@ -49,7 +49,7 @@ impl<'s> Desk<'s> {
 
     /// Has both tellers enter the same tally, then upload and seal the signed sheet. Every ballot
     /// is assumed to show `choice`.
-    pub(super) fn count_and_seal(
+    pub(crate) fn count_and_seal(
         &self,
         voting: &Voting<'_>,
         pile: &Value,

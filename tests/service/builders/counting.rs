@@ -1,0 +1,182 @@
+//! The steps from the end of voting to the result.
+
+use std::io::Cursor;
+
+use serde_json::Value;
+use yepiao::crypto::hash::Digest;
+use yepiao::election::record::{AuditedRecord, Record, RecordStage, ToDecrypt, audit};
+
+use super::clock::DAY;
+use super::open_polls::Open;
+use crate::support::server::{Answer, Person, Server, program};
+use crate::support::wait::retry;
+use crate::tool::Tool;
+
+/// Verifies the archive independently of `yepiao verify`. The tests can run without Belenios, but
+/// CI fails if it is not installed.
+pub(crate) fn verify_with_belenios(archive: &std::path::Path) {
+    for tool in Tool::installed() {
+        tool.agrees(archive).unwrap();
+    }
+}
+
+impl Open<'_> {
+    /// Casts a ballot for a voter whose identity is confirmed by `witness`.
+    pub(crate) fn votes(&self, witness: &Person<'_>, voter: usize, choice: usize, seed: u8) {
+        let voter = &self.voters[voter];
+        let ballot = self.ballot(voter, choice, seed);
+        let hints = self.hints(&ballot);
+        self.cast(&self.token(witness, voter), &ballot, Some(&hints)).ok(201);
+    }
+
+    /// Advances the clock past the close of voting and waits for the encrypted tally.
+    pub(crate) fn ends(&mut self, beside: Option<&Server>) {
+        if let Some(beside) = beside {
+            beside.wait(10 * DAY);
+        }
+        self.poll.wait(self.server, 10 * DAY);
+        self.poll.comes_to("closed");
+        self.count_comes_to("signing");
+    }
+
+    pub(crate) fn count(&self) -> Value {
+        self.server.get(&self.path("count")).ok(200)
+    }
+
+    #[track_caller]
+    pub(crate) fn count_comes_to(&self, stage: &str) {
+        retry(|| {
+            self.server.run_jobs_if_simulated();
+
+            let count = self.count();
+            if count["stage"] == stage { Ok(()) } else { Err(format!("not {stage}: {count}")) }
+        });
+    }
+
+    /// Downloads the public record and asserts that it passes the audit.
+    #[track_caller]
+    pub(crate) fn record(&self, stage: RecordStage) -> AuditedRecord {
+        let answer = self.server.get(&self.path("record"));
+        assert_eq!(
+            (answer.status, answer.header("content-type")),
+            (200, Some("application/zip")),
+            "{}",
+            answer.text
+        );
+
+        let record = Record::open(Cursor::new(answer.bytes)).unwrap();
+        let audited = audit(&record, &mut |_| {});
+        let wrong: Vec<String> = audited
+            .report
+            .checks
+            .iter()
+            .flat_map(|ran| &ran.findings)
+            .map(|f| format!("{f:?}"))
+            .collect();
+        assert!(audited.report.is_valid(), "{wrong:?}");
+        assert_eq!(audited.report.stage, stage);
+        audited
+    }
+
+    /// Derives the data to decrypt from the public record, as a trustee would.
+    pub(crate) fn to_decrypt(&self, stage: RecordStage) -> ToDecrypt {
+        self.record(stage).decryption.unwrap()
+    }
+
+    /// Has two of the three trustees sign and decrypt the tally.
+    pub(crate) fn opens(&mut self) {
+        let what = self.to_decrypt(RecordStage::Closed);
+        let server = self.server;
+        for trustee in [0, 2] {
+            self.trustees[trustee].submit_signature(server, &what).ok(200);
+        }
+
+        self.count_comes_to("decrypting");
+        let what = self.to_decrypt(RecordStage::Signed);
+        let closing = what.closing.clone().unwrap();
+        for trustee in [0, 2] {
+            let share = self.trustees[trustee].compute_share(&what, &closing);
+            self.trustees[trustee].gives(server, &share).ok(200);
+        }
+        self.count_comes_to("counted");
+        self.poll.comes_to("counted");
+    }
+
+    /// Returns the result after checking the record and archives with every available verifier.
+    pub(crate) fn result(&self) -> Value {
+        let result = self.server.get(&self.path("result")).ok(200);
+        let counted = self.record(RecordStage::Counted);
+
+        let folder = tempfile::tempdir().unwrap();
+        let download = |name: &str, path: &str| {
+            let answer = self.server.get(&self.path(path));
+            let file = folder.path().join(name);
+            std::fs::write(&file, &answer.bytes).unwrap();
+            (file, answer)
+        };
+        let (record, answer) = download("record.zip", "record");
+        assert_eq!(result["record_digest"], Digest::of(&answer.bytes).to_string());
+        program(&["verify", record.to_str().unwrap()]).ok();
+
+        for archive in ["people.bel", "area.bel"] {
+            let (file, answer) = download(archive, archive);
+            assert_eq!(
+                result["certified"]["files"][archive],
+                Digest::of(&answer.bytes).to_string()
+            );
+            program(&["verify", file.to_str().unwrap()]).ok();
+            verify_with_belenios(&file);
+        }
+
+        let certificate = self.server.get(&self.path("certificate.jws"));
+        assert_eq!(
+            result["certificate_digest"],
+            Digest::of(certificate.text.as_bytes()).to_string()
+        );
+
+        let expected = counted.decision.unwrap();
+        assert_eq!(result["certified"]["items"], serde_json::to_value(&expected.items).unwrap());
+        assert_eq!(
+            result["certified"]["participation"],
+            serde_json::to_value(expected.participation).unwrap()
+        );
+        result
+    }
+
+    /// Asserts that a checkpoint newer than the record verifies once the later log entries are
+    /// supplied.
+    pub(crate) fn assert_latest_checkpoint_verifies(&self, state: &str) {
+        let folder = tempfile::tempdir().unwrap();
+        let download = |name: &str, path: &str| {
+            let file = folder.path().join(name);
+            std::fs::write(&file, self.server.get(path).bytes).unwrap();
+            file.to_str().unwrap().to_owned()
+        };
+        let record = download("record.zip", &self.path("record"));
+        let head = download("checkpoint", &self.path("log/checkpoint"));
+
+        let alone = program(&["verify", &record, "--checkpoint", &head]);
+        assert_eq!(alone.code, Some(1), "{alone:?}");
+        assert!(!alone.out.contains("contradicts"), "nobody is accused: {}", alone.out);
+
+        let address = alone
+            .out
+            .lines()
+            .find_map(|line| line.strip_prefix("https://vote.example.cn"))
+            .expect("an address");
+        let later = download("later.json", address);
+        let output = program(&["verify", &record, "--checkpoint", &head, "--later", &later]).ok();
+        // Ignore line wrapping.
+        let words = output.split_whitespace().collect::<Vec<_>>().join(" ");
+        assert!(words.contains(&format!("the poll's latest state is: {state}")), "{output}");
+    }
+
+    pub(crate) fn step(&self, step: &str) -> Answer {
+        let etag = self.poll.chair.get(&self.poll.path).etag();
+        self.poll
+            .chair
+            .request("POST", &format!("{}/{step}", self.poll.path))
+            .header("If-Match", &etag)
+            .send()
+    }
+}

@@ -1,0 +1,55 @@
+//! Assertions that tests of several areas share.
+
+use std::path::Path;
+
+use crate::support::server::Answer;
+use crate::verifier::run_released_verifier;
+
+#[track_caller]
+pub(crate) fn assert_contains(text: &str, sentences: &[&str]) {
+    for sentence in sentences {
+        assert!(text.contains(sentence), "{sentence} is missing from {text}");
+    }
+}
+
+pub(crate) fn assert_security_headers(answer: &Answer) {
+    assert_eq!(answer.header("referrer-policy"), Some("no-referrer"));
+    assert_eq!(answer.header("x-content-type-options"), Some("nosniff"));
+    let policy = answer.header("content-security-policy").unwrap();
+    assert!(
+        policy.contains("default-src 'none'") && policy.contains("frame-ancestors 'none'"),
+        "{policy}"
+    );
+    assert!(!policy.contains("unsafe") && !policy.contains("://"), "{policy}");
+}
+
+/// Asserts that `text` contains none of the labelled values.
+pub(crate) fn assert_not_leaked(location: &str, text: &str, what: &[(&str, &str)]) {
+    for (name, value) in what {
+        assert!(!text.contains(value), "{location} holds the {name}");
+    }
+}
+
+/// Six digits also turn up by chance, inside an id or as the fraction of a second. So a code counts
+/// only as a word of its own.
+pub(crate) fn has_code(text: &str, code: &str) -> bool {
+    text.split(|c: char| !c.is_ascii_alphanumeric() && c != '.')
+        .any(|word| word.trim_matches('.') == code)
+}
+
+/// Asserts that the parts first appear in this order.
+#[track_caller]
+pub(crate) fn assert_order(text: &str, parts: &[&str]) {
+    assert_contains(text, parts);
+    assert!(parts.iter().map(|part| text.find(part)).is_sorted(), "{parts:?} in {text}");
+}
+
+/// Checks that a record with rules of schema 2 is refused, so that no wrong winners are named.
+#[track_caller]
+pub(crate) fn assert_released_verifier_refuses(record: &Path) {
+    let report = run_released_verifier(record);
+
+    assert_eq!(report["verdict"], "invalid");
+    assert!(report["checks"].to_string().contains("unknown field `formation`"), "{report}");
+    assert!(report["items"].as_array().is_none_or(Vec::is_empty), "{}", report["items"]);
+}
