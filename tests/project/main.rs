@@ -18,5 +18,7 @@ mod layers;
 #[cfg(feature = "service")]
 mod places;
 mod scratch;
+mod sources;
 mod stable_api;
+mod test_imports;
 mod words;

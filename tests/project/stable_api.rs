@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use proc_macro2::{Delimiter, Spacing, TokenStream, TokenTree};
 
-use crate::layers::{module_of, read_sources};
+use crate::sources::{module_of, read_sources};
 
 const LIST: &str = "src/stable-api.txt";
 
