@@ -222,3 +222,9 @@ fn each_security_claim_cites_the_same_existing_tests_in_both_languages() {
         }
     }
 }
+
+#[test]
+fn the_example_for_contributors_is_a_real_test() {
+    let (_, example) = include_str!("../service/voting/example.rs").split_once("\n\n").unwrap();
+    assert!(include_str!("../../.github/CONTRIBUTING.md").contains(example));
+}

@@ -3,8 +3,8 @@
 use serde_json::{Value, json};
 use yepiao::api::Rates;
 
-use crate::builders::api_tokens::{TOKENS, create_client, expiring_in, token_request};
-use crate::builders::rolls::OVERLAPPING;
+use crate::builders::api_tokens::{TOKENS, expiring_in, token_request};
+use crate::builders::{Community, OVERLAPPING, create_client};
 use crate::stories;
 use crate::support::exports::WORKBOOK;
 use crate::support::server::{PASSWORD, Person, Server};
@@ -14,9 +14,7 @@ const ME: &str = "/api/v1/me";
 
 /// Returns the operator, a community's path and its chair.
 fn set_up(server: &Server) -> (Person<'_>, String, Person<'_>) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { operator, chair, id: community, .. } = Community::new(server);
     chair.import_roll(&community, OVERLAPPING.as_bytes());
     (operator, format!("/api/v1/communities/{community}"), chair)
 }

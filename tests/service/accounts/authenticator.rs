@@ -5,6 +5,7 @@ use std::process::Command;
 use jiff::SignedDuration;
 use serde_json::{Value, json};
 
+use crate::builders::create_community;
 use crate::stories;
 use crate::support::operator::{admin, reseal, rotate_vault_key};
 use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
@@ -86,9 +87,7 @@ fn each_code_works_once_even_in_parallel(server: &Server) {
 }
 
 fn a_password_reset_neither_removes_the_app_nor_allows_more_guesses(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let member = chair.add_staff(&community, "member");
     let recovery_codes = add_app(server, &member);
 

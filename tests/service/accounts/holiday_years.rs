@@ -4,8 +4,9 @@ use serde_json::{Value, json};
 
 use crate::builders::clock::wait_until;
 use crate::builders::drafts::ROLL;
-use crate::builders::holidays::{HOLIDAYS, fictional_holidays};
-use crate::builders::notices::{begun, filled, request_freeze};
+use crate::builders::holidays::HOLIDAYS;
+use crate::builders::notices::{begun, filled};
+use crate::builders::{Community, fictional_holidays, request_freeze};
 use crate::stories;
 use crate::support::server::{PASSWORD, Person, Server};
 
@@ -32,9 +33,7 @@ fn read_roll_period(chair: &Person<'_>, poll: &str) -> Value {
 }
 
 fn entered_holidays_apply_to_all_unpublished_polls(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { operator, chair, id: community, .. } = Community::new(server);
     let version = json!({ "roll_version": chair.import_roll(&community, ROLL.as_bytes())["id"] });
 
     let state = operator.get(HOLIDAYS).ok(200);

@@ -2,7 +2,8 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::nominations::{Election, form};
+use crate::builders::Election;
+use crate::builders::nominations::form;
 use crate::stories;
 use crate::support::server::{Person, Server, secret};
 

@@ -3,11 +3,9 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::clock::wait_days;
-use crate::builders::issues::Raised;
 use crate::builders::offices::{assign, create, invite, text};
-use crate::builders::rolls::OVERLAPPING;
 use crate::builders::terms::day;
+use crate::builders::{OVERLAPPING, Raised, wait_days};
 use crate::stories;
 use crate::support::database::alter;
 use crate::support::exports::{rows, saves};

@@ -2,13 +2,12 @@
 
 use serde_json::{Value, json};
 
+use crate::builders::{Community, create_community};
 use crate::stories;
 use crate::support::server::{PASSWORD, Server, secret};
 
 fn an_operator_creates_a_community_and_its_chair_invites_the_staff(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
 
     let path = format!("/api/v1/communities/{community}");
     let seen = chair.get(&path).ok(200);
@@ -36,9 +35,7 @@ fn an_operator_creates_a_community_and_its_chair_invites_the_staff(server: &Serv
 }
 
 fn staff_cannot_appoint_their_own_superiors(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { operator, chair, id: community, .. } = Community::new(server);
     let path = format!("/api/v1/communities/{community}/invitations");
 
     for role in ["chair", "supervisor"] {
@@ -98,9 +95,7 @@ fn an_invitation_is_rejected_once_used_withdrawn_or_a_week_old(server: &Server) 
 }
 
 fn a_rejected_login_name_does_not_use_up_the_invitation(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let link = chair.invite(&community, "member");
     let accept = |login: &str, name: &str, phone: &str, password: &str| {
         let body = json!({
@@ -193,9 +188,7 @@ fn another_community_is_reported_as_not_found(server: &Server) {
 }
 
 fn revoking_a_role_takes_effect_immediately(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let member = chair.add_staff(&community, "member");
     let path = format!("/api/v1/communities/{community}");
     member.get(&path).ok(200);
@@ -209,9 +202,7 @@ fn revoking_a_role_takes_effect_immediately(server: &Server) {
 }
 
 fn dismissed_staff_cannot_return_through_an_earlier_link(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let first = operator.add_staff(&community, "chair");
+    let Community { operator, chair: first, id: community, .. } = Community::new(server);
     let second = operator.add_staff(&community, "chair");
     let member = second.add_staff(&community, "member");
     let path = format!("/api/v1/communities/{community}");
@@ -252,9 +243,7 @@ fn dismissed_staff_cannot_return_through_an_earlier_link(server: &Server) {
 }
 
 fn replaying_a_stored_response_checks_current_permissions(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let member = chair.add_staff(&community, "member");
     let path = format!("/api/v1/communities/{community}");
     let version = chair.import_roll(
@@ -286,9 +275,7 @@ fn replaying_a_stored_response_checks_current_permissions(server: &Server) {
 }
 
 fn the_last_chair_cannot_be_removed(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { operator, chair, id: community, .. } = Community::new(server);
     let role = format!("/api/v1/communities/{community}/staff/{}/roles/chair", chair.id);
     chair.request("DELETE", &role).header("If-Match", "\"1\"").send().problem(403, "not_superior");
     operator.request("DELETE", &role).header("If-Match", "\"1\"").send().problem(409, "last_chair");
@@ -304,9 +291,7 @@ fn the_last_chair_cannot_be_removed(server: &Server) {
 }
 
 fn concurrent_edits_do_not_overwrite_each_other(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { operator, chair, id: community, .. } = Community::new(server);
     let path = format!("/api/v1/communities/{community}");
     let etag = operator.get(&path).etag();
     let about = |name: &str| json!({ "name": name, "address": "湖光路1号", "rules": "national" });
@@ -327,9 +312,7 @@ fn concurrent_edits_do_not_overwrite_each_other(server: &Server) {
 }
 
 fn canvassers_are_assigned_buildings_and_property_staff_cannot_handle_votes(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let path = format!("/api/v1/communities/{community}");
     let invitations = format!("{path}/invitations");
 
@@ -371,9 +354,7 @@ fn canvassers_are_assigned_buildings_and_property_staff_cannot_handle_votes(serv
 }
 
 fn viewing_a_phone_number_is_logged(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { operator, chair, id: community, .. } = Community::new(server);
     let member = chair.add_staff(&community, "member");
     let path = format!("/api/v1/communities/{community}");
     let contact = format!("{path}/staff/{}/contact", member.id);
@@ -402,9 +383,7 @@ fn viewing_a_phone_number_is_logged(server: &Server) {
 }
 
 fn the_audit_log_forms_one_hash_chain_across_pages(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { operator, chair, id: community, .. } = Community::new(server);
     let path = format!("/api/v1/communities/{community}/audit");
     for _ in 0..4 {
         chair.invite(&community, "member");

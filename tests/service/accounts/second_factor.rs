@@ -3,6 +3,7 @@
 
 use serde_json::{Value, json};
 
+use crate::builders::Community;
 use crate::support::cluster::Database;
 use crate::support::operator::{admin, rotate_vault_key};
 use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
@@ -71,9 +72,7 @@ fn set_second_factor(operator: &Person<'_>, body: &Value) -> Answer {
 /// Signs in an operator and a chair, then enables the second factor. Also returns their community's
 /// id.
 fn set_up_second_factor(server: &Server) -> (Person<'_>, String, Person<'_>) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { operator, chair, id: community, .. } = Community::new(server);
     set_second_factor(
         &operator,
         &json!({ "is_on": true, "code": request_staff_code(server, &operator) }),

@@ -2,6 +2,7 @@
 
 use serde_json::{Value, json};
 
+use crate::builders::Community;
 use crate::stories;
 use crate::support::server::{PASSWORD, Person, Server};
 use crate::support::wait::wait_for;
@@ -11,8 +12,7 @@ fn entries(reader: &Person<'_>, path: &str) -> Vec<Value> {
 }
 
 fn sign_ins_failures_and_lock_outs_are_kept_for_six_months(server: &Server) {
-    let operator = server.operator();
-    let chair = operator.add_staff(&operator.create_community("湖光小区"), "chair");
+    let Community { operator, chair, .. } = Community::new(server);
 
     for login in [
         "typed-password-here",
@@ -70,8 +70,7 @@ fn sign_ins_failures_and_lock_outs_are_kept_for_six_months(server: &Server) {
 }
 
 fn ending_other_sessions_affects_only_the_callers_account(server: &Server) {
-    let operator = server.operator();
-    let chair = operator.add_staff(&operator.create_community("湖光小区"), "chair");
+    let Community { operator, chair, .. } = Community::new(server);
     let elsewhere = server.sign_in(&chair.login, PASSWORD);
     assert_eq!(
         chair.get("/api/v1/me/security").ok(200),

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::rolls::OVERLAPPING;
+use crate::builders::OVERLAPPING;
 use crate::builders::terms::day;
 use crate::stories;
 use crate::support::server::{PASSWORD, Person, Server};

@@ -7,9 +7,9 @@ use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 
-use crate::builders::claims::{Held, of, submit};
-use crate::builders::drafts::{ROLL, Stage, matter};
-use crate::builders::open_polls::Open;
+use crate::builders::claims::{of, submit};
+use crate::builders::drafts::ROLL;
+use crate::builders::{Held, Open, Stage, create_community, matter};
 use crate::stories;
 use crate::support::database::execute;
 use crate::support::pictures::PAPER;
@@ -178,9 +178,7 @@ fn the_limit_on_reported_issues_applies_per_community() {
 #[test]
 fn stalled_uploads_do_not_block_staff_or_other_ip_addresses() {
     let server = Server::spawn_with(None, &["--proxies", "1"]);
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(&server);
     let held = submit(&server, &community, &of("3-2-501", "王小明", "13904310001"));
     let stall = |address: &str| {
         let mut stream = TcpStream::connect(server.address()).unwrap();

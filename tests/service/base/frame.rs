@@ -6,7 +6,7 @@ use std::net::TcpStream;
 use serde_json::json;
 use yepiao::api::Rates;
 
-use crate::builders::claims;
+use crate::builders::{claims, create_community};
 use crate::stories;
 use crate::support::server::{Answer, PASSWORD, Server};
 use crate::support::wait::{HANG_LIMIT, wait_for};
@@ -193,9 +193,7 @@ fn concurrent_requests_with_one_idempotency_key_act_once(server: &Server) {
 }
 
 fn concurrent_writes_all_succeed(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let path = format!("/api/v1/communities/{community}/invitations");
 
     std::thread::scope(|scope| {

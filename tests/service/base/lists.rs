@@ -2,9 +2,8 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::claims;
-use crate::builders::drafts::{Stage, matter};
-use crate::builders::nominations::{Election, form};
+use crate::builders::nominations::form;
+use crate::builders::{Community, Election, Stage, claims, create_community, matter};
 use crate::stories;
 use crate::support::exports::{WORKBOOK, rows, saves};
 use crate::support::server::{Person, Server};
@@ -22,9 +21,7 @@ fn column(page: &Value, field: &str) -> Vec<String> {
 }
 
 fn a_flat_is_found_by_its_room_and_by_its_owner(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { operator, chair, id: community, .. } = Community::new(server);
     let teller = operator.add_staff(&community, "teller");
     chair.import_roll(&community, ROLL.as_bytes());
 
@@ -70,9 +67,7 @@ fn a_flat_is_found_by_its_room_and_by_its_owner(server: &Server) {
 }
 
 fn searching_voters_by_full_name_requires_permission(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { operator, chair, id: community, .. } = Community::new(server);
     let teller = operator.add_staff(&community, "teller");
     let version = chair.import_roll(&community, ROLL.as_bytes());
 
@@ -105,9 +100,7 @@ fn searching_voters_by_full_name_requires_permission(server: &Server) {
 }
 
 fn claims_can_be_filtered_sorted_and_paginated(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let numbers: Vec<String> = ["3-2-501", "1-1-101", "1-1-102", "2-1-101"]
         .map(|unit| {
             claims::submit(
@@ -188,9 +181,7 @@ fn claims_can_be_filtered_sorted_and_paginated(server: &Server) {
 }
 
 fn an_export_matches_the_list_and_is_logged(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { operator, chair, id: community, .. } = Community::new(server);
     chair.import_roll(&community, ROLL.as_bytes());
 
     let units = format!("/api/v1/communities/{community}/roll/units");

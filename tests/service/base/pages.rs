@@ -4,7 +4,7 @@ use std::path::Path;
 
 use serde_json::json;
 
-use crate::builders::nominations::Election;
+use crate::builders::{Election, agenda};
 use crate::stories;
 use crate::support::assertions::assert_security_headers;
 use crate::support::server::Server;
@@ -105,8 +105,7 @@ fn a_public_page_has_a_link_preview_of_its_poll(server: &Server) {
     let icon = server.request("GET", "/favicon.ico").header("Accept", "text/html,*/*").send();
     assert_eq!((icon.header("content-type"), &icon.bytes), (Some("image/png"), &picture.bytes));
 
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items = agenda();
     let polls = format!("/api/v1/communities/{}/polls", election.community);
     let draft =
         election.chair.post(&polls, &json!({ "title": "还没有公开", "items": items })).ok(201);

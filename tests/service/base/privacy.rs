@@ -2,10 +2,8 @@
 
 use serde_json::json;
 
-use crate::builders::claims;
-use crate::builders::consultations::ListCommunity;
-use crate::builders::issues::Raised;
-use crate::builders::nominations::{Election, codes, form};
+use crate::builders::nominations::{codes, form};
+use crate::builders::{Election, ListCommunity, Raised, claims, create_community};
 use crate::support::assertions::{assert_not_leaked, has_code};
 use crate::support::cluster::Database;
 use crate::support::pictures::{GPS, photo};
@@ -25,9 +23,7 @@ fn the_leak_check_distinguishes_an_sms_code_from_similar_digits() {
 }
 
 fn assert_no_staff_data_leaks(server: Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(&server);
 
     let invitations = format!("/api/v1/communities/{community}/invitations");
     let link = chair

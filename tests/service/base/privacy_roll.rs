@@ -2,6 +2,7 @@
 
 use serde_json::{Value, json};
 
+use crate::builders::Community;
 use crate::support::assertions::assert_not_leaked;
 use crate::support::cluster::Database;
 use crate::support::server::{Answer, Server};
@@ -48,9 +49,7 @@ fn file() -> String {
 }
 
 fn assert_no_leaks(server: Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { operator, chair, id: community, .. } = Community::new(&server);
     let auditor = operator.add_staff(&community, "auditor");
     let rolls = format!("/api/v1/communities/{community}/roll");
 

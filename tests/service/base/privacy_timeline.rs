@@ -3,9 +3,9 @@
 
 use serde_json::json;
 
-use crate::builders::claims;
-use crate::builders::nominations::{Election, OWNERS, codes, form, id_number};
+use crate::builders::nominations::{OWNERS, codes, form, id_number};
 use crate::builders::notices::{frozen, seen};
+use crate::builders::{Election, claims};
 use crate::support::assertions::{assert_not_leaked, has_code};
 use crate::support::cluster::Database;
 use crate::support::pictures::{GPS, photo};

@@ -7,6 +7,7 @@ use serde_json::json;
 use yepiao_flows::accounts::audit;
 use yepiao_store::Connection;
 
+use crate::builders::{Community, create_community};
 use crate::support::cluster::Database;
 use crate::support::races::{count, race_many_with_lock, race_with_lock};
 use crate::support::server::{Answer, PASSWORD, Server, program};
@@ -70,9 +71,7 @@ fn a_password_change_does_not_undo_a_concurrent_reset() {
 #[ignore = "needs PostgreSQL"]
 fn only_the_newer_of_two_reset_links_is_valid() {
     let server = Server::on_postgres();
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { operator, chair, id: community, .. } = Community::new(&server);
     let create_link = || {
         operator
             .request("POST", &format!("/api/v1/communities/{community}/staff/{}/reset", chair.id))
@@ -96,8 +95,7 @@ fn only_the_newer_of_two_reset_links_is_valid() {
 #[ignore = "needs PostgreSQL"]
 fn a_request_reads_one_consistent_snapshot() {
     let server = Server::on_postgres();
-    let operator = server.operator();
-    let chair = operator.add_staff(&operator.create_community("湖光小区"), "chair");
+    let chair = Community::new(&server).chair;
     let leaves = format!(
         "UPDATE accounts SET name = '别人' WHERE id = '{}'; DELETE FROM memberships WHERE account_id = '{}'",
         chair.id, chair.id
@@ -157,9 +155,7 @@ fn doctor_accepts_an_audit_log_that_grows_during_the_check() {
 #[ignore = "needs PostgreSQL"]
 fn two_concurrent_requests_with_one_idempotency_key_get_the_same_response() {
     let server = Server::on_postgres();
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(&server);
     let link = json!({ "secret": chair.invite(&community, "auditor") });
     let joins = || {
         let request =

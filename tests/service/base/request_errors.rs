@@ -2,6 +2,7 @@
 
 use serde_json::{Value, json};
 
+use crate::builders::{Community, create_community};
 use crate::stories;
 use crate::support::server::{PASSWORD, Request, Server};
 
@@ -68,9 +69,7 @@ fn body_errors_name_the_field_and_what_was_expected(server: &Server) {
 }
 
 fn body_errors_identify_fields_inside_agenda_items(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let draft = |items: Vec<Value>| {
         let request = chair.request("POST", &format!("{COMMUNITIES}/{community}/polls"));
         list_errors(request.json(&json!({ "title": "业主大会", "items": items })), "bad_body")
@@ -135,9 +134,7 @@ fn malformed_dates_and_times_get_an_example(server: &Server) {
 }
 
 fn permission_errors_name_the_roles_needed(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { operator, chair, id: community, .. } = Community::new(server);
 
     let by_chair = chair.get("/api/v1/system/tokens");
     let draft = json!({ "title": "业主大会", "items": [] });

@@ -9,8 +9,8 @@ use rand_core::SeedableRng as _;
 use serde_json::{Value, json};
 use yepiao::election::poll::serial::Serial;
 
-use crate::builders::nominations::{Election, OWNERS, unit};
-use crate::builders::open_polls::{ORIGIN, Open, Voter};
+use crate::builders::nominations::{OWNERS, unit};
+use crate::builders::{Election, ORIGIN, Open, Voter, agenda};
 use crate::stories;
 use crate::support::server::{Answer, PASSWORD, Server};
 
@@ -208,8 +208,7 @@ fn codes_and_id_digits_cannot_be_found_by_guessing(server: &Server) {
         "basis": "S",
         "source": "议事规则"
     });
-    let matter =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let matter = agenda();
     let open = Open::ruled(server, 4, &matter, &[levels]);
     let teller = open.poll.appoints("teller");
     let confirm = |session: &str, level: &str, challenge: &Value, typed: &str| {

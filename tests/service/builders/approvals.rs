@@ -2,8 +2,8 @@
 
 use serde_json::{Value, json};
 
-use super::clock::DAY;
-use super::terms::{SEVEN, TermCommunity, current, day, file};
+use super::terms::{current, day, file};
+use super::{Community, DAY, SEVEN, TermCommunity};
 use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
 
 /// A committee of five, in office since last year. Its director and one member have staff accounts.
@@ -22,9 +22,7 @@ impl<'s> Working<'s> {
     /// Records the term and waits a day, so that it can no longer be corrected. It then has
     /// `days_left` days to run.
     pub(crate) fn new(server: &'s Server, days_left: i64) -> Self {
-        let operator = server.operator();
-        let community_id = operator.create_community("湖光小区");
-        let leader = operator.add_staff(&community_id, "chair");
+        let Community { operator, chair: leader, id: community_id, .. } = Community::new(server);
         let supervisor = operator.add_staff(&community_id, "supervisor");
         let roll = leader.import_roll(&community_id, file(&[]).as_bytes())["id"].clone();
         let community =

@@ -8,7 +8,7 @@ use yepiao::crypto::seed::Seed;
 use yepiao::election::ballot::make::{Sealer, Selection};
 use yepiao::election::json::to_canonical;
 
-use super::open_polls::{Open, Voter, rng};
+use super::{Open, Voter, rng};
 use crate::support::load::RawRequest;
 use crate::support::server::Person;
 

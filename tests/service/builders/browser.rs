@@ -4,7 +4,7 @@ use std::cell::RefCell;
 
 use serde_json::{Value, json};
 
-use super::sms::with_code;
+use super::with_code;
 use crate::support::server::{Answer, Request, Server};
 
 pub(crate) struct Browser<'s> {

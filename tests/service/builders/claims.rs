@@ -2,9 +2,8 @@
 
 use serde_json::{Value, json};
 
-use super::nominations::{Election, unit};
-use super::open_polls::Open;
-use super::sms::with_code;
+use super::nominations::unit;
+use super::{Election, Open, with_code};
 use crate::support::server::{Answer, Server};
 
 /// A phone number that belongs to a staff member rather than an owner.

@@ -2,13 +2,11 @@
 
 use serde_json::{Value, json};
 
-use super::clock::DAY;
-use super::nominations::{Election, Nominee, form, id_number, next_code};
-use super::open_polls::Open;
-use super::polls::{Announced, later, publish_roll};
+use super::nominations::{form, id_number};
+use super::polls::publish_roll;
 use super::rulings::{add_members, sign_in_members};
 use super::tellers::Desk;
-use super::terms;
+use super::{Announced, DAY, Election, Nominee, Open, later, next_code, terms};
 use crate::support::server::{PASSWORD, Server};
 use crate::support::wait::wait_for;
 

@@ -4,9 +4,7 @@ use std::cell::Cell;
 
 use serde_json::{Value, json};
 
-use super::clock::wait_days;
-use super::nominations::with_check_digit;
-use super::sms::received_messages;
+use super::{Community, CommunityBuilder, received_messages, wait_days, with_check_digit};
 use crate::support::pictures::PAPER;
 use crate::support::server::{Answer, Person, Server};
 use crate::support::values::merge;
@@ -77,9 +75,8 @@ impl<'s> ListCommunity<'s> {
     }
 
     pub(crate) fn with_roll(server: &'s Server, roll: &str) -> Self {
-        let operator = server.operator();
-        let community = operator.create_community_with_rules("湖光小区", "national");
-        let chair = operator.add_staff(&community, "chair");
+        let Community { chair, id: community, .. } =
+            CommunityBuilder::new(server).place("national").build();
         chair.import_roll(&community, roll.as_bytes());
         Self { server, chair, id: community, serial: Cell::new(0) }
     }
@@ -222,4 +219,11 @@ impl<'s> ListCommunity<'s> {
     pub(crate) fn wait_days(&mut self, days: u32) {
         wait_days(self.server, &mut self.chair, days);
     }
+}
+
+/// Publishes a consultation and returns its relative path, `lists/ID`.
+pub(crate) fn publish(community: &ListCommunity<'_>, body: &Value) -> String {
+    let list = community.draft(body);
+    community.step(&list, "publish").ok(200);
+    list
 }

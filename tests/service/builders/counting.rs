@@ -6,8 +6,7 @@ use serde_json::Value;
 use yepiao::crypto::hash::Digest;
 use yepiao::election::record::{AuditedRecord, Record, RecordStage, ToDecrypt, audit};
 
-use super::clock::DAY;
-use super::open_polls::Open;
+use super::{DAY, Open};
 use crate::support::server::{Answer, Person, Server, program};
 use crate::support::wait::retry;
 use crate::tool::Tool;
@@ -37,6 +36,13 @@ impl Open<'_> {
         self.poll.wait(self.server, 10 * DAY);
         self.poll.comes_to("closed");
         self.count_comes_to("signing");
+    }
+
+    /// Ends the voting, decrypts the tally and publishes the result.
+    pub(crate) fn count_and_publish(&mut self) {
+        self.ends(None);
+        self.opens();
+        self.step("publish-result").ok(200);
     }
 
     pub(crate) fn count(&self) -> Value {

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::open_polls::{Open, Voter};
+use super::{Open, Voter};
 use crate::support::server::Person;
 
 /// The path of a poll's deliveries.

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::open_polls::Open;
+use super::Open;
 use crate::support::assertions::assert_contains;
 use crate::support::server::program;
 use crate::verifier::assert_released_verifier_accepts;

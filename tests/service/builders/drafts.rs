@@ -2,6 +2,7 @@
 
 use serde_json::{Value, json};
 
+use super::create_community;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
 
 /// A roll with three flats and two voters.
@@ -13,6 +14,11 @@ pub(crate) fn matter(title: &str) -> Value {
     json!({ "type": "matter", "subject": "property_company", "title": title })
 }
 
+/// The default agenda, which has one proposal.
+pub(crate) fn agenda() -> Value {
+    json!([matter("是否选聘绿园物业")])
+}
+
 pub(crate) fn election() -> Value {
     json!({
         "type": "committee",
@@ -21,6 +27,13 @@ pub(crate) fn election() -> Value {
         "seats": 5,
         "alternates": 2
     })
+}
+
+/// A rule change that lets a poll run into years whose holidays are not known yet.
+pub(crate) fn endless_calendar() -> Value {
+    let years: Vec<i16> = (2020..2060).collect();
+    let calendar = json!({ "utc_offset_minutes": 480, "years": years, "holidays": [], "working_weekends": [] });
+    json!({ "key": "calendar", "value": calendar, "basis": "A", "source": "试用" })
 }
 
 /// A poll in preparation, together with its chair.
@@ -36,9 +49,7 @@ pub(crate) struct Stage<'s> {
 impl<'s> Stage<'s> {
     /// Creates a draft with these items. Its calendar covers decades, so tests can run on any date.
     pub(crate) fn new(server: &'s Server, items: &[Value]) -> Self {
-        let operator = server.operator();
-        let id = operator.create_community("湖光小区");
-        let chair = operator.add_staff(&id, "chair");
+        let (id, chair) = create_community(server);
         let community = format!("/api/v1/communities/{id}");
         let made = chair
             .post(&format!("{community}/polls"), &json!({ "title": "业主大会", "items": items }))
@@ -52,15 +63,7 @@ impl<'s> Stage<'s> {
 
     /// Applies rule changes as the chair.
     pub(crate) fn choose_rules(&self, more: &[Value]) -> Answer {
-        let years: Vec<i16> = (2020..2060).collect();
-        let calendar = json!({
-            "utc_offset_minutes": 480,
-            "years": years,
-            "holidays": [],
-            "working_weekends": []
-        });
-        let mut changes =
-            vec![json!({ "key": "calendar", "value": calendar, "basis": "A", "source": "试用" })];
+        let mut changes = vec![endless_calendar()];
         changes.extend_from_slice(more);
         self.chair.put(
             &format!("{}/rules", self.poll),
@@ -89,8 +92,7 @@ impl<'s> Stage<'s> {
     /// Imports and publishes a roll, and returns its version.
     pub(crate) fn publishes(&self, roll: &str) -> String {
         let community = self.community.rsplit('/').next().unwrap();
-        let version =
-            self.chair.import_roll(community, roll.as_bytes())["id"].as_str().unwrap().to_owned();
+        let version = self.chair.import_version(community, roll);
         self.step("publish-roll", &json!({ "roll_version": version })).ok(200);
         version
     }

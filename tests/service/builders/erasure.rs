@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use serde_json::json;
 
+use super::TRUSTEES;
 use super::drafts::renewal;
-use super::trustees::TRUSTEES;
 use crate::support::database::tables;
 use crate::support::server::{Person, Server};
 use crate::support::wait::wait_for;

@@ -6,7 +6,7 @@ use std::io::{Cursor, Read as _};
 
 use serde_json::Value;
 
-use super::consultations::ListCommunity;
+use super::ListCommunity;
 use crate::support::server::{Answer, program};
 use crate::support::values::text;
 

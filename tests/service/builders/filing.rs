@@ -1,6 +1,6 @@
 //! Documents for the filing of a result.
 
-use super::open_polls::Open;
+use super::Open;
 use crate::support::pictures::PAPER;
 
 const FOLDERS: [&str; 5] = ["minutes", "summary", "covenant", "members", "pledges"];

@@ -2,11 +2,8 @@
 
 use serde_json::{Value, json};
 
-use super::browser::Browser;
-use super::drafts::matter;
-use super::open_polls::{Open, Page};
-use super::polls::Announced;
 use super::rolls::number;
+use super::{Announced, Browser, Open, Page, matter};
 use crate::support::server::{Answer, Person, Server};
 
 pub(crate) const FIRST_OWNERS_PHONE: &str = "13804310000";

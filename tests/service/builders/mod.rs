@@ -1,4 +1,6 @@
 //! Builders that set up and drive state over the API, for the tests of every area.
+//!
+//! The common ones are re-exported here. Infrastructure, such as the server, is in `support`.
 
 pub(crate) mod api_tokens;
 pub(crate) mod approvals;
@@ -8,6 +10,7 @@ pub(crate) mod browser;
 pub(crate) mod claims;
 pub(crate) mod clock;
 pub(crate) mod committee_elections;
+pub(crate) mod communities;
 pub(crate) mod consultations;
 pub(crate) mod counting;
 pub(crate) mod deliveries;
@@ -33,8 +36,40 @@ pub(crate) mod rulings;
 pub(crate) mod sms;
 pub(crate) mod sms_slips;
 pub(crate) mod staff;
+pub(crate) mod surveys;
 pub(crate) mod tasks;
 pub(crate) mod tellers;
 pub(crate) mod terms;
 pub(crate) mod trustees;
 pub(crate) mod whole;
+
+pub(crate) use self::api_tokens::create_client;
+pub(crate) use self::approvals::Working;
+pub(crate) use self::attachments::{attach, pdf};
+pub(crate) use self::ballots::PreparedBallot;
+pub(crate) use self::browser::Browser;
+pub(crate) use self::claims::Held;
+pub(crate) use self::clock::{DAY, wait_days};
+pub(crate) use self::communities::{Community, CommunityBuilder, create_community};
+pub(crate) use self::consultations::ListCommunity;
+pub(crate) use self::disclosure::{assert_disclosed, read_disclosure, read_sheet, verify_record};
+pub(crate) use self::drafts::{Stage, agenda, matter, rfc3339};
+pub(crate) use self::evidence::assert_evidence_passes;
+pub(crate) use self::holidays::fictional_holidays;
+pub(crate) use self::issues::{Raised, leak};
+pub(crate) use self::meetings::duties;
+pub(crate) use self::nominations::{Election, Nominee, next_code, with_check_digit};
+pub(crate) use self::notices::{freeze_notice, record_posting, request_freeze};
+pub(crate) use self::offices::{read_first_row, supervise};
+pub(crate) use self::open_polls::{ORIGIN, Open, Page, Voter, find_voter_by_room, rng};
+pub(crate) use self::papers::Desk;
+pub(crate) use self::petitions::PetitionCommunity;
+pub(crate) use self::polls::{Announced, BOARDS, PollBuilder, later, publish_paper_poll};
+pub(crate) use self::rolls::{OVERLAPPING, import_without_ids, large_roll, last_four, roll};
+pub(crate) use self::rulings::open_with_team;
+pub(crate) use self::sms::{is_told_of, received_messages, with_code};
+pub(crate) use self::sms_slips::{advance_to_noon, send_sms_slip};
+pub(crate) use self::staff::{reset_password, take_over};
+pub(crate) use self::tasks::{find_task, list_kinds, read_list};
+pub(crate) use self::terms::{SEVEN, TermCommunity};
+pub(crate) use self::trustees::{TRUSTEES, make_key};

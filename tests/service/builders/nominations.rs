@@ -2,8 +2,9 @@
 
 use serde_json::{Value, json};
 
-use super::polls::later;
-use super::rolls::import_without_ids;
+use super::drafts::election;
+use super::polls::step;
+use super::{create_community, import_without_ids, later};
 use crate::support::server::{Answer, Person, Request, Server};
 use crate::support::wait::wait_for_some;
 
@@ -96,20 +97,12 @@ impl<'s> Election<'s> {
 
     /// Creates an election whose roll has been published.
     pub(crate) fn with_published_roll(server: &'s Server, roll: &str) -> Self {
-        let operator = server.operator();
-        let community = operator.create_community("湖光小区");
-        let chair = operator.add_staff(&community, "chair");
+        let (community, chair) = create_community(server);
         let members =
             [chair.add_staff(&community, "member"), chair.add_staff(&community, "member")];
         let version = import_without_ids(&chair, &community, roll.as_bytes());
 
-        let item = json!({
-            "type": "committee",
-            "title": "选举业主委员会委员",
-            "scope": "whole",
-            "seats": 5,
-            "alternates": 2
-        });
+        let item = election();
         let polls = format!("/api/v1/communities/{community}/polls");
         let poll = chair.post(&polls, &json!({ "title": "首次业主大会", "items": [item] })).ok(201);
 
@@ -125,13 +118,8 @@ impl<'s> Election<'s> {
 
     /// Performs a poll transition as the chair.
     #[track_caller]
-    pub(crate) fn step(&self, step: &str, body: &Value) -> Answer {
-        let etag = self.chair.get(&self.path()).etag();
-        self.chair
-            .request("POST", &format!("{}/{step}", self.path()))
-            .header("If-Match", &etag)
-            .json(body)
-            .send()
+    pub(crate) fn step(&self, name: &str, body: &Value) -> Answer {
+        step(&self.chair, &self.path(), name, body)
     }
 
     pub(crate) fn public(&self, rest: &str) -> String {

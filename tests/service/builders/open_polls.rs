@@ -19,10 +19,9 @@ use yepiao::election::parameters::Election;
 use yepiao::election::possession::Possession;
 use zeroize::Zeroizing;
 
-use super::clock::DAY;
-use super::polls::Announced;
-use super::rolls::roll;
-use super::trustees::{Program, make_key};
+use super::drafts::endless_calendar;
+use super::trustees::Program;
+use super::{Announced, DAY, agenda, create_community, make_key, roll};
 use crate::support::server::{Answer, PASSWORD, Person, Server};
 use crate::support::wait::wait_for;
 
@@ -90,15 +89,7 @@ pub(crate) struct Page {
 
 impl<'s> Open<'s> {
     pub(crate) fn new(server: &'s Server, voters: u32) -> Self {
-        Self::asking(
-            server,
-            voters,
-            &json!([{
-                "type": "matter",
-                "subject": "property_company",
-                "title": "是否选聘绿园物业"
-            }]),
-        )
+        Self::asking(server, voters, &agenda())
     }
 
     /// Opens a poll with the given agenda items.
@@ -114,24 +105,10 @@ impl<'s> Open<'s> {
     /// Opens a poll in a new community of an existing operator. The server's clock is already
     /// `waited` seconds ahead.
     pub(crate) fn by(server: &'s Server, operator: &Person<'s>, waited: u32, voters: u32) -> Self {
-        let items = json!([{
-            "type": "matter",
-            "subject": "property_company",
-            "title": "是否选聘绿园物业"
-        }]);
-        // The poll may run into a year whose holidays are not known yet.
-        let years: Vec<i16> = (2020..2060).collect();
-        let calendar = json!({
-            "utc_offset_minutes": 480,
-            "years": years,
-            "holidays": [],
-            "working_weekends": []
-        });
-        let calendar =
-            json!({ "key": "calendar", "value": calendar, "basis": "A", "source": "试用" });
+        let calendar = endless_calendar();
         Self::of(
             server,
-            Announced::by(server, operator, waited, &roll(voters), &items, &[calendar]),
+            Announced::by(server, operator, waited, &roll(voters), &agenda(), &[calendar]),
         )
     }
 
@@ -146,9 +123,7 @@ impl<'s> Open<'s> {
         roll: &str,
         items: &Value,
     ) -> (Self, [Person<'s>; COUNT]) {
-        let operator = server.operator();
-        let community = operator.create_community("湖光小区");
-        let chair = operator.add_staff(&community, "chair");
+        let (community, chair) = create_community(server);
         let logins = [(); COUNT].map(|()| chair.add_staff(&community, "teller").login);
         let imported = chair.import_roll(&community, roll.as_bytes());
         let version = imported["id"].as_str().unwrap();
@@ -164,8 +139,7 @@ impl<'s> Open<'s> {
 
     /// Opens an announced poll with the given opening settings.
     pub(crate) fn with_plan(server: &'s Server, poll: Announced<'s>, plan: &Value) -> Self {
-        let made = json!({ "made_by": "service", "because": "业主同意由系统制作" });
-        poll.chair.post(&format!("{}/voters", poll.path), &made).ok(201);
+        poll.create_voters("业主同意由系统制作");
         let trustees = make_key(server, &poll);
         poll.prepare_with(plan);
         Self::after(server, poll, trustees, 21 * DAY)

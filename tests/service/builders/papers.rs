@@ -2,13 +2,9 @@
 
 use serde_json::{Value, json};
 
-use super::open_polls::Open;
+use super::{Open, agenda};
 use crate::support::database::count_rows;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
-
-pub(crate) fn matter() -> Value {
-    json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }])
-}
 
 /// An open poll with two tellers and a stock of paper ballots.
 pub(crate) struct Desk<'s> {
@@ -19,7 +15,7 @@ pub(crate) struct Desk<'s> {
 
 impl<'s> Desk<'s> {
     pub(crate) fn new(server: &'s Server, voters: u32, rules: &[Value], stock: u32) -> Self {
-        Self::asking(server, voters, &matter(), rules, stock)
+        Self::asking(server, voters, &agenda(), rules, stock)
     }
 
     pub(crate) fn asking(

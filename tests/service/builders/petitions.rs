@@ -2,9 +2,8 @@
 
 use serde_json::{Value, json};
 
-use super::clock::wait_days;
 use super::consultations::id_number;
-use super::sms::with_code;
+use super::{Community, CommunityBuilder, wait_days, with_code};
 use crate::support::server::{Answer, PASSWORD, Person, Server};
 use crate::support::values::merge;
 
@@ -76,9 +75,8 @@ impl<'s> PetitionCommunity<'s> {
 
     pub(crate) fn under(server: &'s Server, place: &str) -> Self {
         server.wait_until(9);
-        let operator = server.operator();
-        let community = operator.create_community_with_rules("湖光小区", place);
-        let chair = operator.add_staff(&community, "chair");
+        let Community { operator, chair, id: community, .. } =
+            CommunityBuilder::new(server).place(place).build();
         let supervisor = operator.add_staff(&community, "supervisor");
         Self { server, operator, chair, supervisor, id: community }
     }

@@ -2,10 +2,11 @@
 
 use serde_json::{Value, json};
 
-use super::clock::DAY;
-use super::notices::{begun, filled, request_freeze, seen};
-use super::rolls::import_without_ids;
-use super::trustees::TRUSTEES;
+use super::notices::{begun, filled, seen};
+use super::{
+    Community, CommunityBuilder, DAY, TRUSTEES, agenda, create_community, import_without_ids,
+    request_freeze,
+};
 use crate::support::server::{Answer, PASSWORD, Person, Server, unset_clock};
 use crate::support::values::escaped;
 use crate::support::wait::retry;
@@ -20,7 +21,60 @@ pub(crate) fn later(waited: u32, days: u32) -> String {
     jiff::Timestamp::from_second(then).unwrap().to_string()
 }
 
-/// An announced poll.
+/// Builds a poll in a new community.
+pub(crate) struct PollBuilder<'s> {
+    community: CommunityBuilder<'s>,
+    roll: String,
+    body: Value,
+    changes: Vec<Value>,
+}
+
+impl<'s> PollBuilder<'s> {
+    /// Starts with [`ROLL`] and the default agenda.
+    pub(crate) fn new(server: &'s Server) -> Self {
+        let community = CommunityBuilder::new(server);
+        let body = json!({ "title": "业主大会", "items": agenda() });
+        Self { community, roll: ROLL.to_owned(), body, changes: Vec::new() }
+    }
+
+    pub(crate) fn place(self, place: &str) -> Self {
+        Self { community: self.community.place(place), ..self }
+    }
+
+    pub(crate) fn roll(self, roll: &str) -> Self {
+        Self { roll: roll.to_owned(), ..self }
+    }
+
+    /// Replaces the request that creates the draft.
+    pub(crate) fn body(self, body: &Value) -> Self {
+        Self { body: body.clone(), ..self }
+    }
+
+    pub(crate) fn rule_changes(self, changes: &[Value]) -> Self {
+        Self { changes: changes.to_vec(), ..self }
+    }
+
+    pub(crate) fn draft(self) -> Announced<'s> {
+        self.build().0
+    }
+
+    /// Creates the draft and puts its roll on display.
+    pub(crate) fn publish_roll(self) -> Announced<'s> {
+        let (poll, version) = self.build();
+        poll.step("publish-roll", &json!({ "roll_version": version }));
+        poll
+    }
+
+    fn build(self) -> (Announced<'s>, String) {
+        let Community { chair, id, .. } = self.community.build();
+        let version = chair.import_version(&id, &self.roll);
+        let poll = Announced::draft(chair, id, &self.body);
+        poll.change_rules(&self.changes);
+        (poll, version)
+    }
+}
+
+/// A poll and its chair. Most constructors take it as far as its announcement.
 pub(crate) struct Announced<'s> {
     pub(crate) chair: Person<'s>,
     pub(crate) community: String,
@@ -47,15 +101,7 @@ impl<'s> Announced<'s> {
 
     /// Announces a poll that opens in 21 days and closes 10 days later.
     pub(crate) fn new(server: &'s Server) -> Self {
-        Self::asking(
-            server,
-            ROLL,
-            &json!([{
-                "type": "matter",
-                "subject": "property_company",
-                "title": "是否选聘绿园物业"
-            }]),
-        )
+        Self::asking(server, ROLL, &agenda())
     }
 
     /// Announces a poll with the given roll and agenda items.
@@ -80,8 +126,7 @@ impl<'s> Announced<'s> {
     ) -> Self {
         let community = operator.create_community("湖光小区");
         let chair = operator.add_staff(&community, "chair");
-        let version =
-            chair.import_roll(&community, roll.as_bytes())["id"].as_str().unwrap().to_owned();
+        let version = chair.import_version(&community, roll);
         Self::of(server, chair, community, &version, waited, items, changes)
     }
 
@@ -95,39 +140,45 @@ impl<'s> Announced<'s> {
         items: &Value,
         changes: &[Value],
     ) -> Self {
-        let polls = format!("/api/v1/communities/{community}/polls");
-        let poll =
-            chair.post(&polls, &json!({ "title": "业主大会", "items": items })).ok(201)["id"]
-                .as_str()
-                .unwrap()
-                .to_owned();
-        let path = format!("{polls}/{poll}");
-        let mut poll = Self { chair, community, poll, path, waited };
-
-        if !changes.is_empty() {
-            let etag = poll.chair.get(&poll.path).etag();
-            poll.chair
-                .put(&format!("{}/rules", poll.path), &etag, &json!({ "changes": changes }))
-                .ok(200);
-        }
+        let body = json!({ "title": "业主大会", "items": items });
+        let mut poll = Self { waited, ..Self::draft(chair, community, &body) };
+        poll.change_rules(changes);
 
         poll.step("publish-roll", &json!({ "roll_version": version }));
         poll.wait(server, 13 * DAY);
-        poll.step(
-            "announce",
-            &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }),
-        );
+        poll.announce();
         poll
     }
 
-    pub(crate) fn step(&self, step: &str, body: &Value) -> Value {
-        let etag = self.chair.get(&self.path).etag();
-        self.chair
-            .request("POST", &format!("{}/{step}", self.path))
-            .header("If-Match", &etag)
-            .json(body)
-            .send()
-            .ok(200)
+    /// Creates a draft in an existing community.
+    pub(crate) fn draft(chair: Person<'s>, community: String, body: &Value) -> Self {
+        let polls = format!("/api/v1/communities/{community}/polls");
+        let poll = chair.post(&polls, body).created();
+        Self { chair, community, path: format!("{polls}/{poll}"), poll, waited: 0 }
+    }
+
+    fn change_rules(&self, changes: &[Value]) {
+        if !changes.is_empty() {
+            let etag = self.chair.get(&self.path).etag();
+            let body = json!({ "changes": changes });
+            self.chair.put(&format!("{}/rules", self.path), &etag, &body).ok(200);
+        }
+    }
+
+    /// Announces that voting opens in 21 days and closes 10 days later.
+    pub(crate) fn announce(&self) {
+        let dates = json!({ "opens": later(self.waited, 21), "closes": later(self.waited, 31) });
+        self.step("announce", &dates);
+    }
+
+    /// Has the service make the voter list and the credentials.
+    pub(crate) fn create_voters(&self, reason: &str) -> Value {
+        let body = json!({ "made_by": "service", "because": reason });
+        self.chair.post(&format!("{}/voters", self.path), &body).ok(201)
+    }
+
+    pub(crate) fn step(&self, name: &str, body: &Value) -> Value {
+        step(&self.chair, &self.path, name, body).ok(200)
     }
 
     /// Advances the clock and signs the chair in again.
@@ -228,14 +279,10 @@ pub(crate) fn edit_poll(poll: &Announced<'_>, paper_only: Option<bool>) -> Answe
 
 /// Returns a paper-only poll whose roll is on display.
 pub(crate) fn publish_paper_poll<'s>(server: &'s Server, roll: &str) -> Announced<'s> {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let version = import_without_ids(&chair, &community, roll.as_bytes());
 
-    let polls = format!("/api/v1/communities/{community}/polls");
-    let id = chair.post(&polls, &poll_body()).ok(201)["id"].as_str().unwrap().to_owned();
-    let poll = Announced { chair, community, path: format!("{polls}/{id}"), poll: id, waited: 0 };
+    let poll = Announced::draft(chair, community, &poll_body());
 
     edit_poll(&poll, Some(true)).ok(200);
     poll.step("publish-roll", &json!({ "roll_version": version }));
@@ -248,15 +295,5 @@ pub(crate) fn publish_roll<'s>(server: &'s Server, roll: &str, item: &Value) -> 
 }
 
 pub(crate) fn publish_poll<'s>(server: &'s Server, roll: &str, body: &Value) -> Announced<'s> {
-    let operator = server.operator();
-    let community = operator.create_community_with_rules("湖光小区", "national");
-    let chair = operator.add_staff(&community, "chair");
-    let version = chair.import_roll(&community, roll.as_bytes());
-
-    let polls = format!("/api/v1/communities/{community}/polls");
-    let created = chair.post(&polls, body).ok(201);
-    let id = created["id"].as_str().unwrap().to_owned();
-    let poll = Announced { chair, community, path: format!("{polls}/{id}"), poll: id, waited: 0 };
-    poll.step("publish-roll", &json!({ "roll_version": version["id"] }));
-    poll
+    PollBuilder::new(server).place("national").roll(roll).body(body).publish_roll()
 }

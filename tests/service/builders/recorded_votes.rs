@@ -2,8 +2,8 @@
 
 use serde_json::{Value, json};
 
-use super::consultations::{ListCommunity, id_number, name_of, phone_of};
-use super::evidence::assert_evidence_passes;
+use super::consultations::{id_number, name_of, phone_of};
+use super::{ListCommunity, assert_evidence_passes};
 use crate::support::server::{Answer, Server};
 use crate::support::values::merge;
 

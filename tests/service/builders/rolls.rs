@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::nominations::with_check_digit;
+use super::with_check_digit;
 use crate::support::server::{Answer, Person};
 
 /// A roll in which one person owns a flat and co-owns another.
@@ -115,10 +115,7 @@ pub(crate) fn explain(chair: &Person<'_>, import: &str) -> String {
     };
     let request =
         chair.request("POST", &format!("{import}/causes/decisions")).header("If-Match", "\"1\"");
-    request.json(&json!({ "cause": cause["id"], "actions": [action] })).send().ok(201)["id"]
-        .as_str()
-        .unwrap()
-        .to_owned()
+    request.json(&json!({ "cause": cause["id"], "actions": [action] })).send().created()
 }
 
 /// Builds a roll with 60 flats per stairwell and 4 stairwells per building. Every fifth flat has

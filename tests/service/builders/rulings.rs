@@ -3,11 +3,8 @@
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
-use super::open_polls::Open;
-use super::papers::Desk;
-use super::polls::{Announced, step};
-use super::rolls::roll;
-use super::tasks::{list_kinds, read_list};
+use super::polls::step;
+use super::{Announced, Desk, Open, agenda, list_kinds, read_list, roll};
 use crate::support::pictures::{PAPER, photo};
 use crate::support::server::{Answer, PASSWORD, Person, Server};
 use crate::support::wait::wait_for;
@@ -154,21 +151,7 @@ impl<'s> Open<'s> {
 
 /// Opens a poll on one proposal, with two tellers who joined before the meeting notice.
 pub(crate) fn open_with_team(server: &Server, voters: u32) -> Desk<'_> {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
-    let logins = ["teller"; 2].map(|role| chair.add_staff(&community, role).login);
-    let version = chair.import_roll(&community, roll(voters).as_bytes())["id"].take();
-
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
-    let poll = Announced::of(server, chair, community, version.as_str().unwrap(), 0, &items, &[]);
-    let open = Open::of(server, poll);
-
-    let tellers = logins.map(|login| server.sign_in(&login, PASSWORD));
-    for teller in &tellers {
-        open.poll.office("PUT", teller, "teller").ok(204);
-    }
+    let (open, tellers) = Open::with_early_tellers(server, &roll(voters), &agenda());
     Desk { server, open, tellers }
 }
 

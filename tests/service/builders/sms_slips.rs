@@ -2,9 +2,8 @@
 
 use serde_json::{Value, json};
 
-use super::nominations::{codes, next_code};
-use super::open_polls::{ORIGIN, Open, Page, Voter};
-use super::sms::received_messages;
+use super::nominations::codes;
+use super::{ORIGIN, Open, Page, Voter, next_code, received_messages};
 use crate::support::database::count_rows;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
 use crate::support::wait::wait_for_some;

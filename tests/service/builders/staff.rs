@@ -2,8 +2,8 @@
 
 use serde_json::json;
 
-use super::open_polls::Open;
-use crate::support::server::{Answer, PASSWORD, Person, secret};
+use super::Open;
+use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
 
 pub(crate) fn remove(
     open: &Open<'_>,
@@ -30,8 +30,20 @@ pub(crate) fn reset_password<'s>(
     superior: &Person<'_>,
     colleague: &Person<'_>,
 ) -> Person<'s> {
-    let reset = request_reset(open, superior, colleague).ok(201);
+    take_over(open.server, &open.poll.community, superior, colleague)
+}
+
+/// Resets a colleague's password and signs in to their account.
+#[track_caller]
+pub(crate) fn take_over<'s>(
+    server: &'s Server,
+    community: &str,
+    superior: &Person<'_>,
+    colleague: &Person<'_>,
+) -> Person<'s> {
+    let path = format!("/api/v1/communities/{community}/staff/{}/reset", colleague.id);
+    let reset = superior.request("POST", &path).send().ok(201);
     let body = json!({ "secret": secret(reset["link"].as_str().unwrap()), "password": PASSWORD });
-    open.server.post("/api/v1/invitations/reset", &body).ok(204);
-    open.server.sign_in(&colleague.login, PASSWORD)
+    server.post("/api/v1/invitations/reset", &body).ok(204);
+    server.sign_in(&colleague.login, PASSWORD)
 }

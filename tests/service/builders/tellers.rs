@@ -2,9 +2,8 @@
 
 use serde_json::{Value, json};
 
-use super::clock::DAY;
 use super::disclosure::weight;
-use super::open_polls::Open;
+use super::{DAY, Open};
 use crate::support::pictures::photo;
 use crate::support::server::{Answer, PASSWORD, Person};
 

@@ -10,8 +10,7 @@ use yepiao::election::log::closing::Closing;
 use yepiao::election::record::ToDecrypt;
 use yepiao::election::trustees::Trustees;
 
-use super::open_polls::rng;
-use super::polls::Announced;
+use super::{Announced, rng};
 use crate::support::server::{Answer, Server};
 
 pub(crate) const TRUSTEES: [&str; 3] = ["街道赵书记", "居委会钱主任", "业主孙老师"];

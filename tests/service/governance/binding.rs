@@ -2,10 +2,12 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::approvals::Working;
-use crate::builders::nominations::{Election, Nominee, form, next_code, roll, unit};
+use crate::builders::nominations::{form, roll, unit};
 use crate::builders::polls::step;
-use crate::builders::terms::{SEVEN, TermCommunity, file};
+use crate::builders::terms::file;
+use crate::builders::{
+    Election, Nominee, SEVEN, TermCommunity, Working, create_community, matter, next_code,
+};
 use crate::stories;
 use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
 
@@ -220,8 +222,7 @@ fn an_expired_committee_cannot_put_matters_to_a_vote_under_any_convener_name(ser
     };
 
     let publish_poll = |by: &Person<'_>, convener: &str| {
-        let item =
-            json!({ "type": "matter", "subject": "property_company", "title": "是否续聘绿园物业" });
+        let item = matter("是否续聘绿园物业");
         let draft = by.post(
             &format!("{}/polls", community.path),
             &json!({ "title": "续聘", "convener": convener, "items": [item] }),
@@ -275,9 +276,7 @@ fn open_nominations<'s>(
     purpose: &str,
     departures: &[(&str, &str)],
 ) -> (TermCommunity<'s>, Election<'s>) {
-    let operator = server.operator();
-    let community_id = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community_id, "chair");
+    let (community_id, chair) = create_community(server);
     let members =
         [chair.add_staff(&community_id, "member"), chair.add_staff(&community_id, "member")];
     let version = chair.import_roll(&community_id, roll().as_bytes())["id"].clone();
@@ -294,10 +293,7 @@ fn open_nominations<'s>(
         community.record(&chair, kind, name).ok(201);
     }
 
-    let poll = community.begin(&chair, &json!({ "purpose": purpose })).ok(201)["id"]
-        .as_str()
-        .unwrap()
-        .to_owned();
+    let poll = community.begin(&chair, &json!({ "purpose": purpose })).created();
     let election = Election { server, community: community_id, chair, members, poll };
     election.step("publish-roll", &json!({ "roll_version": version })).ok(200);
     election.step("open-nomination", &json!({ "override_reason": "街道同意" })).ok(200);

@@ -4,11 +4,9 @@
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
-use crate::builders::attachments::{attach, pdf};
-use crate::builders::clock::wait_days;
-use crate::builders::consultations::ListCommunity;
-use crate::builders::drafts::{ROLL, Stage, matter};
+use crate::builders::drafts::ROLL;
 use crate::builders::notices::frozen;
+use crate::builders::{ListCommunity, Stage, attach, matter, pdf, wait_days};
 use crate::stories;
 use crate::support::server::{Answer, Server};
 use crate::support::values::text;

@@ -8,11 +8,10 @@ use std::time::{SystemTime, UNIX_EPOCH};
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
-use crate::builders::approvals::Working;
-use crate::builders::drafts::{Stage, matter};
 use crate::builders::meetings::{plan, record, scan, step};
 use crate::builders::notices::frozen;
 use crate::builders::terms::day;
+use crate::builders::{Stage, Working, matter};
 use crate::stories;
 use crate::support::database::execute;
 use crate::support::server::{PASSWORD, Person, Server, program};

@@ -2,11 +2,8 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::meetings::duties;
-use crate::builders::open_polls::Open;
-use crate::builders::polls::Announced;
-use crate::builders::rolls::roll;
 use crate::builders::terms::day;
+use crate::builders::{Announced, Open, create_community, duties, roll};
 use crate::stories;
 use crate::support::server::{Person, Server};
 
@@ -38,23 +35,18 @@ fn contract(server: &Server, from: i64, until: i64) -> Value {
 /// Creates a community whose property contract ends soon, and finalises a poll in which `voters` of
 /// its three owners vote yes.
 fn decide<'s>(server: &'s Server, items: &[Value], voters: usize) -> Announced<'s> {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     chair.add_staff(&community, "property_company");
     post(&chair, &community, &contract(server, -900, 150));
     assert_eq!(list_kinds(&chair), ["vote_on_contract"]);
 
-    let version =
-        chair.import_roll(&community, roll(3).as_bytes())["id"].as_str().unwrap().to_owned();
+    let version = chair.import_version(&community, &roll(3));
     let mut open =
         Open::of(server, Announced::of(server, chair, community, &version, 0, &json!(items), &[]));
     let teller = open.poll.appoints("teller");
     (0..voters).for_each(|voter| open.votes(&teller, voter, 0, 1));
 
-    open.ends(None);
-    open.opens();
-    open.step("publish-result").ok(200);
+    open.count_and_publish();
     assert!(
         list_kinds(&open.poll.chair).iter().all(|kind| kind == "report_decision"),
         "nothing follows before it is final"

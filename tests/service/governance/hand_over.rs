@@ -3,9 +3,10 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::offices::{read_first_row, supervise};
-use crate::builders::tasks::{find_task, read_list};
-use crate::builders::terms::{SEVEN, TermCommunity, day, member};
+use crate::builders::terms::{day, member};
+use crate::builders::{
+    SEVEN, TermCommunity, create_community, find_task, read_first_row, read_list, supervise,
+};
 use crate::stories;
 use crate::support::server::{Person, Server, secret};
 
@@ -20,9 +21,7 @@ fn read_own_hand_overs(person: &Person<'_>) -> Value {
 }
 
 fn a_handover_has_a_form_to_sign_and_outgoing_staff_see_who_took_over(server: &Server) {
-    let operator = server.operator();
-    let community_id = operator.create_community("湖光小区");
-    let leader = operator.add_staff(&community_id, "chair");
+    let (community_id, leader) = create_community(server);
     let helper = leader.add_staff(&community_id, "member");
     let teller = leader.add_staff(&community_id, "teller");
     let community = TermCommunity::new(server, &leader, &community_id, &SEVEN, &[], 1000);
@@ -63,9 +62,7 @@ fn a_handover_has_a_form_to_sign_and_outgoing_staff_see_who_took_over(server: &S
 }
 
 fn role_titles_depend_on_whether_a_committee_has_taken_over(server: &Server) {
-    let operator = server.operator();
-    let community_id = operator.create_community("湖光小区");
-    let leader = operator.add_staff(&community_id, "chair");
+    let (community_id, leader) = create_community(server);
     let teller = leader.add_staff(&community_id, "teller");
     assert_eq!(read_titles(&leader), json!([false, null]));
 
@@ -91,9 +88,7 @@ fn role_titles_depend_on_whether_a_committee_has_taken_over(server: &Server) {
 }
 
 fn a_completed_handover_task_does_not_reappear_when_a_member_joins(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let leader = operator.add_staff(&community, "chair");
+    let (community, leader) = create_community(server);
     let office = supervise(server, &community);
 
     let mut members = ["张三", "李四", "赵六", "孙七", "钱八"].map(|name| json!({ "name": name }));

@@ -3,8 +3,8 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::clock::wait_days;
-use crate::builders::issues::{NAME, PHONE, ROOM, Raised, assign, leak};
+use crate::builders::issues::{NAME, PHONE, ROOM, assign};
+use crate::builders::{Raised, create_community, leak, wait_days};
 use crate::stories;
 use crate::support::assertions::assert_not_leaked;
 use crate::support::database::count_tables;
@@ -27,13 +27,6 @@ fn count_tasks(person: &Person<'_>) -> [i64; 3] {
             .find(|task| task["kind"] == kind)
             .map_or(0, |task| task["count"].as_i64().unwrap())
     })
-}
-
-fn create_community(server: &Server) -> (String, Person<'_>) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
-    (community, chair)
 }
 
 fn an_issue_is_tracked_from_submission_to_its_closing_reply(server: &Server) {
@@ -241,10 +234,7 @@ fn an_issue_can_link_to_a_survey_that_anyone_can_object_to(server: &Server) {
         "title": "屋顶怎么修",
         "questions": [{ "text": "怎么修", "options": ["补", "翻新"] }]
     });
-    let list = chair.post(&format!("{community_path}/lists"), &survey).ok(201)["id"]
-        .as_str()
-        .unwrap()
-        .to_owned();
+    let list = chair.post(&format!("{community_path}/lists"), &survey).created();
 
     let link = |kind: &str| {
         chair.post(&format!("{}/links", issue.path), &json!({ "kind": kind, "id": list }))

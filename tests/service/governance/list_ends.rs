@@ -3,10 +3,9 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::attachments::pdf;
-use crate::builders::consultations::{ListCommunity, counted, id_number, name_of, phone_of};
-use crate::builders::evidence::assert_evidence_passes;
+use crate::builders::consultations::{counted, id_number, name_of, phone_of};
 use crate::builders::recorded_votes::{AGAINST, AREA, FAVOUR, ROOMS, Vote, write_roll, write_row};
+use crate::builders::{ListCommunity, assert_evidence_passes, pdf};
 use crate::stories;
 use crate::support::database::alter;
 use crate::support::server::Server;

@@ -8,11 +8,9 @@ use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
 use serde_json::{Value, json};
 use yepiao::election::log::tree::leaf_hash;
 
-use crate::builders::consultations::{ListCommunity, counted, id_number, name_of, phone_of};
-use crate::builders::evidence::{
-    assert_evidence_passes, download_full, download_public, to_zip, unpack, verify,
-};
-use crate::builders::petitions::{self, PetitionCommunity};
+use crate::builders::consultations::{counted, id_number, name_of, phone_of, publish};
+use crate::builders::evidence::{download_full, download_public, to_zip, unpack, verify};
+use crate::builders::{ListCommunity, PetitionCommunity, assert_evidence_passes, petitions};
 use crate::stories;
 use crate::support::assertions::assert_not_leaked;
 use crate::support::database::execute;
@@ -55,12 +53,6 @@ fn survey() -> Value {
         "text": "司马的方案",
         "questions": [{ "text": "先办哪件？", "options": ["电梯", "停车"] }]
     })
-}
-
-fn publish(community: &ListCommunity<'_>, body: &Value) -> String {
-    let list = community.draft(body);
-    community.step(&list, "publish").ok(200);
-    list
 }
 
 /// Enters a response collected at the door and returns its receipt.

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::builders::consultations::ListCommunity;
+use crate::builders::ListCommunity;
 use crate::stories;
 use crate::support::server::Server;
 

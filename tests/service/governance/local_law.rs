@@ -4,15 +4,12 @@
 use jiff::civil::{Date, date};
 use serde_json::{Value, json};
 
-use crate::builders::clock::wait_days;
 use crate::builders::consultations::id_number;
-use crate::builders::drafts::matter;
-use crate::builders::issues::{Raised, leak};
-use crate::builders::meetings::{duties, plan, record, scan, step};
-use crate::builders::notices::{freeze_notice, record_posting};
-use crate::builders::offices::{read_first_row, supervise};
-use crate::builders::sms::with_code;
-use crate::builders::tasks::{find_task, list_kinds, read_list};
+use crate::builders::meetings::{plan, record, scan, step};
+use crate::builders::{
+    Raised, duties, find_task, freeze_notice, leak, list_kinds, matter, read_first_row, read_list,
+    record_posting, supervise, wait_days, with_code,
+};
 use crate::stories;
 use crate::support::server::{Answer, Person, Server};
 use crate::support::values::merge;
@@ -32,7 +29,7 @@ fn owner(room: u32) -> Value {
 
 /// A community of twenty owners. Flats 101 to 105 are small, so their owners are a quarter of the
 /// people but hold less than a tenth of the area.
-struct Fixture<'s> {
+struct LocalCommunity<'s> {
     server: &'s Server,
     chair: Person<'s>,
     community: String,
@@ -44,7 +41,7 @@ struct Fixture<'s> {
 fn create_communities<'s, const N: usize>(
     server: &'s Server,
     places: [&str; N],
-) -> [Fixture<'s>; N] {
+) -> [LocalCommunity<'s>; N] {
     // The clock starts at exactly 09:00. Without this extra second, the first test would start a
     // day earlier.
     server.wait(1);
@@ -53,8 +50,12 @@ fn create_communities<'s, const N: usize>(
     std::array::from_fn(|number| {
         let community =
             operator.create_community_with_rules(&format!("湖光小区{number}期"), places[number]);
-        let fixture =
-            Fixture { server, chair: operator.add_staff(&community, "chair"), community, number };
+        let fixture = LocalCommunity {
+            server,
+            chair: operator.add_staff(&community, "chair"),
+            community,
+            number,
+        };
         let row = |room: u32| {
             let area = if room <= 105 { 30 } else { 100 };
             let name = owner(room)["name"].as_str().unwrap().to_owned();
@@ -75,7 +76,7 @@ struct OpenedPetition {
     pass: String,
 }
 
-impl Fixture<'_> {
+impl LocalCommunity<'_> {
     fn phone(&self, room: u32) -> String {
         format!("1390431{}{room}", self.number)
     }
@@ -435,7 +436,7 @@ fn a_long_holiday_extends_a_recorded_vote(server: &Server) {
 
 fn absent_members_in_xian_can_vote_but_do_not_count_towards_the_quorum(server: &Server) {
     let [xian, chongqing] = create_communities(server, ["shaanxi-xian", "chongqing"]);
-    let draft = |fixture: &Fixture<'_>| {
+    let draft = |fixture: &LocalCommunity<'_>| {
         fixture.record_term();
         fixture.path(&format!(
             "meetings/{}",
@@ -508,7 +509,7 @@ fn a_poll_requested_by_petition_inherits_the_petitions_duty_and_deadline(server:
     let supervisor = server.operator().add_staff(&fixture.community, "supervisor");
     let due = fixture.find_duty("answer_petition")["due"].take();
 
-    let has_petition_task = |fixture: &Fixture<'_>| {
+    let has_petition_task = |fixture: &LocalCommunity<'_>| {
         list_kinds(&read_list(&fixture.chair, &fixture.community)).contains(&"begin_for_petition")
     };
     let beginning =
@@ -567,7 +568,7 @@ fn a_poll_requested_by_petition_inherits_the_petitions_duty_and_deadline(server:
         (&running["stage"], &running["stages"])
     );
 
-    let find_own_task = |fixture: &Fixture<'_>| {
+    let find_own_task = |fixture: &LocalCommunity<'_>| {
         let list = read_list(&fixture.chair, &fixture.community);
         list["tasks"]
             .as_array()
@@ -642,7 +643,7 @@ fn a_poll_requested_by_petition_inherits_the_petitions_duty_and_deadline(server:
         "{waiting}"
     );
 
-    let read_announcing = |fixture: &Fixture<'_>| {
+    let read_announcing = |fixture: &LocalCommunity<'_>| {
         find_task(&read_list(&fixture.chair, &fixture.community), "announce").clone()
     };
     wait_days(server, &mut fixture.chair, 10);

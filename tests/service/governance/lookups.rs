@@ -5,8 +5,8 @@ use std::fs;
 
 use serde_json::{Value, json};
 
-use crate::builders::consultations::{ListCommunity, id_number, name_of, phone_of};
-use crate::builders::petitions::PetitionCommunity;
+use crate::builders::consultations::{id_number, name_of, phone_of, publish};
+use crate::builders::{ListCommunity, PetitionCommunity};
 use crate::stories;
 use crate::support::database::{execute, tables};
 use crate::support::operator::read_key;
@@ -17,14 +17,15 @@ const CORRUPT_NEIGHBOUR: &str = "UPDATE roll_units SET content = 'spoiled' WHERE
 
 fn publish_survey(community: &ListCommunity<'_>, scope: &Value) -> String {
     let questions = [json!({ "text": "先办哪件？", "options": ["电梯", "停车"] })];
-    let list = community.draft(&json!({
-        "purpose": "opinion",
-        "title": "先问问大家",
-        "extent": scope,
-        "questions": questions
-    }));
-    community.step(&list, "publish").ok(200);
-    list
+    publish(
+        community,
+        &json!({
+            "purpose": "opinion",
+            "title": "先问问大家",
+            "extent": scope,
+            "questions": questions
+        }),
+    )
 }
 
 fn responding_does_not_read_other_flats_or_responses(server: &Server) {
@@ -227,10 +228,7 @@ fn reading_the_board_loads_only_the_requested_page(server: &Server) {
     let community = ListCommunity::new(server);
     let post = |title: u32| {
         let entry = json!({ "kind": "notice", "title": title.to_string(), "text": "明天停水" });
-        community.chair.post(&community.path("board"), &entry).ok(201)["id"]
-            .as_str()
-            .unwrap()
-            .to_owned()
+        community.chair.post(&community.path("board"), &entry).created()
     };
     let ids: Vec<String> = (1..=6).map(post).collect();
 

@@ -2,15 +2,13 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::attachments::attach;
-use crate::builders::consultations::ListCommunity;
-use crate::builders::meetings::duties;
-use crate::builders::notices::{begun, filled, request_freeze};
-use crate::builders::open_polls::Open;
-use crate::builders::polls::{Announced, later, step};
-use crate::builders::rolls::roll;
-use crate::builders::tasks::{list_kinds, read_list};
-use crate::builders::terms::{SEVEN, TermCommunity, current};
+use crate::builders::notices::{begun, filled};
+use crate::builders::polls::step;
+use crate::builders::terms::current;
+use crate::builders::{
+    Announced, ListCommunity, Open, SEVEN, TermCommunity, attach, create_community, duties, later,
+    list_kinds, read_list, request_freeze, roll,
+};
 use crate::stories;
 use crate::support::pictures::PAPER;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
@@ -35,8 +33,7 @@ impl<'s> Community<'s> {
         let operator = server.operator();
         let id = operator.create_community_with_rules("送达公告小区", rules);
         let chair = operator.add_staff(&id, "chair");
-        let roll_version =
-            chair.import_roll(&id, roll(3).as_bytes())["id"].as_str().unwrap().to_owned();
+        let roll_version = chair.import_version(&id, &roll(3));
         Self { chair, path: format!("/api/v1/communities/{id}"), id, roll_version }
     }
 
@@ -72,9 +69,7 @@ impl<'s> Community<'s> {
             open.votes(&teller, voter, 0, 1);
         }
 
-        open.ends(None);
-        open.opens();
-        open.step("publish-result").ok(200);
+        open.count_and_publish();
         open.poll
     }
 }
@@ -323,9 +318,7 @@ fn a_changed_seat_count_is_detected_however_the_call_for_candidates_is_worded(se
 }
 
 fn a_recall_does_not_transfer_to_a_namesake_when_the_member_resigns(server: &Server) {
-    let operator = server.operator();
-    let community_id = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community_id, "chair");
+    let (community_id, chair) = create_community(server);
     let community = TermCommunity::new(server, &chair, &community_id, &SEVEN, &[], 400);
     let recall = json!({ "member": community.member_id("李四"), "grounds": "长期缺席。" });
     community.begin(&chair, &json!({ "purpose": "recall", "recalls": [recall] })).ok(201);

@@ -2,10 +2,11 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::clock::DAY;
-use crate::builders::issues::{Raised, assign, leak};
-use crate::builders::meetings::{GUEST, duties, plan, record, scan, step};
-use crate::builders::tasks::{find_task, read_list};
+use crate::builders::issues::assign;
+use crate::builders::meetings::{GUEST, plan, record, scan, step};
+use crate::builders::{
+    Community, CommunityBuilder, DAY, Raised, duties, find_task, leak, read_list,
+};
 use crate::stories;
 use crate::support::assertions::assert_not_leaked;
 use crate::support::pictures::PAPER;
@@ -21,7 +22,7 @@ fn list_deadlines(person: &Person<'_>) -> Vec<String> {
         .collect()
 }
 
-struct Fixture<'s> {
+struct Committee<'s> {
     server: &'s Server,
     chair: Person<'s>,
     supervisor: Person<'s>,
@@ -29,11 +30,10 @@ struct Fixture<'s> {
     term: Value,
 }
 
-impl<'s> Fixture<'s> {
+impl<'s> Committee<'s> {
     fn new(server: &'s Server, place: &str, starts_on: &str, ends_on: &str) -> Self {
-        let operator = server.operator();
-        let community = operator.create_community_with_rules("湖光小区", place);
-        let chair = operator.add_staff(&community, "chair");
+        let Community { operator, chair, id: community, .. } =
+            CommunityBuilder::new(server).place(place).build();
         let supervisor = operator.add_staff(&community, "supervisor");
         let path = format!("/api/v1/communities/{community}");
         chair
@@ -96,7 +96,7 @@ fn verdicts(answer: &Answer) -> Vec<Value> {
 }
 
 fn a_meeting_can_be_called_recorded_and_published(server: &Server) {
-    let mut fixture = Fixture::new(server, "jilin-changchun", "2026-01-10", "2031-01-09");
+    let mut fixture = Committee::new(server, "jilin-changchun", "2026-01-10", "2031-01-09");
     for (field, value, pointer) in [
         ("day", json!("2026-01-09"), "/day"),
         ("day", json!("下周三"), "/day"),
@@ -269,7 +269,7 @@ fn a_meeting_can_be_called_recorded_and_published(server: &Server) {
 }
 
 fn duties_appear_when_triggered_and_disappear_when_completed(server: &Server) {
-    let mut fixture = Fixture::new(server, "shanghai", "2023-10-10", "2026-10-09");
+    let mut fixture = Committee::new(server, "shanghai", "2023-10-10", "2026-10-09");
     assert_eq!(
         list_deadlines(&fixture.chair),
         ["regular_meeting 2023-12-10", "post_accounts 2026-01-24"]
@@ -339,7 +339,7 @@ fn duties_appear_when_triggered_and_disappear_when_completed(server: &Server) {
 }
 
 fn a_meeting_that_members_demand_is_due_within_seven_days(server: &Server) {
-    let fixture = Fixture::new(server, "jilin-changchun", "2026-01-10", "2031-01-09");
+    let fixture = Committee::new(server, "jilin-changchun", "2026-01-10", "2031-01-09");
     let draft = |demanded_on: &str| {
         let mut plan = plan(&json!("2026-03-02"));
         plan["demanded_on"] = json!(demanded_on);
@@ -369,8 +369,8 @@ fn a_meeting_that_members_demand_is_due_within_seven_days(server: &Server) {
 }
 
 fn an_expiring_property_contract_creates_a_duty_to_hold_a_vote(server: &Server) {
-    let mut fixture = Fixture::new(server, "beijing", "2026-02-10", "2031-02-09");
-    let post = |fixture: &Fixture<'_>, kind: &str, until: &str, corrects: &Value| {
+    let mut fixture = Committee::new(server, "beijing", "2026-02-10", "2031-02-09");
+    let post = |fixture: &Committee<'_>, kind: &str, until: &str, corrects: &Value| {
         let period = json!({ "from": "2023-12-01", "until": until });
         let entry = json!({
             "kind": kind,
@@ -401,7 +401,7 @@ fn an_expiring_property_contract_creates_a_duty_to_hold_a_vote(server: &Server) 
 }
 
 fn minutes_record_the_discussion_and_distinguish_opposition_from_abstention(server: &Server) {
-    let fixture = Fixture::new(server, "jilin-changchun", "2026-01-10", "2031-01-09");
+    let fixture = Committee::new(server, "jilin-changchun", "2026-01-10", "2031-01-09");
     let chair = &fixture.chair;
     let meeting = fixture.draft("2026-03-01");
     let ids: Vec<Value> = chair.get(&meeting).ok(200)["members"]

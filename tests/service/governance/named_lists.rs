@@ -4,12 +4,10 @@
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
-use crate::builders::attachments::attach;
 use crate::builders::consultations::{
-    ListCommunity, SIGNATURE, counted, id_number, name_of, phone_of, roll, rooms, survey,
+    SIGNATURE, counted, id_number, name_of, phone_of, roll, rooms, survey,
 };
-use crate::builders::evidence::assert_evidence_passes;
-use crate::builders::sms::received_messages;
+use crate::builders::{ListCommunity, assert_evidence_passes, attach, received_messages};
 use crate::stories;
 use crate::support::database::tables;
 use crate::support::pictures::{PAPER, contains};

@@ -3,10 +3,9 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::browser::Browser;
-use crate::builders::issues::{Raised, assign};
-use crate::builders::nominations::{Election, OWNERS, unit};
-use crate::builders::sms::received_messages;
+use crate::builders::issues::assign;
+use crate::builders::nominations::{OWNERS, unit};
+use crate::builders::{Browser, Election, Raised, received_messages};
 use crate::stories;
 use crate::support::server::{Answer, Server};
 use crate::support::wait::wait_for;
@@ -197,10 +196,7 @@ fn an_owner_withdraws_objections_with_an_sms_code(server: &Server) {
 
     let questions = [json!({ "text": "先办哪件？", "options": ["电梯", "停车"] })];
     let draft = json!({ "purpose": "opinion", "title": "先问问大家", "questions": questions });
-    let list = chair.post(&staff_path(&election, "lists"), &draft).ok(201)["id"]
-        .as_str()
-        .unwrap()
-        .to_owned();
+    let list = chair.post(&staff_path(&election, "lists"), &draft).created();
     chair.request("POST", &staff_path(&election, &format!("lists/{list}/publish"))).send().ok(200);
 
     let to_list = owner.raise(&json!({ "list": list, "text": "挡了我家的光" }));

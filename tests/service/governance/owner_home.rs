@@ -2,12 +2,10 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::browser::Browser;
-use crate::builders::consultations::{ListCommunity, id_number, name_of, phone_of};
-use crate::builders::open_polls::Open;
-use crate::builders::papers::Desk;
-use crate::builders::petitions::{self, PetitionCommunity};
-use crate::builders::sms::with_code;
+use crate::builders::consultations::{id_number, name_of, phone_of, publish};
+use crate::builders::{
+    Browser, Desk, ListCommunity, Open, PetitionCommunity, petitions, with_code,
+};
 use crate::stories;
 use crate::support::server::{Answer, Server};
 
@@ -53,12 +51,6 @@ fn sign_in(server: &Server, community: &str, owner: &Value, phone: &str) -> Stri
 
 fn to_unit(room: u32) -> Value {
     json!({ "building": "3", "stair": "1", "room": room.to_string() })
-}
-
-fn publish(community: &ListCommunity<'_>, body: &Value) -> String {
-    let list = community.draft(body);
-    community.step(&list, "publish").ok(200);
-    list
 }
 
 fn publish_survey(community: &ListCommunity<'_>, building: &str) -> String {

@@ -3,10 +3,9 @@
 
 use serde_json::{Value, json};
 
+use crate::builders::PetitionCommunity;
 use crate::builders::consultations::{counted, id_number};
-use crate::builders::petitions::{
-    CHAIRS_PHONE, Opened, PetitionCommunity, name_of, owner, phone_of, roll,
-};
+use crate::builders::petitions::{CHAIRS_PHONE, Opened, name_of, owner, phone_of, roll};
 use crate::stories;
 use crate::support::server::{Person, Server};
 use crate::support::values::merge;

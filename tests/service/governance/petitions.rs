@@ -4,12 +4,10 @@
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
-use crate::builders::clock::wait_days;
 use crate::builders::consultations::counted;
-use crate::builders::petitions::{
-    CHAIRS_PHONE, PetitionCommunity, name_of, owner, phone_of, roll, secret,
-};
-use crate::builders::sms::{is_told_of, list_sms_messages, with_code};
+use crate::builders::petitions::{CHAIRS_PHONE, name_of, owner, phone_of, roll, secret};
+use crate::builders::sms::list_sms_messages;
+use crate::builders::{PetitionCommunity, is_told_of, wait_days, with_code};
 use crate::stories;
 use crate::support::assertions::assert_not_leaked;
 use crate::support::database::{alter, tables};

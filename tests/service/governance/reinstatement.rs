@@ -2,18 +2,17 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::rolls::import_without_ids;
-use crate::builders::tasks::{find_task, list_kinds, read_list};
-use crate::builders::terms::{TermCommunity, current, member, names};
+use crate::builders::terms::{current, member, names};
+use crate::builders::{
+    TermCommunity, create_community, find_task, import_without_ids, list_kinds, read_list,
+};
 use crate::stories;
 use crate::support::server::{PASSWORD, Person, Server};
 
 const MEMBERS: [&str; 6] = ["张三", "李四", "王五", "赵六", "孙七", "周八"];
 
 fn set_up(server: &Server) -> (TermCommunity<'_>, Person<'_>) {
-    let operator = server.operator();
-    let id = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&id, "chair");
+    let (id, chair) = create_community(server);
 
     let mut file = String::from("楼栋,单元,房号,专有面积,权利人姓名\n1,1,201,80,冯十\n");
     for (room, name) in (101..).zip(MEMBERS) {

@@ -3,12 +3,10 @@
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
-use crate::builders::approvals::Working;
-use crate::builders::consultations::ListCommunity;
-use crate::builders::drafts::{Stage, matter};
-use crate::builders::issues::{Raised, assign, leak};
-use crate::builders::notices::{begun, filled, request_freeze};
+use crate::builders::issues::assign;
+use crate::builders::notices::{begun, filled};
 use crate::builders::terms::day;
+use crate::builders::{ListCommunity, Raised, Stage, Working, leak, matter, request_freeze};
 use crate::stories;
 use crate::support::server::{Person, Server};
 

@@ -3,16 +3,10 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::browser::Browser;
-use crate::builders::consultations::{ListCommunity, name_of, phone_of};
+use crate::builders::consultations::{name_of, phone_of, publish};
+use crate::builders::{Browser, ListCommunity};
 use crate::stories;
 use crate::support::server::Server;
-
-fn publish(community: &ListCommunity<'_>, body: &Value) -> String {
-    let list = community.draft(body);
-    community.step(&list, "publish").ok(200);
-    list
-}
 
 fn publish_lift(community: &ListCommunity<'_>) -> String {
     let scope = json!([{ "building": "3" }]);

@@ -2,7 +2,8 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::approvals::{Working, decide, set};
+use crate::builders::Working;
+use crate::builders::approvals::{decide, set};
 use crate::builders::meetings::{plan, record, scan, step};
 use crate::builders::terms::day;
 use crate::stories;

@@ -3,10 +3,9 @@
 
 use serde_json::json;
 
-use crate::builders::approvals::{Working, decide, enter, proposals, set};
-use crate::builders::clock::DAY;
-use crate::builders::offices;
-use crate::builders::terms::{SEVEN, TermCommunity, day, names};
+use crate::builders::approvals::{decide, enter, proposals, set};
+use crate::builders::terms::{day, names};
+use crate::builders::{Community, DAY, SEVEN, TermCommunity, Working, offices};
 use crate::stories;
 use crate::support::server::{PASSWORD, Person, Server, secret};
 
@@ -121,9 +120,7 @@ fn the_subdistrict_office_cannot_dismantle_a_committee_step_by_step(server: &Ser
 }
 
 fn a_supervisor_cannot_replace_a_chair_whose_account_is_not_linked_to_a_seat(server: &Server) {
-    let operator = server.operator();
-    let community_id = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community_id, "chair");
+    let Community { operator, chair, id: community_id, .. } = Community::new(server);
     let supervisor = operator.add_staff(&community_id, "supervisor");
     let helper = chair.add_staff(&community_id, "member");
     let community = TermCommunity::new(server, &chair, &community_id, &SEVEN[..5], &[], 900);
@@ -178,9 +175,7 @@ fn extending_a_term_needs_a_supervisors_approval(server: &Server) {
 }
 
 fn without_a_supervisor_a_term_takes_effect_and_is_marked_unconfirmed(server: &Server) {
-    let operator = server.operator();
-    let community_id = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community_id, "chair");
+    let Community { operator, chair, id: community_id, .. } = Community::new(server);
     let community = TermCommunity::new(server, &chair, &community_id, &SEVEN[..5], &[], 1);
     assert!(community.public("terms/current").contains("\"unconfirmed\":false"));
 

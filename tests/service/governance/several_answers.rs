@@ -3,7 +3,8 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::consultations::{ListCommunity, counted};
+use crate::builders::ListCommunity;
+use crate::builders::consultations::counted;
 use crate::stories;
 use crate::support::server::Server;
 use crate::support::values::merge;

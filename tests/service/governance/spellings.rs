@@ -3,13 +3,14 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::consultations::{ListCommunity, counted, id_number};
-use crate::builders::drafts::{ROLL, Stage, matter};
-use crate::builders::issues::{Raised, assign};
+use crate::builders::consultations::{counted, id_number, publish};
+use crate::builders::drafts::ROLL;
+use crate::builders::issues::assign;
 use crate::builders::meetings::plan;
-use crate::builders::nominations::{Election, form};
-use crate::builders::petitions::PetitionCommunity;
-use crate::builders::sms::with_code;
+use crate::builders::nominations::form;
+use crate::builders::{
+    Election, ListCommunity, PetitionCommunity, Raised, Stage, matter, with_code,
+};
 use crate::stories;
 use crate::support::exports::rows;
 use crate::support::server::{Answer, Server};
@@ -46,11 +47,10 @@ fn get_pass(community: &ListCommunity<'_>, owner: &Value, phone: &str) -> String
 
 fn publish_survey(community: &ListCommunity<'_>, scope: &Value) -> String {
     let questions = [json!({ "text": "先办哪件？", "options": ["电梯", "停车"] })];
-    let list = community.draft(
+    publish(
+        community,
         &json!({ "purpose": "opinion", "title": "问问", "questions": questions, "extent": scope }),
-    );
-    community.step(&list, "publish").ok(200);
-    list
+    )
 }
 
 fn list_items(answer: &Answer) -> Vec<Value> {
@@ -145,10 +145,7 @@ fn a_co_owners_phone_gives_access_only_to_the_shared_flat(server: &Server) {
     let petition = json!({ "owner": wife, "kind": "meeting", "text": "换物业" });
     let proof =
         with_code(server, &community.public("petition-code"), &wife, COUPLES_PHONE, petition);
-    let id = server.post(&community.public("petitions"), &proof).ok(201)["id"]
-        .as_str()
-        .unwrap()
-        .to_owned();
+    let id = server.post(&community.public("petitions"), &proof).created();
 
     let path = community.public(&format!("petitions/{id}"));
     let proof = with_code(

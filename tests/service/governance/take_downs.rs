@@ -4,13 +4,12 @@
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
-use crate::builders::attachments::{attach, pdf};
-use crate::builders::clock::wait_days;
-use crate::builders::consultations::{ListCommunity, name_of, phone_of};
+use crate::builders::consultations::{name_of, phone_of};
 use crate::builders::drafts::DAY;
-use crate::builders::issues::{Raised, assign, leak};
-use crate::builders::sms::with_code;
-use crate::builders::{meetings, terms};
+use crate::builders::issues::assign;
+use crate::builders::{
+    ListCommunity, Raised, attach, leak, meetings, pdf, terms, wait_days, with_code,
+};
 use crate::stories;
 use crate::support::assertions::assert_not_leaked;
 use crate::support::server::{Answer, Person, Server};
@@ -21,13 +20,13 @@ const ACCUSATION: &str = "司马贪了钱，电话13904319876";
 const HIDDEN: [(&str, &str); 2] = [("name", "司马"), ("phone", "13904319876")];
 
 /// A community with an operator and a supervisor.
-struct Fixture<'s> {
+struct Moderators<'s> {
     community: ListCommunity<'s>,
     operator: Person<'s>,
     supervisor: Person<'s>,
 }
 
-impl<'s> Fixture<'s> {
+impl<'s> Moderators<'s> {
     fn new(server: &'s Server) -> Self {
         let community = ListCommunity::new(server);
         let operator = server.operator();
@@ -117,7 +116,7 @@ impl<'s> Fixture<'s> {
 }
 
 fn supervisors_can_read_a_removed_entry_for_three_years_and_during_a_hold(server: &Server) {
-    let mut fixture = Fixture::new(server);
+    let mut fixture = Moderators::new(server);
     let file = fixture.attach("合同");
     let entry = fixture
         .post(&json!({
@@ -193,7 +192,7 @@ fn supervisors_can_read_a_removed_entry_for_three_years_and_during_a_hold(server
 }
 
 fn account_balances_stay_public_after_a_take_down_or_correction(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = Moderators::new(server);
     let file = fixture.attach("明细");
     let accounts = |from: &str, until: &str, balance: u64| {
         json!({ "kind": "accounts", "title": "公共收益", "period": {
@@ -262,7 +261,7 @@ fn survey(title: &str) -> Value {
 }
 
 fn a_result_cannot_be_taken_down_corrected_or_imitated(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = Moderators::new(server);
     fixture.close_survey(&fixture.publish(&survey("先修电梯")).0);
     let result = fixture.newest_entry();
     fixture.take_entry_down(&result["id"]).problem(409, "result_stays");
@@ -295,7 +294,7 @@ fn a_result_cannot_be_taken_down_corrected_or_imitated(server: &Server) {
 }
 
 fn a_notice_of_a_jurisdiction_change_cannot_be_taken_down(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = Moderators::new(server);
     let chair = &fixture.community.chair;
     let path = fixture.community.path("");
     let path = path.trim_end_matches('/');
@@ -310,7 +309,7 @@ fn a_notice_of_a_jurisdiction_change_cannot_be_taken_down(server: &Server) {
 }
 
 fn a_committee_cannot_hide_its_membership_or_its_vote_counts(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = Moderators::new(server);
     let chair = &fixture.community.chair;
     let members = ["赵一", "钱二", "孙三", "李四", "周五"].map(|name| json!({ "name": name }));
     let term = json!({
@@ -361,7 +360,7 @@ fn a_committee_cannot_hide_its_membership_or_its_vote_counts(server: &Server) {
 }
 
 fn taking_down_a_consultation_hides_its_text_and_keeps_its_totals(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = Moderators::new(server);
     let file = fixture.attach("方案");
     let chair = &fixture.community.chair;
     let (list, id) = fixture
@@ -434,7 +433,7 @@ fn taking_down_a_consultation_hides_its_text_and_keeps_its_totals(server: &Serve
 fn a_comment_can_be_taken_down_after_its_authors_data_is_erased(server: &Server) {
     // A comment containing a phone number would not be published.
     let accusation = "司马贪了钱";
-    let mut fixture = Fixture::new(server);
+    let mut fixture = Moderators::new(server);
     let (list, id) = fixture
         .publish(&json!({ "purpose": "comments", "title": "管理规约", "text": "第一条 不养犬" }));
     fixture
@@ -497,7 +496,7 @@ fn a_comment_can_be_taken_down_after_its_authors_data_is_erased(server: &Server)
 }
 
 fn taking_down_a_petition_does_not_involve_the_committee(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = Moderators::new(server);
     let owner =
         json!({ "unit": { "building": "3", "stair": "1", "room": "101" }, "name": name_of(101) });
     let request = json!({ "kind": "meeting", "text": ACCUSATION, "owner": owner });
@@ -561,7 +560,7 @@ fn taking_down_a_petition_does_not_involve_the_committee(server: &Server) {
 }
 
 fn an_issue_retains_its_original_due_date_and_earlier_text(server: &Server) {
-    let mut fixture = Fixture::new(server);
+    let mut fixture = Moderators::new(server);
     let issue = Raised::new(server, &fixture.community.id, &leak());
     let first = assign(&fixture.community.chair, &issue, "owners_committee").ok(200);
     assert!(first.get("first_due").is_none() && first.get("summary_replaced").is_none(), "{first}");
@@ -612,7 +611,7 @@ fn the_preview_of_an_entry_points_out_phone_numbers(server: &Server) {
 }
 
 fn undoing_a_take_down_restores_the_entry_and_is_shown_publicly(server: &Server) {
-    let mut fixture = Fixture::new(server);
+    let mut fixture = Moderators::new(server);
     let file = fixture.attach("明细");
     let chair = &fixture.community.chair;
     let posted = fixture
@@ -668,7 +667,7 @@ fn undoing_a_take_down_restores_the_entry_and_is_shown_publicly(server: &Server)
 }
 
 fn staff_who_can_undo_a_take_down_can_preview_the_removed_text(server: &Server) {
-    let mut fixture = Fixture::new(server);
+    let mut fixture = Moderators::new(server);
     let file = fixture.attach("明细");
     let chair = &fixture.community.chair;
     let posted = fixture
@@ -680,7 +679,7 @@ fn staff_who_can_undo_a_take_down_can_preview_the_removed_text(server: &Server) 
         }))
         .ok(201);
 
-    let list_rows = |fixture: &Fixture<'_>| {
+    let list_rows = |fixture: &Moderators<'_>| {
         let items =
             fixture.supervisor.get(&fixture.community.path("take-downs")).ok(200)["items"].take();
         let summarize =

@@ -3,12 +3,13 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::clock::DAY;
-use crate::builders::open_polls::Open;
-use crate::builders::polls::{Announced, later, step};
-use crate::builders::rolls::{number, roll};
-use crate::builders::rulings;
-use crate::builders::terms::{SEVEN, TermCommunity, current, day, file, member, names};
+use crate::builders::polls::step;
+use crate::builders::rolls::number;
+use crate::builders::terms::{current, day, file, member, names};
+use crate::builders::{
+    Announced, Community, CommunityBuilder, DAY, Open, SEVEN, TermCommunity, create_community,
+    later, matter, roll, rulings,
+};
 use crate::stories;
 use crate::support::pictures::PAPER;
 use crate::support::server::{PASSWORD, Person, Server, secret};
@@ -21,9 +22,7 @@ fn duties(term: &Value) -> Vec<&str> {
 }
 
 fn staff_access_follows_the_handover_and_later_membership_changes(server: &Server) {
-    let operator = server.operator();
-    let community_id = operator.create_community("湖光小区");
-    let leader = operator.add_staff(&community_id, "chair");
+    let (community_id, leader) = create_community(server);
     let helper = leader.add_staff(&community_id, "member");
     let teller = leader.add_staff(&community_id, "teller");
     leader.import_roll(&community_id, file(&[]).as_bytes());
@@ -214,9 +213,7 @@ fn staff_access_follows_the_handover_and_later_membership_changes(server: &Serve
 }
 
 fn a_member_cannot_manage_their_own_recall_and_loses_the_seat_if_it_passes(server: &Server) {
-    let operator = server.operator();
-    let community_id = operator.create_community("湖光小区");
-    let leader = operator.add_staff(&community_id, "chair");
+    let Community { operator, chair: leader, id: community_id, .. } = Community::new(server);
     let supervisor = operator.add_staff(&community_id, "supervisor");
     let version = leader.import_roll(&community_id, roll(3).as_bytes())["id"].clone();
     let community = TermCommunity::new(server, &leader, &community_id, &SEVEN[..5], &[], 1000);
@@ -336,10 +333,7 @@ fn a_member_cannot_manage_their_own_recall_and_loses_the_seat_if_it_passes(serve
     let mut poll = Announced { chair, community: community_id.clone(), poll: id, path, waited: 0 };
     poll.step("publish-roll", &json!({ "roll_version": version }));
     poll.wait(server, 13 * DAY);
-    poll.step(
-        "announce",
-        &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }),
-    );
+    poll.announce();
 
     let mut open = Open::of(server, poll);
     let teller = open.poll.appoints("teller");
@@ -347,9 +341,7 @@ fn a_member_cannot_manage_their_own_recall_and_loses_the_seat_if_it_passes(serve
         open.votes(&teller, voter, 0, 1);
     }
 
-    open.ends(None);
-    open.opens();
-    open.step("publish-result").ok(200);
+    open.count_and_publish();
     assert_eq!(
         names(&current(&open.poll.chair, &community_id), "sitting").len(),
         5,
@@ -395,17 +387,15 @@ fn a_member_cannot_manage_their_own_recall_and_loses_the_seat_if_it_passes(serve
 fn major_matters_need_a_reason_during_re_election_and_are_refused_after_the_term_ends(
     server: &Server,
 ) {
-    let operator = server.operator();
-    let community_id = operator.create_community_with_rules("湖光小区", "shanghai");
-    let chair = operator.add_staff(&community_id, "chair");
+    let Community { operator, chair, id: community_id, .. } =
+        CommunityBuilder::new(server).place("shanghai").build();
     let supervisor = operator.add_staff(&community_id, "supervisor");
     let version =
         json!({ "roll_version": chair.import_roll(&community_id, file(&[]).as_bytes())["id"] });
     let community = TermCommunity::new(server, &chair, &community_id, &SEVEN[..6], &[], 20);
 
     let [first, second] = ["续聘", "再议续聘"].map(|title| {
-        let item =
-            json!({ "type": "matter", "subject": "property_company", "title": "是否续聘绿园物业" });
+        let item = matter("是否续聘绿园物业");
         let body = json!({ "title": title, "convener": "owners_committee", "items": [item] });
         format!(
             "{}/polls/{}",
@@ -477,9 +467,7 @@ fn major_matters_need_a_reason_during_re_election_and_are_refused_after_the_term
 }
 
 fn two_polls_of_one_kind_in_a_year_get_different_titles(server: &Server) {
-    let operator = server.operator();
-    let community_id = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community_id, "chair");
+    let (community_id, chair) = create_community(server);
     let community = TermCommunity::new(server, &chair, &community_id, &SEVEN, &[], 1000);
 
     let [first, second] = ["李四", "赵六"].map(|name| {

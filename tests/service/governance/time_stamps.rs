@@ -4,7 +4,7 @@ use std::io::{Cursor, Read as _};
 
 use serde_json::{Value, json};
 
-use crate::builders::consultations::ListCommunity;
+use crate::builders::ListCommunity;
 use crate::support::cluster::Database;
 use crate::support::operator::{find_commands, find_doctors_line};
 use crate::support::server::{PASSWORD, Server, program};

@@ -3,15 +3,13 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::browser::Browser;
-use crate::builders::consultations::{ListCommunity, id_number, name_of, phone_of};
-use crate::builders::evidence::assert_evidence_passes;
+use crate::builders::consultations::{id_number, name_of, phone_of};
 use crate::builders::identity_checks::{announce, owner};
-use crate::builders::issues::leak;
-use crate::builders::nominations::{Election, form, unit};
-use crate::builders::open_polls::Open;
-use crate::builders::rolls::import_without_ids;
-use crate::builders::sms::with_code;
+use crate::builders::nominations::{form, unit};
+use crate::builders::{
+    Browser, Election, ListCommunity, Open, assert_evidence_passes, create_community,
+    import_without_ids, leak, with_code,
+};
 use crate::stories;
 use crate::support::server::{Answer, Person, Server};
 use crate::support::wait::wait_for;
@@ -76,9 +74,7 @@ fn a_checked_owner_keeps_her_issues_when_her_id_number_is_added(server: &Server)
     let name = name_of(101);
     let columns = "楼栋,单元,房号,专有面积,权利人姓名";
     let row = format!("3,1,101,80.00,{name}");
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     import_without_ids(&chair, &community, format!("{columns}\n{row}\n").as_bytes());
 
     let phone = Browser::new(server, &community);
@@ -204,7 +200,7 @@ fn a_checked_owner_starts_a_petition_that_no_witness_can_take_over(server: &Serv
     let pass = supervisor.check(&phone, &who);
     start(&phone.resume()).problem(403, "owner_code_needed");
     start(&community.pass("3", 103, 103)).problem(403, "owner_code_needed");
-    let id = start(&pass).ok(201)["id"].as_str().unwrap().to_owned();
+    let id = start(&pass).created();
 
     let signature = community.public(&format!("petitions/{id}/signature"));
     get(server, &signature, &pass).problem(401, "owner_pass_ended");

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 use yepiao::api::Rates;
 
-use crate::builders::claims::{Held, of, sign_in, submit};
-use crate::builders::nominations::Election;
+use crate::builders::claims::{of, sign_in, submit};
+use crate::builders::{Election, Held, create_community, matter};
 use crate::stories;
 use crate::support::pictures::{GPS, PAPER, contains, photo};
 use crate::support::races::race_with_lock;
@@ -16,9 +16,7 @@ const ROLL: &str = "楼栋,单元,房号,专有面积,权利人姓名,证件号�
     1,1,101,89.56,张三,990104194702218134,13904317788\n1,1,102,70.10,李四,990104196705178472,\n";
 
 fn a_claim_with_attachments_can_be_rejected_with_a_reason(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let claims = format!("/api/v1/communities/{community}/claims");
 
     let claimant = submit(server, &community, &of("3号楼2单元501室", "王小明", "139 0431 0001"));
@@ -107,10 +105,8 @@ fn a_claim_with_attachments_can_be_rejected_with_a_reason(server: &Server) {
 }
 
 fn confirming_a_claim_creates_a_new_roll_version(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
-    let first = chair.import_roll(&community, ROLL.as_bytes())["id"].as_str().unwrap().to_owned();
+    let (community, chair) = create_community(server);
+    let first = chair.import_version(&community, ROLL);
     let claims = format!("/api/v1/communities/{community}/claims");
     let versions = format!("/api/v1/communities/{community}/roll/versions");
 
@@ -214,14 +210,11 @@ fn confirming_a_claim_creates_a_new_roll_version(server: &Server) {
 }
 
 fn a_claim_confirmed_after_the_announcement_waits_for_a_second_review(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let version = chair.import_roll(&community, ROLL.as_bytes())["id"].clone();
 
     let polls = format!("/api/v1/communities/{community}/polls");
-    let item =
-        json!({ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" });
+    let item = matter("是否选聘绿园物业");
     let made = chair.post(&polls, &json!({ "title": "业主大会", "items": [item] })).ok(201);
     let path = format!("{polls}/{}", made["id"].as_str().unwrap());
     let step = |step: &str, body: Value| {
@@ -280,9 +273,7 @@ fn a_claim_confirmed_after_the_announcement_waits_for_a_second_review(server: &S
 }
 
 fn concurrent_confirmations_do_not_overwrite_each_other(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let mut base = chair.import_roll(&community, ROLL.as_bytes())["id"].clone();
 
     let names = ["赵大", "钱二", "孙三", "周四", "吴五", "郑六", "冯七", "陈八"];
@@ -314,9 +305,7 @@ fn concurrent_confirmations_do_not_overwrite_each_other(server: &Server) {
 }
 
 fn an_import_does_not_silently_undo_a_claim_confirmed_after_its_upload(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let base = chair.import_roll(&community, ROLL.as_bytes())["id"].clone();
     let import = chair.upload_roll(&community, ROLL.replace("70.10", "70.20").as_bytes());
     assert_eq!(chair.get(&import).ok(200)["base"], base);
@@ -362,9 +351,7 @@ fn an_import_does_not_silently_undo_a_claim_confirmed_after_its_upload(server: &
 }
 
 fn claim_responses_do_not_reveal_who_is_on_the_roll(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     chair.import_roll(&community, ROLL.as_bytes());
 
     let path = format!("/api/v1/public/communities/{community}/claims");
@@ -401,9 +388,7 @@ fn claim_responses_do_not_reveal_who_is_on_the_roll(server: &Server) {
 }
 
 fn withdrawing_a_claim_erases_its_details_and_files(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let claimant = submit(server, &community, &of("3-2-501", "王小明", "13904310001"));
 
     let mut stored: Vec<Value> =
@@ -554,9 +539,7 @@ fn confirm_newest(chair: &Person<'_>, community: &str, mut decision: Value) -> V
 #[test]
 fn an_owner_without_a_mainland_mobile_registers_and_gets_no_sms() {
     let server = Server::spawn_with(None, &["--sms-templates", "3", "--sms-signature", "湖光社区"]);
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(&server);
     chair.import_roll(&community, ROLL.as_bytes());
     let count_notices = || {
         let listed = chair.get(&format!("/api/v1/communities/{community}/messages")).ok(200);
@@ -711,14 +694,9 @@ fn a_concurrent_upload_does_not_prevent_withdrawing_a_claim() {
 #[ignore = "needs PostgreSQL"]
 fn an_attachment_removed_while_being_read_is_not_found() {
     let server = Server::on_postgres();
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(&server);
     let claimant = submit(&server, &community, &of("3-2-501", "王小明", "13904310001"));
-    let file = claimant.attaches(&server, "application/pdf", PAPER.as_bytes()).ok(201)["id"]
-        .as_str()
-        .unwrap()
-        .to_owned();
+    let file = claimant.attaches(&server, "application/pdf", PAPER.as_bytes()).created();
 
     let claims = format!("/api/v1/communities/{community}/claims");
     let claim = chair.get(&claims).ok(200)["items"][0]["id"].as_str().unwrap().to_owned();

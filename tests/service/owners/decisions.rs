@@ -3,8 +3,8 @@
 use serde_json::{Value, json};
 
 use crate::builders::claims::{of, submit};
-use crate::builders::nominations::{Election, form};
-use crate::builders::sms::{is_told_of, received_messages};
+use crate::builders::nominations::form;
+use crate::builders::{Election, is_told_of, received_messages};
 use crate::support::server::Server;
 
 /// Decides two nominations, two registrations and three objections. Returns the templates of all

@@ -2,6 +2,7 @@
 
 use serde_json::{Value, json};
 
+use crate::builders::create_community;
 use crate::builders::rolls::ZHANG;
 use crate::stories;
 use crate::support::server::{Answer, Person, Server};
@@ -27,12 +28,6 @@ fn rows() -> Value {
     ])
 }
 
-fn set_up(server: &Server) -> (Person<'_>, String) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    (operator.add_staff(&community, "chair"), community)
-}
-
 fn send(chair: &Person<'_>, community: &str, rows: &Value) -> Answer {
     let path = format!("/api/v1/communities/{community}/roll/import-rows");
     chair.post(&path, &json!({ "rows": rows }))
@@ -45,7 +40,7 @@ fn apply_import(chair: &Person<'_>, import: &Answer) -> Answer {
 }
 
 fn json_rows_give_the_same_roll_as_a_spreadsheet(server: &Server) {
-    let (chair, community) = set_up(server);
+    let (community, chair) = create_community(server);
     chair.import_roll(&community, CSV.as_bytes());
 
     // A column mapping saved for spreadsheets must not apply to JSON.
@@ -63,7 +58,7 @@ fn json_rows_give_the_same_roll_as_a_spreadsheet(server: &Server) {
 }
 
 fn json_row_with_a_mistyped_id_number_needs_review(server: &Server) {
-    let (chair, community) = set_up(server);
+    let (community, chair) = create_community(server);
     let mut rows = rows();
     rows[2]["id_number"] = json!("990104197812168831");
 
@@ -79,7 +74,7 @@ fn json_row_with_a_mistyped_id_number_needs_review(server: &Server) {
 }
 
 fn invalid_json_row_is_reported_without_its_values(server: &Server) {
-    let (chair, community) = set_up(server);
+    let (community, chair) = create_community(server);
 
     for (field, value) in
         [("area_centi_m2", json!(89.05)), ("building", json!(" ")), ("use", json!(ZHANG))]
@@ -98,7 +93,7 @@ fn invalid_json_row_is_reported_without_its_values(server: &Server) {
 #[test]
 fn json_rows_have_the_same_row_limit_as_a_spreadsheet() {
     let server = Server::on_sqlite();
-    let (chair, community) = set_up(&server);
+    let (community, chair) = create_community(&server);
     let roll = format!("/api/v1/communities/{community}/roll");
     let row = r#"{"building":"1","room":"1","area_centi_m2":1,"name":"a"}"#;
     let rows = format!(r#"{{"rows":[{}]}}"#, vec![row; 100_000].join(","));

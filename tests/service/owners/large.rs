@@ -6,8 +6,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use diesel::connection::SimpleConnection as _;
 use serde_json::{Value, json};
 
-use crate::builders::polls::Announced;
-use crate::builders::rolls::large_roll;
+use crate::builders::{Announced, Community, agenda, create_community, large_roll};
 use crate::stories;
 use crate::support::database::execute;
 use crate::support::server::{PASSWORD, Person, Server};
@@ -26,9 +25,7 @@ fn count_flats(person: &Person<'_>, community: &str) -> u64 {
 }
 
 fn a_large_roll_is_imported_atomically(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { operator, chair, id: community, .. } = Community::new(server);
     let member = operator.add_staff(&community, "member");
     chair.import_roll(&community, large_roll(10).as_bytes());
     let import = chair.upload_roll(&community, large_roll(3000).as_bytes());
@@ -74,9 +71,7 @@ fn a_large_roll_is_imported_atomically(server: &Server) {
 }
 
 fn a_partly_written_roll_is_rolled_back(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let before = chair.import_roll(&community, large_roll(300).as_bytes());
 
     // Simulate a power cut by leaving an incomplete version that removes some flats and adds one.
@@ -115,8 +110,7 @@ fn a_partly_written_roll_is_rolled_back(server: &Server) {
 }
 
 fn a_large_voter_list_is_frozen_in_one_request(server: &Server) {
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items = agenda();
     let poll = Announced::asking(server, &large_roll(1500), &items);
 
     let made = json!({ "made_by": "authority" });
@@ -183,15 +177,12 @@ fn a_request_that_times_out_on_the_database_gets_retry_after() {
 #[ignore = "needs a release build; tests scale"]
 fn publishing_the_roll_fails_when_there_are_too_many_voters_for_a_record() {
     let server = Server::spawn_with(None, &["--log", "warn"]);
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(&server);
 
     // Five flats have four owners.
     let version = chair.import_roll(&community, large_roll(62_505).as_bytes())["id"].clone();
     let polls = format!("/api/v1/communities/{community}/polls");
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items = agenda();
     let poll = chair.post(&polls, &json!({ "title": "业主大会", "items": items })).ok(201);
 
     let step =

@@ -2,17 +2,17 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::drafts::{Stage, matter};
 use crate::builders::nominations::id_number;
 use crate::builders::notices::begun;
-use crate::builders::rolls::{answer_first_question, import_without_ids, list_questions};
+use crate::builders::rolls::{answer_first_question, list_questions};
+use crate::builders::{Stage, create_community, import_without_ids, matter};
 use crate::stories;
 use crate::support::server::{Answer, Server};
 
 /// A community with a draft poll.
-struct Fixture<'s>(Stage<'s>);
+struct DraftPoll<'s>(Stage<'s>);
 
-impl<'s> Fixture<'s> {
+impl<'s> DraftPoll<'s> {
     fn new(server: &'s Server, rows: &[&str]) -> Self {
         let fixture = Self(Stage::new(server, &[matter("是否续聘物业")]));
         fixture.import(rows);
@@ -81,7 +81,7 @@ fn unresolved_namesakes_only_cause_a_warning_and_decisions_are_logged_and_publis
         "106,不详,,",
         "107,待春华,,",
     ];
-    let fixture = Fixture::new(server, &rows);
+    let fixture = DraftPoll::new(server, &rows);
     let stage = &fixture.0;
     assert!(fixture.has_warning());
     assert!(fixture.get("tasks").to_string().contains("核对 2 组同名业主"));
@@ -120,7 +120,7 @@ fn unresolved_namesakes_only_cause_a_warning_and_decisions_are_logged_and_publis
 
 fn namesake_decisions_survive_imports_until_a_new_namesake_appears(server: &Server) {
     let rows = ["101,王建国,,13900000001", "102,王建国,,", "103,王建国,,"];
-    let fixture = Fixture::new(server, &rows);
+    let fixture = DraftPoll::new(server, &rows);
     let merged = fixture.merge(&json!([[0, 1]])).ok(200);
     assert_eq!(merged["version"], fixture.import(&rows), "the same file changes nothing");
 
@@ -140,7 +140,7 @@ fn namesake_decisions_survive_imports_until_a_new_namesake_appears(server: &Serv
 }
 
 fn undoing_a_merge_restores_each_owners_name_and_phone(server: &Server) {
-    let fixture = Fixture::new(server, &["101,陈国华,,13900000001", "102,陳國華,,"]);
+    let fixture = DraftPoll::new(server, &["101,陈国华,,13900000001", "102,陳國華,,"]);
     fixture.answer("same").ok(200);
     assert_eq!(fixture.count_voters(), 1);
     fixture.answer("different").problem(409, "namesakes_answered");
@@ -159,7 +159,7 @@ fn undoing_a_merge_restores_each_owners_name_and_phone(server: &Server) {
 
 fn a_merge_can_include_only_one_id_number(server: &Server) {
     let [first, second] = [1, 2].map(|n| format!("10{n},王建国,{},", id_number(n)));
-    let fixture = Fixture::new(server, &[&first, &second]);
+    let fixture = DraftPoll::new(server, &[&first, &second]);
     assert!(fixture.questions().is_empty());
 
     let base = fixture.import(&[&first, &second, "103,王建国,,"]);
@@ -182,7 +182,7 @@ fn a_merge_can_include_only_one_id_number(server: &Server) {
 fn many_owners_with_the_same_name_raise_a_single_question() {
     let server = Server::on_sqlite();
     let rows: Vec<String> = (101..401).map(|room| format!("{room},张伟,,")).collect();
-    let fixture = Fixture::new(&server, &rows.iter().map(String::as_str).collect::<Vec<_>>());
+    let fixture = DraftPoll::new(&server, &rows.iter().map(String::as_str).collect::<Vec<_>>());
     assert_eq!(fixture.questions().len(), 1);
 
     fixture.merge(&json!([[0, 299], [5, 6, 7]])).ok(200);
@@ -222,9 +222,7 @@ fn build_large_roll(flats: usize) -> String {
 fn finding_namesakes_in_ten_times_the_flats_costs_at_most_twelve_times_as_much() {
     let [small, large] = [3000, 30_000].map(|flats| {
         let server = Server::spawn_with(None, &["--log", "warn"]);
-        let operator = server.operator();
-        let id = operator.create_community("湖光小区");
-        let chair = operator.add_staff(&id, "chair");
+        let (id, chair) = create_community(&server);
         let community = format!("/api/v1/communities/{id}");
         import_without_ids(&chair, &id, build_large_roll(flats).as_bytes());
 

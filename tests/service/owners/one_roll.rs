@@ -3,9 +3,9 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::drafts::matter;
-use crate::builders::nominations::{Election, Nominee, form, id_number, next_code, roll};
-use crate::builders::notices::{begun, filled, request_freeze, seen};
+use crate::builders::nominations::{form, id_number, roll};
+use crate::builders::notices::{begun, filled, seen};
+use crate::builders::{Election, Nominee, matter, next_code, request_freeze};
 use crate::stories;
 use crate::support::server::{Answer, PASSWORD, Server};
 use crate::support::values::escaped;

@@ -3,9 +3,8 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::claims::{Held, confirm_phone_change, of, public_path, sign_in, submit};
-use crate::builders::nominations::Election;
-use crate::builders::sms::with_code;
+use crate::builders::claims::{confirm_phone_change, of, public_path, sign_in, submit};
+use crate::builders::{Election, Held, with_code};
 use crate::stories;
 use crate::support::database::execute;
 use crate::support::pictures::PAPER;

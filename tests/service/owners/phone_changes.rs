@@ -5,11 +5,14 @@ use serde_json::{Value, json};
 
 use crate::builders::claims::{of, submit};
 use crate::builders::consultations::id_number;
-use crate::builders::nominations::{self, Election, Nominee, form, with_check_digit};
-use crate::builders::polls::Announced;
-use crate::builders::sms::{is_told_of, received_messages, with_code};
+use crate::builders::nominations::{self, form};
+use crate::builders::surveys::OpenSurvey;
+use crate::builders::{
+    Announced, Election, Nominee, agenda, is_told_of, received_messages, with_check_digit,
+    with_code,
+};
 use crate::stories;
-use crate::support::server::{Answer, Person, Server};
+use crate::support::server::{Person, Server};
 use crate::support::values::merge;
 use crate::support::wait::wait_for;
 
@@ -55,46 +58,7 @@ fn correct(person: &Person<'_>, community: &str, room: u32, owner: &Value) {
     person.post(&format!("{}/correct", find_unit(person, community, room)), &body).ok(200);
 }
 
-/// A community with six flats and a published survey for testing owner tokens.
-struct Fixture<'s> {
-    server: &'s Server,
-    chair: Person<'s>,
-    community: String,
-    first_version: String,
-    list: String,
-}
-
-impl<'s> Fixture<'s> {
-    fn new(server: &'s Server) -> Self {
-        server.wait_until(12);
-        let operator = server.operator();
-        let community = operator.create_community_with_rules("湖光小区", "national");
-        let chair = operator.add_staff(&community, "chair");
-        let first_version = chair.import_roll(&community, roll(phone_of).as_bytes())["id"]
-            .as_str()
-            .unwrap()
-            .to_owned();
-        let lists = format!("/api/v1/communities/{community}/lists");
-        let questions = [json!({ "text": "先办哪件？", "options": ["电梯", "停车"] })];
-        let draft = chair
-            .post(
-                &lists,
-                &json!({ "purpose": "opinion", "title": "先问问大家", "questions": questions }),
-            )
-            .ok(201);
-        let list = draft["id"].as_str().unwrap().to_owned();
-        chair.request("POST", &format!("{lists}/{list}/publish")).send().ok(200);
-        Self { server, chair, community, first_version, list }
-    }
-
-    fn path(&self, rest: &str) -> String {
-        format!("/api/v1/communities/{}/{rest}", self.community)
-    }
-
-    fn public(&self, rest: &str) -> String {
-        format!("/api/v1/public/communities/{}/{rest}", self.community)
-    }
-
+impl OpenSurvey<'_> {
     /// Returns the owner's flat and name together with a code sent to `phone`.
     fn prove(&self, room: u32, phone: &str) -> Value {
         // An owner gets at most one code a minute, even if the phone number changes.
@@ -107,13 +71,6 @@ impl<'s> Fixture<'s> {
             .as_str()
             .unwrap()
             .to_owned()
-    }
-
-    fn read_own_response(&self, pass: &str) -> Answer {
-        self.server
-            .request("GET", &self.public(&format!("lists/{}/own", self.list)))
-            .header("Yepiao-Secret", pass)
-            .send()
     }
 
     fn correct(&self, room: u32, more: &Value) {
@@ -167,7 +124,7 @@ impl<'s> Fixture<'s> {
 }
 
 fn every_kind_of_phone_change_is_logged_and_revokes_the_owner_token(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = OpenSurvey::new(server, &roll(phone_of));
     let passes = ROOMS.map(|room| fixture.pass(room, &phone_of(room)));
     let list_revoked = || {
         ROOMS
@@ -242,7 +199,7 @@ fn every_kind_of_phone_change_is_logged_and_revokes_the_owner_token(server: &Ser
 }
 
 fn a_code_is_valid_only_while_its_phone_number_is_on_the_roll(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = OpenSurvey::new(server, &roll(phone_of));
     fixture.correct(101, &json!({ "phone": MEMBERS_PHONE }));
     let proof = fixture.prove(101, MEMBERS_PHONE);
     fixture.correct(101, &json!({ "phone": phone_of(101) }));
@@ -250,7 +207,7 @@ fn a_code_is_valid_only_while_its_phone_number_is_on_the_roll(server: &Server) {
 }
 
 fn removing_a_flat_or_changing_an_id_number_does_not_hide_a_phone_change(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = OpenSurvey::new(server, &roll(phone_of));
     let leave_out = |room| {
         let body = json!({ "reason": "重复登记", "leave_out": true });
         fixture
@@ -292,7 +249,7 @@ fn removing_a_flat_or_changing_an_id_number_does_not_hide_a_phone_change(server:
 }
 
 fn a_roll_change_preview_counts_invalidated_responses_and_changed_phones(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = OpenSurvey::new(server, &roll(phone_of));
     for room in [101, 106] {
         let request =
             server.request("POST", &fixture.public(&format!("lists/{}/own", fixture.list)));
@@ -356,7 +313,7 @@ fn a_roll_change_preview_counts_invalidated_responses_and_changed_phones(server:
 }
 
 fn a_former_owner_can_get_a_token_but_cannot_respond(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = OpenSurvey::new(server, &roll(phone_of));
     fixture.correct(101, &json!({ "name": "司马青", "phone": MEMBERS_PHONE }));
     let body = json!({ "reason": "重复登记", "leave_out": true });
     fixture
@@ -376,7 +333,7 @@ fn a_former_owner_can_get_a_token_but_cannot_respond(server: &Server) {
 }
 
 fn staff_cannot_infer_a_petition_code_from_the_times_of_other_codes(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = OpenSurvey::new(server, &roll(phone_of));
     with_code(server, &fixture.public("petition-code"), &owner(101), &phone_of(101), json!({}));
     for room in [101, 102] {
         server.post(&fixture.public("owner/code"), &owner(room)).ok(202);
@@ -406,10 +363,7 @@ fn reviewers_see_when_a_nominee_was_verified_with_a_changed_phone_number(server:
     server.post(&election.public("nominations"), &proof).problem(422, "code_wrong");
 
     change(MEMBERS_PHONE);
-    let forged = server.post(&election.public("nominations"), &proof).ok(201)["id"]
-        .as_str()
-        .unwrap()
-        .to_owned();
+    let forged = server.post(&election.public("nominations"), &proof).created();
 
     let is_marked = |id: &str| {
         let looked = election
@@ -528,8 +482,7 @@ fn a_registration_forged_by_staff_does_not_displace_the_real_owner(server: &Serv
 }
 
 fn a_poll_publishes_how_many_eligible_voters_have_a_changed_phone_number(server: &Server) {
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items = agenda();
     let poll = Announced::asking(server, &roll(phone_of), &items);
     let change = |room, phone: &str| {
         correct(
@@ -541,13 +494,7 @@ fn a_poll_publishes_how_many_eligible_voters_have_a_changed_phone_number(server:
     };
 
     change(101, MEMBERS_PHONE);
-    let frozen = poll
-        .chair
-        .post(
-            &format!("{}/voters", poll.path),
-            &json!({ "made_by": "service", "because": "业主同意" }),
-        )
-        .ok(201);
+    let frozen = poll.create_voters("业主同意");
 
     // Later changes affect neither the frozen list nor its count of changed numbers.
     change(101, &phone_of(101));
@@ -585,7 +532,7 @@ fn serve_with_templates(set: &str) -> Server {
 fn the_old_phone_number_is_notified_once_a_day_and_only_with_template_set_4() {
     for (set, quota, notices) in [("3", 0, 0), ("4", 200, 3)] {
         let server = serve_with_templates(set);
-        let fixture = Fixture::new(&server);
+        let fixture = OpenSurvey::new(&server, &roll(phone_of));
         assert_eq!(
             server.get("/api/v1/public/service").ok(200)["sms"]["phone_change_notices"],
             quota
@@ -616,7 +563,7 @@ fn the_old_phone_number_is_notified_once_a_day_and_only_with_template_set_4() {
 #[ignore = "tests scale"]
 fn bulk_phone_change_notifications_are_capped_without_blocking_individual_ones() {
     let server = serve_with_templates("4");
-    let fixture = Fixture::new(&server);
+    let fixture = OpenSurvey::new(&server, &roll(phone_of));
     let take = |prefix: &str| {
         let row = |serial: u32| {
             format!(

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::rolls::import_without_ids;
+use crate::builders::{create_community, import_without_ids};
 use crate::stories;
 use crate::support::server::{Person, Server};
 
@@ -23,9 +23,7 @@ struct Import<'s> {
 impl<'s> Import<'s> {
     /// Uploads a file and confirms that it has no ID numbers.
     fn start(server: &'s Server, query: &str, file: &str) -> Self {
-        let operator = server.operator();
-        let id = operator.create_community("湖光小区");
-        let chair = operator.add_staff(&id, "chair");
+        let (id, chair) = create_community(server);
         let community = format!("/api/v1/communities/{id}");
 
         let request = chair.request("POST", &format!("{community}/roll/imports{query}"));
@@ -134,9 +132,7 @@ fn one_file_without_id_numbers_gives_fifty_thousand_voters() {
 fn importing_ten_times_the_rows_costs_at_most_thirteen_times_as_much() {
     let [small, large] = [5000, 50_000].map(|rows| {
         let server = Server::spawn_with(None, &["--log", "warn"]);
-        let operator = server.operator();
-        let community = operator.create_community("湖光小区");
-        let chair = operator.add_staff(&community, "chair");
+        let (community, chair) = create_community(&server);
 
         let before = server.total_cpu_time();
         import_without_ids(&chair, &community, build_roll_without_ids(rows).as_bytes());

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
-use crate::builders::nominations::with_check_digit;
+use crate::builders::with_check_digit;
 use crate::stories;
 use crate::support::server::{Answer, Person, Server};
 
@@ -126,7 +126,7 @@ impl<'s> ImportReview<'s> {
         let answer = self.send(path, body);
         assert_eq!(answer.status, 201, "{body}: {}", answer.text);
         self.etag = answer.etag();
-        answer.ok(201)["id"].as_str().unwrap().to_owned()
+        answer.created()
     }
 
     #[track_caller]

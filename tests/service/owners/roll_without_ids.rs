@@ -2,6 +2,7 @@
 
 use serde_json::{Value, json};
 
+use crate::builders::create_community;
 use crate::builders::nominations::id_number;
 use crate::stories;
 use crate::support::server::{Person, Server};
@@ -16,9 +17,7 @@ struct Estate<'s> {
 
 impl<'s> Estate<'s> {
     fn new(server: &'s Server) -> Self {
-        let operator = server.operator();
-        let id = operator.create_community("湖光小区");
-        let chair = operator.add_staff(&id, "chair");
+        let (id, chair) = create_community(server);
         Self { chair, imports: format!("/api/v1/communities/{id}/roll/imports") }
     }
 

@@ -2,7 +2,8 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::rolls::{OVERLAPPING, ZHANG};
+use crate::builders::rolls::ZHANG;
+use crate::builders::{Community, OVERLAPPING, create_community};
 use crate::stories;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
 
@@ -70,9 +71,7 @@ fn decide(person: &Person<'_>, import: &str, etag: &str, decision: &Value) -> An
 
 fn a_messy_file_matches_the_clean_roll_after_review(server: &Server) {
     let expected: Value = serde_json::from_slice(&sample("expected.json")).unwrap();
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
 
     let import = chair.upload_roll(&community, &sample("roll-dirty.xlsx"));
     let shown = chair.get(&import);
@@ -172,9 +171,7 @@ fn a_messy_file_matches_the_clean_roll_after_review(server: &Server) {
 }
 
 fn concurrent_reviewers_do_not_overwrite_each_other(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { operator, chair, id: community, .. } = Community::new(server);
     let member = operator.add_staff(&community, "member");
 
     let rows = [
@@ -263,9 +260,7 @@ fn concurrent_reviewers_do_not_overwrite_each_other(server: &Server) {
 }
 
 fn concurrent_imports_must_each_acknowledge_the_previous_version(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
 
     let imports: Vec<String> = (1..5)
         .map(|n| {
@@ -304,9 +299,7 @@ fn concurrent_imports_must_each_acknowledge_the_previous_version(server: &Server
 }
 
 fn a_roll_version_shows_its_changes_without_id_numbers(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
 
     let old = csv(&[
         ["1", "1", "101", "50", "张三", ZHANG],
@@ -392,9 +385,7 @@ fn a_roll_version_shows_its_changes_without_id_numbers(server: &Server) {
 }
 
 fn overlapping_voters_remain_separate_after_review(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { operator, chair, id: community, .. } = Community::new(server);
     let supervisor = operator.add_staff(&community, "supervisor");
 
     let version = chair.import_roll(&community, OVERLAPPING.as_bytes());
@@ -431,9 +422,7 @@ fn overlapping_voters_remain_separate_after_review(server: &Server) {
 }
 
 fn a_corrected_column_mapping_is_reused_for_later_imports(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
 
     let file = format!("房号,甲,乙,业主,身份证\n101,100,89.56,张三,{ZHANG}\n");
     let import = chair.upload_roll(&community, file.as_bytes());
@@ -476,9 +465,7 @@ fn a_corrected_column_mapping_is_reused_for_later_imports(server: &Server) {
 }
 
 fn a_file_that_is_not_a_roll_is_refused_with_a_reason(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
 
     let path = format!("/api/v1/communities/{community}/roll/imports");
     let mut encrypted = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1".to_vec();
@@ -518,9 +505,7 @@ fn a_file_that_is_not_a_roll_is_refused_with_a_reason(server: &Server) {
 }
 
 fn a_canvasser_sees_only_masked_units_in_assigned_buildings(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { operator, chair, id: community, .. } = Community::new(server);
     let rolls = format!("/api/v1/communities/{community}/roll");
     let rows = [
         ["3号楼", "1", "101", "50", "张三", ZHANG],
@@ -607,9 +592,7 @@ fn a_canvasser_sees_only_masked_units_in_assigned_buildings(server: &Server) {
 }
 
 fn one_decision_settles_all_rows_with_the_same_cause(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { operator, chair, id: community, .. } = Community::new(server);
     let supervisor = operator.add_staff(&community, "supervisor");
 
     let rooms: Vec<String> = (101..161).map(|room| room.to_string()).collect();
@@ -760,9 +743,7 @@ fn one_decision_settles_all_rows_with_the_same_cause(server: &Server) {
 }
 
 fn rows_that_need_review_can_be_exported_and_reimported(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
 
     let rows = [
         ["1", "1", "101", "50", "张三", ""],
@@ -822,9 +803,7 @@ fn rows_that_need_review_can_be_exported_and_reimported(server: &Server) {
 }
 
 fn columns_are_shown_with_samples_and_without_names(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
 
     let row = |room: usize| format!("1,{room},50.{room},张三,{ZHANG},成套,王小明,13904317788\n");
     let text: String = (101..120).map(row).collect();
@@ -855,9 +834,7 @@ fn columns_are_shown_with_samples_and_without_names(server: &Server) {
 }
 
 fn an_import_shows_which_units_it_would_remove(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
 
     let rows = [
         ["1", "1", "101", "50", "张三", ZHANG],
@@ -899,9 +876,7 @@ fn an_import_shows_which_units_it_would_remove(server: &Server) {
 }
 
 fn an_import_that_removes_most_flats_needs_confirmation_and_can_be_reverted(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let path = format!("/api/v1/communities/{community}/roll");
     let flats: Vec<String> = (101..113).map(|room| format!("1,1,{room},50,张三,{ZHANG}")).collect();
     let file = format!("楼栋,单元,房号,专有面积,权利人姓名,证件号码\n{}\n", flats.join("\n"));
@@ -943,9 +918,7 @@ fn an_import_that_removes_most_flats_needs_confirmation_and_can_be_reverted(serv
 }
 
 fn one_flat_is_corrected_without_a_file(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let path = format!("/api/v1/communities/{community}/roll");
     chair.import_roll(
         &community,
@@ -983,9 +956,7 @@ fn one_flat_is_corrected_without_a_file(server: &Server) {
 }
 
 fn reviewers_can_see_a_full_row_and_the_access_is_logged(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { operator, chair, id: community, .. } = Community::new(server);
     let supervisor = operator.add_staff(&community, "supervisor");
     let import = chair.upload_roll(
         &community,
@@ -1068,9 +1039,7 @@ fn reviewers_can_see_a_full_row_and_the_access_is_logged(server: &Server) {
 }
 
 fn an_unfinished_import_is_discarded_after_a_month(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let file = csv(&[["1", "1", "101", "50", "张三", ZHANG]]);
     let import = chair.upload_roll(&community, file.as_bytes());
 
@@ -1092,9 +1061,7 @@ fn an_unfinished_import_is_discarded_after_a_month(server: &Server) {
 }
 
 fn a_repeated_upload_creates_one_import(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let path = format!("/api/v1/communities/{community}/roll/imports");
     let file = csv(&[["1", "1", "101", "50", "张三", ZHANG]]);
     let send = |file: &str| {
@@ -1123,9 +1090,7 @@ fn a_repeated_upload_creates_one_import(server: &Server) {
 }
 
 fn an_import_refuses_more_decisions_than_it_can_hold(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
 
     let units: Vec<[String; 2]> = (0..25_001)
         .map(|index| [index / 500 + 1, index % 500 + 101].map(|number: u32| number.to_string()))

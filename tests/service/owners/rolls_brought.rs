@@ -2,11 +2,8 @@
 
 use serde_json::json;
 
-use crate::builders::claims;
-use crate::builders::drafts::matter;
-use crate::builders::polls::Announced;
 use crate::builders::rolls::{CODED, explain};
-use crate::builders::trustees::make_key;
+use crate::builders::{Announced, claims, create_community, make_key, matter};
 use crate::stories;
 use crate::support::server::Server;
 use crate::support::values::escaped;
@@ -94,9 +91,7 @@ fn phase_and_villa_names_are_preserved_from_import_to_voting_slip(server: &Serve
 }
 
 fn a_partial_file_uses_the_building_names_of_the_roll(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
 
     let one = "期数,楼栋,房号,面积,业主,身份证\n2,3,101,70,李四,990104196705178472\n";
     chair.import_roll(&community, one.as_bytes());

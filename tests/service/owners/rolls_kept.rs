@@ -4,8 +4,7 @@ use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 
-use crate::builders::nominations::with_check_digit;
-use crate::builders::rolls::OVERLAPPING;
+use crate::builders::{OVERLAPPING, create_community, with_check_digit};
 use crate::support::cluster::Database;
 use crate::support::operator::{reseal, rotate_vault_key};
 use crate::support::server::{Answer, PASSWORD, Person, Server};
@@ -60,9 +59,7 @@ fn versions(person: &Person<'_>, community: &str) -> Vec<Value> {
 
 fn a_power_cut_during_an_import_leaves_the_roll_intact(postgres: Option<Database>) {
     let mut server = Server::spawn(postgres);
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(&server);
     let login = chair.login.clone();
     let mut last_complete = chair.import_roll(&community, build_roll(900, 0).as_bytes());
 
@@ -129,9 +126,7 @@ fn a_power_cut_during_an_import_leaves_the_roll_intact_postgres() {
 
 fn key_rotation_preserves_roll_digests(postgres: Option<Database>) {
     let server = Server::spawn(postgres);
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(&server);
     let login = chair.login.clone();
 
     let version = chair.import_roll(&community, OVERLAPPING.as_bytes());
@@ -206,9 +201,7 @@ fn key_rotation_preserves_roll_digests_postgres() {
 
 /// Uploading and accepting the roll must take less than five seconds on two cores.
 fn six_thousand_rows_within_five_seconds(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let file = build_roll(6000, 0);
 
     let begun = Instant::now();

@@ -3,13 +3,12 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::browser::Browser;
-use crate::builders::clock::DAY;
 use crate::builders::consultations::id_number;
-use crate::builders::nominations::{codes, next_code};
-use crate::builders::sms::with_code;
+use crate::builders::nominations::codes;
+use crate::builders::surveys::OpenSurvey;
+use crate::builders::{Browser, DAY, next_code, with_code};
 use crate::stories;
-use crate::support::server::{Answer, PASSWORD, Person, Server};
+use crate::support::server::{Answer, PASSWORD, Server};
 
 fn unit(room: u32) -> Value {
     json!({ "building": "3", "stair": "1", "room": room.to_string() })
@@ -40,50 +39,9 @@ fn roll() -> String {
     )
 }
 
-/// A community with six flats that have phone numbers, and a published survey for testing owner
-/// tokens.
-struct Fixture<'s> {
-    server: &'s Server,
-    operator: Person<'s>,
-    chair: Person<'s>,
-    community: String,
-    list: String,
-}
-
-impl<'s> Fixture<'s> {
-    fn new(server: &'s Server) -> Self {
-        server.wait_until(12);
-        let operator = server.operator();
-        let community = operator.create_community_with_rules("湖光小区", "national");
-        let chair = operator.add_staff(&community, "chair");
-        chair.import_roll(&community, roll().as_bytes());
-        let lists = format!("/api/v1/communities/{community}/lists");
-        let questions = [json!({ "text": "先办哪件？", "options": ["电梯", "停车"] })];
-        let draft = chair
-            .post(
-                &lists,
-                &json!({ "purpose": "opinion", "title": "先问问大家", "questions": questions }),
-            )
-            .ok(201);
-        let list = draft["id"].as_str().unwrap().to_owned();
-        chair.request("POST", &format!("{lists}/{list}/publish")).send().ok(200);
-        Self { server, operator, chair, community, list }
-    }
-
-    fn public(&self, rest: &str) -> String {
-        format!("/api/v1/public/communities/{}/{rest}", self.community)
-    }
-
+impl<'s> OpenSurvey<'s> {
     fn open_browser(&self) -> Browser<'s> {
         Browser::new(self.server, &self.community)
-    }
-
-    fn read(&self, rest: &str, pass: &str) -> Answer {
-        self.server.request("GET", &self.public(rest)).header("Yepiao-Secret", pass).send()
-    }
-
-    fn read_own_response(&self, pass: &str) -> Answer {
-        self.read(&format!("lists/{}/own", self.list), pass)
     }
 
     fn change_roll(&self, from: &str, to: &str) {
@@ -102,10 +60,7 @@ impl<'s> Fixture<'s> {
             petition,
         );
         let answer = self.server.post(&self.public("petitions"), &body);
-        (
-            answer.ok(201)["id"].as_str().unwrap().to_owned(),
-            answer.header("set-cookie").unwrap().to_owned(),
-        )
+        (answer.created(), answer.header("set-cookie").unwrap().to_owned())
     }
 }
 
@@ -131,7 +86,7 @@ fn sign_out(browser: &Browser<'_>, pass: &str, body: &Value) -> Answer {
 }
 
 fn a_browser_remembers_up_to_four_owners_for_180_days_if_they_opt_in(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = OpenSurvey::new(server, &roll());
     let phone = fixture.open_browser();
     let borrowed = phone.enter_code(&unit(106), &name_of(106), &phone_of(106), false);
     assert_eq!(
@@ -178,7 +133,7 @@ fn a_browser_remembers_up_to_four_owners_for_180_days_if_they_opt_in(server: &Se
 }
 
 fn a_phone_change_a_sale_or_signing_out_ends_the_session(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = OpenSurvey::new(server, &roll());
     let phone = fixture.open_browser();
     let [swapped, sold, lost] = [101, 102, 103].map(|room| {
         sign_in(&phone, room);
@@ -228,7 +183,7 @@ fn a_phone_change_a_sale_or_signing_out_ends_the_session(server: &Server) {
 }
 
 fn the_cookie_is_rejected_cross_site_in_other_communities_and_as_a_token(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = OpenSurvey::new(server, &roll());
     let phone = fixture.open_browser();
     let code_pass = sign_in(&phone, 101);
     let cookie = phone.cookie.borrow().clone();
@@ -273,7 +228,7 @@ fn the_cookie_is_rejected_cross_site_in_other_communities_and_as_a_token(server:
 }
 
 fn an_initiators_cookie_opens_only_the_petition_of_that_browser(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = OpenSurvey::new(server, &roll());
     let street = json!({ "kind": "street", "name": "湖滨街道", "address": "湖滨路 8 号" });
     let street = fixture.operator.post("/api/v1/offices", &street).ok(201);
     let assignment = fixture
@@ -322,7 +277,7 @@ fn an_initiators_cookie_opens_only_the_petition_of_that_browser(server: &Server)
 }
 
 fn the_flats_of_one_building_are_listed_without_their_owners(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = OpenSurvey::new(server, &roll());
     let list = |query: &str| server.get(&fixture.public(&format!("flats{query}"))).ok(200);
     assert_eq!(list(""), json!({ "buildings": ["3", "10", "30"], "flats": [] }));
     assert_eq!(list("?building=3")["flats"], json!([101, 102, 103, 104, 105, 106].map(unit)));
@@ -330,7 +285,7 @@ fn the_flats_of_one_building_are_listed_without_their_owners(server: &Server) {
 }
 
 fn a_remembered_owner_still_gets_codes_after_a_neighbour_exhausts_the_quota(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = OpenSurvey::new(server, &roll());
     let phone = fixture.open_browser();
     let neighbour = fixture.open_browser();
     sign_in(&phone, 101);
@@ -373,7 +328,7 @@ fn a_remembered_owner_still_gets_codes_after_a_neighbour_exhausts_the_quota(serv
 }
 
 fn a_removed_co_owner_sees_only_responses_from_before_the_removal(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = OpenSurvey::new(server, &roll());
     let halves =
         format!("{},1/2\n3,1,101,80,诸葛新,{},13904319999,1/2", phone_of(101), id_number(300));
     let shared = roll().replace("手机号", "手机号,份额").replace(&phone_of(101), &halves);
@@ -414,7 +369,7 @@ fn a_removed_co_owner_sees_only_responses_from_before_the_removal(server: &Serve
 }
 
 fn signing_out_everywhere_locks_a_lost_phone_out_of_its_petition(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = OpenSurvey::new(server, &roll());
     let resume_initiator = |header: &str| {
         let request = server.request("GET", &fixture.public("initiator/resume"));
         let reply = request.header("Cookie", header.split(';').next().unwrap()).send().ok(200);

@@ -7,30 +7,22 @@ use std::sync::{Arc, Barrier};
 
 use serde_json::json;
 
+use crate::builders::Community;
 use crate::builders::sms::{reports, show_state};
 use crate::builders::tasks::list_tasks;
 use crate::support::cluster::Database;
 use crate::support::database::count_rows;
 use crate::support::gateway::{Gateway, Reply};
-use crate::support::server::{Person, Server};
+use crate::support::server::Server;
 use crate::support::wait::wait_for;
 
-/// A community without a roll, where petitioners enter their own phone numbers.
-struct Fixture<'s> {
-    server: &'s Server,
-    operator: Person<'s>,
-    chair: Person<'s>,
-    id: String,
+/// Creates a community without a roll, where petitioners enter their own phone numbers.
+fn set_up(server: &Server) -> Community<'_> {
+    server.wait_until(12);
+    Community::new(server)
 }
 
-impl<'s> Fixture<'s> {
-    fn new(server: &'s Server) -> Self {
-        server.wait_until(12);
-        let operator = server.operator();
-        let id = operator.create_community("湖光小区");
-        Self { server, chair: operator.add_staff(&id, "chair"), operator, id }
-    }
-
+impl Community<'_> {
     fn ask_for_codes(&self, petitioners: Range<u32>) {
         for number in petitioners {
             let unit = json!({ "building": "1", "stair": "1", "room": format!("1{number:02}") });
@@ -95,7 +87,7 @@ impl<'s> Fixture<'s> {
 }
 
 fn refused_codes_are_reported_as_an_outage_until_a_test_message_succeeds(
-    fixture: &Fixture<'_>,
+    fixture: &Community<'_>,
     gateway: &Gateway,
 ) {
     gateway.answers([422; 8].map(Reply::Status));
@@ -129,7 +121,7 @@ fn recovery_from_an_outage_clears_the_warning_and_notifies_the_webhook() {
         None,
         &["--sms-url", &gateway.url, "--sms-templates", "4", "--alert-url", &webhook.url],
     );
-    let fixture = Fixture::new(&server);
+    let fixture = set_up(&server);
 
     // The gateway refuses eight codes and the alert.
     gateway.answers([422; 9].map(Reply::Status));
@@ -156,7 +148,7 @@ fn recovery_from_an_outage_clears_the_warning_and_notifies_the_webhook() {
 }
 
 fn undeliverable_numbers_entered_by_a_visitor_do_not_trigger_an_outage_warning(
-    fixture: &Fixture<'_>,
+    fixture: &Community<'_>,
     gateway: &Gateway,
 ) {
     fixture.ask_for_codes(0..8);
@@ -172,7 +164,7 @@ fn undeliverable_numbers_entered_by_a_visitor_do_not_trigger_an_outage_warning(
 }
 
 fn late_failure_reports_for_earlier_messages_do_not_count_as_an_outage(
-    fixture: &Fixture<'_>,
+    fixture: &Community<'_>,
     gateway: &Gateway,
 ) {
     let send = |petitioners: Range<u32>| -> Vec<String> {
@@ -200,7 +192,7 @@ fn late_failure_reports_for_earlier_messages_do_not_count_as_an_outage(
 }
 
 fn a_code_is_tried_twice_a_minute_while_the_gateway_is_down(
-    fixture: &Fixture<'_>,
+    fixture: &Community<'_>,
     gateway: &Gateway,
 ) {
     // Fail more often than the six attempts that a notice is allowed.
@@ -229,7 +221,7 @@ fn a_code_is_tried_twice_a_minute_while_the_gateway_is_down(
     assert_eq!(fixture.outage_warnings(), (false, false));
 }
 
-fn codes_are_sent_to_the_gateway_concurrently(fixture: &Fixture<'_>, gateway: &Gateway) {
+fn codes_are_sent_to_the_gateway_concurrently(fixture: &Community<'_>, gateway: &Gateway) {
     // The gateway does not respond until all twelve requests have arrived.
     let barrier = Arc::new(Barrier::new(12));
     gateway.answers((0..12).map(|_| Reply::Together(Arc::clone(&barrier))));
@@ -243,11 +235,11 @@ fn codes_are_sent_to_the_gateway_concurrently(fixture: &Fixture<'_>, gateway: &G
 macro_rules! outage_tests {
     ($($name:ident),+ $(,)?) => {$(
         mod $name {
-            use super::{Database, Fixture, Gateway, Server};
+            use super::{Database, Gateway, Server, set_up};
 
             fn run(database: Option<Database>) {
                 let gateway = Gateway::new();
-                super::$name(&Fixture::new(&Server::with_gateway(database, &gateway.url)), &gateway);
+                super::$name(&set_up(&Server::with_gateway(database, &gateway.url)), &gateway);
             }
 
             #[test]
@@ -276,7 +268,7 @@ outage_tests!(
 fn one_concurrent_gateway_call_is_reserved_for_codes() {
     let gateway = Gateway::new();
     let server = Server::spawn_with(None, &["--sms-url", &gateway.url, "--sms-calls", "2"]);
-    let fixture = Fixture::new(&server);
+    let fixture = set_up(&server);
 
     let barrier = Arc::new(Barrier::new(2));
     gateway.answers([Reply::Together(Arc::clone(&barrier)), Reply::Together(barrier)]);

@@ -5,13 +5,14 @@ use std::process::{Command, Stdio};
 
 use serde_json::{Value, json};
 
-use crate::builders::clock::DAY;
-use crate::builders::nominations::{Election, form, id_number, roll};
-use crate::builders::open_polls::{Open, find_voter_by_room};
-use crate::builders::polls::{Announced, later};
+use crate::builders::nominations::{form, id_number, roll};
 use crate::builders::sms::show_state;
-use crate::builders::sms_slips::{advance_to_noon, asks, send_sms_slip};
+use crate::builders::sms_slips::asks;
 use crate::builders::tasks::list_tasks;
+use crate::builders::{
+    Announced, DAY, Election, Open, advance_to_noon, agenda, create_community, find_voter_by_room,
+    send_sms_slip,
+};
 use crate::support::cluster::Database;
 use crate::support::database::{alter, count_rows};
 use crate::support::gateway::Gateway;
@@ -26,7 +27,7 @@ const OWNER_PHONE: &str = "13900000001";
 const SIGNATURE: &str = "湖光 社区";
 
 /// A service that sends through a provider.
-struct Fixture {
+struct SmsService {
     server: Server,
     mock: SmsMock,
     /// The options that choose the provider.
@@ -35,7 +36,7 @@ struct Fixture {
 
 /// A chair who sends test notices.
 struct Console<'s> {
-    fixture: &'s Fixture,
+    fixture: &'s SmsService,
     chair: Person<'s>,
     /// The path of the community's messages.
     path: String,
@@ -60,7 +61,7 @@ fn run_with_input(arguments: &[&str], input: &str) -> CommandOutput {
     CommandOutput { code: output.status.code(), out: text(output.stdout), err: text(output.stderr) }
 }
 
-impl Fixture {
+impl SmsService {
     fn new(provider: &str, database: Option<Database>) -> Self {
         let mock = SmsMock::start();
         let ids = match provider {
@@ -202,7 +203,7 @@ fn owner() -> Value {
 /// Checks that a code is resent without a lookup when the first response is lost. `variables`
 /// returns the expected template variables.
 fn send_a_code(provider: &str, template: &str, variables: fn(&str) -> Value) {
-    let fixture = Fixture::new(provider, None);
+    let fixture = SmsService::new(provider, None);
     let (election, _) = fixture.election();
 
     fixture.mock.script(&json!({ "send": ["hang-up"] }));
@@ -282,7 +283,7 @@ fn an_owner_gets_a_code_through_tencent() {
 #[test]
 #[ignore = "needs the SMS providers' SDKs"]
 fn codes_stay_queued_until_a_retired_aliyun_verify_signature_is_replaced() {
-    let fixture = Fixture::new("aliyun-verify", None);
+    let fixture = SmsService::new("aliyun-verify", None);
     let (election, _) = fixture.election();
     fixture.mock.script(&json!({ "send": ["isv.INVALID_PARAMETERS|非法参数"] }));
     assert!(!fixture.send_test().expect_error().contains("签名"));
@@ -305,7 +306,7 @@ fn codes_stay_queued_until_a_retired_aliyun_verify_signature_is_replaced() {
 #[test]
 #[ignore = "needs the SMS providers' SDKs"]
 fn aliyun_verify_sends_staff_codes_without_template_set_4() {
-    let fixture = Fixture::new("aliyun-verify", None);
+    let fixture = SmsService::new("aliyun-verify", None);
     let operator = fixture.server.operator();
     fixture.run(&["admin", "second-factor", "on"], "").ok();
 
@@ -331,7 +332,7 @@ enum Effect {
 }
 
 fn check_errors(provider: &str, errors: &[(&str, Effect)]) {
-    let fixture = Fixture::new(provider, None);
+    let fixture = SmsService::new(provider, None);
     let console = fixture.console();
     for (code, effect) in errors {
         fixture.mock.script(&json!({ "send": [code] }));
@@ -430,12 +431,12 @@ fn the_tencent_error_code_decides_whether_an_sms_fails_is_retried_or_is_held() {
 macro_rules! provider_tests {
     ($($name:ident),+ $(,)?) => {$(
         mod $name {
-            use super::{Database, Fixture};
+            use super::{Database, SmsService};
 
             #[test]
             #[ignore = "needs the SMS providers' SDKs"]
             fn aliyun_on_sqlite() {
-                let fixture = Fixture::new("aliyun", None);
+                let fixture = SmsService::new("aliyun", None);
                 super::$name(&fixture);
                 fixture.check_log(&[]);
             }
@@ -443,7 +444,7 @@ macro_rules! provider_tests {
             #[test]
             #[ignore = "needs PostgreSQL; needs the SMS providers' SDKs"]
             fn tencent_on_postgres() {
-                let fixture = Fixture::new("tencent", Some(Database::new()));
+                let fixture = SmsService::new("tencent", Some(Database::new()));
                 super::$name(&fixture);
                 fixture.check_log(&[]);
             }
@@ -452,11 +453,11 @@ macro_rules! provider_tests {
 }
 
 /// Returns the value for the provider under test.
-fn pick<'w>(fixture: &Fixture, aliyun: &'w str, tencent: &'w str) -> &'w str {
+fn pick<'w>(fixture: &SmsService, aliyun: &'w str, tencent: &'w str) -> &'w str {
     if fixture.options[1] == "aliyun" { aliyun } else { tencent }
 }
 
-fn an_unacknowledged_notice_is_looked_up_before_it_is_resent(fixture: &Fixture) {
+fn an_unacknowledged_notice_is_looked_up_before_it_is_resent(fixture: &SmsService) {
     let mut console = fixture.console();
     // An earlier message to the same phone must not be mistaken for a later one.
     assert_eq!(console.try_once()["state"], "accepted");
@@ -478,7 +479,7 @@ fn an_unacknowledged_notice_is_looked_up_before_it_is_resent(fixture: &Fixture) 
     assert_eq!(fixture.count_requests("Send"), 4, "only the lost one was repeated");
 }
 
-fn the_phone_number_is_erased_once_its_delivery_report_is_fetched(fixture: &Fixture) {
+fn the_phone_number_is_erased_once_its_delivery_report_is_fetched(fixture: &SmsService) {
     let mut console = fixture.console();
     let query = pick(fixture, "QuerySendDetails", "PullSmsSendStatus");
     fixture.mock.script(&json!({ "report": "none" }));
@@ -504,7 +505,7 @@ fn the_phone_number_is_erased_once_its_delivery_report_is_fetched(fixture: &Fixt
     assert_eq!(console.find(&id)["state"], "accepted");
 }
 
-fn an_empty_account_holds_all_messages_until_it_is_topped_up(fixture: &Fixture) {
+fn an_empty_account_holds_all_messages_until_it_is_topped_up(fixture: &SmsService) {
     let mut console = fixture.console();
     let empty =
         pick(fixture, "isv.AMOUNT_NOT_ENOUGH", "FailedOperation.InsufficientBalanceInSmsPackage");
@@ -564,7 +565,7 @@ fn an_empty_account_holds_all_messages_until_it_is_topped_up(fixture: &Fixture) 
 }
 
 /// Alibaba takes variables by name and Tencent by position. Only the right serial gets a code.
-fn the_serial_in_a_voting_slip_sms_can_be_used_to_request_a_code(fixture: &Fixture) {
+fn the_serial_in_a_voting_slip_sms_can_be_used_to_request_a_code(fixture: &SmsService) {
     let open = Open::new(&fixture.server, 4);
     let number = find_voter_by_room(&open, "1-1-101").number;
     send_sms_slip(&advance_to_noon(&fixture.server, &open.poll.chair), &open.poll.path, number)
@@ -583,7 +584,7 @@ fn the_serial_in_a_voting_slip_sms_can_be_used_to_request_a_code(fixture: &Fixtu
     assert_eq!(sent_with(pick(fixture, "SMS_1", "1"))["phone"], slip["phone"]);
 }
 
-fn doctor_reports_failed_messages_with_the_provider_error_code(fixture: &Fixture) {
+fn doctor_reports_failed_messages_with_the_provider_error_code(fixture: &SmsService) {
     let server = &fixture.server;
     let find_line = || {
         let doctor = fixture.run(&["--lang", "en", "doctor", "--online"], "").out;
@@ -645,7 +646,7 @@ provider_tests!(
 #[test]
 #[ignore = "needs the SMS providers' SDKs"]
 fn an_account_hold_blocks_codes_but_a_notice_template_hold_does_not() {
-    let fixture = Fixture::new("aliyun", None);
+    let fixture = SmsService::new("aliyun", None);
     let (election, console) = fixture.election();
     fixture.mock.script(&json!({ "send": ["isv.SMS_TEMPLATE_ILLEGAL"] }));
     console.try_once();
@@ -678,7 +679,7 @@ fn an_account_hold_blocks_codes_but_a_notice_template_hold_does_not() {
 #[ignore = "needs the SMS providers' SDKs"]
 fn doctor_contacts_the_provider_only_with_the_online_flag() {
     for (provider, id) in [("aliyun", "SMS_3"), ("tencent", "3")] {
-        let fixture = Fixture::new(provider, None);
+        let fixture = SmsService::new(provider, None);
         fixture.mock.script(&json!({ "templates": { id: "pending" } }));
         let offline = fixture.run(&["--lang", "en", "doctor"], "").out;
         assert!(offline.contains("has no id yet") && offline.contains("slip_void"), "{offline}");
@@ -703,7 +704,7 @@ fn doctor_contacts_the_provider_only_with_the_online_flag() {
             if option.starts_with("otp_vote=") { "otp_vote=" } else { option.as_str() }
         });
         let options = options.map(str::to_owned).collect();
-        let fixture = Fixture { options, ..fixture };
+        let fixture = SmsService { options, ..fixture };
         let online = fixture.run(&["--lang", "en", "doctor", "--online"], "").out;
         assert!(
             online.contains(pick(
@@ -719,7 +720,7 @@ fn doctor_contacts_the_provider_only_with_the_online_flag() {
 #[test]
 #[ignore = "needs the SMS providers' SDKs"]
 fn keys_without_query_permission_do_not_mark_templates_as_unapproved() {
-    let fixture = Fixture::new("tencent", None);
+    let fixture = SmsService::new("tencent", None);
     for (code, start) in [
         (
             "FailedOperation.ProhibitSubAccountUse",
@@ -743,21 +744,15 @@ fn keys_without_query_permission_do_not_mark_templates_as_unapproved() {
 #[test]
 #[ignore = "needs the SMS providers' SDKs"]
 fn an_expired_sms_signature_is_detected_when_a_poll_is_announced() {
-    let fixture = Fixture::new("aliyun", None);
+    let fixture = SmsService::new("aliyun", None);
     let server = &fixture.server;
-    let operator = fixture.server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(&fixture.server);
     let version = chair.import_roll(&community, roll().as_bytes())["id"].clone();
 
     let polls = format!("/api/v1/communities/{community}/polls");
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items = agenda();
     let create = |chair: &Person<'_>, title: &str| {
-        chair.post(&polls, &json!({ "title": title, "items": items })).ok(201)["id"]
-            .as_str()
-            .unwrap()
-            .to_owned()
+        chair.post(&polls, &json!({ "title": title, "items": items })).created()
     };
     let id = create(&chair, "业主大会");
     let mut poll =
@@ -770,10 +765,7 @@ fn an_expired_sms_signature_is_detected_when_a_poll_is_announced() {
 
     fixture.mock.script(&json!({ "carriers": { "unicom": 2, "telecom": 1 } }));
     assert!(!list_tasks(&poll.chair).contains(&"sms_signature".to_owned()));
-    poll.step(
-        "announce",
-        &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }),
-    );
+    poll.announce();
     wait_for("the chair's task", || list_tasks(&poll.chair).contains(&"sms_signature".to_owned()));
 
     let next_timeline =
@@ -815,13 +807,14 @@ fn an_expired_sms_signature_is_detected_when_a_poll_is_announced() {
 #[ignore = "needs the SMS providers' SDKs"]
 fn older_template_sets_work_with_a_built_in_provider() {
     for (set, ids) in [("1", "code=SMS_7"), ("2", "code_vote=SMS_7")] {
-        let fixture = Fixture::new("aliyun", None);
+        let fixture = SmsService::new("aliyun", None);
         let replace = |option: &String| match option.as_str() {
             "3" => set.to_owned(),
             old if old.starts_with("otp_vote=") => ids.to_owned(),
             other => other.to_owned(),
         };
-        let fixture = Fixture { options: fixture.options.iter().map(replace).collect(), ..fixture };
+        let fixture =
+            SmsService { options: fixture.options.iter().map(replace).collect(), ..fixture };
         let printed = fixture.send_test().ok();
         let sent = fixture.mock.messages();
         assert_eq!(sent[0]["template"], "SMS_7");
@@ -832,7 +825,7 @@ fn older_template_sets_work_with_a_built_in_provider() {
 #[test]
 #[ignore = "needs the SMS providers' SDKs"]
 fn vault_key_rotation_preserves_provider_keys_and_pending_delivery_reports() {
-    let fixture = Fixture::new("aliyun", None);
+    let fixture = SmsService::new("aliyun", None);
     fixture.mock.script(&json!({ "report": "none" }));
     fixture.console().try_once();
 
@@ -853,7 +846,7 @@ fn vault_key_rotation_preserves_provider_keys_and_pending_delivery_reports() {
     fixture.run(&["admin", "reseal"], "").ok();
     write_keys(new_key);
 
-    let fixture = Fixture { server: fixture.server.restarted(), ..fixture };
+    let fixture = SmsService { server: fixture.server.restarted(), ..fixture };
     fixture.mock.script(&json!({ "report": "delivered" }));
     fixture.server.wait(600);
     wait_for("the report", || fixture.count("messages WHERE state = 'delivered'") == 1);
@@ -1025,7 +1018,7 @@ fn a_gateway_with_a_private_ca_is_reachable_only_with_the_ca_file() {
         .map(|name| folder.path().join(name).display().to_string());
     let mock = SmsMock::start_with(&["--certificate", &certificate, "--key", &key]);
     let url = format!("{}/send", mock.url);
-    let fixture = Fixture {
+    let fixture = SmsService {
         server: Server::spawn_with(None, &["--sms-url", &url]),
         mock,
         options: Vec::new(),
@@ -1037,7 +1030,7 @@ fn a_gateway_with_a_private_ca_is_reachable_only_with_the_ca_file() {
     assert!(log.contains(r#""kind":"TLS""#), "{log}");
 
     let server = Server::spawn_with(None, &["--sms-url", &url, "--sms-ca-file", &authority]);
-    let fixture = Fixture { server, mock: fixture.mock, options: Vec::new() };
+    let fixture = SmsService { server, mock: fixture.mock, options: Vec::new() };
     let console = fixture.console();
     console.wait_for_state(&console.queue(), "accepted");
 }

@@ -90,6 +90,12 @@ impl Answer {
         body
     }
 
+    /// Asserts status 201 and returns the ID of the new resource.
+    #[track_caller]
+    pub(crate) fn created(&self) -> String {
+        self.ok(201)["id"].as_str().unwrap().to_owned()
+    }
+
     pub(crate) fn header(&self, name: &str) -> Option<&str> {
         self.headers
             .iter()
@@ -917,7 +923,7 @@ impl<'s> Person<'s> {
     /// Creates a community with the given rule set.
     pub(crate) fn create_community_with_rules(&self, name: &str, rules: &str) -> String {
         let body = json!({ "name": name, "address": "长春市朝阳区湖光路", "rules": rules });
-        self.post("/api/v1/communities", &body).ok(201)["id"].as_str().unwrap().to_owned()
+        self.post("/api/v1/communities", &body).created()
     }
 
     /// Uploads a roll file and returns the path of the import.
@@ -939,6 +945,12 @@ impl<'s> Person<'s> {
             .send();
         assert!(matches!(taken.status, 200 | 201), "{}", taken.text);
         serde_json::from_str::<Value>(&taken.text).unwrap()["version"].clone()
+    }
+
+    /// Like [`Self::import_roll`], but returns only the version's ID.
+    #[track_caller]
+    pub(crate) fn import_version(&self, community: &str, file: &str) -> String {
+        self.import_roll(community, file.as_bytes())["id"].as_str().unwrap().to_owned()
     }
 
     /// Posts to all paths concurrently with version 1 and asserts that exactly one succeeds.

@@ -9,10 +9,9 @@ use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 
 use crate::builders::claims::{of, submit};
-use crate::builders::nominations::{codes, next_code};
-use crate::builders::open_polls::Open;
-use crate::builders::papers::{Desk, tally, weight};
-use crate::builders::rolls::roll;
+use crate::builders::nominations::codes;
+use crate::builders::papers::{tally, weight};
+use crate::builders::{Community, Desk, Open, next_code, roll};
 use crate::stories;
 use crate::support::cluster::is_root;
 use crate::support::database::alter;
@@ -451,9 +450,7 @@ fn photos_and_signatures_from_door_visits_are_subject_to_the_quota(server: &Serv
 /// The migration runs again on a database that has files and messages, as it does at an upgrade.
 fn the_quota_migration_counts_existing_files_and_messages(server: &Server) {
     server.wait_until(9);
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { operator, chair, id: community, .. } = Community::new(server);
     upload_annex(&chair, &community, 1, 2 * MIB).ok(201);
     send_trial(&chair, &community).ok(202);
     request_code_by_phone(server, &community, 1).ok(202);
@@ -591,9 +588,7 @@ fn a_nearly_full_disk_accepts_a_tally_sheet_but_refuses_a_roll_restore(server: &
     let operator = server.sign_in(&login, PASSWORD);
     let community = operator.create_community("南湖小区");
     let chair = operator.add_staff(&community, "chair");
-    let [first, second] = [2, 3].map(|flats| {
-        chair.import_roll(&community, roll(flats).as_bytes())["id"].as_str().unwrap().to_owned()
-    });
+    let [first, second] = [2, 3].map(|flats| chair.import_version(&community, &roll(flats)));
 
     // Set the limit so that 2 MiB of the reserve is already used.
     set_limit(&operator, "database_mib", None, Some(50));

@@ -2,8 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::claims;
-use crate::builders::drafts::{Stage, matter};
+use crate::builders::{Stage, claims, create_community, matter};
 use crate::stories;
 use crate::support::server::{Person, Server};
 
@@ -179,9 +178,7 @@ fn a_dry_run_of_a_step_changes_nothing(server: &Server) {
 }
 
 fn the_flat_details_include_all_related_data_and_access_is_logged(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let [teller, canvasser] = ["teller", "canvasser"].map(|role| chair.add_staff(&community, role));
     chair.import_roll(&community, ROLL.as_bytes());
     let claim = claims::submit(server, &community, &claims::of("3-2-501", "王小明", "13904310009"));

@@ -6,7 +6,7 @@ use std::sync::mpsc::{Sender, channel};
 
 use serde_json::{Value, json};
 
-use crate::builders::rolls::OVERLAPPING;
+use crate::builders::{OVERLAPPING, create_community};
 use crate::support::cluster::{Database, programs};
 use crate::support::operator::{reseal, rotate_vault_key};
 use crate::support::server::{Answer, PASSWORD, Person, Server, program};
@@ -85,9 +85,7 @@ fn fetch_all(chair: &Person<'_>, path: &str) -> Vec<String> {
 
 fn acknowledged_writes_survive_a_crash(postgres: Option<Database>) {
     let server = Server::spawn(postgres);
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(&server);
     let login = chair.login.clone();
 
     let stop = AtomicBool::new(false);
@@ -145,9 +143,7 @@ fn acknowledged_writes_survive_a_crash_postgres() {
 #[test]
 fn a_live_backup_is_complete_and_is_marked_when_restored() {
     let server = Server::spawn(None);
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(&server);
 
     let file = server.folder().join("copy.db");
     let before = run_during_writes(&chair, &community, || {
@@ -185,9 +181,7 @@ fn a_live_postgres_dump_is_complete_and_is_marked_when_restored() {
     let database = Database::new();
     let elsewhere = Database::new();
     let server = Server::spawn(Some(database));
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(&server);
     let version = chair.import_roll(&community, OVERLAPPING.as_bytes());
 
     let file = server.folder().join("yepiao.dump");
@@ -397,9 +391,7 @@ fn audit_log_tampering_is_blocked_or_detected_postgres() {
 
 fn data_stays_readable_after_key_rotation(postgres: Option<Database>) {
     let server = Server::spawn(postgres);
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(&server);
     let login = chair.login.clone();
     let contact = format!("/api/v1/communities/{community}/staff/{}/contact", chair.id);
 

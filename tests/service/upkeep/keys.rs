@@ -7,8 +7,7 @@ use diesel::Connection as _;
 use diesel::connection::SimpleConnection as _;
 use serde_json::Value;
 
-use crate::builders::consultations::ListCommunity;
-use crate::builders::issues::{Raised, leak};
+use crate::builders::{ListCommunity, Raised, leak};
 use crate::support::cluster::Database;
 use crate::support::operator::{read_key, reseal, rotate_vault_key};
 use crate::support::server::{CommandOutput, PASSWORD, Server, program};

@@ -2,13 +2,13 @@
 
 use serde_json::json;
 
-use crate::builders::clock::DAY;
-use crate::builders::consultations::ListCommunity;
-use crate::builders::nominations::Election;
 use crate::builders::notices::begun;
-use crate::builders::polls::{Announced, ROLL, edit_poll, later, publish_paper_poll};
-use crate::builders::tasks::{count_undelivered, list_kinds, read_list};
-use crate::builders::trustees::make_key;
+use crate::builders::polls::{ROLL, edit_poll};
+use crate::builders::tasks::count_undelivered;
+use crate::builders::{
+    Announced, Community, DAY, Election, ListCommunity, list_kinds, make_key, publish_paper_poll,
+    read_list,
+};
 use crate::support::database::execute;
 use crate::support::server::{Answer, Server};
 
@@ -17,8 +17,7 @@ fn start_laptop() -> Server {
 }
 
 fn freeze_voters(poll: &Announced<'_>) {
-    let body = json!({ "made_by": "service", "because": "没有制作方" });
-    poll.chair.post(&format!("{}/voters", poll.path), &body).ok(201);
+    poll.create_voters("没有制作方");
 }
 
 #[track_caller]
@@ -48,8 +47,7 @@ fn a_paper_only_poll_gives_out_no_slips_and_starts_no_ballot_sessions() {
     let server = Server::on_sqlite();
     let mut poll = publish_paper_poll(&server, ROLL);
     poll.wait(&server, 13 * DAY);
-    let dates = json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) });
-    poll.step("announce", &dates);
+    poll.announce();
 
     let by_authority = json!({ "made_by": "authority" });
     poll.chair.post(&format!("{}/voters", poll.path), &by_authority).problem(409, "paper_only");
@@ -92,8 +90,7 @@ fn paper_deliveries_are_due_until_only_unknown_owners_are_left() {
     let roll = "楼栋,单元,房号,专有面积,权利人姓名\n1,1,101,56.80,不详\n1,1,102,72.35,李秀英\n";
     let mut poll = publish_paper_poll(&server, roll);
     poll.wait(&server, 13 * DAY);
-    let dates = json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) });
-    poll.step("announce", &dates);
+    poll.announce();
     freeze_voters(&poll);
     assert_eq!(count_undelivered(&poll.chair, &poll.community), 2);
     assert_omits(&poll.chair.get(&format!("{}/doors/register", poll.path)), &["通知单编号"]);
@@ -112,8 +109,7 @@ fn canvassers_see_which_paper_ballots_have_been_delivered() {
     let roll = "楼栋,单元,房号,专有面积,权利人姓名\n1,1,101,56.80,王建国\n1,1,102,72.35,李秀英\n";
     let mut poll = publish_paper_poll(&server, roll);
     poll.wait(&server, 13 * DAY);
-    let dates = json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) });
-    poll.step("announce", &dates);
+    poll.announce();
     freeze_voters(&poll);
 
     let teller = poll.appoints("teller");
@@ -211,8 +207,7 @@ fn staff_can_confirm_the_clock_after_a_short_suspend_but_a_long_one_needs_the_op
     const CONFIRM: &str = "/api/v1/system/clock/confirm";
 
     let server = start_laptop();
-    let operator = server.operator();
-    let chair = operator.add_staff(&operator.create_community("湖光小区"), "chair");
+    let Community { operator, chair, .. } = Community::new(&server);
     let now = || json!({ "now": server.now().to_string() });
     let is_doubted = || chair.get("/api/v1/system/clock").ok(200)["doubted"] == true;
 

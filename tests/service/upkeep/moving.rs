@@ -8,8 +8,7 @@ use diesel::dsl::sql;
 use diesel::sql_types::BigInt;
 use diesel::{Connection as _, PgConnection, RunQueryDsl as _};
 
-use crate::builders::offices;
-use crate::builders::open_polls::Open;
+use crate::builders::{Open, offices};
 use crate::support::backups::rotate;
 use crate::support::cluster::Database;
 use crate::support::server::{CommandOutput, PASSWORD, Server, program};

@@ -3,9 +3,8 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::claims;
-use crate::builders::drafts::{Stage, matter, rfc3339};
 use crate::builders::nominations::id_number;
+use crate::builders::{Stage, claims, matter, rfc3339};
 use crate::stories;
 use crate::support::server::{Person, Server};
 

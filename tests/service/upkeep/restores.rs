@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::builders::issues::{Raised, leak};
+use crate::builders::{Raised, leak};
 use crate::support::cluster::Database;
 use crate::support::operator::read_metric;
 use crate::support::server::{PASSWORD, Server, program};

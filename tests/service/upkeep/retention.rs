@@ -4,12 +4,10 @@
 use ring::{digest, hmac};
 use serde_json::{Value, json};
 
-use crate::builders::clock::{DAY, wait_days};
 use crate::builders::erasure::{SERVICE_TABLES, begins_from_an_erased_poll};
 use crate::builders::nominations::id_number;
-use crate::builders::open_polls::Open;
-use crate::builders::rolls::{CODED, roll};
-use crate::builders::{claims, offices};
+use crate::builders::rolls::CODED;
+use crate::builders::{DAY, Open, claims, offices, roll, wait_days};
 use crate::stories;
 use crate::support::database::{count_tables, tables};
 use crate::support::pictures::PAPER;
@@ -200,10 +198,7 @@ fn erasure_is_announced_first_and_skips_data_on_hold_or_in_use(server: &Server) 
                 }
             })
             .collect::<Vec<_>>();
-        chair.import_roll(&community, lines.join("\n").as_bytes())["id"]
-            .as_str()
-            .unwrap()
-            .to_owned()
+        chair.import_version(&community, &lines.join("\n"))
     };
     let first =
         chair.get(&at("roll/versions")).ok(200)["items"][0]["id"].as_str().unwrap().to_owned();

@@ -3,22 +3,17 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::clock::{DAY, wait_days};
-use crate::builders::drafts::{ROLL, Stage, election, matter, time};
-use crate::builders::issues::{Raised, leak};
+use crate::builders::drafts::{ROLL, election, time};
 use crate::builders::meetings::step;
-use crate::builders::nominations::{Election, form};
-use crate::builders::notices::{
-    begun, filled, freeze_notice, record_posting, request_freeze, seen,
-};
-use crate::builders::offices::{read_first_row, supervise};
-use crate::builders::open_polls::Open;
-use crate::builders::papers::Desk;
-use crate::builders::polls::{Announced, BOARDS};
-use crate::builders::rolls::OVERLAPPING;
-use crate::builders::tasks::{count_undelivered, find_task, list_kinds, read_list};
+use crate::builders::nominations::form;
+use crate::builders::notices::{begun, filled, seen};
+use crate::builders::tasks::count_undelivered;
 use crate::builders::terms::{current, day};
-use crate::builders::trustees::make_key;
+use crate::builders::{
+    Announced, BOARDS, DAY, Desk, Election, OVERLAPPING, Open, Raised, Stage, create_community,
+    find_task, freeze_notice, leak, list_kinds, make_key, matter, read_first_row, read_list,
+    record_posting, request_freeze, supervise, wait_days,
+};
 use crate::stories;
 use crate::support::database::alter;
 use crate::support::server::{PASSWORD, Person, Server};
@@ -257,21 +252,14 @@ fn blocking_tasks_come_first_in_the_task_list_and_the_office_overview(server: &S
     let next = |poll: &Announced<'_>| read_list(&poll.chair, &community)["tasks"][0]["kind"].take();
     make_key(server, &poll);
     assert_eq!(next(&poll), "lock_voters");
-    poll.chair
-        .post(
-            &format!("{}/voters", poll.path),
-            &json!({ "made_by": "service", "because": "业主同意" }),
-        )
-        .ok(201);
+    poll.create_voters("业主同意");
     assert_eq!(next(&poll), "lock_opening");
     poll.chair.post(&format!("{}/opening", poll.path), &json!({})).ok(201);
     assert_ne!(read_list(&poll.chair, &community)["tasks"][0]["urgency"], "blocking");
 }
 
 fn vacancy_tasks_clear_when_ticked_off_drafted_or_recorded_on_the_roll(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     chair.import_roll(&community, ROLL.as_bytes());
     let term = enter_resignation(server, &chair, &community, 0);
 
@@ -585,10 +573,7 @@ fn the_delivery_count_reflects_retractions_void_slips_and_failed_messages(server
     };
     let deliver = |voter: usize| {
         let record = json!({ "serial": open.voters[voter].serial, "how": "letterbox" });
-        chair.post(&format!("{path}/slips/deliveries"), &record).ok(201)["id"]
-            .as_str()
-            .unwrap()
-            .to_owned()
+        chair.post(&format!("{path}/slips/deliveries"), &record).created()
     };
     let retract = |id: &str| {
         let answer = chair.post(
@@ -641,9 +626,7 @@ fn the_delivery_count_reflects_retractions_void_slips_and_failed_messages(server
 }
 
 fn a_partial_poll_lists_the_publish_task_only_when_its_roll_is_ready(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     chair.add_staff(&community, "member");
     let roll_with =
         |building: u8| format!("{OVERLAPPING}{building},1,101,80.00,王五,99010419781216883X,,\n");
@@ -681,9 +664,7 @@ fn a_partial_poll_lists_the_publish_task_only_when_its_roll_is_ready(server: &Se
 fn a_consultation_has_a_task_during_the_data_entry_period_and_for_a_week_after_closing(
     server: &Server,
 ) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let mut chair = operator.add_staff(&community, "chair");
+    let (community, mut chair) = create_community(server);
     chair.import_roll(&community, ROLL.as_bytes());
     let lists = format!("/api/v1/communities/{community}/lists");
     let survey = json!({
@@ -692,7 +673,7 @@ fn a_consultation_has_a_task_during_the_data_entry_period_and_for_a_week_after_c
         "days": 7,
         "questions": [{ "text": "建在哪里", "options": ["东门", "西门"] }]
     });
-    let id = chair.post(&lists, &survey).ok(201)["id"].as_str().unwrap().to_owned();
+    let id = chair.post(&lists, &survey).created();
     chair.request("POST", &format!("{lists}/{id}/publish")).send().ok(200);
 
     for (days, is_ending) in [(1, false), (4, true), (3, false)] {
@@ -722,9 +703,7 @@ fn a_consultation_has_a_task_during_the_data_entry_period_and_for_a_week_after_c
 }
 
 fn a_title_has_the_year_in_which_the_owners_will_vote(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let mut chair = operator.add_staff(&community, "chair");
+    let (community, mut chair) = create_community(server);
     assert_eq!(
         read_list(&chair, &community)["voting_years"],
         json!({ "election": 2026, "other": 2026 })
@@ -863,9 +842,7 @@ fn cancelling_a_public_poll_creates_a_task_to_notify_owners(server: &Server) {
 }
 
 fn the_task_list_shows_a_deputy_vacancy_and_an_upcoming_meeting(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let mut chair = operator.add_staff(&community, "chair");
+    let (community, mut chair) = create_community(server);
     let path = enter_resignation(server, &chair, &community, 0);
     let find_id = |name: &str| {
         let term = current(&chair, &community);
@@ -925,9 +902,7 @@ fn the_task_list_shows_a_deputy_vacancy_and_an_upcoming_meeting(server: &Server)
 }
 
 fn a_committee_notices_display_period_ends_on_a_working_day(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let mut chair = operator.add_staff(&community, "chair");
+    let (community, mut chair) = create_community(server);
 
     // Saturday, 7 March.
     wait_days(server, &mut chair, 5);

@@ -2,7 +2,8 @@
 
 use serde_json::json;
 
-use crate::builders::nominations::{Election, codes};
+use crate::builders::Election;
+use crate::builders::nominations::codes;
 use crate::support::server::{Server, program};
 
 #[test]

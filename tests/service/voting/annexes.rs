@@ -6,10 +6,10 @@ use std::io::{Cursor, Write as _};
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
-use crate::builders::attachments::{attach, pdf, upload};
-use crate::builders::clock::wait_days;
-use crate::builders::drafts::{ROLL, Stage, matter};
-use crate::builders::notices::{begun, filled, request_freeze};
+use crate::builders::attachments::upload;
+use crate::builders::drafts::ROLL;
+use crate::builders::notices::{begun, filled};
+use crate::builders::{Stage, attach, matter, pdf, request_freeze, wait_days};
 use crate::stories;
 use crate::support::pictures::{GPS, PAPER, contains, photo};
 use crate::support::server::{Answer, Server};

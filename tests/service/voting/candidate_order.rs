@@ -2,7 +2,8 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::nominations::{Election, Nominee, form, id_number, next_code};
+use crate::builders::nominations::{form, id_number};
+use crate::builders::{Election, Nominee, next_code};
 use crate::stories;
 use crate::support::server::{Answer, Server};
 

@@ -3,13 +3,10 @@
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
-use crate::builders::clock::DAY;
-use crate::builders::open_polls::Open;
-use crate::builders::papers::{Desk, weight};
-use crate::builders::polls::{Announced, later, step};
-use crate::builders::rolls::roll;
-use crate::builders::tasks::read_list;
+use crate::builders::papers::weight;
+use crate::builders::polls::step;
 use crate::builders::terms::day;
+use crate::builders::{Announced, DAY, Desk, Open, create_community, later, read_list, roll};
 use crate::stories;
 use crate::support::pictures::PAPER;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
@@ -66,16 +63,12 @@ fn vote_and_publish(open: &mut Open<'_>, answers: &[&str]) -> Value {
         open.votes(&teller, voter, answer_position(open, answer), 1);
     }
 
-    open.ends(None);
-    open.opens();
-    open.step("publish-result").ok(200);
+    open.count_and_publish();
     open.result()["certified"]["items"][0].clone()
 }
 
 fn a_draft_normalises_and_validates_its_options(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let create = |field: &str, value: Value| {
         let mut item = choice();
         item[field] = value;
@@ -115,8 +108,7 @@ fn a_draft_normalises_and_validates_its_options(server: &Server) {
     }
 
     // Options can be added while the roll is on display, but the announcement needs at least two.
-    let poll =
-        create("offers", json!([offer("绿园物业")])).ok(201)["id"].as_str().unwrap().to_owned();
+    let poll = create("offers", json!([offer("绿园物业")])).created();
     let version = chair.import_roll(&community, roll(3).as_bytes())["id"].clone();
     let path = format!("/api/v1/communities/{community}/polls/{poll}");
     let poll = Announced { chair, community, poll, path, waited: 0 };

@@ -3,13 +3,12 @@
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 
-use crate::builders::clock::DAY;
-use crate::builders::disclosure::verify_record;
-use crate::builders::notices::{freeze_notice, seen};
-use crate::builders::open_polls::{DetachedPoll, Open};
-use crate::builders::papers::Desk;
-use crate::builders::polls::{ROLL, later, publish_paper_poll, step};
-use crate::builders::trustees::make_key;
+use crate::builders::notices::seen;
+use crate::builders::open_polls::DetachedPoll;
+use crate::builders::polls::{ROLL, step};
+use crate::builders::{
+    DAY, Desk, Open, agenda, freeze_notice, later, make_key, publish_paper_poll, verify_record,
+};
 use crate::support::database::execute;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
 use crate::support::values::escaped;
@@ -130,8 +129,7 @@ fn a_laptop_that_was_off_for_the_whole_vote_asks_too() {
     let [opens, closes] = [21, 28].map(|day| later(poll.waited, day));
     poll.step("announce", &json!({ "opens": opens, "closes": closes }));
 
-    let voters = json!({ "made_by": "service", "because": "没有制作方" });
-    poll.chair.post(&format!("{}/voters", poll.path), &voters).ok(201);
+    poll.create_voters("没有制作方");
     make_key(&server, &poll);
     poll.prepares();
     server.wait(21 * DAY - 3600);
@@ -190,7 +188,7 @@ fn a_clock_far_behind_cannot_backdate_a_display_period() {
     let roll = json!({ "roll_version": versions.ok(200)["items"][0]["id"] });
 
     let server = server.restarted_at(today - days(12));
-    let draft = json!({ "title": "临时会议", "items": crate::builders::papers::matter() });
+    let draft = json!({ "title": "临时会议", "items": agenda() });
     let id = sign_in(&server, CHAIR).post(&polls, &draft).ok(201)["id"].take();
     let path = format!("{polls}/{}", id.as_str().unwrap());
     let publish = || step(&sign_in(&server, CHAIR), &path, "publish-roll", &roll);

@@ -5,13 +5,11 @@
 use serde_json::{Value, json};
 use yepiao::election::record::RecordStage;
 
-use crate::builders::clock::DAY;
 use crate::builders::counting::verify_with_belenios;
 use crate::builders::notices::begun;
-use crate::builders::open_polls::Open;
 use crate::builders::polls::step;
-use crate::builders::tasks::{find_task, read_list};
-use crate::builders::trustees::{TRUSTEES, falsify_share};
+use crate::builders::trustees::falsify_share;
+use crate::builders::{DAY, Open, TRUSTEES, agenda, find_task, read_list};
 use crate::stories;
 use crate::support::server::{Server, program};
 use crate::support::sqlite::connect_sqlite;
@@ -597,8 +595,7 @@ fn a_poll_without_a_quorum_is_counted_once_by_two_resumed_instances(server: &Ser
 }
 
 fn a_repeat_voter_counts_once_and_exactly_half_is_not_a_majority(server: &Server) {
-    let matter =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let matter = agenda();
     let revote = json!({
         "key": "revote",
         "value": "until_close",

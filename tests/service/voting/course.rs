@@ -3,14 +3,14 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::clock::DAY;
-use crate::builders::drafts::{DAY as MILLIS, ROLL, Stage, election, matter, rfc3339, time};
-use crate::builders::nominations::{Election, form};
-use crate::builders::notices::{begun, filled, request_freeze, seen};
-use crate::builders::offices::{read_first_row, supervise};
-use crate::builders::polls::{Announced, BOARDS, later};
-use crate::builders::tasks::{find_task, list_kinds, read_list};
-use crate::builders::trustees::make_key;
+use crate::builders::drafts::{DAY as MILLIS, ROLL, election, time};
+use crate::builders::nominations::form;
+use crate::builders::notices::{begun, filled, seen};
+use crate::builders::polls::step;
+use crate::builders::{
+    Announced, BOARDS, DAY, Election, Stage, find_task, later, list_kinds, make_key, matter,
+    read_first_row, read_list, request_freeze, rfc3339, supervise,
+};
 use crate::stories;
 use crate::support::server::{Answer, Server};
 use crate::support::values::escaped;
@@ -20,12 +20,7 @@ use crate::support::wait::{Job, wait_for_round};
 /// the second notice board.
 fn prepare_poll<'s>(server: &'s Server, plan: &Value) -> (Announced<'s>, String) {
     let poll = Announced::new(server);
-    poll.chair
-        .post(
-            &format!("{}/voters", poll.path),
-            &json!({ "made_by": "service", "because": "业主同意" }),
-        )
-        .ok(201);
+    poll.create_voters("业主同意");
     make_key(server, &poll);
     poll.chair.post(&format!("{}/opening", poll.path), plan).ok(201);
     let (notice, _) = poll.notice();
@@ -38,13 +33,8 @@ fn post_notice(poll: &Announced<'_>, notice: &str, board: &str) {
 }
 
 /// Attempts a step as the chair, without checking the response.
-fn try_step(poll: &Announced<'_>, step: &str, body: &Value) -> Answer {
-    let etag = poll.chair.get(&poll.path).etag();
-    poll.chair
-        .request("POST", &format!("{}/{step}", poll.path))
-        .header("If-Match", &etag)
-        .json(body)
-        .send()
+fn try_step(poll: &Announced<'_>, name: &str, body: &Value) -> Answer {
+    step(&poll.chair, &poll.path, name, body)
 }
 
 fn blockers(poll: &Announced<'_>) -> Vec<Value> {
@@ -300,12 +290,7 @@ fn opening_a_poll_without_all_notice_photos_requires_a_specific_reason(server: &
 
 fn preparing_to_open_a_poll_reports_the_extension_limit(server: &Server) {
     let poll = Announced::new(server);
-    poll.chair
-        .post(
-            &format!("{}/voters", poll.path),
-            &json!({ "made_by": "service", "because": "业主同意" }),
-        )
-        .ok(201);
+    poll.create_voters("业主同意");
     make_key(server, &poll);
 
     let opening = format!("{}/opening", poll.path);

@@ -5,7 +5,7 @@ use diesel::{Connection as _, RunQueryDsl as _};
 use serde_json::json;
 use yepiao::election::record::RecordStage;
 
-use crate::builders::open_polls::Open;
+use crate::builders::Open;
 use crate::stories;
 use crate::support::server::Server;
 use crate::support::sqlite::connect_sqlite;

@@ -3,8 +3,7 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::open_polls::Open;
-use crate::builders::papers::Desk;
+use crate::builders::{Desk, Open};
 use crate::stories;
 use crate::support::server::{Answer, PASSWORD, Person, Server, program};
 

@@ -4,11 +4,11 @@ use std::path::{Path, PathBuf};
 
 use serde_json::{Value, json};
 
-use crate::builders::clock::DAY;
-use crate::builders::nominations::{Election, Nominee, form, id_number, next_code};
-use crate::builders::open_polls::Open;
-use crate::builders::polls::{Announced, later};
+use crate::builders::nominations::{form, id_number};
 use crate::builders::terms::day;
+use crate::builders::{
+    Announced, Community, CommunityBuilder, DAY, Election, Nominee, Open, later, next_code,
+};
 use crate::stories;
 use crate::support::assertions::assert_released_verifier_refuses;
 use crate::support::server::{PASSWORD, Person, Server, program};
@@ -39,22 +39,17 @@ fn publish_roll<'s>(
         roll.push_str(&format!("1,1,{room},80.00,{name},{},{}\n", id_number(room), phone(index)));
     }
 
-    let operator = server.operator();
-    let community = operator.create_community_with_rules("湖光小区", place);
-    let chair = operator.add_staff(&community, "chair");
+    let Community { chair, id: community, .. } = CommunityBuilder::new(server).place(place).build();
     let version = chair.import_roll(&community, roll.as_bytes());
 
     let item = json!({
         "type": "committee", "title": "选举委员", "scope": "whole", "seats": seats, "alternates": 0
     });
-    let polls = format!("/api/v1/communities/{community}/polls");
-    let created = chair.post(&polls, &json!({ "title": "业主大会", "items": [item] })).ok(201);
-    let id = created["id"].as_str().unwrap().to_owned();
-    let path = format!("{polls}/{id}");
-    let etag = chair.get(&path).etag();
-    chair.put(&format!("{path}/rules"), &etag, &json!({ "changes": changes })).ok(200);
+    let body = json!({ "title": "业主大会", "items": [item] });
+    let poll = Announced::draft(chair, community, &body);
+    let etag = poll.chair.get(&poll.path).etag();
+    poll.chair.put(&format!("{}/rules", poll.path), &etag, &json!({ "changes": changes })).ok(200);
 
-    let poll = Announced { chair, community, path, poll: id, waited: 0 };
     poll.step("publish-roll", &json!({ "roll_version": version["id"] }));
     poll
 }
@@ -166,9 +161,8 @@ fn eight_of_nine_form_no_committee_if_all_seats_are_needed(server: &Server) {
 }
 
 fn a_new_poll_is_offered_the_seats_of_its_place(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community_with_rules("湖光小区", "tianjin");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { chair, id: community, .. } =
+        CommunityBuilder::new(server).place("tianjin").build();
     let path = format!("/api/v1/communities/{community}/rules");
 
     let effective = chair.get(&path).ok(200)["effective"].clone();
@@ -184,9 +178,8 @@ fn a_new_poll_is_offered_the_seats_of_its_place(server: &Server) {
 /// Enters a committee in Tianjin, where it can have 15 seats. Returns the chair, and the paths of
 /// the community and the term.
 fn enter_committee(server: &Server, seats: usize) -> (Person<'_>, String, String) {
-    let operator = server.operator();
-    let community = operator.create_community_with_rules("湖光小区", "tianjin");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { chair, id: community, .. } =
+        CommunityBuilder::new(server).place("tianjin").build();
 
     let members: Value = OWNERS.iter().take(seats).map(|name| json!({ "name": name })).collect();
     let body = json!({

@@ -2,6 +2,7 @@
 
 use serde_json::{Value, json};
 
+use crate::builders::Community;
 use crate::builders::drafts::ROLL;
 use crate::support::cluster::Database;
 use crate::support::server::{PASSWORD, Person, Server, program, unset_clock};
@@ -51,9 +52,7 @@ fn publish_roll(chair: &Person<'_>, poll: &str, version: &Value) -> Value {
 
 fn check_holiday_file(postgres: Option<Database>) {
     let server = Server::spawn(postgres);
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { operator, chair, id: community, .. } = Community::new(&server);
     let version = chair.import_roll(&community, ROLL.as_bytes())["id"].clone();
     advance_to_december(&server, 0);
     let chair = server.sign_in(&chair.login, PASSWORD);

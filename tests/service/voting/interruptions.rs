@@ -2,9 +2,9 @@
 
 use serde_json::json;
 
-use crate::builders::nominations::{Election, Nominee, form, id_number, unit};
+use crate::builders::nominations::{form, id_number, unit};
 use crate::builders::rolls::set_owners;
-use crate::builders::tasks::read_list;
+use crate::builders::{Election, Nominee, read_list};
 use crate::stories;
 use crate::support::pictures::photo;
 use crate::support::server::Server;

@@ -3,7 +3,8 @@
 use serde_json::{Value, json};
 
 use crate::builders::drafts::{election, time};
-use crate::builders::holidays::{HOLIDAYS, fictional_holidays};
+use crate::builders::fictional_holidays;
+use crate::builders::holidays::HOLIDAYS;
 use crate::builders::nominations::roll;
 use crate::stories;
 use crate::support::server::{PASSWORD, Person, Server};

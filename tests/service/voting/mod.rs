@@ -11,6 +11,7 @@ mod course;
 mod damage;
 mod disclosure;
 mod eligibility;
+mod example;
 mod extracts;
 mod filing;
 mod formation;

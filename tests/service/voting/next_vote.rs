@@ -3,14 +3,11 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::clock::DAY;
 use crate::builders::drafts::renewal;
-use crate::builders::notices::{begun, filled, request_freeze};
-use crate::builders::open_polls::Open;
-use crate::builders::papers::Desk;
-use crate::builders::polls::{Announced, later};
-use crate::builders::rolls::roll;
-use crate::builders::trustees::{TRUSTEES, make_key};
+use crate::builders::notices::{begun, filled};
+use crate::builders::{
+    Announced, DAY, Desk, Open, TRUSTEES, create_community, make_key, request_freeze, roll,
+};
 use crate::stories;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
 
@@ -54,16 +51,14 @@ fn publish_roll(chair: &Person<'_>, poll: &str, version: &Value) -> Answer {
 }
 
 /// Creates a community with a roll, and returns its path, its chair and the roll version.
-fn create_community(server: &Server) -> (String, Person<'_>, Value) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+fn set_up(server: &Server) -> (String, Person<'_>, Value) {
+    let (community, chair) = create_community(server);
     let version = chair.import_roll(&community, roll(4).as_bytes())["id"].clone();
     (format!("/api/v1/communities/{community}"), chair, version)
 }
 
 fn the_convener_signs_notices_and_forms(server: &Server) {
-    let (community_path, chair, version) = create_community(server);
+    let (community_path, chair, version) = set_up(server);
     let first = chair.post(&format!("{community_path}/polls"), &renewal("业主大会")).ok(201);
     assert_eq!(first["convener"], "preparatory_group");
     let poll = path_of(&first);
@@ -191,7 +186,7 @@ fn a_new_poll_inherits_settings_from_the_previous_one(server: &Server) {
 }
 
 fn every_new_poll_starts_from_the_community_rules(server: &Server) {
-    let (community_path, chair, _) = create_community(server);
+    let (community_path, chair, _) = set_up(server);
     let create =
         || path_of(&chair.post(&format!("{community_path}/polls"), &renewal("业主大会")).ok(201));
     let save = |changes: &Value| {
@@ -288,7 +283,7 @@ fn rules_that_the_jurisdiction_forbids_are_dropped(server: &Server) {
 }
 
 fn an_unfilled_template_placeholder_blocks_publication(server: &Server) {
-    let (community_path, chair, version) = create_community(server);
+    let (community_path, chair, version) = set_up(server);
     let mut unfilled = renewal("续聘表决");
     unfilled["items"][0]["text"] = json!("续聘【请填写：续聘几年】年。");
     let poll = path_of(&chair.post(&format!("{community_path}/polls"), &unfilled).ok(201));
@@ -306,7 +301,7 @@ fn an_unfilled_template_placeholder_blocks_publication(server: &Server) {
 }
 
 fn two_polls_of_a_community_can_be_open_at_once(server: &Server) {
-    let (community_path, chair, version) = create_community(server);
+    let (community_path, chair, version) = set_up(server);
     let community = community_path.rsplit('/').next().unwrap().to_owned();
     let first = chair.post(&format!("{community_path}/polls"), &renewal("续聘表决")).ok(201);
     publish_roll(&chair, &path_of(&first), &version).ok(200);
@@ -330,16 +325,8 @@ fn two_polls_of_a_community_can_be_open_at_once(server: &Server) {
             path: path_of(&made),
             waited: 13 * DAY,
         };
-        poll.step(
-            "announce",
-            &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }),
-        );
-        poll.chair
-            .post(
-                &format!("{}/voters", poll.path),
-                &json!({ "made_by": "service", "because": "业主同意" }),
-            )
-            .ok(201);
+        poll.announce();
+        poll.create_voters("业主同意");
         let keys = make_key(server, &poll);
         poll.prepares();
         (poll, keys)

@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
-use crate::builders::nominations::{Election, Nominee, form, roll, unit};
+use crate::builders::nominations::{form, roll, unit};
 use crate::builders::notices::begun;
+use crate::builders::{Election, Nominee};
 use crate::stories;
 use crate::support::database::execute;
 use crate::support::pictures::photo;

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 use yepiao::api::Rates;
 
-use crate::builders::clock::DAY;
-use crate::builders::nominations::{Election, Nominee, codes, form, next_code, unit};
+use crate::builders::nominations::{codes, form, unit};
+use crate::builders::{DAY, Election, Nominee, next_code};
 use crate::stories;
 use crate::support::pictures::{GPS, PAPER, contains, photo};
 use crate::support::server::{Person, Server};

@@ -2,8 +2,8 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::notices::{begun, filled, request_freeze, seen};
-use crate::builders::polls::{Announced, publish_paper_poll};
+use crate::builders::notices::{begun, filled, seen};
+use crate::builders::{Announced, publish_paper_poll, request_freeze};
 use crate::stories;
 use crate::support::server::{Answer, Server};
 use crate::support::values::escaped;

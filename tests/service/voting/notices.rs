@@ -4,7 +4,8 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 
-use crate::builders::notices::{begun, filled, frozen, request_freeze, seen};
+use crate::builders::notices::{begun, filled, frozen, seen};
+use crate::builders::{create_community, matter, request_freeze};
 use crate::stories;
 use crate::support::pictures::{GPS, contains, photo};
 use crate::support::server::{PASSWORD, Person, Server};
@@ -12,14 +13,11 @@ use crate::support::values::escaped;
 
 /// Creates a poll in a new community with two buildings. Returns the poll's path and the chair.
 fn create_poll(server: &Server) -> (String, Person<'_>) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let roll = "楼栋,单元,房号,专有面积,权利人姓名,证件号码\n\
         2,1,101,89.56,张三,990104194702218134\n10,1,102,70.10,李四,990104196705178472\n";
     chair.import_roll(&community, roll.as_bytes());
-    let item =
-        json!({ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" });
+    let item = matter("是否选聘绿园物业");
     let polls = format!("/api/v1/communities/{community}/polls");
     let poll = chair.post(&polls, &json!({ "title": "2026年业主大会", "items": [item] })).ok(201);
     (format!("{polls}/{}", poll["id"].as_str().unwrap()), chair)

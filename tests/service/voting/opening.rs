@@ -14,12 +14,10 @@ use yepiao::election::log::opening::Opening;
 use yepiao::election::parameters::Election;
 use yepiao::election::poll::serial::Serial;
 
-use crate::builders::clock::DAY;
 use crate::builders::nominations::id_number;
 use crate::builders::notices::seen;
-use crate::builders::open_polls::{Open, Voter};
-use crate::builders::polls::{Announced, BOARDS, later};
-use crate::builders::trustees::{Program, TRUSTEES, make_key};
+use crate::builders::trustees::Program;
+use crate::builders::{Announced, BOARDS, DAY, Open, TRUSTEES, Voter, agenda, later, make_key};
 use crate::stories;
 use crate::support::races::race_with_lock;
 use crate::support::server::Server;
@@ -58,11 +56,9 @@ fn slips_can_be_printed_by_building_or_stairwell(server: &Server) {
         id_number(2),
         id_number(3),
     );
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items = agenda();
     let poll = Announced::asking(server, &roll, &items);
-    let made = json!({ "made_by": "service", "because": "业主同意由系统制作" });
-    poll.chair.post(&format!("{}/voters", poll.path), &made).ok(201);
+    poll.create_voters("业主同意由系统制作");
 
     let print = |which: &Value| poll.chair.post(&format!("{}/slips/print", poll.path), which);
     let rooms = |which: &Value| -> Vec<String> {
@@ -189,12 +185,7 @@ fn a_scheduled_poll_is_opened_once_by_two_resumed_instances(server: &Server) {
 
 fn a_poll_does_not_open_without_proof_that_its_notice_was_posted(server: &Server) {
     let mut poll = Announced::new(server);
-    poll.chair
-        .post(
-            &format!("{}/voters", poll.path),
-            &json!({ "made_by": "service", "because": "业主同意" }),
-        )
-        .ok(201);
+    poll.create_voters("业主同意");
 
     let blockers = |poll: &Announced<'_>| -> Vec<String> {
         let next = poll.chair.get(&format!("{}/road", poll.path)).ok(200)["next"].clone();

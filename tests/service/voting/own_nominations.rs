@@ -3,9 +3,9 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::browser::Browser;
 use crate::builders::claims::{confirm_phone_change, of, sign_in, submit};
-use crate::builders::nominations::{Election, Nominee, form, unit};
+use crate::builders::nominations::{form, unit};
+use crate::builders::{Browser, Election, Nominee};
 use crate::stories;
 use crate::support::server::{Answer, Server};
 

@@ -2,25 +2,22 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::browser::Browser;
-use crate::builders::drafts::{matter, rfc3339};
 use crate::builders::notices::begun;
-use crate::builders::open_polls::Open;
-use crate::builders::papers::Desk;
-use crate::builders::polls::Announced;
-use crate::builders::rolls::{import_without_ids, number, set_owners};
-use crate::builders::tasks::read_list;
+use crate::builders::rolls::{number, set_owners};
+use crate::builders::{
+    Announced, Browser, Community, CommunityBuilder, Desk, Open, import_without_ids, matter,
+    read_list, rfc3339, take_over,
+};
 use crate::stories;
 use crate::support::pictures::photo;
-use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
+use crate::support::server::{Answer, PASSWORD, Person, Server};
 
 const ROLL: &str = "楼栋,单元,房号,专有面积,权利人姓名\n\
     1,1,101,80.00,王建国\n1,1,102,80.00,赵德明\n1,1,103,80.00,孙立军\n1,1,104,80.00,周桂应\n";
 
 fn announce<'s>(server: &'s Server, roll: &str) -> Announced<'s> {
-    let operator = server.operator();
-    let community = operator.create_community("棉纺厂宿舍");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { chair, id: community, .. } =
+        CommunityBuilder::new(server).name("棉纺厂宿舍").build();
     let version = import_without_ids(&chair, &community, roll.as_bytes());
     Announced::of(server, chair, community, &version, 0, &json!([matter("是否续聘物业")]), &[])
 }
@@ -34,13 +31,13 @@ fn read_ballot_access(phone: &Browser<'_>) -> Value {
     phone.request("GET", "resume").send().ok(200)["owners"][0]["check"]["ballots"][0].clone()
 }
 
-struct Fixture<'s> {
+struct StaffedPoll<'s> {
     open: Open<'s>,
     member: Person<'s>,
     teller: Person<'s>,
 }
 
-impl<'s> Fixture<'s> {
+impl<'s> StaffedPoll<'s> {
     fn open(server: &'s Server, poll: Announced<'s>) -> Self {
         let open = Open::of(server, poll);
         let member = open.poll.chair.add_staff(&open.poll.community, "member");
@@ -112,15 +109,11 @@ impl<'s> Fixture<'s> {
 }
 
 fn reset_password<'s>(server: &'s Server, poll: &Announced<'_>, staff: &Person<'_>) -> Person<'s> {
-    let path = format!("/api/v1/communities/{}/staff/{}/reset", poll.community, staff.id);
-    let reset = poll.chair.request("POST", &path).send().ok(201);
-    let body = json!({ "secret": secret(reset["link"].as_str().unwrap()), "password": PASSWORD });
-    server.post("/api/v1/invitations/reset", &body).ok(204);
-    server.sign_in(&staff.login, PASSWORD)
+    take_over(server, &poll.community, &poll.chair, staff)
 }
 
 fn a_new_owner_votes_once_a_second_person_has_approved(server: &Server) {
-    let mut fixture = Fixture::open(server, announce(server, ROLL));
+    let mut fixture = StaffedPoll::open(server, announce(server, ROLL));
     let frozen_roll = fixture.read_public()["roll"].clone();
 
     // An heir, a buyer, an added spouse and a corrected name.
@@ -148,15 +141,13 @@ fn a_new_owner_votes_once_a_second_person_has_approved(server: &Server) {
     assert_eq!(fixture.read_public()["late_owners"].as_array().unwrap().len(), 4);
 
     let open = &mut fixture.open;
-    open.ends(None);
-    open.opens();
-    open.step("publish-result").ok(200);
+    open.count_and_publish();
     let (_, notice) = begun(&open.poll.chair, &open.poll.path, &json!({ "kind": "result" }));
     assert!(notice.to_string().contains("1-1-101、1-1-102、1-1-103、1-1-104"), "{notice}");
 }
 
 fn a_seller_is_flagged_and_then_loses_the_vote(server: &Server) {
-    let fixture = Fixture::open(server, announce(server, ROLL));
+    let fixture = StaffedPoll::open(server, announce(server, ROLL));
     let open = &fixture.open;
     fixture.rename("102", &["高新民"]);
 
@@ -175,7 +166,7 @@ fn a_seller_is_flagged_and_then_loses_the_vote(server: &Server) {
 }
 
 fn a_ballot_cast_before_a_sale_stands(server: &Server) {
-    let fixture = Fixture::open(server, announce(server, ROLL));
+    let fixture = StaffedPoll::open(server, announce(server, ROLL));
     fixture.assert_votes(&fixture.check("102", "赵德明"), 1);
     server.wait(60);
     fixture.rename("102", &["高新民"]);
@@ -189,7 +180,7 @@ fn a_ballot_cast_before_a_sale_stands(server: &Server) {
 }
 
 fn a_sale_ends_the_sellers_proxy(server: &Server) {
-    let fixture = Fixture::open(server, announce(server, ROLL));
+    let fixture = StaffedPoll::open(server, announce(server, ROLL));
     let path = &fixture.open.poll.path;
     let mandates = format!("{path}/mandates");
     for voter in &fixture.open.voters[1..=2] {
@@ -219,7 +210,7 @@ fn a_sale_ends_the_sellers_proxy(server: &Server) {
 }
 
 fn one_person_cannot_change_who_votes(server: &Server) {
-    let fixture = Fixture::open(server, announce(server, ROLL));
+    let fixture = StaffedPoll::open(server, announce(server, ROLL));
     let poll = &fixture.open.poll;
     fixture.rename("101", &["王建国", "李组长"]);
     let change = &fixture.list_waiting()[0];
@@ -240,7 +231,7 @@ fn one_person_cannot_change_who_votes(server: &Server) {
 }
 
 fn a_mistaken_change_can_be_undone(server: &Server) {
-    let fixture = Fixture::open(server, announce(server, ROLL));
+    let fixture = StaffedPoll::open(server, announce(server, ROLL));
     let poll = &fixture.open.poll;
     import_without_ids(&poll.chair, &poll.community, ROLL.replace("王建国", "高新民").as_bytes());
     let outdated = &fixture.list_waiting()[0];
@@ -261,7 +252,7 @@ fn a_sale_does_not_split_a_vote(server: &Server) {
         "楼栋,单元,房号,专有面积,权利人姓名,证件号码\n\
          1,1,101,80.00,王建国,{first}\n1,1,102,80.00,王建国,{first}\n1,1,103,80.00,孙立军,{second}\n"
     );
-    let fixture = Fixture::open(server, announce(server, &roll));
+    let fixture = StaffedPoll::open(server, announce(server, &roll));
     fixture.rename("102", &["李秀英"]);
     fixture.approve_all();
     let phone = fixture.check("102", "李秀英");
@@ -275,7 +266,7 @@ fn a_sale_does_not_split_a_vote(server: &Server) {
 }
 
 fn a_check_survives_an_added_id_number(server: &Server) {
-    let fixture = Fixture::open(server, announce(server, ROLL));
+    let fixture = StaffedPoll::open(server, announce(server, ROLL));
     let poll = &fixture.open.poll;
     let phone = fixture.check("101", "王建国");
     let pass = phone.resume();
@@ -294,9 +285,8 @@ fn a_check_survives_an_added_id_number(server: &Server) {
 }
 
 fn announce_with_deceased_owner<'s>(server: &'s Server, options: &Value) -> Announced<'s> {
-    let operator = server.operator();
-    let community = operator.create_community("棉纺厂宿舍");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { chair, id: community, .. } =
+        CommunityBuilder::new(server).name("棉纺厂宿舍").build();
     let import = chair.upload_roll(&community, ROLL.replace("王建国", "王建国（已故）").as_bytes());
     let post = |path: &str, body: &Value| {
         let request = chair.request("POST", &format!("{import}/{path}"));
@@ -314,7 +304,7 @@ fn announce_with_deceased_owner<'s>(server: &'s Server, options: &Value) -> Anno
 
 fn a_deceased_owner_receives_nothing_and_his_widow_votes_on_paper(server: &Server) {
     let options = json!({ "require_heirs": true });
-    let fixture = Fixture::open(server, announce_with_deceased_owner(server, &options));
+    let fixture = StaffedPoll::open(server, announce_with_deceased_owner(server, &options));
     let open = &fixture.open;
     let poll = &open.poll;
     let voter = &open.voters[0];
@@ -341,7 +331,7 @@ fn a_deceased_owner_receives_nothing_and_his_widow_votes_on_paper(server: &Serve
 }
 
 fn by_default_a_death_warns_staff_but_refuses_no_ballot(server: &Server) {
-    let fixture = Fixture::open(server, announce_with_deceased_owner(server, &json!({})));
+    let fixture = StaffedPoll::open(server, announce_with_deceased_owner(server, &json!({})));
     let poll = &fixture.open.poll;
     let delivery = json!({ "serial": fixture.open.voters[0].serial, "how": "in_person" });
     poll.chair.post(&format!("{}/slips/deliveries", poll.path), &delivery).ok(201);
@@ -372,7 +362,7 @@ fn the_register_cites_a_stairwell_list_without_naming_a_recipient(server: &Serve
 
 fn a_false_report_of_death_can_be_corrected(server: &Server) {
     let options = json!({ "require_heirs": true });
-    let fixture = Fixture::open(server, announce_with_deceased_owner(server, &options));
+    let fixture = StaffedPoll::open(server, announce_with_deceased_owner(server, &options));
     let poll = &fixture.open.poll;
     let owners = json!([{ "name": "王建国", "is_deceased": false }]);
     set_owners(&poll.chair, &poll.community, "101", &owners);
@@ -387,8 +377,7 @@ fn a_check_that_opens_no_ballot_is_reported_before_voting_begins(server: &Server
     phone.get_checked(&poll, &teller, &person("101", "王建国"));
 
     // The chair, who could be using the teller's account, now makes the slips.
-    let voters = json!({ "made_by": "service", "because": "业主同意由系统制作" });
-    poll.chair.post(&format!("{}/voters", poll.path), &voters).ok(201);
+    poll.create_voters("业主同意由系统制作");
     poll.chair.post(&format!("{}/slips/print", poll.path), &json!({})).ok(200);
 
     let valid = format!("/api/v1/communities/{}/identity-checks?state=valid", poll.community);
@@ -398,7 +387,7 @@ fn a_check_that_opens_no_ballot_is_reported_before_voting_begins(server: &Server
 }
 
 fn an_owner_is_checked_again_after_the_witness_reprints_a_slip(server: &Server) {
-    let fixture = Fixture::open(server, announce(server, ROLL));
+    let fixture = StaffedPoll::open(server, announce(server, ROLL));
     let poll = &fixture.open.poll;
     let printer = server.sign_in("person-0", PASSWORD).add_staff(&poll.community, "chair");
     let invitation = json!({ "secret": poll.chair.invite(&poll.community, "teller") });

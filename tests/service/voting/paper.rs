@@ -4,8 +4,8 @@ use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 use yepiao::election::record::RecordStage;
 
-use crate::builders::papers::{Desk, tally, weight};
-use crate::builders::sms::is_told_of;
+use crate::builders::papers::{tally, weight};
+use crate::builders::{Desk, is_told_of};
 use crate::stories;
 use crate::support::assertions::assert_not_leaked;
 use crate::support::cluster::Database;

@@ -2,14 +2,13 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::papers::{
-    Desk, count_draft_keys, count_stored_totals, request_key, tally, weight,
-};
+use crate::builders::papers::{count_draft_keys, count_stored_totals, request_key, tally, weight};
+use crate::builders::{Desk, reset_password};
 use crate::stories;
 use crate::support::assertions::assert_not_leaked;
 use crate::support::database::count_rows;
 use crate::support::pictures::photo;
-use crate::support::server::{PASSWORD, Server, secret};
+use crate::support::server::{PASSWORD, Server};
 
 /// Returns a closed poll with three paper ballots, and two counts that differ by one ballot.
 fn close_with_papers(server: &Server) -> (Desk<'_>, [Value; 2]) {
@@ -26,14 +25,8 @@ fn close_with_papers(server: &Server) -> (Desk<'_>, [Value; 2]) {
 
 /// The chair resets both tellers' passwords and uses the links herself.
 fn take_over_tellers(desk: &mut Desk<'_>) {
-    let poll = &desk.open.poll;
     for teller in &mut desk.tellers {
-        let path = format!("/api/v1/communities/{}/staff/{}/reset", poll.community, teller.id);
-        let reset = poll.chair.request("POST", &path).send().ok(201);
-        let body =
-            json!({ "secret": secret(reset["link"].as_str().unwrap()), "password": PASSWORD });
-        desk.server.post("/api/v1/invitations/reset", &body).ok(204);
-        *teller = desk.server.sign_in(&teller.login, PASSWORD);
+        *teller = reset_password(&desk.open, &desk.open.poll.chair, teller);
     }
 }
 

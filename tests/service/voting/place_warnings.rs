@@ -2,7 +2,8 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::drafts::{ROLL, Stage, matter};
+use crate::builders::drafts::ROLL;
+use crate::builders::{Stage, matter};
 use crate::stories;
 use crate::support::database::execute;
 use crate::support::server::Server;

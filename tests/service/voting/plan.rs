@@ -2,12 +2,13 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::drafts::{DAY, ROLL, Stage, election, matter, rfc3339, time};
-use crate::builders::nominations::{Election, Nominee, form, id_number, next_code, roll};
-use crate::builders::notices::{begun, filled, request_freeze, seen};
-use crate::builders::polls::{Announced, BOARDS};
-use crate::builders::tasks::{find_task, read_list};
-use crate::builders::trustees::TRUSTEES;
+use crate::builders::drafts::{DAY, ROLL, election, time};
+use crate::builders::nominations::{form, id_number, roll};
+use crate::builders::notices::{begun, filled, seen};
+use crate::builders::{
+    Announced, BOARDS, Election, Nominee, Stage, TRUSTEES, create_community, find_task, matter,
+    next_code, read_list, request_freeze, rfc3339,
+};
 use crate::stories;
 use crate::support::server::{Person, Server};
 use crate::support::values::escaped;
@@ -181,9 +182,7 @@ fn warnings_about_a_missed_notice_and_an_overlap_remain_until_filing(server: &Se
 }
 
 fn nominations_have_a_deadline_and_namesakes_are_pointed_out(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let members = [chair.add_staff(&community, "member"), chair.add_staff(&community, "member")];
     let roll = format!("{}2,1,201,80.00,张三,{},13900000050\n", roll(), id_number(50));
     let version = chair.import_roll(&community, roll.as_bytes())["id"].clone();

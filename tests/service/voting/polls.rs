@@ -3,8 +3,9 @@
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
-use crate::builders::drafts::{DAY, ROLL, Stage, election, matter, rfc3339, time};
-use crate::builders::nominations::{Election, form};
+use crate::builders::drafts::{DAY, ROLL, election, time};
+use crate::builders::nominations::form;
+use crate::builders::{Community, Election, Stage, create_community, matter, rfc3339};
 use crate::stories;
 use crate::support::server::{PASSWORD, Person, Server, secret};
 
@@ -22,9 +23,7 @@ fn blocker_codes(next: &Value) -> Vec<&str> {
 }
 
 fn a_draft_is_created_and_edited_without_lost_updates(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let member = chair.add_staff(&community, "member");
     let polls = format!("/api/v1/communities/{community}/polls");
     let fund =
@@ -568,9 +567,7 @@ fn polls_of_other_communities_are_not_found(server: &Server) {
 }
 
 fn staff_with_a_conflict_of_interest_cannot_handle_votes(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { operator, chair, id: community, .. } = Community::new(server);
     let polls = format!("/api/v1/communities/{community}/polls");
     let made = chair
         .post(&polls, &json!({ "title": "业主大会", "items": [matter("是否选聘绿园物业")] }))

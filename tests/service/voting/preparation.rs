@@ -3,9 +3,9 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::drafts::{DAY, ROLL, Stage, election, matter, rfc3339};
-use crate::builders::nominations::Election;
-use crate::builders::notices::{begun, filled, frozen, request_freeze};
+use crate::builders::drafts::{DAY, ROLL, election};
+use crate::builders::notices::{begun, filled, frozen};
+use crate::builders::{Election, Stage, matter, request_freeze, rfc3339};
 use crate::stories;
 use crate::support::database::alter;
 use crate::support::server::Server;

@@ -3,7 +3,8 @@
 use serde_json::{Value, json};
 use yepiao::api::Rates;
 
-use crate::builders::drafts::{ROLL, Stage, election, matter};
+use crate::builders::drafts::{ROLL, election};
+use crate::builders::{Stage, matter};
 use crate::stories;
 use crate::support::cluster::Database;
 use crate::support::server::Server;

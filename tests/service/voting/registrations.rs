@@ -2,14 +2,12 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::claims;
-use crate::builders::clock::DAY;
-use crate::builders::disclosure::verify_record;
-use crate::builders::drafts::matter;
 use crate::builders::nominations::id_number;
-use crate::builders::open_polls::Open;
-use crate::builders::polls::{Announced, later};
-use crate::builders::rolls::{import_without_ids, set_owners};
+use crate::builders::rolls::set_owners;
+use crate::builders::{
+    Announced, DAY, Open, claims, create_community, import_without_ids, later, matter,
+    verify_record,
+};
 use crate::stories;
 use crate::support::server::{Answer, Server};
 
@@ -25,27 +23,21 @@ fn write_file(rows: &[(usize, &str)]) -> String {
 }
 
 /// A poll whose roll has been on display for long enough.
-struct Fixture<'s> {
+struct DisplayedRoll<'s> {
     server: &'s Server,
     poll: Announced<'s>,
     community: String,
     published: Value,
 }
 
-impl<'s> Fixture<'s> {
+impl<'s> DisplayedRoll<'s> {
     fn new(server: &'s Server) -> Self {
-        let operator = server.operator();
-        let id = operator.create_community("湖光小区");
-        let chair = operator.add_staff(&id, "chair");
+        let (id, chair) = create_community(server);
         let published = chair.import_roll(&id, write_file(&OLD_ROWS).as_bytes())["id"].clone();
 
         let community = format!("/api/v1/communities/{id}");
         let draft = json!({ "title": "业主大会", "items": [matter("是否续聘物业")] });
-        let created = chair.post(&format!("{community}/polls"), &draft).ok(201);
-        let poll_id = created["id"].as_str().unwrap().to_owned();
-        let path = format!("{community}/polls/{poll_id}");
-
-        let mut poll = Announced { chair, community: id, poll: poll_id, path, waited: 0 };
+        let mut poll = Announced::draft(chair, id, &draft);
         poll.step("publish-roll", &json!({ "roll_version": published }));
         poll.wait(server, 13 * DAY);
         Self { server, poll, community, published }
@@ -150,7 +142,7 @@ impl<'s> Fixture<'s> {
 }
 
 fn importing_the_old_rows_again_keeps_the_registrations(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = DisplayedRoll::new(server);
     fixture.register_both();
 
     let file = write_file(&OLD_ROWS);
@@ -166,7 +158,7 @@ fn importing_the_old_rows_again_keeps_the_registrations(server: &Server) {
 }
 
 fn the_published_roll_is_kept_with_its_corrections(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = DisplayedRoll::new(server);
     fixture.register_both();
     fixture.import_unrelated_flat();
 
@@ -176,7 +168,7 @@ fn the_published_roll_is_kept_with_its_corrections(server: &Server) {
 }
 
 fn a_correction_after_the_ignored_import_counts_too(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = DisplayedRoll::new(server);
     fixture.register(104, "郑好", "new_unit");
     fixture.import_unrelated_flat();
     let claim = fixture.register(101, "吴兰", "replaces");
@@ -189,7 +181,7 @@ fn a_correction_after_the_ignored_import_counts_too(server: &Server) {
 }
 
 fn imports_that_cancel_out_do_not_stop_the_announcement(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = DisplayedRoll::new(server);
     fixture.import_unrelated_flat();
     fixture.import(&write_file(&OLD_ROWS), &json!({})).ok(201);
     fixture.register_both();
@@ -198,7 +190,7 @@ fn imports_that_cancel_out_do_not_stop_the_announcement(server: &Server) {
 }
 
 fn a_correction_that_a_restored_version_took_back_stays_out(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = DisplayedRoll::new(server);
     let Announced { chair, community, .. } = &fixture.poll;
     fixture.register_both();
     set_owners(chair, community, "102", &json!([{ "name": "陈新" }]));
@@ -214,7 +206,7 @@ fn a_correction_that_a_restored_version_took_back_stays_out(server: &Server) {
 }
 
 fn a_file_still_changes_areas_and_brings_other_owners(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = DisplayedRoll::new(server);
     let buyer = fixture.register(101, "吴兰", "replaces");
     let outdated = fixture.register(102, "郑好", "replaces");
 
@@ -229,7 +221,7 @@ fn a_file_still_changes_areas_and_brings_other_owners(server: &Server) {
 }
 
 fn an_old_file_without_id_numbers_keeps_later_buyers_and_co_owners(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = DisplayedRoll::new(server);
     let Announced { chair, community, .. } = &fixture.poll;
     fixture.register(101, "吴兰", "replaces");
     fixture.register(101, "陈新", "replaces");
@@ -245,7 +237,7 @@ fn an_old_file_without_id_numbers_keeps_later_buyers_and_co_owners(server: &Serv
 }
 
 fn an_old_file_keeps_corrected_owners_on_request(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = DisplayedRoll::new(server);
     let Announced { chair, community, .. } = &fixture.poll;
     fixture.register(101, "吴兰", "replaces");
     for (room, name) in [("102", "郑好"), ("103", "陈新"), ("103", "王五")] {
@@ -269,7 +261,7 @@ fn an_old_file_keeps_corrected_owners_on_request(server: &Server) {
 }
 
 fn staff_can_undo_a_registration(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = DisplayedRoll::new(server);
     for claim in fixture.register_both() {
         fixture.reject(&claim, false).problem(409, "claim_decided");
         assert_eq!(fixture.reject(&claim, true).ok(200)["state"], "rejected");
@@ -282,7 +274,7 @@ fn staff_can_undo_a_registration(server: &Server) {
 }
 
 fn undoing_a_frozen_registration_needs_a_second_person(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = DisplayedRoll::new(server);
     let [buyer, _] = fixture.register_both();
     fixture.assert_announces_both(&Value::Null);
     fixture.reject(&buyer, true).ok(200);

@@ -5,12 +5,9 @@ use std::io::{Cursor, Read as _};
 use calamine::{Data, Reader as _, Xlsx};
 use serde_json::{Value, json};
 
-use crate::builders::clock::DAY;
-use crate::builders::notices;
-use crate::builders::open_polls::Open;
-use crate::builders::papers::{Desk, tally, weight};
-use crate::builders::polls::{Announced, later};
-use crate::builders::rolls::{number, roll};
+use crate::builders::papers::{tally, weight};
+use crate::builders::rolls::number;
+use crate::builders::{Announced, DAY, Desk, Open, PollBuilder, later, notices, roll};
 use crate::stories;
 use crate::support::pictures::PAPER;
 use crate::support::server::{Answer, Server};
@@ -47,13 +44,7 @@ fn building_3() -> Value {
 }
 
 fn draft<'s>(server: &'s Server, roll: &str, content: &Value) -> Announced<'s> {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
-    chair.import_roll(&community, roll.as_bytes());
-    let polls = format!("/api/v1/communities/{community}/polls");
-    let poll = chair.post(&polls, content).ok(201)["id"].as_str().unwrap().to_owned();
-    Announced { path: format!("{polls}/{poll}"), chair, community, poll, waited: 0 }
+    PollBuilder::new(server).roll(roll).body(content).draft()
 }
 
 fn get(poll: &Announced<'_>, rest: &str) -> Answer {
@@ -77,10 +68,7 @@ fn publish_roll(poll: &Announced<'_>) {
 
 fn announce<'s>(server: &'s Server, poll: &mut Announced<'s>) {
     poll.wait(server, 13 * DAY);
-    poll.step(
-        "announce",
-        &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }),
-    );
+    poll.announce();
 }
 
 fn read_card(poll: &Announced<'_>, flat: &str) -> Value {

@@ -2,13 +2,10 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::clock::DAY;
-use crate::builders::open_polls::Open;
 use crate::builders::papers::{tally, weight};
-use crate::builders::polls::{Announced, later};
-use crate::builders::rolls::roll;
-use crate::builders::tasks::{list_kinds, read_list};
-use crate::builders::trustees::{TRUSTEES, make_key};
+use crate::builders::{
+    Announced, DAY, Open, PollBuilder, TRUSTEES, list_kinds, make_key, read_list, roll,
+};
 use crate::stories;
 use crate::support::database::execute;
 use crate::support::pictures::PAPER;
@@ -28,23 +25,13 @@ fn announce_and_freeze<'s>(server: &'s Server, poll: &mut Announced<'s>) {
     poll.step("publish-roll", &json!({ "roll_version": timeline["next"]["roll_version"] }));
 
     poll.wait(server, 13 * DAY);
-    let dates = json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) });
-    poll.step("announce", &dates);
+    poll.announce();
 
-    let voters = json!({ "made_by": "service", "because": "只用纸质选票" });
-    poll.chair.post(&format!("{}/voters", poll.path), &voters).ok(201);
+    poll.create_voters("只用纸质选票");
 }
 
 fn announce_paper_poll(server: &Server, voters: u32) -> Announced<'_> {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
-    chair.import_roll(&community, roll(voters).as_bytes());
-
-    let polls = format!("/api/v1/communities/{community}/polls");
-    let id = chair.post(&polls, &poll_body(true)).ok(201)["id"].as_str().unwrap().to_owned();
-    let mut poll =
-        Announced { chair, community, path: format!("{polls}/{id}"), poll: id, waited: 0 };
+    let mut poll = PollBuilder::new(server).roll(&roll(voters)).body(&poll_body(true)).draft();
     announce_and_freeze(server, &mut poll);
     poll
 }

@@ -3,10 +3,7 @@
 
 use serde_json::json;
 
-use crate::builders::drafts::{Stage, matter};
-use crate::builders::open_polls::Open;
-use crate::builders::papers::Desk;
-use crate::builders::rolls::roll;
+use crate::builders::{Desk, Open, Stage, matter, roll};
 use crate::stories;
 use crate::support::document::{document, operations};
 use crate::support::server::Server;

@@ -4,11 +4,8 @@
 use serde_json::{Value, json};
 use yepiao::election::record::RecordStage;
 
-use crate::builders::clock::DAY;
-use crate::builders::open_polls::{DetachedPoll, Open};
-use crate::builders::polls::{Announced, later};
-use crate::builders::rolls::roll;
-use crate::builders::trustees::make_key;
+use crate::builders::open_polls::DetachedPoll;
+use crate::builders::{Announced, DAY, Open, agenda, later, make_key, roll};
 use crate::support::cluster::Database;
 use crate::support::server::{PASSWORD, Server};
 use crate::support::wait::{Job, wait_for_round};
@@ -37,12 +34,10 @@ fn resume_after_days(server: &Server, detached: DetachedPoll, days: u32) -> Resu
 /// The poll is ready to open, but the service is down until a day after the scheduled start.
 fn a_poll_opens_once_after_downtime_over_its_start(postgres: Option<Database>) {
     let mut server = Server::spawn(postgres);
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items = agenda();
     let (community, poll, path, login, waited) = {
         let poll = Announced::asking(&server, &roll(3), &items);
-        let made = json!({ "made_by": "service", "because": "业主同意由系统制作" });
-        poll.chair.post(&format!("{}/voters", poll.path), &made).ok(201);
+        poll.create_voters("业主同意由系统制作");
         make_key(&server, &poll);
         poll.prepare_with(&json!({}));
         assert_eq!(poll.state(), "announced");
@@ -87,8 +82,7 @@ fn a_poll_is_extended_and_closed_once_despite_downtime_at_each_deadline(
     postgres: Option<Database>,
 ) {
     let mut server = Server::spawn(postgres);
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items = agenda();
     let detached = {
         let poll = Announced::asking(&server, &roll(6), &items);
         let until = json!({ "extend_until": later(poll.waited, 41) });

@@ -2,11 +2,11 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::drafts::{Stage, election};
+use crate::builders::drafts::election;
 use crate::builders::notices::begun;
-use crate::builders::polls::Announced;
-use crate::builders::tasks::{list_kinds, read_list};
-use crate::builders::trustees::make_key;
+use crate::builders::{
+    Announced, Community, CommunityBuilder, Stage, list_kinds, make_key, read_list,
+};
 use crate::stories;
 use crate::support::server::{Answer, Person, Server, secret};
 
@@ -133,9 +133,8 @@ fn an_invitation_lasts_until_it_is_renewed(server: &Server) {
 
 fn a_single_key_is_enough_only_for_a_paper_only_poll(server: &Server) {
     for paper_only in [true, false] {
-        let operator = server.operator();
-        let community = operator.create_community("柳岸小院");
-        let chair = operator.add_staff(&community, "chair");
+        let Community { chair, id: community, .. } =
+            CommunityBuilder::new(server).name("柳岸小院").build();
         let polls = format!("/api/v1/communities/{community}/polls");
         let body = json!({ "title": "业主大会", "items": [election()], "paper_only": paper_only });
         let poll = format!("{polls}/{}", chair.post(&polls, &body).ok(201)["id"].as_str().unwrap());

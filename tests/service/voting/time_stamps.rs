@@ -5,7 +5,7 @@ use std::net::TcpListener;
 use serde_json::json;
 use yepiao::crypto::hash::Digest;
 
-use crate::builders::open_polls::Open;
+use crate::builders::Open;
 use crate::support::cluster::Database;
 use crate::support::operator::{find_commands, find_doctors_line, run_doctor};
 use crate::support::server::{Server, program};

@@ -6,9 +6,8 @@ use serde_json::json;
 
 use super::table::{POSTINGS, Route, Who, code, routes};
 use super::world::{ROLES, World};
-use crate::builders::api_tokens::create_client;
-use crate::builders::issues;
 use crate::builders::offices::assign;
+use crate::builders::{create_client, issues};
 use crate::stories;
 use crate::support::server::{Person, Server};
 

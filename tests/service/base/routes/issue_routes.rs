@@ -4,7 +4,8 @@ use serde_json::json;
 
 use super::table::Who::{Anybody, Roles};
 use super::table::{RouteCase, none};
-use crate::builders::issues::{Raised, assign, leak};
+use crate::builders::issues::assign;
+use crate::builders::{Raised, leak};
 use crate::support::pictures::PAPER;
 use crate::support::server::{Person, Server};
 

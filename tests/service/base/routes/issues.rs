@@ -1,4 +1,4 @@
-//! The routes of issues, and the property company on all routes.
+//! Tests the property company on all routes.
 
 use serde_json::json;
 

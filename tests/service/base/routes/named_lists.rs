@@ -3,8 +3,8 @@
 use serde_json::{Value, json};
 
 use super::table::Who::{self, Anybody, Roles};
-use super::table::{RouteCase, none};
-use super::world::{ROLES, World};
+use super::table::{RouteCase, none, route};
+use super::world::ROLES;
 use crate::support::pictures::PAPER;
 use crate::support::server::Person;
 
@@ -112,16 +112,6 @@ impl Lists {
             .replace("{scan}", &self.scan)
             .replace("{comment}", "1")
     }
-}
-
-const fn route(
-    method: &'static str,
-    path: &'static str,
-    who: Who,
-    body: fn(&World<'_>) -> Value,
-    status: u16,
-) -> RouteCase {
-    RouteCase { method, path, who, body, status }
 }
 
 macro_rules! staff {

@@ -4,10 +4,10 @@ use std::cell::RefCell;
 
 use serde_json::{Value, json};
 
-use super::table::RouteCase;
 use super::table::Who::{Anybody, Roles};
-use super::world::World;
-use crate::builders::nominations::{Nominee, form, unit};
+use super::table::{RouteCase, none};
+use crate::builders::Nominee;
+use crate::builders::nominations::{form, unit};
 use crate::support::pictures::photo;
 use crate::support::server::Person;
 
@@ -122,10 +122,6 @@ fn nominated(name: &str, room: &str) -> Value {
         "name": name,
         "form": form()
     })
-}
-
-fn none(_: &World<'_>) -> Value {
-    Value::Null
 }
 
 const SEE: &[&str] = &["chair", "member", "supervisor"];

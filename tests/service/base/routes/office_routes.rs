@@ -1,10 +1,10 @@
 //! The routes for subdistrict offices.
 
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::table::Who::{self, Roles, SignedIn};
-use super::table::{RouteCase, about, none};
-use super::world::{ROLES, World};
+use super::table::{RouteCase, about, none, route};
+use super::world::ROLES;
 use crate::builders::offices::{assign, create, invite};
 use crate::support::server::{Person, Server};
 
@@ -87,14 +87,4 @@ impl Office {
             .replace("{invitation}", &self.invitation)
             .replace("{account}", &staff.id)
     }
-}
-
-const fn route(
-    method: &'static str,
-    path: &'static str,
-    who: Who,
-    body: fn(&World<'_>) -> Value,
-    status: u16,
-) -> RouteCase {
-    RouteCase { method, path, who, body, status }
 }

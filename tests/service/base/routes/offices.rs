@@ -1,4 +1,4 @@
-//! The routes for subdistrict offices, and their staff's access to all other routes.
+//! Tests the access of a subdistrict office's staff to all routes.
 
 use serde_json::json;
 

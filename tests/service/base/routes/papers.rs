@@ -5,16 +5,13 @@ use serde_json::{Value, json};
 
 use super::table::RouteCase;
 use super::table::Who::Roles;
+use super::table::none;
 use super::world::World;
 use crate::support::pictures::PAPER;
 
 const TELLER: &[&str] = &["teller"];
 const TELLER_OR_CHAIR: &[&str] = &["chair", "teller"];
 const SEE: &[&str] = &["chair", "member", "supervisor", "teller", "auditor"];
-
-fn none(_: &World<'_>) -> Value {
-    Value::Null
-}
 
 fn paper_serial_body(_: &World<'_>) -> Value {
     json!({ "serial": "K7P4-92XD" })

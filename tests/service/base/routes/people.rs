@@ -5,7 +5,7 @@ use serde_json::json;
 use super::table::Who::{Anybody, Roles, SignedIn};
 use super::table::{RouteCase, about, none};
 use super::world::ROLES;
-use crate::builders::holidays::fictional_holidays;
+use crate::builders::fictional_holidays;
 use crate::support::server::{PASSWORD, secret};
 
 pub(super) const TABLE: &[RouteCase] = &[

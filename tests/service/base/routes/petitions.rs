@@ -2,10 +2,9 @@
 
 use serde_json::{Value, json};
 
-use super::table::Who::{self, Anybody, Roles};
-use super::table::{RouteCase, none};
-use super::world::World;
-use crate::builders::sms::with_code;
+use super::table::Who::{Anybody, Roles};
+use super::table::{RouteCase, none, route};
+use crate::builders::with_code;
 use crate::support::server::Server;
 
 const PHONE: &str = "13904317788";
@@ -24,16 +23,6 @@ pub(super) fn open(server: &Server, community: &str) -> (String, String) {
         opened["id"].as_str().unwrap().to_owned(),
         opened["pass"]["secret"].as_str().unwrap().to_owned(),
     )
-}
-
-const fn route(
-    method: &'static str,
-    path: &'static str,
-    who: Who,
-    body: fn(&World<'_>) -> Value,
-    status: u16,
-) -> RouteCase {
-    RouteCase { method, path, who, body, status }
 }
 
 macro_rules! public {

@@ -2,9 +2,9 @@
 
 use serde_json::{Value, json};
 
-use super::table::RouteCase;
 use super::table::Who::{Anybody, Roles};
-use super::world::{ROLES, World};
+use super::table::{RouteCase, none};
+use super::world::ROLES;
 use crate::support::server::{Person, Server};
 
 /// Polls in every state that the routes need. Each transition gets its own poll.
@@ -109,10 +109,6 @@ fn objection() -> Value {
         "contact": "13904317788",
         "text": "我家的面积不对"
     })
-}
-
-fn none(_: &World<'_>) -> Value {
-    Value::Null
 }
 
 const CHAIR: &[&str] = &["chair"];

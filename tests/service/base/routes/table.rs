@@ -37,6 +37,16 @@ pub(super) struct RouteCase {
     pub(super) status: u16,
 }
 
+pub(super) const fn route(
+    method: &'static str,
+    path: &'static str,
+    who: Who,
+    body: fn(&World<'_>) -> Value,
+    status: u16,
+) -> RouteCase {
+    RouteCase { method, path, who, body, status }
+}
+
 pub(super) fn none(_: &World<'_>) -> Value {
     Value::Null
 }

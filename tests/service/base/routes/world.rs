@@ -9,8 +9,8 @@ use super::meetings::Meetings;
 use super::nominations::Nominations;
 use super::polls::Polls;
 use super::{issue_routes, named_lists, office_routes, petitions, terms};
-use crate::builders::claims::Held;
-use crate::builders::rolls::{CODED, OVERLAPPING};
+use crate::builders::rolls::CODED;
+use crate::builders::{Held, OVERLAPPING};
 use crate::support::pictures::PAPER;
 use crate::support::server::{Person, Server};
 
@@ -91,8 +91,7 @@ impl<'s> World<'s> {
         people.extend([("operator", operator), ("street", street)]);
 
         let chair = &people["chair"];
-        let version =
-            chair.import_roll(&community, roll.as_bytes())["id"].as_str().unwrap().to_owned();
+        let version = chair.import_version(&community, roll);
         let rolls = format!("/api/v1/communities/{community}/roll");
         let units = chair.get(&format!("{rolls}/units")).ok(200);
         let overlaps = chair.get(&format!("{rolls}/versions/{version}/overlaps")).ok(200);

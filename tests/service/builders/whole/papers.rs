@@ -1,4 +1,4 @@
-//! Paper ballot helpers for the end-to-end tests.
+//! Paper ballots in the end-to-end tests.
 
 use serde_json::{Value, json};
 

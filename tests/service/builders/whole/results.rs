@@ -7,10 +7,8 @@ use super::papers::Desk;
 use super::tie::{BACKERS_OF_TIED, voter_of};
 use super::timeline::{NOMINEES, announce_draft, announce_election};
 use super::votes::{Choice, Voting};
-use crate::builders::clock::DAY;
-use crate::builders::disclosure::verify_record;
-use crate::builders::open_polls::Open;
 use crate::builders::rulings::{order, recount, revoke};
+use crate::builders::{DAY, Open, verify_record};
 use crate::support::server::{PASSWORD, Person, Server};
 
 /// The winners if tellers swap the rows of 丁一, whom everybody chose, and 钱八, whom nobody did.
@@ -64,9 +62,7 @@ pub(crate) fn hold_election<'s>(
         );
     }
 
-    voting.open.ends(None);
-    voting.open.opens();
-    voting.open.step("publish-result").ok(200);
+    voting.open.count_and_publish();
     voting.open.poll.step("make-final", &json!({ "override_reason": "全体业主都已确认结果" }));
     voting.open
 }

@@ -3,9 +3,8 @@
 use serde_json::{Value, json};
 
 use super::community::{MessyCommunity, OWNERS, Owner};
-use crate::builders::clock::DAY;
-use crate::builders::nominations::{Election, Nominee, codes, form, next_code, unit};
-use crate::builders::polls::{Announced, later};
+use crate::builders::nominations::{codes, form, unit};
+use crate::builders::{Announced, DAY, Election, Nominee, later, next_code};
 use crate::support::pictures::photo;
 use crate::support::server::{PASSWORD, Person, Server};
 

@@ -7,11 +7,10 @@ use yepiao::election::json::to_canonical;
 
 use super::community::Owner;
 use crate::builders::nominations::codes;
-use crate::builders::open_polls::{Open, Voter, rng};
-use crate::builders::sms::received_messages;
 use crate::builders::sms_slips::{
-    asks, extract_serial, release_credential, send_sms_slip, start_released_session,
+    asks, extract_serial, release_credential, start_released_session,
 };
+use crate::builders::{Open, Voter, received_messages, rng, send_sms_slip};
 use crate::support::server::{Answer, Person, Server};
 use crate::support::wait::wait_for_some;
 

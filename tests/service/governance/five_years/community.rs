@@ -7,12 +7,12 @@ use serde_json::{Value, json};
 
 use super::dates;
 use crate::builders::clock::wait_until;
-use crate::builders::holidays::{HOLIDAYS, fictional_holidays};
+use crate::builders::holidays::HOLIDAYS;
 use crate::builders::meetings::plan;
-use crate::builders::offices::{Office, supervise};
-use crate::builders::open_polls::Open;
+use crate::builders::offices::Office;
 use crate::builders::terms::{current, day, member, names};
 use crate::builders::trustees::Program;
+use crate::builders::{Community, Open, fictional_holidays, supervise};
 use crate::support::server::{PASSWORD, Person, Server};
 
 /// The owners of the flats 101 to 109.
@@ -71,9 +71,7 @@ pub(super) fn items(value: &Value) -> &[Value] {
 
 impl<'s> Simulation<'s> {
     pub(super) fn new(server: &'s Server) -> Self {
-        let operator = server.operator();
-        let community = operator.create_community("湖光小区");
-        let chair = operator.add_staff(&community, "chair");
+        let Community { operator, chair, id: community, .. } = Community::new(server);
         let Office { overview, login: clerk } = supervise(server, &community);
         Self {
             server,

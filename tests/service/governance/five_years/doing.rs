@@ -4,7 +4,7 @@ use jiff::civil::Date;
 use serde_json::{Value, json};
 
 use super::community::{OWNERS, Simulation, items, text};
-use crate::builders::attachments::attach;
+use crate::builders::attach;
 use crate::builders::meetings::{plan, record, scan, step};
 use crate::builders::nominations::id_number;
 use crate::builders::terms::day;

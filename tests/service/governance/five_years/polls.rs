@@ -7,12 +7,10 @@ use yepiao::election::json::to_canonical;
 
 use super::community::{OWNERS, Simulation, items, text};
 use super::doing::phone;
-use crate::builders::nominations::{codes, form, next_code, unit};
-use crate::builders::notices::{begun, filled, request_freeze, seen};
-use crate::builders::open_polls::{Open, rng};
-use crate::builders::polls::Announced;
+use crate::builders::nominations::{codes, form, unit};
+use crate::builders::notices::{begun, filled, seen};
 use crate::builders::terms::day;
-use crate::builders::trustees::make_key;
+use crate::builders::{Announced, Open, make_key, next_code, request_freeze, rng};
 use crate::support::values::escaped;
 
 const BOARD: &str = "1号楼公告栏";

@@ -8,9 +8,7 @@ use std::path::PathBuf;
 use serde_json::json;
 
 use super::window::{Laptop, NOTHING_TO_RESTORE, RESTORED, list};
-use crate::builders::open_polls::Open;
-use crate::builders::papers::Desk;
-use crate::builders::polls::Announced;
+use crate::builders::{Announced, Desk, Open};
 use crate::support::server::{Server, program};
 
 /// Writes a stick as the menu would, and returns the path of the backup.

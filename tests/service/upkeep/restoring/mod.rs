@@ -14,7 +14,7 @@ use tempfile::TempDir;
 use yepiao_store::Connection;
 use yepiao_store::upkeep::contents::{self, Contents};
 
-use crate::builders::rolls::OVERLAPPING;
+use crate::builders::OVERLAPPING;
 use crate::support::backups::{find_dump_tools, list_names, new_backup, rotate};
 use crate::support::cluster::Database;
 use crate::support::server::{CommandOutput, Server, binary};

@@ -3,8 +3,7 @@
 use serde_json::json;
 
 use super::{BOX, Team, Who, find_line, list_levels};
-use crate::builders::disclosure::verify_record;
-use crate::builders::drafts::rfc3339;
+use crate::builders::{rfc3339, verify_record};
 use crate::stories;
 use crate::support::server::Server;
 

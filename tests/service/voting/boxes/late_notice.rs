@@ -3,9 +3,7 @@
 use serde_json::{Value, json};
 
 use super::{BOX, Team, Who, find_line};
-use crate::builders::clock::DAY;
-use crate::builders::polls::Announced;
-use crate::builders::tasks::{find_task, read_list};
+use crate::builders::{Announced, DAY, find_task, read_list};
 use crate::stories;
 use crate::support::server::Server;
 

@@ -5,7 +5,7 @@ use yepiao::election::record::RecordStage;
 
 use super::{BOX, Team, Who, list_levels};
 use crate::builders::disclosure::weight;
-use crate::builders::drafts::rfc3339;
+use crate::builders::rfc3339;
 use crate::stories;
 use crate::support::server::Server;
 

@@ -16,14 +16,14 @@ use yepiao::election::log::opening::Opening;
 use yepiao::election::parameters::Election;
 use yepiao::election::record::RecordStage;
 
-use crate::builders::clock::DAY;
-use crate::builders::disclosure::{assert_disclosed, verify_record, weight};
-use crate::builders::drafts::{rfc3339, time};
+use crate::builders::disclosure::weight;
+use crate::builders::drafts::time;
 use crate::builders::identity_checks::write_roll;
-use crate::builders::open_polls::Open;
 use crate::builders::papers::tally;
-use crate::builders::polls::{Announced, later, publish_paper_poll};
-use crate::builders::trustees::make_key;
+use crate::builders::{
+    Announced, DAY, Open, assert_disclosed, later, make_key, publish_paper_poll, rfc3339,
+    verify_record,
+};
 use crate::support::assertions::assert_contains;
 use crate::support::pictures::PAPER;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
@@ -89,8 +89,7 @@ impl<'s> Team<'s> {
         let dates = json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) });
         let end = time(poll.step("announce", &dates)["meeting"]["closes"].as_str().unwrap());
 
-        let voters = json!({ "made_by": "service", "because": "没有制作方" });
-        poll.chair.post(&format!("{}/voters", poll.path), &voters).ok(201);
+        poll.create_voters("没有制作方");
         let trustees = make_key(server, &poll);
         prepare(&mut poll);
         let tellers = tellers.map(|teller| server.sign_in(&teller.login, PASSWORD));

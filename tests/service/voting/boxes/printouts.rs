@@ -3,10 +3,9 @@
 use serde_json::json;
 
 use super::{BOX, Team, Who};
-use crate::builders::clock::DAY;
 use crate::builders::identity_checks::write_roll;
 use crate::builders::notices::{begun, seen};
-use crate::builders::polls::{BOARDS, later, publish_paper_poll};
+use crate::builders::{BOARDS, DAY, later, publish_paper_poll};
 use crate::stories;
 use crate::support::assertions::assert_contains;
 use crate::support::server::Server;
@@ -43,10 +42,8 @@ fn a_ballot_names_both_flats_of_its_owner(server: &Server) {
     poll.wait(server, 13 * DAY);
     let teller = poll.appoints("teller");
 
-    let dates = json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) });
-    poll.step("announce", &dates);
-    let voters = json!({ "made_by": "service", "because": "没有制作方" });
-    poll.chair.post(&format!("{}/voters", poll.path), &voters).ok(201);
+    poll.announce();
+    poll.create_voters("没有制作方");
 
     let papers = format!("{}/papers", poll.path);
     let building = json!({ "building": "1" });

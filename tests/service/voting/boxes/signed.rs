@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::{BOX, Team, Who};
 use crate::builders::identity_checks::write_roll;
-use crate::builders::polls::Announced;
+use crate::builders::{Announced, PollBuilder};
 use crate::stories;
 use crate::support::server::{Answer, Server, program};
 
@@ -23,14 +23,7 @@ fn signed() -> Value {
 }
 
 fn create_draft<'s>(server: &'s Server, place: &str, settings: &Value) -> Announced<'s> {
-    let operator = server.operator();
-    let community = operator.create_community_with_rules("湖光小区", place);
-    let chair = operator.add_staff(&community, "chair");
-    chair.import_roll(&community, write_roll(4).as_bytes());
-
-    let polls = format!("/api/v1/communities/{community}/polls");
-    let id = chair.post(&polls, &poll_body(settings)).ok(201)["id"].as_str().unwrap().to_owned();
-    Announced { chair, community, path: format!("{polls}/{id}"), poll: id, waited: 0 }
+    PollBuilder::new(server).place(place).roll(&write_roll(4)).body(&poll_body(settings)).draft()
 }
 
 fn edit(poll: &Announced<'_>, settings: &Value) -> Answer {

@@ -5,11 +5,9 @@ use std::ops::RangeInclusive;
 use serde_json::{Value, json};
 
 use super::{BOX, Team, Who, find_line, list_levels};
-use crate::builders::clock::DAY;
 use crate::builders::disclosure::weight;
 use crate::builders::identity_checks::write_roll;
-use crate::builders::polls::later;
-use crate::builders::tasks::{find_task, list_kinds, read_list};
+use crate::builders::{DAY, find_task, later, list_kinds, read_list};
 use crate::stories;
 use crate::support::assertions::assert_contains;
 use crate::support::server::{Answer, Server};

@@ -2,15 +2,11 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::browser::Browser;
-use crate::builders::clock::DAY;
 use crate::builders::identity_checks::{FIRST_OWNERS_PHONE, announce, owner, write_roll};
-use crate::builders::issues::leak;
-use crate::builders::nominations::{Election, form, unit};
+use crate::builders::nominations::{form, unit};
 use crate::builders::notices::begun;
-use crate::builders::open_polls::Open;
-use crate::builders::polls::Announced;
 use crate::builders::rolls::number;
+use crate::builders::{Announced, Browser, DAY, Election, Open, leak};
 use crate::stories;
 use crate::support::database::alter;
 use crate::support::queries;
@@ -68,9 +64,7 @@ fn an_owner_without_a_phone_number_can_vote_unaided_after_one_id_check(server: &
     assert_eq!(token["level"], "witness");
     open.cast(token["access_token"].as_str().unwrap(), &open.ballot(voter, 0, 1), None).ok(201);
 
-    open.ends(None);
-    open.opens();
-    open.step("publish-result").ok(200);
+    open.count_and_publish();
     let record = server.get(&open.path("record")).bytes;
     let mut archive = zip::ZipArchive::new(std::io::Cursor::new(record)).unwrap();
     let annex = std::io::read_to_string(archive.by_name("ballots.jsonl").unwrap()).unwrap();

@@ -4,7 +4,7 @@
 use std::fs;
 use std::path::Path;
 
-use crate::builders::open_polls::Open;
+use crate::builders::Open;
 use crate::support::server::{Server, program};
 use crate::support::wait::wait_for_some;
 

@@ -2,8 +2,7 @@
 
 use serde_json::json;
 
-use crate::builders::open_polls::{Open, find_voter_by_room};
-use crate::builders::sms_slips::send_sms_slip;
+use crate::builders::{Open, find_voter_by_room, send_sms_slip};
 use crate::support::gateway::Gateway;
 use crate::support::server::Server;
 use crate::support::sms_mock::add_keys;

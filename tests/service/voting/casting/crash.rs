@@ -13,8 +13,8 @@ use yepiao::election::log::note::Note;
 use yepiao::election::log::opening::Opening;
 use yepiao::election::log::receipt::Receipt;
 
-use crate::builders::ballots::PreparedBallot;
-use crate::builders::open_polls::{Open, digests};
+use crate::builders::open_polls::digests;
+use crate::builders::{Open, PreparedBallot};
 use crate::support::cluster::Database;
 use crate::support::server::{Answer, Server};
 use crate::support::wait::{HANG_LIMIT, wait_for_some};

@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use crate::builders::deliveries::{assign_buildings, deliveries_path, delivery_row};
-use crate::builders::open_polls::{Open, Voter, find_voter_by_room};
+use crate::builders::{Open, Voter, find_voter_by_room};
 use crate::stories;
 use crate::support::server::{Answer, Person, Server};
 
@@ -13,7 +13,7 @@ fn record_delivery(open: &Open<'_>, staff: &Person<'_>, voter: &Voter, how: &str
 
 #[track_caller]
 fn delivery_id(recorded: &Answer) -> String {
-    recorded.ok(201)["id"].as_str().unwrap().to_owned()
+    recorded.created()
 }
 
 fn retract_delivery(open: &Open<'_>, staff: &Person<'_>, delivery: &str) -> Answer {

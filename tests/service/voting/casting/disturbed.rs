@@ -5,8 +5,8 @@ use std::io::{Read as _, Write as _};
 use std::net::TcpStream;
 use std::time::Duration;
 
-use crate::builders::ballots::{PreparedBallot, assert_each_logged_once, prepare_ballots};
-use crate::builders::open_polls::Open;
+use crate::builders::ballots::{assert_each_logged_once, prepare_ballots};
+use crate::builders::{Open, PreparedBallot};
 use crate::stories;
 use crate::support::cluster::Database;
 use crate::support::server::Server;

@@ -5,14 +5,10 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 
-use crate::builders::clock::DAY;
 use crate::builders::deliveries::{assign_buildings, delivery_row};
-use crate::builders::notices;
-use crate::builders::open_polls::Open;
-use crate::builders::papers::Desk;
 use crate::builders::rolls::phone;
-use crate::builders::sms::is_told_of;
 use crate::builders::tasks::count_undelivered;
+use crate::builders::{DAY, Desk, Open, is_told_of, notices};
 use crate::stories;
 use crate::support::pictures;
 use crate::support::server::{Answer, Person, Server};

@@ -7,7 +7,7 @@ use diesel::connection::SimpleConnection as _;
 use diesel::{Connection as _, PgConnection};
 use serde_json::json;
 
-use crate::builders::open_polls::Open;
+use crate::builders::Open;
 use crate::support::cluster::{is_root, programs};
 use crate::support::operator::run_command;
 use crate::support::server::{Server, program};

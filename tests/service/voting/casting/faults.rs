@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::builders::open_polls::Open;
+use crate::builders::Open;
 use crate::stories;
 use crate::support::server::Server;
 

@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use crate::builders::ballots::{PreparedBallot, assert_each_logged_once, prepare_ballots};
-use crate::builders::open_polls::Open;
+use crate::builders::ballots::{assert_each_logged_once, prepare_ballots};
+use crate::builders::{Open, PreparedBallot};
 use crate::support::cluster::SmallDisk;
 use crate::support::server::{Answer, Server};
 use crate::support::wait::wait_for;

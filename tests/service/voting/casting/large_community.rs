@@ -6,13 +6,11 @@ use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 
-use crate::builders::clock::DAY;
-use crate::builders::offices::{Office, supervise};
-use crate::builders::open_polls::{Open, Voter};
-use crate::builders::papers::{Desk, tally, weight};
-use crate::builders::polls::{Announced, later};
-use crate::builders::rolls::large_roll;
-use crate::builders::trustees::make_key;
+use crate::builders::offices::Office;
+use crate::builders::papers::{tally, weight};
+use crate::builders::{
+    Announced, DAY, Desk, Open, Voter, agenda, large_roll, later, make_key, supervise,
+};
 use crate::support::cluster::Database;
 use crate::support::document::paths;
 use crate::support::load::{env_numbers, for_each_parallel};
@@ -142,15 +140,8 @@ fn open_poll<'s>(meter: &Meter<'s>, flats: u32) -> (Open<'s>, String) {
         .unwrap()
         .to_owned();
 
-    let polls = format!("/api/v1/communities/{community}/polls");
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
-    let poll = chair.post(&polls, &json!({ "title": "业主大会", "items": items })).ok(201)["id"]
-        .as_str()
-        .unwrap()
-        .to_owned();
-    let path = format!("{polls}/{poll}");
-    let mut poll = Announced { chair, community, poll, path, waited: 0 };
+    let body = json!({ "title": "业主大会", "items": agenda() });
+    let mut poll = Announced::draft(chair, community, &body);
     meter.measure("publish the roll", || {
         poll.step("publish-roll", &json!({ "roll_version": version }))
     });

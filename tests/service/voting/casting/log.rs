@@ -6,7 +6,8 @@ use yepiao::election::log::rules::Rules;
 use yepiao::election::log::tree::verify_consistency;
 use yepiao::election::rules::{BuiltIn, RuleSet};
 
-use crate::builders::open_polls::{Open, digests};
+use crate::builders::Open;
+use crate::builders::open_polls::digests;
 use crate::stories;
 use crate::support::server::Server;
 

@@ -2,12 +2,11 @@
 
 use serde_json::json;
 
-use crate::builders::browser::Browser;
 use crate::builders::identity_checks::{announce, owner};
-use crate::builders::open_polls::{Open, Voter};
+use crate::builders::{Browser, Open, Voter, reset_password};
 use crate::stories;
 use crate::support::database::alter;
-use crate::support::server::{PASSWORD, Person, Server, secret};
+use crate::support::server::{PASSWORD, Person, Server};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Act {
@@ -42,15 +41,6 @@ fn sign_in_operator(server: &Server) -> Person<'_> {
     server.sign_in("person-0", PASSWORD)
 }
 
-/// Resets a colleague's password and signs in as them.
-fn take_over<'s>(open: &Open<'s>, superior: &Person<'_>, colleague: &Person<'_>) -> Person<'s> {
-    let path = format!("/api/v1/communities/{}/staff/{}/reset", open.poll.community, colleague.id);
-    let reset = superior.request("POST", &path).send().ok(201);
-    let body = json!({ "secret": secret(reset["link"].as_str().unwrap()), "password": PASSWORD });
-    open.server.post("/api/v1/invitations/reset", &body).ok(204);
-    open.server.sign_in(&colleague.login, PASSWORD)
-}
-
 fn print_slip(open: &Open<'_>, printer: &Person<'_>, number: i64) -> Voter {
     let path = format!("{}/slips/print", open.poll.path);
     let printed = printer.post(&path, &json!({ "number": number })).ok(200);
@@ -75,7 +65,7 @@ fn try_plan(
     for &act in &plan.order {
         let account = taken_account.as_ref().filter(|_| act == plan.disguised).unwrap_or(insider);
         match act {
-            Act::Reset => taken_account = Some(take_over(open, insider, colleague)),
+            Act::Reset => taken_account = Some(reset_password(open, insider, colleague)),
             Act::Print => voter = print_slip(open, account, number),
             Act::Deliver => {
                 let body = json!({ "serial": voter.serial, "how": "letterbox" });
@@ -141,7 +131,7 @@ fn a_password_reset_by_the_chair_blocks_new_id_checks_until_an_operator_reset(se
     let phone = Browser::new(server, &open.poll.community);
     let earlier_pass = phone.get_checked(&open.poll, &teller, &owner(0));
 
-    let teller = take_over(&open, &open.poll.chair, &teller);
+    let teller = reset_password(&open, &open.poll.chair, &teller);
     open.use_check(&open.page(&open.voters[0]), &[&earlier_pass]).ok(200);
     let request = phone.request_check(&owner(1));
     open.poll.handle_check(&teller, "confirm", &request).problem(403, "witness_password_reset");
@@ -149,7 +139,7 @@ fn a_password_reset_by_the_chair_blocks_new_id_checks_until_an_operator_reset(se
     let page = open.page(&open.voters[1]);
     open.attest(&teller, &open.voters[1], &page.pairing).problem(403, "witness_password_reset");
 
-    let teller = take_over(&open, &sign_in_operator(server), &teller);
+    let teller = reset_password(&open, &sign_in_operator(server), &teller);
     open.use_check(&page, &[&phone.get_checked(&open.poll, &teller, &owner(1))]).ok(200);
 }
 

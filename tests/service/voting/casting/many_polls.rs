@@ -10,12 +10,8 @@ use diesel::connection::SimpleConnection;
 use diesel::{Connection as _, PgConnection, RunQueryDsl as _};
 use serde_json::json;
 
-use crate::builders::ballots::{PreparedBallot, assert_each_logged_once, prepare_ballots};
-use crate::builders::clock::DAY;
-use crate::builders::open_polls::Open;
-use crate::builders::polls::{Announced, later};
-use crate::builders::rolls::roll;
-use crate::builders::trustees::make_key;
+use crate::builders::ballots::{assert_each_logged_once, prepare_ballots};
+use crate::builders::{Announced, DAY, Open, PreparedBallot, agenda, make_key, roll};
 use crate::stories;
 use crate::support::database::alter;
 use crate::support::server::{Answer, PASSWORD, Server};
@@ -37,18 +33,8 @@ fn open_polls(server: &Server, count: usize, voters: u32) -> Vec<Open<'_>> {
         let community = operator.create_community("湖光小区");
         let chair = operator.add_staff(&community, "chair");
         let version = chair.import_roll(&community, roll(voters).as_bytes())["id"].clone();
-        let items = json!([{
-            "type": "matter",
-            "subject": "property_company",
-            "title": "是否选聘绿园物业"
-        }]);
-        let polls = format!("/api/v1/communities/{community}/polls");
-        let poll =
-            chair.post(&polls, &json!({ "title": "业主大会", "items": items })).ok(201)["id"]
-                .as_str()
-                .unwrap()
-                .to_owned();
-        let poll = Announced { chair, community, path: format!("{polls}/{poll}"), poll, waited: 0 };
+        let body = json!({ "title": "业主大会", "items": agenda() });
+        let poll = Announced::draft(chair, community, &body);
         poll.step("publish-roll", &json!({ "roll_version": version }));
         poll
     };
@@ -59,16 +45,8 @@ fn open_polls(server: &Server, count: usize, voters: u32) -> Vec<Open<'_>> {
     for poll in &mut polls {
         poll.chair = server.sign_in(&poll.chair.login, PASSWORD);
         poll.waited = 13 * DAY;
-        poll.step(
-            "announce",
-            &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }),
-        );
-        poll.chair
-            .post(
-                &format!("{}/voters", poll.path),
-                &json!({ "made_by": "service", "because": "业主同意由系统制作" }),
-            )
-            .ok(201);
+        poll.announce();
+        poll.create_voters("业主同意由系统制作");
         trustees.push(make_key(server, poll));
         poll.prepares();
     }

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::builders::open_polls::{ORIGIN, Open};
+use crate::builders::{ORIGIN, Open};
 use crate::stories;
 use crate::support::database::alter;
 use crate::support::server::{Answer, Server, program};

@@ -4,9 +4,10 @@
 use serde_json::{Value, json};
 
 use crate::builders::nominations::id_number;
-use crate::builders::open_polls::{Open, Page, Voter, find_voter_by_room};
-use crate::builders::polls::Announced;
-use crate::builders::rolls::{last_four, name};
+use crate::builders::rolls::name;
+use crate::builders::{
+    Announced, Open, Page, Voter, agenda, create_community, find_voter_by_room, last_four,
+};
 use crate::stories;
 use crate::support::assertions::assert_not_leaked;
 use crate::support::gateway::GatewayKey;
@@ -42,9 +43,7 @@ fn id_methods(open: &Open<'_>, voter: &Voter) -> Value {
 /// Announces a poll whose roll has two rows accepted despite warnings: a company listed with its
 /// representative's ID number, and an owner with no ID number.
 fn announce_with_irregular_roll(server: &Server) -> Announced<'_> {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let file = format!(
         "楼栋,单元,房号,专有面积,权利人姓名,证件类型,证件号码,手机号\n\
         1,1,101,80.00,长春市湖光餐饮有限公司,居民身份证,{},13900000001\n1,1,102,80.00,业主丙,居民身份证,,13900000002\n",
@@ -66,8 +65,7 @@ fn announce_with_irregular_roll(server: &Server) -> Announced<'_> {
         .json(&json!({}))
         .send();
     let version = taken.ok(201)["version"]["id"].as_str().unwrap().to_owned();
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items = agenda();
     Announced::of(server, chair, community, &version, 0, &items, &[])
 }
 
@@ -208,8 +206,7 @@ fn real_name_verification_is_not_offered_if_the_rules_exclude_it(server: &Server
         "basis": "S",
         "source": "业主大会议事规则"
     })];
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items = agenda();
     let open = Open::ruled(server, 2, &items, &changes);
     let voter = &open.voters[0];
     assert_eq!(id_methods(&open, voter), json!(["witness"]));
@@ -262,8 +259,7 @@ fn companies_need_a_witness_and_either_joint_owner_can_be_verified(server: &Serv
         id_number(3),
         id_number(3),
     );
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items = agenda();
     let open = Open::of(server, Announced::ruled(server, &mixed, &items, &[]));
     let teller = open.poll.appoints("teller");
 

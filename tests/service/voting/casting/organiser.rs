@@ -4,10 +4,7 @@ use serde_json::{Value, json};
 
 use crate::builders::claims::{STAFF_PHONE, register_staff_phone};
 use crate::builders::nominations::codes;
-use crate::builders::open_polls::{Open, Voter, find_voter_by_room};
-use crate::builders::polls::Announced;
-use crate::builders::rolls::roll;
-use crate::builders::sms::is_told_of;
+use crate::builders::{Announced, Open, Voter, agenda, find_voter_by_room, is_told_of, roll};
 use crate::stories;
 use crate::support::server::{PASSWORD, Person, Server};
 
@@ -80,8 +77,7 @@ fn staff_who_issued_slips_cannot_confirm_voters(server: &Server) {
 
 fn staff_who_only_printed_slips_cannot_confirm_voters(server: &Server) {
     let operator = server.operator();
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items = agenda();
     let open = Open::of(server, Announced::by(server, &operator, 0, &roll(2), &items, &[]));
     let voter = &open.voters[0];
 

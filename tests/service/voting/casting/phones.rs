@@ -2,13 +2,12 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::nominations::{codes, next_code};
-use crate::builders::open_polls::{Open, Voter, find_voter_by_room};
-use crate::builders::papers::Desk;
-use crate::builders::polls::Announced;
-use crate::builders::rolls::roll;
-use crate::builders::sms::{is_told_of, received_messages};
-use crate::builders::sms_slips::{PHONE, advance_to_noon, next_message};
+use crate::builders::nominations::codes;
+use crate::builders::sms_slips::{PHONE, next_message};
+use crate::builders::{
+    Announced, Desk, Open, Voter, advance_to_noon, agenda, find_voter_by_room, is_told_of,
+    next_code, received_messages, roll,
+};
 use crate::stories;
 use crate::support::database::{alter, count_rows};
 use crate::support::server::{Answer, Person, Server};
@@ -21,8 +20,7 @@ fn with_phones<'s>(server: &'s Server, phones: &[(&str, &str)]) -> Open<'s> {
         assert!(file.contains(before), "{before}");
         file = file.replace(before, after);
     }
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items = agenda();
     let mut open = Open::of(server, Announced::ruled(server, &file, &items, &[]));
     open.poll.chair = advance_to_noon(server, &open.poll.chair);
     open

@@ -20,11 +20,10 @@ use std::time::{Duration, Instant};
 use serde_json::{Value, json};
 
 use crate::builders::ballots::ballot_request;
-use crate::builders::clock::DAY;
+use crate::builders::drafts::election;
 use crate::builders::nominations::form;
-use crate::builders::open_polls::{Open, Voter};
-use crate::builders::polls::Announced;
-use crate::builders::rolls::{name, roll};
+use crate::builders::rolls::name;
+use crate::builders::{Announced, DAY, Open, Voter, create_community, matter, roll};
 use crate::support::cluster::Database;
 use crate::support::load::{BENCHMARK_ARGS, Connection, RawRequest, env_number, for_each_parallel};
 use crate::support::server::{PASSWORD, Person, Server};
@@ -40,30 +39,15 @@ fn connections() -> usize {
 
 /// Announces a poll with the reference ballot. Its nine candidates are nominated on paper.
 fn announce_reference_poll(server: &Server, voters: u32) -> Announced<'_> {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let members = [chair.add_staff(&community, "member"), chair.add_staff(&community, "member")];
-    let version =
-        chair.import_roll(&community, roll(voters).as_bytes())["id"].as_str().unwrap().to_owned();
+    let version = chair.import_version(&community, &roll(voters));
 
-    let polls = format!("/api/v1/communities/{community}/polls");
-    let matter =
-        |title: &str| json!({ "type": "matter", "subject": "property_company", "title": title });
-    let committee = json!({
-        "type": "committee",
-        "title": "选举业主委员会委员",
-        "scope": "whole",
-        "seats": 5,
-        "alternates": 2
-    });
     let about = json!({
         "title": "业主大会",
-        "items": [committee, matter("一"), matter("二"), matter("三")]
+        "items": [election(), matter("一"), matter("二"), matter("三")]
     });
-    let poll = chair.post(&polls, &about).ok(201)["id"].as_str().unwrap().to_owned();
-    let path = format!("{polls}/{poll}");
-    let mut poll = Announced { chair, community, poll, path, waited: 0 };
+    let mut poll = Announced::draft(chair, community, &about);
 
     poll.step("publish-roll", &json!({ "roll_version": version }));
     poll.step("open-nomination", &json!({ "override_reason": "量速度" }));

@@ -6,13 +6,13 @@ use yepiao::api::Rates;
 
 use crate::builders::claims::{of, register_staff_phone, submit};
 use crate::builders::nominations::codes;
-use crate::builders::open_polls::{Open, Voter, find_voter_by_room};
-use crate::builders::polls::Announced;
-use crate::builders::rolls::{last_four, roll};
-use crate::builders::sms::received_messages;
 use crate::builders::sms_slips::{
-    PHONE, advance_to_noon, asks, count_stored_secrets, next_serial, obtain_code,
-    release_credential, send_sms_slip, start_released_session,
+    PHONE, asks, count_stored_secrets, next_serial, obtain_code, release_credential,
+    start_released_session,
+};
+use crate::builders::{
+    Announced, Open, Voter, advance_to_noon, agenda, create_community, find_voter_by_room,
+    last_four, received_messages, roll, send_sms_slip,
 };
 use crate::stories;
 use crate::support::assertions::{assert_not_leaked, has_code};
@@ -37,9 +37,7 @@ fn normalized_error(answer: &Answer) -> (u16, Vec<(String, String)>, Value) {
 /// Creates a roll with two owners who have no ID number, one imported and one registered. Returns
 /// the chair, the community and the roll version.
 fn roll_without_numbers(server: &Server) -> (Person<'_>, String, String) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let file = format!("{}2,1,201,90.00,业主丙,,13804310008\n", roll(2));
     let import = chair.upload_roll(&community, file.as_bytes());
     let act = |path: &str, etag: &str, body: &Value| {
@@ -217,8 +215,7 @@ fn an_sms_slip_goes_only_to_the_number_on_the_frozen_roll(server: &Server) {
 
 fn an_owner_whose_id_number_is_not_on_the_roll_gets_the_slip_on_paper(server: &Server) {
     let (chair, community, version) = roll_without_numbers(server);
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items = agenda();
     let open = Open::of(server, Announced::of(server, chair, community, &version, 0, &items, &[]));
     let with = find_voter_by_room(&open, "1-1-101");
     let without = [
@@ -347,13 +344,11 @@ fn a_credential_release_token_expires_after_ten_minutes_or_when_its_slip_is_repl
 }
 
 fn credentials_are_not_released_before_opening_or_after_cancellation(server: &Server) {
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items = agenda();
     let mut poll = Announced::asking(server, &roll(2), &items);
     send_sms_slip(&poll.chair, &poll.path, 1).problem(409, "voters_not_frozen");
 
-    let made = json!({ "made_by": "service", "because": "业主同意由系统制作" });
-    poll.chair.post(&format!("{}/voters", poll.path), &made).ok(201);
+    poll.create_voters("业主同意由系统制作");
     poll.chair = advance_to_noon(server, &poll.chair);
     send_sms_slip(&poll.chair, &poll.path, 1).ok(202);
     let serial = next_serial(server, 0);
@@ -386,8 +381,7 @@ fn an_sms_slip_is_rejected_after_voting_ends(server: &Server) {
 }
 
 fn sms_slips_are_unavailable_with_an_external_credential_authority(server: &Server) {
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items = agenda();
     let poll = Announced::asking(server, &roll(2), &items);
     poll.chair.post(&format!("{}/voters", poll.path), &json!({ "made_by": "authority" })).ok(201);
     let refused = send_sms_slip(&poll.chair, &poll.path, 1).problem(409, "sent_by_authority");

@@ -2,14 +2,14 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::clock::DAY;
-use crate::builders::open_polls::{Open, Voter, find_voter_by_room};
-use crate::builders::polls::Announced;
-use crate::builders::rolls::{last_four, roll};
-use crate::builders::sms::{received_messages, reports};
+use crate::builders::sms::reports;
 use crate::builders::sms_slips::{
-    PHONE, advance_to_noon, asks, count_stored_secrets, next_message, next_serial, obtain_code,
-    release_credential, send_sms_slip, start_released_session,
+    PHONE, asks, count_stored_secrets, next_message, next_serial, obtain_code, release_credential,
+    start_released_session,
+};
+use crate::builders::{
+    Announced, DAY, Open, Voter, advance_to_noon, agenda, find_voter_by_room, last_four,
+    received_messages, roll, send_sms_slip,
 };
 use crate::stories;
 use crate::support::database::count_rows;
@@ -188,8 +188,7 @@ fn an_sms_slip_that_would_arrive_too_late_is_refused_and_the_old_slip_stays_vali
     server.wait_until(23);
     let waited = u32::try_from(server.now().as_second() - begun.as_second()).unwrap();
     // Voting ends at about 23:00.
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items = agenda();
     let poll = Announced::by(server, &server.operator(), waited, &roll(2), &items, &[]);
     let mut open = Open::of(server, poll);
     let voter = find_voter_by_room(&open, "1-1-101").number;
@@ -249,9 +248,7 @@ fn voting_secrets_are_erased_once_the_poll_is_final(server: &Server) {
     let answers = || count_rows(server, "answers");
     assert!(answers() > 0);
 
-    open.ends(None);
-    open.opens();
-    open.step("publish-result").ok(200);
+    open.count_and_publish();
     let etag = open.poll.chair.get(&open.poll.path).etag();
     let end = open
         .poll

@@ -2,15 +2,12 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::browser::Browser;
-use crate::builders::clock::DAY;
 use crate::builders::deliveries::assign_buildings;
-use crate::builders::open_polls::{Open, find_voter_by_room};
-use crate::builders::polls::Announced;
-use crate::builders::rolls::roll;
-use crate::builders::sms::is_told_of;
-use crate::builders::sms_slips::{PHONE, advance_to_noon, send_sms_slip};
-use crate::builders::tasks::find_task;
+use crate::builders::sms_slips::PHONE;
+use crate::builders::{
+    Announced, Browser, DAY, Open, advance_to_noon, agenda, find_task, find_voter_by_room,
+    is_told_of, roll, send_sms_slip,
+};
 use crate::stories;
 use crate::support::server::{Answer, Person, Server};
 
@@ -291,8 +288,7 @@ fn an_absent_owners_callback_number_is_retained_until_the_poll_ends(server: &Ser
 }
 
 fn only_request_methods_that_the_poll_allows_are_offered(server: &Server) {
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items = agenda();
     let poll = Announced::asking(server, &roll(2), &items);
     let read_offer = || {
         let public = server.get(&format!("/api/v1/public/polls/{}", poll.poll)).ok(200);

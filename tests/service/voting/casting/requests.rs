@@ -3,10 +3,8 @@
 use serde_json::{Value, json};
 use yepiao::api::Rates;
 
-use crate::builders::open_polls::Open;
-use crate::builders::papers::Desk;
-use crate::builders::polls::Announced;
-use crate::builders::rolls::{number, roll};
+use crate::builders::rolls::number;
+use crate::builders::{Announced, Desk, Open, agenda, roll};
 use crate::stories;
 use crate::support::server::{Answer, Person, Server, secret};
 
@@ -188,8 +186,7 @@ fn requests_by_address_do_not_reveal_who_has_voted(server: &Server) {
 
 fn an_owner_can_request_a_slip_for_any_of_their_flats_once_slips_exist(server: &Server) {
     let file = format!("{}3,1,301,50.00,业主甲,{},\n", roll(2), number(0));
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items = agenda();
     let poll = Announced::asking(server, &file, &items);
     let ask = |building: &str, room: &str| {
         let body = json!({ "building": building, "stair": "1", "room": room, "wants": "slip" });
@@ -197,12 +194,7 @@ fn an_owner_can_request_a_slip_for_any_of_their_flats_once_slips_exist(server: &
     };
 
     ask("3", "301").problem(409, "requests_closed");
-    poll.chair
-        .post(
-            &format!("{}/voters", poll.path),
-            &json!({ "made_by": "service", "because": "业主同意由系统制作" }),
-        )
-        .ok(201);
+    poll.create_voters("业主同意由系统制作");
     ask("3", "301").ok(204);
     ask("1", "101").ok(204);
     assert_eq!(pending_requests(&poll), ["1-101 slip"]);

@@ -3,7 +3,7 @@
 use serde_json::json;
 use yepiao::election::record::RecordStage;
 
-use crate::builders::open_polls::Open;
+use crate::builders::Open;
 use crate::support::server::{PASSWORD, Server, program};
 
 #[test]

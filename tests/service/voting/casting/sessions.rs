@@ -2,10 +2,8 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::browser::Browser;
-use crate::builders::open_polls::{ORIGIN, Open, Page, Voter, find_voter_by_room};
-use crate::builders::sms::with_code;
 use crate::builders::sms_slips::PHONE;
+use crate::builders::{Browser, ORIGIN, Open, Page, Voter, find_voter_by_room, with_code};
 use crate::stories;
 use crate::support::server::{Answer, Server, secret};
 

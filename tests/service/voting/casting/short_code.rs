@@ -3,8 +3,8 @@
 use serde_json::json;
 use yepiao::crypto::hash::Digest;
 
+use crate::builders::Open;
 use crate::builders::ballots::short_code;
-use crate::builders::open_polls::Open;
 use crate::stories;
 use crate::support::database::alter;
 use crate::support::server::Server;

@@ -12,7 +12,7 @@ use diesel::connection::SimpleConnection as _;
 use diesel::{Connection as _, PgConnection};
 use serde_json::json;
 
-use crate::builders::open_polls::Open;
+use crate::builders::{Open, agenda};
 use crate::support::cluster::Database;
 use crate::support::operator::run_command;
 use crate::support::server::{PASSWORD, Server};
@@ -107,8 +107,7 @@ fn casting_recovers_from_a_stalled_connection_or_frozen_instance() {
     let server = Server::spawn(Some(database));
     let direct = server.database().to_owned();
 
-    let matter =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let matter = agenda();
     let revote = json!({ "key": "revote", "value": "once", "basis": "S", "source": "议事规则" });
     let open = Open::ruled(&server, 3, &matter, &[revote]);
     let teller = open.poll.appoints("teller");

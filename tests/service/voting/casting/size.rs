@@ -8,10 +8,7 @@ use diesel::connection::SimpleConnection as _;
 use diesel::{Connection as _, SqliteConnection};
 use serde_json::json;
 
-use crate::builders::clock::DAY;
-use crate::builders::open_polls::Open;
-use crate::builders::polls::{Announced, later};
-use crate::builders::rolls::large_roll;
+use crate::builders::{Announced, Community, DAY, Open, agenda, create_community, large_roll};
 use crate::support::document::paths;
 use crate::support::load::env_numbers;
 use crate::support::server::{PASSWORD, Person, Server};
@@ -100,33 +97,18 @@ fn simulate_turnout(server: &Server, poll: &str) {
 /// Measures a poll at each stage from the published roll to the published result.
 fn measure_poll(costs: &mut Costs, flats: u32) {
     let server = Server::spawn_with(None, &["--log", "warn"]);
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(&server);
     let begun = Instant::now();
-    let version = chair.import_roll(&community, large_roll(flats).as_bytes())["id"]
-        .as_str()
-        .unwrap()
-        .to_owned();
+    let version = chair.import_version(&community, &large_roll(flats));
     eprintln!("{flats} flats: on the roll after {:.1?}", begun.elapsed());
 
-    let polls = format!("/api/v1/communities/{community}/polls");
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
-    let poll = chair.post(&polls, &json!({ "title": "业主大会", "items": items })).ok(201)["id"]
-        .as_str()
-        .unwrap()
-        .to_owned();
-    let path = format!("{polls}/{poll}");
-    let mut poll = Announced { chair, community, poll, path, waited: 0 };
+    let body = json!({ "title": "业主大会", "items": agenda() });
+    let mut poll = Announced::draft(chair, community, &body);
     poll.step("publish-roll", &json!({ "roll_version": version }));
     costs.measure_all(&server, "roll published", &poll.poll);
 
     poll.wait(&server, 13 * DAY);
-    poll.step(
-        "announce",
-        &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }),
-    );
+    poll.announce();
     let mut open = Open::of(&server, poll);
     let teller = open.poll.appoints("teller");
     open.votes(&teller, 0, 0, 1);
@@ -142,9 +124,7 @@ fn measure_poll(costs: &mut Costs, flats: u32) {
     );
     SqliteConnection::establish(&path).unwrap().batch_execute(&only).unwrap();
 
-    open.ends(None);
-    open.opens();
-    open.step("publish-result").ok(200);
+    open.count_and_publish();
     simulate_turnout(&server, &id);
     costs.measure_all(&server, "result published", &id);
     eprintln!("{flats} flats: done after {:.1?}", begun.elapsed());
@@ -206,8 +186,7 @@ fn staff_console_lists_load_quickly() {
         "/api/v1/communities/{community}/roll/versions"
     )).ok(200)["items"][0]["id"].clone();
     let version = version.as_str().unwrap().to_owned();
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items = agenda();
     let open =
         Open::of(&server, Announced::of(&server, chair, community, &version, 0, &items, &[]));
     let chair = server.sign_in(&open.poll.chair.login, PASSWORD);
@@ -257,9 +236,7 @@ fn measures_write_latency_during_a_roll_import() {
         [("SQLite", None), ("PostgreSQL", Some(crate::support::cluster::Database::durable()))]
     {
         let server = Server::spawn_with(database, &["--log", "warn"]);
-        let operator = server.operator();
-        let community = operator.create_community("湖光小区");
-        let chair = operator.add_staff(&community, "chair");
+        let Community { operator, chair, id: community, .. } = Community::new(&server);
         let file = large_roll(env_numbers("FLATS", &[60_000])[0]);
 
         let begun = Instant::now();

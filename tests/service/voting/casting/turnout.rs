@@ -2,10 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::clock::DAY;
-use crate::builders::offices::read_first_row;
-use crate::builders::open_polls::Open;
-use crate::builders::papers::Desk;
+use crate::builders::{DAY, Desk, Open, read_first_row};
 use crate::stories;
 use crate::support::server::{PASSWORD, Person, Server, secret};
 

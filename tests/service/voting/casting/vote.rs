@@ -10,8 +10,8 @@ use yepiao::election::log::note::Note;
 use yepiao::election::log::receipt::Receipt;
 
 use crate::builders::ballots::short_code;
-use crate::builders::open_polls::{Open, Voter, find_voter_by_room};
-use crate::builders::rolls::{last_four, name};
+use crate::builders::rolls::name;
+use crate::builders::{Open, Voter, find_voter_by_room, last_four};
 use crate::support::gateway::GatewayKey;
 use crate::support::server::Server;
 use crate::support::wait::wait_for_some;

@@ -3,14 +3,12 @@
 use serde_json::{Value, json};
 use yepiao_migrations::MIGRATIONS;
 
-use crate::builders::browser::Browser;
-use crate::builders::claims;
-use crate::builders::drafts::matter;
 use crate::builders::notices::begun;
-use crate::builders::open_polls::{Open, Voter};
-use crate::builders::papers::Desk;
-use crate::builders::polls::Announced;
-use crate::builders::rolls::{answer_first_question, import_without_ids};
+use crate::builders::rolls::answer_first_question;
+use crate::builders::{
+    Announced, Browser, Community, CommunityBuilder, Desk, Open, Voter, claims, import_without_ids,
+    matter,
+};
 use crate::stories;
 use crate::support::database::alter;
 use crate::support::server::{Answer, Person, Server};
@@ -23,9 +21,8 @@ const RENTED: usize = 14;
 
 /// Announces a poll. `verdict` says whether the two owners called 王建国 are the same person.
 fn announce<'s>(server: &'s Server, verdict: Option<&str>) -> Announced<'s> {
-    let operator = server.operator();
-    let community = operator.create_community("棉纺厂宿舍");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { chair, id: community, .. } =
+        CommunityBuilder::new(server).name("棉纺厂宿舍").build();
     let version = import_without_ids(&chair, &community, ROLL);
     if let Some(verdict) = verdict {
         let path = format!("/api/v1/communities/{community}");
@@ -159,9 +156,8 @@ fn nobody_can_vote_for_a_flat_whose_owner_is_unknown(server: &Server) {
 }
 
 fn a_tenant_can_neither_sign_in_nor_join_a_recorded_vote(server: &Server) {
-    let operator = server.operator();
-    let id = operator.create_community_with_rules("棉纺厂宿舍", "national");
-    let chair = operator.add_staff(&id, "chair");
+    let Community { chair, id, .. } =
+        CommunityBuilder::new(server).name("棉纺厂宿舍").place("national").build();
     let roll = "楼栋,单元,房号,专有面积,权利人姓名,手机号\n\
         1,1,101,56.80,不详,13900000001\n1,1,102,72.35,李秀英,13900000002\n";
     import_without_ids(&chair, &id, roll.as_bytes());

@@ -4,14 +4,10 @@ use serde_json::json;
 
 use super::{raise_objection, uphold};
 use crate::builders::committee_elections::{OWNERS, VOTES, open_election, wait_for_term};
-use crate::builders::disclosure::read_sheet;
 use crate::builders::notices::begun;
-use crate::builders::open_polls::Open;
-use crate::builders::polls::later;
 use crate::builders::rulings::{rule, sign_in_members};
-use crate::builders::tasks::{find_task, read_list};
 use crate::builders::tellers::Desk;
-use crate::builders::terms;
+use crate::builders::{Open, find_task, later, read_list, read_sheet, terms};
 use crate::stories;
 use crate::support::assertions::{assert_contains, assert_order};
 use crate::support::server::Server;

@@ -6,14 +6,11 @@ use super::cast_all;
 use super::local::{
     is_warned, open_with_desk, proposal, publish_in, read_printouts, read_result, read_term_warning,
 };
-use crate::builders::clock::DAY;
 use crate::builders::committee_elections::{
     OWNERS, election, publish_candidates, wait_for_term, write_owners,
 };
-use crate::builders::disclosure::read_sheet;
 use crate::builders::identity_checks::write_roll;
-use crate::builders::open_polls::Open;
-use crate::builders::polls::Announced;
+use crate::builders::{Announced, DAY, Open, read_sheet};
 use crate::stories;
 use crate::support::assertions::assert_contains;
 use crate::support::server::Server;

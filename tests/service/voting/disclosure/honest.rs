@@ -6,15 +6,14 @@ use serde_json::{Value, json};
 use yepiao::election::log::opening::Opening;
 use yepiao::election::parameters::Election;
 
-use crate::builders::clock::DAY;
 use crate::builders::committee_elections::{OWNERS, phone, publish_candidates};
-use crate::builders::disclosure::{read_disclosure, read_sheet, verify_record};
-use crate::builders::drafts::{rfc3339, time};
+use crate::builders::drafts::time;
 use crate::builders::nominations::id_number;
-use crate::builders::open_polls::Open;
-use crate::builders::polls::{Announced, later, publish_poll};
+use crate::builders::polls::publish_poll;
 use crate::builders::tellers::Desk;
-use crate::builders::trustees::make_key;
+use crate::builders::{
+    Announced, DAY, Open, later, make_key, read_disclosure, read_sheet, rfc3339, verify_record,
+};
 use crate::stories;
 use crate::support::assertions::assert_contains;
 use crate::support::server::{PASSWORD, Person, Server, program};
@@ -49,8 +48,7 @@ impl<'s> Meeting<'s> {
             return Self { open: Open::of(server, poll), logins, end };
         }
 
-        let voters = json!({ "made_by": "service", "because": "只用纸质选票" });
-        poll.chair.post(&format!("{}/voters", poll.path), &voters).ok(201);
+        poll.create_voters("只用纸质选票");
         let trustees = make_key(server, &poll);
         poll.prepares();
         // The laptop is switched on an hour after voting begins.

@@ -2,13 +2,9 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::clock::DAY;
-use crate::builders::disclosure::read_sheet;
 use crate::builders::notices::begun;
-use crate::builders::open_polls::Open;
-use crate::builders::polls::{Announced, later};
 use crate::builders::tellers::Desk;
-use crate::builders::trustees::make_key;
+use crate::builders::{Announced, DAY, Open, PollBuilder, later, make_key, read_sheet};
 use crate::support::server::{PASSWORD, Server, program};
 
 pub(super) fn proposal(subject: &str, title: &str) -> Value {
@@ -23,22 +19,7 @@ pub(super) fn publish_in<'s>(
     body: &Value,
     changes: &[Value],
 ) -> Announced<'s> {
-    let operator = server.operator();
-    let community = operator.create_community_with_rules("湖光小区", place);
-    let chair = operator.add_staff(&community, "chair");
-    let version = chair.import_roll(&community, roll.as_bytes());
-
-    let polls = format!("/api/v1/communities/{community}/polls");
-    let id = chair.post(&polls, body).ok(201)["id"].as_str().unwrap().to_owned();
-    let path = format!("{polls}/{id}");
-    if !changes.is_empty() {
-        let etag = chair.get(&path).etag();
-        chair.put(&format!("{path}/rules"), &etag, &json!({ "changes": changes })).ok(200);
-    }
-
-    let poll = Announced { chair, community, path, poll: id, waited: 0 };
-    poll.step("publish-roll", &json!({ "roll_version": version["id"] }));
-    poll
+    PollBuilder::new(server).place(place).roll(roll).body(body).rule_changes(changes).publish_roll()
 }
 
 /// Announces and opens a poll whose tellers were appointed in time, so that its result is clean.
@@ -57,8 +38,7 @@ pub(super) fn open_with_desk<'s>(
 }
 
 fn open_on_paper<'s>(server: &'s Server, mut poll: Announced<'s>) -> Open<'s> {
-    let voters = json!({ "made_by": "service", "because": "只用纸质选票" });
-    poll.chair.post(&format!("{}/voters", poll.path), &voters).ok(201);
+    poll.create_voters("只用纸质选票");
     let trustees = make_key(server, &poll);
     poll.prepares();
 

@@ -17,8 +17,8 @@ mod voids;
 
 use serde_json::{Value, json};
 
+use crate::builders::Open;
 use crate::builders::identity_checks::announce;
-use crate::builders::open_polls::Open;
 use crate::support::server::{Person, Server};
 
 /// Opens a poll on one proposal. Each flat has 80 m².

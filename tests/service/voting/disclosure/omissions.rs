@@ -3,12 +3,12 @@
 use serde_json::json;
 
 use super::{cast_before, uphold};
-use crate::builders::claims;
-use crate::builders::disclosure::{assert_disclosed, read_disclosure, verify_record, weight};
-use crate::builders::open_polls::Open;
-use crate::builders::papers::{self, Desk};
-use crate::builders::rolls::roll;
-use crate::builders::rulings::{open_with_team, ruling};
+use crate::builders::disclosure::weight;
+use crate::builders::rulings::ruling;
+use crate::builders::{
+    Desk, Open, assert_disclosed, claims, open_with_team, papers, read_disclosure, roll,
+    verify_record,
+};
 use crate::stories;
 use crate::support::assertions::assert_contains;
 use crate::support::server::Server;

@@ -3,10 +3,9 @@
 use serde_json::json;
 
 use super::{open_poll, raise_objection, uphold, uphold_objection};
-use crate::builders::disclosure::{
-    assert_disclosed, read_disclosure, read_sheet, verify_record, weight,
-};
+use crate::builders::disclosure::weight;
 use crate::builders::tellers::Desk;
+use crate::builders::{assert_disclosed, read_disclosure, read_sheet, verify_record};
 use crate::stories;
 use crate::support::assertions::assert_contains;
 use crate::support::server::Server;

@@ -9,9 +9,8 @@ use super::local::{
 use crate::builders::committee_elections::{
     OWNERS, VOTES, election, publish_candidates, wait_for_term, write_owners,
 };
-use crate::builders::disclosure::read_sheet;
 use crate::builders::identity_checks::write_roll;
-use crate::builders::open_polls::Open;
+use crate::builders::{Open, read_sheet};
 use crate::stories;
 use crate::support::assertions::assert_contains;
 use crate::support::server::Server;

@@ -3,18 +3,17 @@
 use serde_json::json;
 
 use super::cast_all;
-use crate::builders::clock::DAY;
-use crate::builders::disclosure::{assert_disclosed, read_disclosure, verify_record};
 use crate::builders::identity_checks::write_roll;
-use crate::builders::open_polls::Open;
-use crate::builders::polls::{later, publish_roll};
-use crate::builders::trustees::make_key;
+use crate::builders::polls::publish_roll;
+use crate::builders::{
+    DAY, Open, assert_disclosed, later, make_key, matter, read_disclosure, verify_record,
+};
 use crate::stories;
 use crate::support::assertions::assert_contains;
 use crate::support::server::Server;
 
 fn the_record_and_the_printouts_state_shortened_periods(server: &Server) {
-    let item = json!({ "type": "matter", "subject": "property_company", "title": "续聘" });
+    let item = matter("续聘");
     let mut poll = publish_roll(server, &write_roll(6), &item);
     poll.wait(server, 2 * DAY);
     let reasons = json!({ "roll": "名册没有变", "notice": "合同快到期", "vote_window": "户数少" });
@@ -26,8 +25,7 @@ fn the_record_and_the_printouts_state_shortened_periods(server: &Server) {
 
     // The notice is posted three and a half days after it appears online.
     poll.wait(server, 3 * DAY + DAY / 2);
-    let credentials = json!({ "made_by": "service", "because": "业主同意由系统制作" });
-    poll.chair.post(&format!("{}/voters", poll.path), &credentials).ok(201);
+    poll.create_voters("业主同意由系统制作");
     let trustees = make_key(server, &poll);
     poll.prepares();
 
@@ -53,7 +51,7 @@ fn the_record_and_the_printouts_state_shortened_periods(server: &Server) {
 
 /// Returns an open poll in which everybody has voted, and the path of its meeting notice.
 fn vote_without_posting(server: &Server) -> (Open<'_>, String) {
-    let item = json!({ "type": "matter", "subject": "property_company", "title": "续聘" });
+    let item = matter("续聘");
     let mut poll = publish_roll(server, &write_roll(3), &item);
     poll.wait(server, 2 * DAY);
     let reasons = json!({ "roll": "名册没有变", "notice": "合同快到期", "vote_window": "户数少" });
@@ -64,8 +62,7 @@ fn vote_without_posting(server: &Server) -> (Open<'_>, String) {
         &json!({ "opens": opens, "closes": closes, "override_reasons": reasons }),
     );
 
-    let credentials = json!({ "made_by": "service", "because": "业主同意由系统制作" });
-    poll.chair.post(&format!("{}/voters", poll.path), &credentials).ok(201);
+    poll.create_voters("业主同意由系统制作");
     let trustees = make_key(server, &poll);
     let (notice, _) = poll.notice();
     poll.chair.post(&format!("{}/opening", poll.path), &json!({})).ok(201);

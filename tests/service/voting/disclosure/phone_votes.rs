@@ -4,10 +4,8 @@ use serde_json::json;
 
 use super::cast_before;
 use super::local::{open_with_desk, proposal, publish_in, read_printouts, read_result};
-use crate::builders::disclosure::verify_record;
 use crate::builders::identity_checks::write_roll;
-use crate::builders::open_polls::Open;
-use crate::builders::polls::Announced;
+use crate::builders::{Announced, Open, verify_record};
 use crate::stories;
 use crate::support::assertions::assert_contains;
 use crate::support::database::alter;

@@ -3,21 +3,20 @@
 use serde_json::{Value, json};
 
 use super::{cast_all, void_ballot};
-use crate::builders::clock::DAY;
-use crate::builders::disclosure::read_sheet;
 use crate::builders::identity_checks::write_roll;
-use crate::builders::notices::{begun, filled, freeze_notice, record_posting, request_freeze};
-use crate::builders::open_polls::Open;
-use crate::builders::polls::{later, publish_roll};
+use crate::builders::notices::{begun, filled};
+use crate::builders::polls::publish_roll;
 use crate::builders::rulings::{add_members, order, revoke, rule};
-use crate::builders::tasks::read_list;
+use crate::builders::{
+    DAY, Open, freeze_notice, later, matter, read_list, read_sheet, record_posting, request_freeze,
+};
 use crate::stories;
 use crate::support::assertions::assert_contains;
 use crate::support::server::Server;
 
 /// Posts a result that one voided ballot decided. Returns the poll and the notice's path.
 fn post_doubtful_result(server: &Server) -> (Open<'_>, String) {
-    let item = json!({ "type": "matter", "subject": "property_company", "title": "续聘" });
+    let item = matter("续聘");
     let mut poll = publish_roll(server, &write_roll(4), &item);
     add_members(server, &poll);
 
@@ -28,10 +27,7 @@ fn post_doubtful_result(server: &Server) -> (Open<'_>, String) {
     let mut open = Open::of(server, poll);
     cast_all(&open, &[1, 1, 0, 0]);
     void_ballot(&open, 0);
-    open.ends(None);
-    open.opens();
-
-    open.step("publish-result").ok(200);
+    open.count_and_publish();
     let notice = freeze_notice(&open.poll.chair, &open.poll.path, "result");
     record_posting(&open.poll.chair, &notice);
     (open, notice)

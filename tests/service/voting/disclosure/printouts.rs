@@ -3,8 +3,8 @@
 use serde_json::json;
 
 use crate::builders::committee_elections::open_election;
-use crate::builders::disclosure::{read_sheet, verify_record};
 use crate::builders::notices::begun;
+use crate::builders::{read_sheet, verify_record};
 use crate::stories;
 use crate::support::assertions::assert_order;
 use crate::support::server::Server;

@@ -8,9 +8,8 @@ use super::local::{
 use super::{cast_before, void_ballot};
 use crate::builders::committee_elections::{election, publish_candidates, write_owners};
 use crate::builders::identity_checks::write_roll;
-use crate::builders::open_polls::Open;
-use crate::builders::polls::Announced;
 use crate::builders::tellers::Desk;
+use crate::builders::{Announced, Open};
 use crate::stories;
 use crate::support::assertions::assert_contains;
 use crate::support::server::Server;

@@ -3,9 +3,9 @@
 use serde_json::{Value, json};
 
 use super::{cast_all, open_poll};
-use crate::builders::disclosure::read_sheet;
-use crate::builders::drafts::{ROLL, Stage, matter};
+use crate::builders::drafts::ROLL;
 use crate::builders::notices::begun;
+use crate::builders::{Stage, matter, read_sheet};
 use crate::stories;
 use crate::support::assertions::assert_contains;
 use crate::support::server::{Person, Server};
@@ -54,9 +54,7 @@ fn the_result_has_a_warning_that_the_chair_cannot_remove_unnoticed(server: &Serv
     let community = format!("/api/v1/communities/{}", open.poll.community);
     save(&open.poll.chair, &community, sichuan());
     cast_all(&open, &[0, 0, 1]);
-    open.ends(None);
-    open.opens();
-    open.step("publish-result").ok(200);
+    open.count_and_publish();
 
     let read_warning = || server.get(&open.path("result")).ok(200)["place_warning"].clone();
     assert_contains(&read_warning().to_string(), &[WARNING]);

@@ -5,15 +5,13 @@ use serde_json::{Value, json};
 use super::{
     cast_all, cast_before, open_poll, raise_objection, uphold, uphold_objection, void_ballot,
 };
-use crate::builders::browser::Browser;
-use crate::builders::disclosure::{
-    assert_disclosed, read_disclosure, read_sheet, verify_record, weight,
-};
+use crate::builders::disclosure::weight;
 use crate::builders::identity_checks::{FIRST_OWNERS_PHONE, owner, write_roll};
-use crate::builders::notices::{begun, filled, request_freeze};
-use crate::builders::open_polls::Open;
-use crate::builders::papers::matter;
-use crate::builders::polls::Announced;
+use crate::builders::notices::{begun, filled};
+use crate::builders::{
+    Announced, Browser, Open, agenda, assert_disclosed, read_disclosure, read_sheet,
+    request_freeze, verify_record,
+};
 use crate::stories;
 use crate::support::assertions::assert_contains;
 use crate::support::server::Server;
@@ -53,7 +51,7 @@ fn voids_that_reverse_a_result_are_disclosed_everywhere(server: &Server) {
 }
 
 fn an_owner_is_told_of_a_void_and_settles_it_by_voting_again(server: &Server) {
-    let (mut open, [teller]) = Open::with_early_tellers(server, &write_roll(3), &matter());
+    let (mut open, [teller]) = Open::with_early_tellers(server, &write_roll(3), &agenda());
     cast_before(&open, &teller, &[1, 0, 1]);
     let objection = raise_objection(&open, "ballot", 0);
     void_ballot(&open, 0);
@@ -96,11 +94,9 @@ fn a_void_that_revives_an_earlier_ballot_is_disclosed(server: &Server) {
 }
 
 fn an_objection_upheld_after_the_count_reaches_the_log_and_a_waiting_draft(server: &Server) {
-    let (mut open, [teller]) = Open::with_early_tellers(server, &write_roll(4), &matter());
+    let (mut open, [teller]) = Open::with_early_tellers(server, &write_roll(4), &agenda());
     cast_before(&open, &teller, &[0; 4]);
-    open.ends(None);
-    open.opens();
-    open.step("publish-result").ok(200);
+    open.count_and_publish();
 
     let chair = &open.poll.chair;
     let (notice, draft) = begun(chair, &open.poll.path, &json!({ "kind": "result" }));

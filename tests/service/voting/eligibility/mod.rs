@@ -7,11 +7,9 @@ use yepiao::crypto::seed::Seed;
 use yepiao::election::ballot::make::{Sealer, Selection};
 use yepiao::election::json::to_canonical;
 
-use crate::builders::nominations::{Election, Nominee, field_values, form, id_number};
+use crate::builders::nominations::{field_values, form, id_number};
 use crate::builders::notices::begun;
-use crate::builders::open_polls::{Open, rng};
-use crate::builders::tasks::{find_task, list_kinds, read_list};
-use crate::builders::terms;
+use crate::builders::{Election, Nominee, Open, find_task, list_kinds, read_list, rng, terms};
 use crate::stories;
 use crate::support::server::Server;
 
@@ -218,9 +216,7 @@ fn elect_everyone(open: &mut Open<'_>) {
         open.cast(&open.token(&teller, voter), &String::from_utf8(ballot).unwrap(), None).ok(201);
     }
 
-    open.ends(None);
-    open.opens();
-    open.step("publish-result").ok(200);
+    open.count_and_publish();
 }
 
 fn a_candidates_seat_is_flagged_if_they_sell_after_the_announcement(server: &Server) {

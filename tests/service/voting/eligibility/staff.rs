@@ -4,11 +4,8 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use crate::builders::claims;
-use crate::builders::nominations::{Election, Nominee, field_values, form};
-use crate::builders::open_polls::Open;
-use crate::builders::polls::Announced;
-use crate::builders::rolls::import_without_ids;
+use crate::builders::nominations::{field_values, form};
+use crate::builders::{Announced, Election, Nominee, Open, claims, import_without_ids};
 use crate::support::server::Answer;
 
 fn address(room: &str) -> Value {

@@ -2,11 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::clock::DAY;
-use crate::builders::offices::{read_first_row, supervise};
-use crate::builders::open_polls::Open;
-use crate::builders::polls::Announced;
-use crate::builders::tasks::{find_task, read_list};
+use crate::builders::{Announced, DAY, Open, find_task, read_first_row, read_list, supervise};
 use crate::stories;
 use crate::support::pictures::PAPER;
 use crate::support::server::{PASSWORD, Server};
@@ -37,9 +33,7 @@ fn adopt_rules(server: &Server) -> Announced<'_> {
     let mut open = Open::ruled(server, 3, &items, &[calendar]);
     let teller = open.poll.appoints("teller");
     (0..3).for_each(|voter| open.votes(&teller, voter, 0, 1));
-    open.ends(None);
-    open.opens();
-    open.step("publish-result").ok(200);
+    open.count_and_publish();
     open.poll.step("make-final", &json!({ "override_reason": "全体业主都已确认结果" }));
     open.poll
 }

@@ -2,8 +2,8 @@
 
 use serde_json::json;
 
-use crate::builders::papers::{Desk, tally, weight};
-use crate::builders::tasks::{list_kinds, read_list};
+use crate::builders::papers::{tally, weight};
+use crate::builders::{Desk, list_kinds, read_list};
 use crate::stories;
 use crate::support::server::Server;
 

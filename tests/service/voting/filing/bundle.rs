@@ -8,11 +8,8 @@ use yepiao::crypto::hash::Digest;
 use yepiao::election::weight::SquareMetres;
 
 use super::assert_invalid_field;
-use crate::builders::attachments::{attach, pdf};
-use crate::builders::open_polls::Open;
-use crate::builders::papers::{Desk, matter, tally, weight};
-use crate::builders::polls::Announced;
-use crate::builders::rolls::roll;
+use crate::builders::papers::{tally, weight};
+use crate::builders::{Announced, Desk, Open, agenda, attach, create_community, pdf, roll};
 use crate::stories;
 use crate::support::exports::unzip;
 use crate::support::pictures::PAPER;
@@ -37,7 +34,7 @@ fn as_cells(weight: &Value) -> [Data; 2] {
 }
 
 fn the_bundle_matches_the_certificate_and_lists_missing_documents(server: &Server) {
-    let (open, tellers) = Open::with_early_tellers(server, &roll(12), &matter());
+    let (open, tellers) = Open::with_early_tellers(server, &roll(12), &agenda());
     let mut desk = Desk { server, open, tellers };
     desk.does(0, "", &json!({ "count": 10 })).ok(201);
     let on_paper: Vec<usize> = (0..10).collect();
@@ -221,11 +218,8 @@ fn the_bundle_matches_the_certificate_and_lists_missing_documents(server: &Serve
 }
 
 fn attachments_are_in_the_bundle_but_not_in_the_record(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
-    let version =
-        chair.import_roll(&community, roll(4).as_bytes())["id"].as_str().unwrap().to_owned();
+    let (community, chair) = create_community(server);
+    let version = chair.import_version(&community, &roll(4));
     let contract = pdf("the contract");
     let annexes = [("../合同", &contract), ("屋顶", &crate::support::pictures::photo(60, 80))].map(
         |(title, file)| attach(&chair, &format!("/api/v1/communities/{community}"), title, file),

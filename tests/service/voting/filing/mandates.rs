@@ -5,11 +5,10 @@ use yepiao::election::envelope::EnvelopeCounts;
 use yepiao::election::record::RecordStage;
 
 use super::{assert_invalid_field, with_fields};
-use crate::builders::drafts::{matter, rfc3339};
-use crate::builders::nominations::with_check_digit;
 use crate::builders::notices::begun;
-use crate::builders::papers::{Desk, tally, weight};
+use crate::builders::papers::{tally, weight};
 use crate::builders::rolls::number;
+use crate::builders::{Desk, matter, rfc3339, with_check_digit};
 use crate::stories;
 use crate::support::assertions::assert_not_leaked;
 use crate::support::server::{Answer, Server, secret};

@@ -8,7 +8,7 @@ mod offline;
 
 use serde_json::{Value, json};
 
-use crate::builders::papers::Desk;
+use crate::builders::Desk;
 use crate::support::pictures::PAPER;
 use crate::support::server::{Answer, Person};
 

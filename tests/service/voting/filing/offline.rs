@@ -5,9 +5,9 @@ use serde_json::json;
 use yepiao::election::record::RecordStage;
 
 use super::{assert_invalid_field, with_fields};
-use crate::builders::drafts::{rfc3339, time};
-use crate::builders::papers::{Desk, tally, weight};
-use crate::builders::tasks::{list_kinds, read_list};
+use crate::builders::drafts::time;
+use crate::builders::papers::{tally, weight};
+use crate::builders::{Desk, list_kinds, read_list, rfc3339};
 use crate::stories;
 use crate::support::server::{Answer, PASSWORD, Server};
 

@@ -5,7 +5,7 @@ use std::process::Command;
 use serde_json::Value;
 use yepiao::election::record::RecordStage;
 
-use crate::builders::open_polls::Open;
+use crate::builders::Open;
 use crate::support::cluster::{Database, SmallDisk, programs};
 use crate::support::database::alter;
 use crate::support::server::{Server, program};

@@ -2,14 +2,9 @@
 
 use serde_json::json;
 
-use crate::builders::clock::DAY;
-use crate::builders::drafts::matter;
 use crate::builders::notices::seen;
-use crate::builders::open_polls::Open;
-use crate::builders::papers::{Desk, tally, weight};
-use crate::builders::polls::{Announced, BOARDS};
-use crate::builders::rolls::roll;
-use crate::builders::trustees::make_key;
+use crate::builders::papers::{tally, weight};
+use crate::builders::{Announced, BOARDS, Community, DAY, Desk, Open, make_key, matter, roll};
 use crate::stories;
 use crate::support::pictures::photo;
 use crate::support::server::{PASSWORD, Person, Server, secret};
@@ -34,13 +29,7 @@ fn import_wrong_roll_and_restore(chair: &Person<'_>, community: &str) -> String 
         "/api/v1/communities/{community}/roll/versions/{}/restore",
         right["id"].as_str().unwrap()
     );
-    chair.post(
-        &path,
-        &json!({ "base": wrong["version"]["id"], "reason": "收错了文件" })
-    ).ok(201)["id"]
-        .as_str()
-        .unwrap()
-        .to_owned()
+    chair.post(&path, &json!({ "base": wrong["version"]["id"], "reason": "收错了文件" })).created()
 }
 
 fn post_notice_late<'s>(server: &'s Server, poll: &mut Announced<'s>) {
@@ -113,9 +102,7 @@ fn replace_teller_during_count(desk: &mut Desk<'_>, area: u64) {
 }
 
 fn the_record_verifies_despite_staff_mistakes(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { operator, chair, id: community, .. } = Community::new(server);
     let version = import_wrong_roll_and_restore(&chair, &community);
     let mut poll = Announced::of(
         server,
@@ -126,12 +113,7 @@ fn the_record_verifies_despite_staff_mistakes(server: &Server) {
         &json!([matter("是否选聘绿园物业")]),
         &[],
     );
-    poll.chair
-        .post(
-            &format!("{}/voters", poll.path),
-            &json!({ "made_by": "service", "because": "业主同意" }),
-        )
-        .ok(201);
+    poll.create_voters("业主同意");
 
     // The second trustee sends a wrong file and loses the link.
     let trustees = make_key(server, &poll);

@@ -3,9 +3,8 @@
 use serde_json::json;
 
 use super::{publish_miscount, verdict, wait};
-use crate::builders::clock::DAY;
-use crate::builders::disclosure::verify_record;
 use crate::builders::rulings::{recount, ruling};
+use crate::builders::{DAY, verify_record};
 use crate::stories;
 use crate::support::server::Server;
 

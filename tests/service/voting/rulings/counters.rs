@@ -3,10 +3,10 @@
 use serde_json::{Value, json};
 
 use super::decrypt;
-use crate::builders::disclosure::verify_record;
-use crate::builders::papers::{Desk, count_stored_totals, request_key, tally, weight};
-use crate::builders::rulings::{open_with_team, recount};
-use crate::builders::staff::{request_reset, reset_password};
+use crate::builders::papers::{count_stored_totals, request_key, tally, weight};
+use crate::builders::rulings::recount;
+use crate::builders::staff::request_reset;
+use crate::builders::{Desk, open_with_team, reset_password, verify_record};
 use crate::stories;
 use crate::support::server::{Answer, Person, Server};
 

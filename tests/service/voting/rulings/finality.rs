@@ -4,11 +4,10 @@ use serde_json::json;
 use yepiao::election::record::RecordStage;
 
 use super::{count_phone_votes, decrypt, publish_decisive_void, verdict, wait};
-use crate::builders::clock::DAY;
-use crate::builders::disclosure::verify_record;
 use crate::builders::papers::{tally, weight};
 use crate::builders::polls::step;
-use crate::builders::rulings::{annul, open_with_team, revoke, ruling};
+use crate::builders::rulings::{annul, revoke, ruling};
+use crate::builders::{DAY, open_with_team, verify_record};
 use crate::stories;
 use crate::support::server::Server;
 use crate::support::wait::{Job, wait_for_round};

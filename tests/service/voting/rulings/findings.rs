@@ -3,9 +3,8 @@
 use serde_json::{Value, json};
 
 use super::{count_phone_votes, publish_miscount, wait};
-use crate::builders::clock::DAY;
-use crate::builders::disclosure::verify_record;
 use crate::builders::rulings::ruling;
+use crate::builders::{DAY, verify_record};
 use crate::stories;
 use crate::support::server::Server;
 

@@ -3,11 +3,9 @@
 use serde_json::json;
 
 use super::{count_phone_votes, publish_miscount, wait};
-use crate::builders::clock::DAY;
-use crate::builders::disclosure::verify_record;
-use crate::builders::open_polls::Open;
 use crate::builders::rulings::{recount, ruling};
-use crate::builders::staff::{remove, request_reset, reset_password};
+use crate::builders::staff::{remove, request_reset};
+use crate::builders::{DAY, Open, reset_password, verify_record};
 use crate::stories;
 use crate::support::server::Server;
 

@@ -3,10 +3,9 @@
 use serde_json::json;
 
 use super::decrypt;
-use crate::builders::disclosure::verify_record;
-use crate::builders::open_polls::{Open, restore};
-use crate::builders::papers::{Desk, tally, weight};
-use crate::builders::rulings::open_with_team;
+use crate::builders::open_polls::restore;
+use crate::builders::papers::{tally, weight};
+use crate::builders::{Desk, Open, open_with_team, verify_record};
 use crate::support::server::{PASSWORD, Server};
 
 const IN_FAVOUR: usize = 0;

@@ -1,4 +1,4 @@
-//! Tests of rulings on a result, and the helpers that they share.
+//! Tests of rulings on a result.
 
 mod absence;
 mod counters;
@@ -14,10 +14,8 @@ mod supplements;
 
 use serde_json::{Value, json};
 
-use crate::builders::open_polls::Open;
-use crate::builders::papers::{Desk, tally, weight};
-use crate::builders::rulings::open_with_team;
-use crate::builders::tasks::{find_task, read_list};
+use crate::builders::papers::{tally, weight};
+use crate::builders::{Desk, Open, find_task, open_with_team, read_list};
 use crate::support::server::{PASSWORD, Person, Server};
 
 impl<'s> Open<'s> {

@@ -3,10 +3,9 @@
 use serde_json::{Value, json};
 
 use super::{count_phone_votes, publish_decisive_void, publish_miscount};
-use crate::builders::disclosure::verify_record;
-use crate::builders::open_polls::Open;
 use crate::builders::rulings::{annul, order, recount, revoke, ruling};
 use crate::builders::staff::remove;
+use crate::builders::{Open, matter, verify_record};
 use crate::stories;
 use crate::support::server::{Person, Server};
 
@@ -72,7 +71,7 @@ fn an_order_from_the_objection_period_can_be_revoked_after_finality(server: &Ser
     // The repeat stays linked although its question is reworded.
     let repeat = chair.request("POST", &format!("{}/begin-again", open.poll.path)).send().ok(201);
     let path = open.poll.path.replace(&open.poll.poll, repeat["id"].as_str().unwrap());
-    let item = json!({ "type": "matter", "subject": "property_company", "title": "是否聘请绿园" });
+    let item = matter("是否聘请绿园");
     let draft = json!({ "title": repeat["title"], "items": [item] });
     chair.put(&path, &chair.get(&path).etag(), &draft).ok(200);
 

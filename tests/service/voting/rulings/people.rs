@@ -3,10 +3,10 @@
 use serde_json::json;
 
 use super::publish_decisive_void;
-use crate::builders::open_polls::{ORIGIN, Open};
 use crate::builders::papers::{tally, weight};
-use crate::builders::rulings::{annul, open_with_team, ruling};
-use crate::builders::staff::{request_reset, reset_password};
+use crate::builders::rulings::{annul, ruling};
+use crate::builders::staff::request_reset;
+use crate::builders::{ORIGIN, Open, open_with_team, reset_password};
 use crate::stories;
 use crate::support::server::{PASSWORD, Server, program, secret};
 

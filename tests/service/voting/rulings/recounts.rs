@@ -3,11 +3,9 @@
 use serde_json::json;
 
 use super::{publish_miscount, verdict, wait};
-use crate::builders::clock::DAY;
-use crate::builders::notices::{freeze_notice, record_posting};
 use crate::builders::papers::{count_draft_keys, count_stored_totals, request_key};
 use crate::builders::rulings::{annul, recount, revoke, ruling};
-use crate::builders::tasks::read_list;
+use crate::builders::{DAY, freeze_notice, read_list, record_posting};
 use crate::stories;
 use crate::support::server::{Server, program};
 use crate::support::wait::{Job, wait_for_round};

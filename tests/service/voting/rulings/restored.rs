@@ -4,10 +4,9 @@ use jiff::{SignedDuration, Timestamp};
 use serde_json::json;
 
 use super::{publish_miscount, verdict};
-use crate::builders::clock::DAY;
-use crate::builders::disclosure::verify_record;
-use crate::builders::open_polls::{DetachedPoll, Open, restore};
+use crate::builders::open_polls::{DetachedPoll, restore};
 use crate::builders::rulings::recount;
+use crate::builders::{DAY, Open, verify_record};
 use crate::support::server::{PASSWORD, Server};
 
 const HOUR: SignedDuration = SignedDuration::from_hours(1);

@@ -7,9 +7,8 @@ use serde_json::json;
 use yepiao::election::record::{Record, RecordWriter, audit, files};
 
 use super::{count_phone_votes, publish_miscount};
-use crate::builders::disclosure::verify_record;
-use crate::builders::open_polls::Open;
 use crate::builders::rulings::{order, ruling};
+use crate::builders::{Open, verify_record};
 use crate::stories;
 use crate::support::server::Server;
 use crate::support::sqlite::connect_sqlite;

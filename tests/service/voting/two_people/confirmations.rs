@@ -6,20 +6,18 @@ use serde_json::{Value, json};
 
 use super::{
     TELLERS, announce_resets, answer, confirm, find_question, hand_out, invite_teller,
-    list_questions, make_chair_a_teller, open_proposal, publish, receive, request_reset, reset,
+    list_questions, make_chair_a_teller, open_proposal, publish, receive, request_reset,
     reset_teller, warns_about,
 };
-use crate::builders::api_tokens::create_client;
-use crate::builders::browser::Browser;
-use crate::builders::clock::DAY;
-use crate::builders::disclosure::{read_disclosure, verify_record};
-use crate::builders::drafts::matter;
 use crate::builders::identity_checks::owner;
-use crate::builders::nominations::{Election, form};
+use crate::builders::nominations::form;
 use crate::builders::notices::begun;
-use crate::builders::papers::{Desk, tally, weight};
+use crate::builders::papers::{tally, weight};
 use crate::builders::rulings::{recount, ruling};
-use crate::builders::tasks::{find_task, read_list};
+use crate::builders::{
+    Browser, DAY, Desk, Election, create_client, find_task, matter, read_disclosure, read_list,
+    take_over, verify_record,
+};
 use crate::stories;
 use crate::support::database::alter;
 use crate::support::server::{PASSWORD, Server};
@@ -304,7 +302,7 @@ fn a_confirmation_holds_if_the_clock_stands_still_or_was_put_back() {
     // The events of one millisecond have ids in random order, so one attempt could pass by luck.
     for seconds_back in [0, 0, 0, 0, 0, 0, 20] {
         server.wait(30);
-        reset(&server, &election.community, &election.chair, colleague);
+        take_over(&server, &election.community, &election.chair, colleague);
         server.set_clock(server.now() - Duration::from_secs(seconds_back));
 
         confirm(witness, &election.path(), "reset", colleague).ok(200);

@@ -4,15 +4,13 @@ use serde_json::json;
 
 use super::{
     TELLERS, announce_and_open, assert_linked, count_in_favour, hand_out, list_questions,
-    prepare_with_team, publish, receive, reset,
+    prepare_with_team, publish, receive,
 };
-use crate::builders::disclosure::{read_disclosure, verify_record};
-use crate::builders::drafts::matter;
 use crate::builders::identity_checks::write_roll;
-use crate::builders::open_polls::Open;
-use crate::builders::papers::Desk;
-use crate::builders::polls::Announced;
 use crate::builders::rulings::recount;
+use crate::builders::{
+    Announced, Desk, Open, create_community, matter, read_disclosure, take_over, verify_record,
+};
 use crate::stories;
 use crate::support::server::{PASSWORD, Server};
 
@@ -30,17 +28,16 @@ fn vote_on_paper_and_publish(desk: &mut Desk<'_>) {
 fn open_after_resets(server: &Server, count: usize) -> Desk<'_> {
     let (poll, tellers) = prepare_with_team(server, 3, matter("是否续聘物业"));
     for teller in &tellers[..count] {
-        reset(server, &poll.community, &poll.chair, teller);
+        take_over(server, &poll.community, &poll.chair, teller);
     }
     announce_and_open(server, poll, &tellers)
 }
 
 fn resets_before_the_poll_was_created_link_nobody(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
-    let logins = ["teller"; 2]
-        .map(|role| reset(server, &community, &chair, &chair.add_staff(&community, role)).login);
+    let (community, chair) = create_community(server);
+    let logins = ["teller"; 2].map(|role| {
+        take_over(server, &community, &chair, &chair.add_staff(&community, role)).login
+    });
     let version = chair.import_roll(&community, write_roll(3).as_bytes())["id"].take();
 
     let items = json!([matter("是否续聘物业")]);

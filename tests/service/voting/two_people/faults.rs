@@ -4,12 +4,12 @@ use serde_json::json;
 
 use super::{
     TELLERS, confirm, hand_out, invite_teller, make_chair_a_teller, open_proposal, publish,
-    receive, rename, reset, reset_teller, warns_about,
+    receive, rename, reset_teller, warns_about,
 };
-use crate::builders::browser::Browser;
 use crate::builders::identity_checks::owner;
-use crate::builders::nominations::{Election, Nominee, form, unit};
+use crate::builders::nominations::{form, unit};
 use crate::builders::papers::{tally, weight};
+use crate::builders::{Browser, Election, Nominee, take_over};
 use crate::stories;
 use crate::support::server::Server;
 
@@ -31,7 +31,7 @@ fn a_chair_cannot_receive_or_count_her_own_papers_through_a_reset(server: &Serve
 fn a_chair_cannot_be_both_reviewers_of_a_nomination(server: &Server) {
     let election = Election::nominating(server);
     let nominee = election.nominate("101", &form());
-    let taken = reset(server, &election.community, &election.chair, &election.members[0]);
+    let taken = take_over(server, &election.community, &election.chair, &election.members[0]);
 
     let review = json!({ "verdict": "accept" });
     election.does(&election.chair, &nominee, "reviews", &review).ok(200);

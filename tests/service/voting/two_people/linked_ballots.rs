@@ -6,13 +6,8 @@ use super::{
     assert_linked, confirm, count_in_favour, hand_out, invite_teller, make_chair_a_teller,
     open_with_team, publish, receive,
 };
-use crate::builders::browser::Browser;
-use crate::builders::clock::DAY;
-use crate::builders::disclosure::read_disclosure;
-use crate::builders::drafts::matter;
 use crate::builders::identity_checks::owner;
-use crate::builders::open_polls::Open;
-use crate::builders::papers::Desk;
+use crate::builders::{Browser, DAY, Desk, Open, matter, read_disclosure};
 use crate::stories;
 use crate::support::pictures::PAPER;
 use crate::support::server::{PASSWORD, Person, Server};

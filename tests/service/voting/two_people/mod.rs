@@ -7,14 +7,13 @@ mod linked_ballots;
 
 use serde_json::{Value, json};
 
-use crate::builders::clock::DAY;
-use crate::builders::disclosure::{read_disclosure, verify_record};
-use crate::builders::drafts::{Stage, matter};
 use crate::builders::identity_checks::write_roll;
-use crate::builders::notices::{begun, filled, request_freeze, seen};
-use crate::builders::open_polls::Open;
-use crate::builders::papers::{Desk, tally, weight};
-use crate::builders::polls::{Announced, BOARDS, later};
+use crate::builders::notices::{begun, filled, seen};
+use crate::builders::papers::{tally, weight};
+use crate::builders::{
+    Announced, BOARDS, DAY, Desk, Open, Stage, matter, read_disclosure, request_freeze, take_over,
+    verify_record,
+};
 use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
 use crate::support::values::escaped;
 
@@ -58,8 +57,7 @@ fn announce_and_open<'s>(
     tellers: &[Person<'s>; 2],
 ) -> Desk<'s> {
     poll.wait(server, 13 * DAY);
-    let dates = json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) });
-    poll.step("announce", &dates);
+    poll.announce();
 
     let open = Open::of(server, poll);
     let tellers = tellers.each_ref().map(|teller| server.sign_in(&teller.login, PASSWORD));
@@ -71,24 +69,11 @@ fn request_reset(community: &str, superior: &Person<'_>, colleague: &Person<'_>)
     superior.request("POST", &path).send()
 }
 
-/// Resets a colleague's password and signs in to their account.
-#[track_caller]
-fn reset<'s>(
-    server: &'s Server,
-    community: &str,
-    superior: &Person<'_>,
-    colleague: &Person<'_>,
-) -> Person<'s> {
-    let created = request_reset(community, superior, colleague).ok(201);
-    let body = json!({ "secret": secret(created["link"].as_str().unwrap()), "password": PASSWORD });
-    server.post("/api/v1/invitations/reset", &body).ok(204);
-    server.sign_in(&colleague.login, PASSWORD)
-}
-
 #[track_caller]
 fn reset_teller(desk: &mut Desk<'_>, teller: usize) {
     let poll = &desk.open.poll;
-    desk.tellers[teller] = reset(desk.server, &poll.community, &poll.chair, &desk.tellers[teller]);
+    desk.tellers[teller] =
+        take_over(desk.server, &poll.community, &poll.chair, &desk.tellers[teller]);
 }
 
 fn rename(person: &Person<'_>, name: &str) {

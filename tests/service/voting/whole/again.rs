@@ -2,14 +2,12 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::clock::DAY;
 use crate::builders::nominations::{codes, unit};
-use crate::builders::open_polls::Open;
-use crate::builders::polls::{Announced, later};
 use crate::builders::whole::community::{Owner, owner};
 use crate::builders::whole::tie::{BACKERS_OF_TIED, OTHERS_CHOICE, TIED, choice, voter_of};
 use crate::builders::whole::timeline::PHOTOGRAPHED;
 use crate::builders::whole::votes::{Choice, Voting};
+use crate::builders::{Announced, DAY, Open};
 use crate::support::server::{PASSWORD, Server};
 
 /// Asserts that the tied candidate's photo was copied to the new poll, and no other photo was.
@@ -126,10 +124,7 @@ pub(super) fn announce_revote<'s>(
     assert_photos_copied(server, &original, &poll.poll);
 
     poll.wait(server, 8 * DAY);
-    poll.step(
-        "announce",
-        &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }),
-    );
+    poll.announce();
     (poll, names)
 }
 

@@ -2,14 +2,12 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::clock::DAY;
-use crate::builders::disclosure::verify_record;
-use crate::builders::open_polls::Open;
 use crate::builders::rulings::{order, revoke};
 use crate::builders::terms::current;
 use crate::builders::whole::community::MessyCommunity;
 use crate::builders::whole::results::{annul_and_reinstate, hold_election};
 use crate::builders::whole::timeline::NOMINEES;
+use crate::builders::{DAY, Open, verify_record};
 use crate::stories;
 use crate::support::server::{PASSWORD, Person, Server, program};
 

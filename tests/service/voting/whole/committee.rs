@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::clock::DAY;
+use crate::builders::DAY;
 use crate::builders::terms::{current, day, names};
 use crate::builders::whole::community::{MessyCommunity, Owner, owner};
 use crate::builders::whole::results::hold_election;

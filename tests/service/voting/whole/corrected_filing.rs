@@ -2,12 +2,11 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::disclosure::verify_record;
 use crate::builders::filing::{build_scan, list_outdated, upload_documents};
-use crate::builders::open_polls::Open;
 use crate::builders::rulings::{order, revoke};
 use crate::builders::whole::results::{SWAPPED, elect_after_recount};
 use crate::builders::whole::timeline::NOMINEES;
+use crate::builders::{Open, verify_record};
 use crate::stories;
 use crate::support::exports::unzip;
 use crate::support::server::Server;

@@ -3,18 +3,15 @@
 use serde_json::{Value, json};
 
 use super::again::announce_revote;
-use crate::builders::clock::DAY;
-use crate::builders::disclosure::verify_record;
-use crate::builders::open_polls::Open;
-use crate::builders::polls::{Announced, step};
+use crate::builders::polls::step;
 use crate::builders::rulings::{order, recount, revoke};
-use crate::builders::tasks::{find_task, list_kinds, read_list};
 use crate::builders::terms::{current, day, names};
 use crate::builders::whole::community::{LANDLORD, MessyCommunity, OWNERS, owner, weight};
 use crate::builders::whole::papers::Desk;
 use crate::builders::whole::tie::{BACKERS_OF_TIED, OTHERS_CHOICE, TIED, choice, voter_of};
 use crate::builders::whole::timeline::{NOMINEES, announce_draft, announce_election};
 use crate::builders::whole::votes::{Choice, Voting};
+use crate::builders::{Announced, DAY, Open, find_task, list_kinds, read_list, verify_record};
 use crate::stories;
 use crate::support::server::{PASSWORD, Person, Server, secret};
 
@@ -25,9 +22,7 @@ const PAUSE_BEFORE_REVOTE: u32 = 23 * DAY;
 type Election<'s> = (Announced<'s>, Vec<String>);
 
 fn publish(mut open: Open<'_>) -> Open<'_> {
-    open.ends(None);
-    open.opens();
-    open.step("publish-result").ok(200);
+    open.count_and_publish();
     open
 }
 

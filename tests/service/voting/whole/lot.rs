@@ -5,12 +5,11 @@ use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
 use crate::builders::filing::{list_outdated, upload_documents};
-use crate::builders::open_polls::Open;
-use crate::builders::terms;
 use crate::builders::whole::community::{MessyCommunity, owner};
 use crate::builders::whole::tie::{BACKERS_OF_TIED, OTHERS_CHOICE, TIED, choice, voter_of};
 use crate::builders::whole::timeline::announce_election;
 use crate::builders::whole::votes::Voting;
+use crate::builders::{Open, terms};
 use crate::stories;
 use crate::support::database::alter;
 use crate::support::server::{Answer, PASSWORD, Server};

@@ -13,13 +13,9 @@ mod struck;
 use serde_json::{Value, json};
 use yepiao::election::record::RecordStage;
 
-use crate::builders::clock::DAY;
 use crate::builders::erasure::assert_fully_erased;
 use crate::builders::nominations::id_number;
-use crate::builders::open_polls::Open;
-use crate::builders::polls::later;
-use crate::builders::terms;
-use crate::builders::trustees::{TRUSTEES, falsify_share};
+use crate::builders::trustees::falsify_share;
 use crate::builders::whole::community::{
     LANDLORD, MessyCommunity, OWNERS, Owner, UNSOLD, area, owner, weight,
 };
@@ -28,6 +24,7 @@ use crate::builders::whole::results;
 use crate::builders::whole::tie::{OTHERS_CHOICE, TIED, choice};
 use crate::builders::whole::timeline::announce_election;
 use crate::builders::whole::votes::Voting;
+use crate::builders::{DAY, Open, TRUSTEES, later, terms};
 use crate::stories;
 use crate::support::pictures::PAPER;
 use crate::support::server::Server;

@@ -2,13 +2,10 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::open_polls::Open;
-use crate::builders::polls::{Announced, later};
-use crate::builders::rolls::roll;
-use crate::builders::tasks::{list_kinds, read_list};
 use crate::builders::whole::community::{Owner, weight};
 use crate::builders::whole::papers::Desk;
 use crate::builders::whole::votes::{Choice, Voting};
+use crate::builders::{Announced, Open, agenda, later, list_kinds, read_list, roll};
 use crate::stories;
 use crate::support::server::{Server, program};
 use crate::support::wait::{Job, wait_for_round};
@@ -40,8 +37,7 @@ fn advance_to<'s>(server: &'s Server, voting: &mut Voting<'s>, desk: &mut Desk<'
 /// Runs a poll in which two owners vote before the original deadline and two after it, one online
 /// and one on paper. Returns the item's verified result.
 fn run_extended_poll(server: &Server, before: [usize; 2], device: usize, paper: usize) -> Value {
-    let matter =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let matter = agenda();
     let poll = Announced::asking(server, &roll(6), &matter);
     let plan = json!({ "extend_until": later(poll.waited, 41) });
     let mut voting = Voting::new(Open::with_plan(server, poll, &plan), Vec::new());

@@ -2,10 +2,10 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::notices::{begun, freeze_notice};
+use crate::builders::notices::begun;
 use crate::builders::rulings::{annul, order, revoke};
-use crate::builders::terms;
 use crate::builders::whole::results::{SWAPPED, elect_after_recount};
+use crate::builders::{freeze_notice, terms};
 use crate::stories;
 use crate::support::pictures::PAPER;
 use crate::support::server::Server;

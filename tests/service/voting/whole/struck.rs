@@ -4,13 +4,11 @@
 use serde_json::{Value, json};
 
 use crate::builders::notices::begun;
-use crate::builders::offices::{read_first_row, supervise};
-use crate::builders::open_polls::Open;
-use crate::builders::tasks::{find_task, list_kinds, read_list};
 use crate::builders::whole::community::{MessyCommunity, owner};
 use crate::builders::whole::tie::{BACKERS_OF_TIED, OTHERS_CHOICE, choice, voter_of};
 use crate::builders::whole::timeline::announce_election;
 use crate::builders::whole::votes::Voting;
+use crate::builders::{Open, find_task, list_kinds, read_first_row, read_list, supervise};
 use crate::stories;
 use crate::support::server::{Answer, Person, Server};
 

@@ -4,8 +4,7 @@ use serde_json::{Value, json};
 
 use super::community::{locate, name};
 use super::meter::{Meter, REQUESTS};
-use crate::builders::browser::Browser;
-use crate::builders::open_polls::Open;
+use crate::builders::{Browser, Open};
 use crate::support::database::alter;
 use crate::support::server::Person;
 

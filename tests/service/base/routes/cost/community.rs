@@ -9,13 +9,10 @@ use super::meter::{Meter, REQUESTS, is_wanted};
 use super::operations::{Operation, list_measured_reads, list_operations, list_whole_reads};
 use crate::base::routes::table::{allowed, request_as};
 use crate::base::routes::world::World;
-use crate::builders::browser::Browser;
-use crate::builders::issues::leak;
-use crate::builders::open_polls::Open;
-use crate::builders::polls::Announced;
-use crate::builders::rolls::{OVERLAPPING, number};
-use crate::builders::sms::with_code;
-use crate::builders::{claims, nominations};
+use crate::builders::rolls::number;
+use crate::builders::{
+    Announced, Browser, OVERLAPPING, Open, claims, leak, nominations, with_code,
+};
 use crate::support::database::execute;
 use crate::support::server::{PASSWORD, Request, Server};
 use crate::support::values::merge;
@@ -565,8 +562,6 @@ pub(super) fn measure_poll(server: &Server, meter: &Meter<'_>, flats: usize) {
     super::checks::measure_checks(meter, &open, &teller, flats);
     measure_poll_reads(meter, &open, &teller.login, "while voting");
 
-    open.ends(None);
-    open.opens();
-    open.step("publish-result").ok(200);
+    open.count_and_publish();
     measure_poll_reads(meter, &open, &teller.login, "after the result");
 }

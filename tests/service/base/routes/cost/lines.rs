@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use super::meter::{Meter, REQUESTS};
-use crate::builders::consultations::ListCommunity;
+use crate::builders::ListCommunity;
 use crate::support::database::execute;
 use crate::support::server::Server;
 

@@ -8,8 +8,7 @@ use serde_json::json;
 
 use super::settings::{Row, scale};
 use crate::builders::ballots::ballot_request;
-use crate::builders::open_polls::{Open, Voter};
-use crate::builders::polls::Announced;
+use crate::builders::{Announced, Open, Voter};
 use crate::support::load::{Connection, RawRequest, for_each_parallel};
 use crate::support::server::Server;
 use crate::voting::casting::city::gauges::{Cost, Gauges};

@@ -14,10 +14,7 @@ use yepiao::election::json::to_canonical;
 use yepiao::election::log::opening::Opening;
 use yepiao::election::parameters::Election;
 
-use crate::builders::open_polls::{Open, Voter, rng};
-use crate::builders::polls::Announced;
-use crate::builders::rolls::large_roll;
-use crate::builders::trustees::TRUSTEES;
+use crate::builders::{Announced, Open, TRUSTEES, Voter, large_roll, rng};
 use crate::support::load::for_each_parallel;
 use crate::support::server::{PASSWORD, Person, Server};
 use crate::voting::casting::city::gauges::Gauges;
@@ -202,18 +199,8 @@ fn create_community<'s>(
         })
     };
     let items: Vec<Value> = (1..=MATTERS).map(matter).collect();
-    let polls = format!("/api/v1/communities/{community}/polls");
-    let poll = chair.post(&polls, &json!({ "title": "业主大会", "items": items })).ok(201)["id"]
-        .as_str()
-        .unwrap()
-        .to_owned();
-    let poll = Announced {
-        chair: chair.clone(),
-        community,
-        path: format!("{polls}/{poll}"),
-        poll,
-        waited: 0,
-    };
+    let body = json!({ "title": "业主大会", "items": items });
+    let poll = Announced::draft(chair.clone(), community, &body);
     poll.step("publish-roll", &json!({ "roll_version": version["id"] }));
     poll
 }

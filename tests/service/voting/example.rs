@@ -1,0 +1,19 @@
+//! The example in `.github/CONTRIBUTING.md`.
+
+use crate::builders::Open;
+use crate::stories;
+use crate::support::server::Server;
+
+fn a_proposal_is_carried_if_every_owner_votes_for_it(server: &Server) {
+    let mut open = Open::new(server, 3);
+    let teller = open.poll.appoints("teller");
+    for voter in 0..3 {
+        open.votes(&teller, voter, 0, 1);
+    }
+    open.count_and_publish();
+
+    let result = server.get(&open.path("result")).ok(200);
+    assert_eq!(result["certified"]["items"][0]["readings"]["by_rule"]["verdict"], "carried");
+}
+
+stories!(a_proposal_is_carried_if_every_owner_votes_for_it);
