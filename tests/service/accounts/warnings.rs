@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::builders::OVERLAPPING;
-use crate::builders::terms::day;
+use crate::builders::terms::term_body;
 use crate::stories;
 use crate::support::server::{PASSWORD, Person, Server};
 
@@ -68,12 +68,7 @@ fn the_supervisor_is_warned_of_accounts_still_active_after_their_term(server: &S
 
     let members =
         json!([{ "name": "周五", "office": "director" }, { "name": "吴八" }, { "name": "赵六" }]);
-    let term = json!({
-        "starts_on": day(server, -1000),
-        "ends_on": day(server, 30),
-        "seats": 5,
-        "members": members
-    });
+    let term = term_body(server, -1000..30, 5, &members);
     chair.post(&format!("/api/v1/communities/{community}/terms"), &term).ok(201);
     assert_eq!(task_count(&supervisor, "accounts_outlived"), None);
 

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::terms::{current, day, file};
+use super::terms::{current, file, term_body};
 use super::{Community, DAY, SEVEN, TermCommunity};
 use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
 
@@ -82,12 +82,7 @@ pub(crate) fn enter(
 ) -> Answer {
     let members =
         json!([{ "name": "冯十", "office": "director" }, { "name": "褚林" }, { "name": "钱八" }]);
-    let term = json!({
-        "starts_on": day(server, starts_in),
-        "ends_on": day(server, ends_in),
-        "seats": 3,
-        "members": members
-    });
+    let term = term_body(server, starts_in..ends_in, 3, &members);
     by.post(&format!("{community}/terms"), &term)
 }
 

@@ -28,6 +28,13 @@ impl Open<'_> {
         self.cast(&self.token(witness, voter), &ballot, Some(&hints)).ok(201);
     }
 
+    /// Has the first `count` voters choose the first option.
+    pub(crate) fn vote_in_favour(&self, witness: &Person<'_>, count: usize) {
+        for voter in 0..count {
+            self.votes(witness, voter, 0, 1);
+        }
+    }
+
     /// Advances the clock past the close of voting and waits for the encrypted tally.
     pub(crate) fn ends(&mut self, beside: Option<&Server>) {
         if let Some(beside) = beside {

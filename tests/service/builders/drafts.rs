@@ -36,6 +36,12 @@ pub(crate) fn endless_calendar() -> Value {
     json!({ "key": "calendar", "value": calendar, "basis": "A", "source": "试用" })
 }
 
+/// Creates a draft in the community at this path.
+pub(crate) fn create_draft(chair: &Person<'_>, community: &str, items: &[Value]) -> Value {
+    let body = json!({ "title": "业主大会", "items": items });
+    chair.post(&format!("{community}/polls"), &body).ok(201)
+}
+
 /// A poll in preparation, together with its chair.
 pub(crate) struct Stage<'s> {
     pub(crate) server: &'s Server,
@@ -51,9 +57,7 @@ impl<'s> Stage<'s> {
     pub(crate) fn new(server: &'s Server, items: &[Value]) -> Self {
         let (id, chair) = create_community(server);
         let community = format!("/api/v1/communities/{id}");
-        let made = chair
-            .post(&format!("{community}/polls"), &json!({ "title": "业主大会", "items": items }))
-            .ok(201);
+        let made = create_draft(&chair, &community, items);
         let id = made["id"].as_str().unwrap().to_owned();
         let poll = format!("{community}/polls/{id}");
         let stage = Self { server, community, chair, id, poll };

@@ -166,9 +166,9 @@ impl<'s> Announced<'s> {
     }
 
     /// Announces that voting opens in 21 days and closes 10 days later.
-    pub(crate) fn announce(&self) {
+    pub(crate) fn announce(&self) -> Value {
         let dates = json!({ "opens": later(self.waited, 21), "closes": later(self.waited, 31) });
-        self.step("announce", &dates);
+        self.step("announce", &dates)
     }
 
     /// Has the service make the voter list and the credentials.
@@ -186,6 +186,10 @@ impl<'s> Announced<'s> {
         server.wait(seconds);
         self.waited += seconds;
         self.chair = server.sign_in(&self.chair.login, PASSWORD);
+    }
+
+    pub(crate) fn read_audit(&self) -> Answer {
+        self.chair.get(&format!("/api/v1/communities/{}/audit?limit=200", self.community))
     }
 
     pub(crate) fn state(&self) -> String {

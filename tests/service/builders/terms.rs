@@ -1,5 +1,8 @@
 //! A committee and its term.
 
+use std::ops::Range;
+
+use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::rolls::number;
@@ -126,4 +129,15 @@ pub(crate) fn file(replaced: &[(u32, &str)]) -> String {
         file.push_str(&format!("1,1,{room},80.00,{name},{}\n", number(person)));
     }
     file
+}
+
+/// Builds the request that enters a term. `days` counts from today.
+pub(crate) fn term_body(
+    server: &Server,
+    days: Range<i64>,
+    seats: u16,
+    members: &impl Serialize,
+) -> Value {
+    let [starts_on, ends_on] = [days.start, days.end].map(|days| day(server, days));
+    json!({ "starts_on": starts_on, "ends_on": ends_on, "seats": seats, "members": members })
 }

@@ -3,7 +3,7 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::terms::{day, member};
+use crate::builders::terms::{day, member, term_body};
 use crate::builders::{
     SEVEN, TermCommunity, create_community, find_task, read_first_row, read_list, supervise,
 };
@@ -94,12 +94,7 @@ fn a_completed_handover_task_does_not_reappear_when_a_member_joins(server: &Serv
     let mut members = ["张三", "李四", "赵六", "孙七", "钱八"].map(|name| json!({ "name": name }));
     members[0]["office"] = json!("director");
     let terms = format!("/api/v1/communities/{community}/terms");
-    let body = json!({
-        "starts_on": day(server, 0),
-        "ends_on": day(server, 1000),
-        "seats": 5,
-        "members": members
-    });
+    let body = term_body(server, 0..1000, 5, &members);
     let term = leader.post(&terms, &body).ok(201);
     let path = format!("{terms}/{}", term["id"].as_str().unwrap());
 

@@ -5,7 +5,7 @@ use yepiao::crypto::hash::Digest;
 
 use crate::builders::issues::assign;
 use crate::builders::notices::{begun, filled};
-use crate::builders::terms::day;
+use crate::builders::terms::term_body;
 use crate::builders::{ListCommunity, Raised, Stage, Working, leak, matter, request_freeze};
 use crate::stories;
 use crate::support::server::{Person, Server};
@@ -52,12 +52,7 @@ fn posts_on_behalf_of_another_body_show_the_authors_role(server: &Server) {
     assert_eq!(marks(), json!([null, null, null]));
 
     let members = ["赵一", "钱二", "孙三", "李四", "周五"].map(|name| json!({ "name": name }));
-    let term = json!({
-        "starts_on": day(server, -30),
-        "ends_on": day(server, 900),
-        "seats": 5,
-        "members": members
-    });
+    let term = term_body(server, -30..900, 5, &members);
     community.chair.post(&community.path("terms"), &term).ok(201);
     assert_eq!(marks(), json!([null, "member", "member"]));
 

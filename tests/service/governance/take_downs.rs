@@ -7,6 +7,7 @@ use yepiao::crypto::hash::Digest;
 use crate::builders::consultations::{name_of, phone_of};
 use crate::builders::drafts::DAY;
 use crate::builders::issues::assign;
+use crate::builders::terms::term_body;
 use crate::builders::{
     ListCommunity, Raised, attach, leak, meetings, pdf, terms, wait_days, with_code,
 };
@@ -312,12 +313,7 @@ fn a_committee_cannot_hide_its_membership_or_its_vote_counts(server: &Server) {
     let fixture = Moderators::new(server);
     let chair = &fixture.community.chair;
     let members = ["赵一", "钱二", "孙三", "李四", "周五"].map(|name| json!({ "name": name }));
-    let term = json!({
-        "starts_on": terms::day(server, -30),
-        "ends_on": terms::day(server, 900),
-        "seats": 5,
-        "members": members
-    });
+    let term = term_body(server, -30..900, 5, &members);
     chair.post(&fixture.community.path("terms"), &term).ok(201);
 
     let notice = fixture.newest_entry();

@@ -337,9 +337,7 @@ fn a_member_cannot_manage_their_own_recall_and_loses_the_seat_if_it_passes(serve
 
     let mut open = Open::of(server, poll);
     let teller = open.poll.appoints("teller");
-    for voter in 0..3 {
-        open.votes(&teller, voter, 0, 1);
-    }
+    open.vote_in_favour(&teller, 3);
 
     open.count_and_publish();
     assert_eq!(

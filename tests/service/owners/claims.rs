@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use yepiao::api::Rates;
 
 use crate::builders::claims::{of, sign_in, submit};
-use crate::builders::{Election, Held, create_community, matter};
+use crate::builders::{Election, Held, create_community, matter, polls};
 use crate::stories;
 use crate::support::pictures::{GPS, PAPER, contains, photo};
 use crate::support::races::race_with_lock;
@@ -217,15 +217,7 @@ fn a_claim_confirmed_after_the_announcement_waits_for_a_second_review(server: &S
     let item = matter("是否选聘绿园物业");
     let made = chair.post(&polls, &json!({ "title": "业主大会", "items": [item] })).ok(201);
     let path = format!("{polls}/{}", made["id"].as_str().unwrap());
-    let step = |step: &str, body: Value| {
-        let etag = chair.get(&path).etag();
-        chair
-            .request("POST", &format!("{path}/{step}"))
-            .header("If-Match", &etag)
-            .json(&body)
-            .send()
-            .ok(200)
-    };
+    let step = |step: &str, body: Value| polls::step(&chair, &path, step, &body).ok(200);
 
     step("publish-roll", json!({ "roll_version": version }));
     let at = |days: i64| {

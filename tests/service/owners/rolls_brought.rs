@@ -2,6 +2,7 @@
 
 use serde_json::json;
 
+use crate::builders::drafts::create_draft;
 use crate::builders::rolls::{CODED, explain};
 use crate::builders::{Announced, claims, create_community, make_key, matter};
 use crate::stories;
@@ -44,12 +45,7 @@ fn phase_and_villa_names_are_preserved_from_import_to_voting_slip(server: &Serve
     let community = format!("/api/v1/communities/{}", poll.community);
 
     // The roll of an announced poll is no longer public.
-    let second = chair
-        .post(
-            &format!("{community}/polls"),
-            &json!({ "title": "业主大会", "items": [matter("是否换电梯")] }),
-        )
-        .ok(201);
+    let second = create_draft(chair, &community, &[matter("是否换电梯")]);
     let second = second["id"].as_str().unwrap();
     let version = &chair.get(&format!("{community}/roll/versions")).ok(200)["items"][0]["id"];
     let publish = chair

@@ -3,8 +3,9 @@
 
 use serde_json::{Value, json};
 
+use crate::builders::drafts::create_draft;
 use crate::builders::nominations::id_number;
-use crate::builders::{Stage, claims, matter, rfc3339};
+use crate::builders::{Stage, claims, matter, polls, rfc3339};
 use crate::stories;
 use crate::support::server::{Person, Server};
 
@@ -73,18 +74,10 @@ fn a_rehearsal_copies_the_flats_but_not_the_real_owners(server: &Server) {
     assert_eq!(looked["owners"][0]["last_four"], "0001");
 
     // Rehearsal polls are labelled, skip waiting periods and are hidden from the home page.
-    let poll = chair
-        .post(&format!("{own}/polls"), &json!({ "title": "业主大会", "items": [matter("换物业")] }))
-        .ok(201);
+    let poll = create_draft(chair, &own, &[matter("换物业")]);
     assert_eq!(poll["title"], "【彩排，不作数】业主大会");
     let poll = format!("{own}/polls/{}", poll["id"].as_str().unwrap());
-    let step = |step: &str, body: &Value| {
-        chair
-            .request("POST", &format!("{poll}/{step}"))
-            .header("If-Match", &chair.get(&poll).etag())
-            .json(body)
-            .send()
-    };
+    let step = |step: &str, body: &Value| polls::step(chair, &poll, step, body);
 
     step("publish-roll", &json!({ "roll_version": copied["id"] })).ok(200);
     let next = chair.get(&format!("{poll}/road")).ok(200)["next"].clone();

@@ -8,10 +8,10 @@ use crate::builders::meetings::step;
 use crate::builders::nominations::form;
 use crate::builders::notices::{begun, filled, seen};
 use crate::builders::tasks::count_undelivered;
-use crate::builders::terms::{current, day};
+use crate::builders::terms::{current, day, term_body};
 use crate::builders::{
     Announced, BOARDS, DAY, Desk, Election, OVERLAPPING, Open, Raised, Stage, create_community,
-    find_task, freeze_notice, leak, list_kinds, make_key, matter, read_first_row, read_list,
+    find_task, freeze_notice, leak, list_kinds, make_key, matter, polls, read_first_row, read_list,
     record_posting, request_freeze, supervise, wait_days,
 };
 use crate::stories;
@@ -25,12 +25,7 @@ use crate::support::wait::wait_for;
 fn enter_resignation(server: &Server, chair: &Person<'_>, community: &str, days: i64) -> String {
     let mut members = ["张三", "李四", "赵六", "孙七", "钱八"].map(|name| json!({ "name": name }));
     members[0]["office"] = json!("director");
-    let body = json!({
-        "starts_on": day(server, -400),
-        "ends_on": day(server, 900),
-        "seats": 5,
-        "members": members
-    });
+    let body = term_body(server, -400..900, 5, &members);
     let terms = format!("/api/v1/communities/{community}/terms");
     let made = chair.post(&terms, &body).ok(201);
     let term = format!("{terms}/{}", made["id"].as_str().unwrap());
@@ -356,12 +351,7 @@ fn a_second_vacancy_is_flagged_on_the_by_election_and_its_call_for_candidates(se
         ("publish-roll", json!({ "roll_version": version })),
         ("open-nomination", json!({ "override_reason": "街道同意" })),
     ] {
-        chair
-            .request("POST", &format!("{poll}/{step}"))
-            .header("If-Match", &chair.get(poll).etag())
-            .json(&body)
-            .send()
-            .ok(200);
+        polls::step(chair, poll, step, &body).ok(200);
     }
 
     let call = freeze_notice(chair, poll, "call_for_candidates");

@@ -5,7 +5,7 @@ use yepiao::crypto::hash::Digest;
 
 use crate::builders::papers::weight;
 use crate::builders::polls::step;
-use crate::builders::terms::day;
+use crate::builders::terms::term_body;
 use crate::builders::{Announced, DAY, Desk, Open, create_community, later, read_list, roll};
 use crate::stories;
 use crate::support::pictures::PAPER;
@@ -486,12 +486,7 @@ fn the_committee_convenes_the_run_off_once_it_is_in_office(server: &Server) {
     assert_eq!(chair.get(&open.poll.path).ok(200)["convener"], "preparatory_group");
 
     let members = ["甲一", "乙二", "丙三", "丁四", "戊五"].map(|name| json!({ "name": name }));
-    let term = json!({
-        "starts_on": day(server, 0),
-        "ends_on": day(server, 900),
-        "seats": 5,
-        "members": members
-    });
+    let term = term_body(server, 0..900, 5, &members);
     chair.post(&format!("/api/v1/communities/{}/terms", open.poll.community), &term).ok(201);
 
     assert_eq!(create_run_off(&open.poll).ok(201)["convener"], "owners_committee");

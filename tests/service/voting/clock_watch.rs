@@ -66,9 +66,7 @@ impl Vote {
         let open = Open::new(&server, 3);
         let teller = open.poll.appoints("teller");
         assert_eq!(teller.login, TELLER);
-        for voter in 0..3 {
-            open.votes(&teller, voter, 0, 1);
-        }
+        open.vote_in_favour(&teller, 3);
 
         let public = server.get(open.path("").trim_end_matches('/')).ok(200);
         let ends: Timestamp = public["meeting"]["closes"].as_str().unwrap().parse().unwrap();

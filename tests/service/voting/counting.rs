@@ -383,9 +383,7 @@ fn two_of_three_trustees_decrypt_the_tally_and_a_faulty_one_is_named(server: &Se
 fn a_poll_cancelled_during_voting_has_a_record_without_a_result(server: &Server) {
     let open = Open::new(server, 4);
     let teller = open.poll.appoints("teller");
-    for voter in 0..3 {
-        open.votes(&teller, voter, 0, 1);
-    }
+    open.vote_in_favour(&teller, 3);
     server.get(&open.path("record")).problem(404, "record_not_ready");
 
     open.poll.step("cancel", &json!({ "reason": "名册有误" }));
@@ -449,9 +447,7 @@ fn a_poll_without_a_quorum_is_counted_once_by_two_resumed_instances(server: &Ser
     let beside = server.peer();
     beside.wait(open.poll.waited);
     let teller = open.poll.appoints("teller");
-    for voter in 0..3 {
-        open.votes(&teller, voter, 0, 1);
-    }
+    open.vote_in_favour(&teller, 3);
     open.ends(Some(&beside));
 
     // Both instances serve the same record, although only one of them built it.
@@ -604,9 +600,7 @@ fn a_repeat_voter_counts_once_and_exactly_half_is_not_a_majority(server: &Server
     });
     let mut open = Open::ruled(server, 4, &matter, &[revote]);
     let teller = open.poll.appoints("teller");
-    for voter in 0..4 {
-        open.votes(&teller, voter, 0, 1);
-    }
+    open.vote_in_favour(&teller, 4);
 
     // An owner reports that someone else cast their ballot. It is voided and they vote again.
     let number = open.voters[1].number;

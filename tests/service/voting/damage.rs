@@ -53,9 +53,7 @@ fn swap_entry(database: &str, poll: &str, index: u64, replacement: Option<&str>)
 fn a_tampered_log_is_not_counted(server: &Server) {
     let mut open = Open::new(server, 3);
     let teller = open.poll.appoints("teller");
-    for voter in 0..2 {
-        open.votes(&teller, voter, 0, 1);
-    }
+    open.vote_in_favour(&teller, 2);
 
     // Change one digit of a nonce. The entry still parses, but its receipt no longer verifies.
     let original = swap_entry(server.database(), &open.poll.poll, 1, None);

@@ -7,9 +7,7 @@ use crate::support::server::Server;
 fn a_proposal_is_carried_if_every_owner_votes_for_it(server: &Server) {
     let mut open = Open::new(server, 3);
     let teller = open.poll.appoints("teller");
-    for voter in 0..3 {
-        open.votes(&teller, voter, 0, 1);
-    }
+    open.vote_in_favour(&teller, 3);
     open.count_and_publish();
 
     let result = server.get(&open.path("result")).ok(200);

@@ -359,9 +359,7 @@ fn two_polls_of_a_community_can_be_open_at_once(server: &Server) {
 
     // Voting in one poll does not affect the other.
     first.open.votes(&first.tellers[0], 0, 0, 1);
-    for voter in 0..3 {
-        second.open.votes(&second.tellers[0], voter, 0, 1);
-    }
+    second.open.vote_in_favour(&second.tellers[0], 3);
     assert_eq!((first.open.turnout(), second.open.turnout()), (1, 3));
 
     second.open.ends(None);

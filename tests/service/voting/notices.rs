@@ -5,7 +5,7 @@ use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 
 use crate::builders::notices::{begun, filled, frozen, seen};
-use crate::builders::{create_community, matter, request_freeze};
+use crate::builders::{create_community, matter, polls, request_freeze};
 use crate::stories;
 use crate::support::pictures::{GPS, contains, photo};
 use crate::support::server::{PASSWORD, Person, Server};
@@ -137,12 +137,7 @@ fn the_roll_and_the_full_texts_are_printed_with_their_notices(server: &Server) {
     let version =
         chair.get(&format!("{community}/roll/versions")).ok(200)["items"][0]["id"].clone();
     let step = |chair: &Person<'_>, step: &str, body: Value| {
-        chair
-            .request("POST", &format!("{poll}/{step}"))
-            .header("If-Match", &chair.get(&poll).etag())
-            .json(&body)
-            .send()
-            .ok(200);
+        polls::step(chair, &poll, step, &body).ok(200);
     };
 
     // Freezes a notice and returns the staff and public paths of its printout.

@@ -317,8 +317,7 @@ fn the_service_generates_credentials_if_the_owners_agree(server: &Server) {
         .problem(404, "not_found");
 
     // Credentials and serials must not appear in the database, the audit log or the metrics.
-    let audit =
-        poll.chair.get(&format!("/api/v1/communities/{}/audit?limit=200", poll.community)).text;
+    let audit = poll.read_audit().text;
     assert!(audit.contains("looked.credentials"), "{audit}");
     let mut places = vec![("audit", audit), ("figures", server.get("/metrics").text)];
     places.extend(server.raw_database().map(|text| ("database", text)));

@@ -74,12 +74,7 @@ fn only_outstanding_ballots_are_printed_and_they_do_not_name_the_voter(server: &
     // Only tellers appointed to this poll can print ballots.
     let other = desk.open.poll.chair.add_staff(&desk.open.poll.community, "teller");
     other.post(&desk.path("forms"), &json!({})).problem(403, "not_serving");
-    let trail = desk
-        .open
-        .poll
-        .chair
-        .get(&format!("/api/v1/communities/{}/audit?limit=200", desk.open.poll.community))
-        .text;
+    let trail = desk.open.poll.read_audit().text;
     assert_eq!(trail.matches("papers.forms_printed").count(), 2, "{trail}");
 }
 
@@ -515,12 +510,7 @@ fn check_no_leaks(server: Server) {
         "one paper shows a choice, and whoever counts is warned"
     );
 
-    let audit = desk
-        .open
-        .poll
-        .chair
-        .get(&format!("/api/v1/communities/{}/audit?limit=200", desk.open.poll.community))
-        .text;
+    let audit = desk.open.poll.read_audit().text;
     let metrics = server.get("/metrics").text;
     let plain = serial.replace('-', "");
     let what = [("serial", serial.as_str()), ("serial", plain.as_str())];

@@ -3,6 +3,7 @@
 
 use serde_json::json;
 
+use crate::builders::drafts::create_draft;
 use crate::builders::{Desk, Open, Stage, matter, roll};
 use crate::stories;
 use crate::support::document::{document, operations};
@@ -66,9 +67,7 @@ fn printouts_spell_out_addresses_and_ballots_omit_long_texts(server: &Server) {
 fn every_printout_shows_the_issuer_date_and_space_for_a_seal(server: &Server) {
     let mut open = Open::new(server, 3);
     let witness = open.poll.appoints("teller");
-    for voter in 0..3 {
-        open.votes(&witness, voter, 0, 1);
-    }
+    open.vote_in_favour(&witness, 3);
     open.ends(None);
     open.opens();
 
@@ -97,12 +96,7 @@ fn every_rehearsal_printout_is_marked_once(server: &Server) {
     chair.import_roll(stage.community.rsplit('/').next().unwrap(), roll(3).as_bytes());
     let rehearsal = chair.post(&format!("{}/rehearsal", stage.community), &json!({})).ok(201);
     let community = format!("/api/v1/communities/{}", rehearsal["id"].as_str().unwrap());
-    let poll = chair
-        .post(
-            &format!("{community}/polls"),
-            &json!({ "title": "业主大会", "items": [matter("换物业")] }),
-        )
-        .ok(201);
+    let poll = create_draft(chair, &community, &[matter("换物业")]);
     let poll = format!("{community}/polls/{}", poll["id"].as_str().unwrap());
 
     let forms = list_sheet_names()

@@ -88,9 +88,7 @@ fn a_poll_is_extended_and_closed_once_despite_downtime_at_each_deadline(
         let until = json!({ "extend_until": later(poll.waited, 41) });
         let open = Open::with_plan(&server, poll, &until);
         let teller = open.poll.appoints("teller");
-        for voter in 0..3 {
-            open.votes(&teller, voter, 0, 1);
-        }
+        open.vote_in_favour(&teller, 3);
 
         // Voting ends in 10 days and can be extended by up to 10 more.
         let until = |days: u32| json!({ "until": later(open.poll.waited, days) });

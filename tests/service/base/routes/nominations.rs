@@ -6,8 +6,8 @@ use serde_json::{Value, json};
 
 use super::table::Who::{Anybody, Roles};
 use super::table::{RouteCase, none};
-use crate::builders::Nominee;
 use crate::builders::nominations::{form, unit};
+use crate::builders::{Nominee, polls};
 use crate::support::pictures::photo;
 use crate::support::server::Person;
 
@@ -47,13 +47,7 @@ impl Nominations {
         let publish = ("publish-roll", json!({ "roll_version": version }));
         for (step, body) in [publish, ("open-nomination", json!({ "override_reason": "街道同意" }))]
         {
-            let etag = chair.get(&path).etag();
-            chair
-                .request("POST", &format!("{path}/{step}"))
-                .header("If-Match", &etag)
-                .json(&body)
-                .send()
-                .ok(200);
+            polls::step(chair, &path, step, &body).ok(200);
         }
 
         let nobody = Nominee { id: String::new(), number: String::new(), secret: String::new() };

@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use super::table::Who::{Anybody, Roles};
 use super::table::{RouteCase, none};
 use super::world::ROLES;
+use crate::builders::drafts::create_draft;
 use crate::support::server::{Person, Server};
 
 /// Polls in every state that the routes need. Each transition gets its own poll.
@@ -54,12 +55,7 @@ impl Polls {
         let polls: Vec<String> = (0..=9)
             .map(|place| {
                 let item = if place == PUBLISHED { election() } else { matter() };
-                let made = chair
-                    .post(
-                        &format!("{community}/polls"),
-                        &json!({ "title": "业主大会", "items": [item] }),
-                    )
-                    .ok(201);
+                let made = create_draft(chair, community, &[item]);
                 let id = made["id"].as_str().unwrap().to_owned();
                 if place >= PUBLISHED {
                     let path = format!("{community}/polls/{id}/publish-roll");

@@ -21,8 +21,7 @@ use crate::builders::drafts::time;
 use crate::builders::identity_checks::write_roll;
 use crate::builders::papers::tally;
 use crate::builders::{
-    Announced, DAY, Open, assert_disclosed, later, make_key, publish_paper_poll, rfc3339,
-    verify_record,
+    Announced, DAY, Open, assert_disclosed, make_key, publish_paper_poll, rfc3339, verify_record,
 };
 use crate::support::assertions::assert_contains;
 use crate::support::pictures::PAPER;
@@ -86,8 +85,7 @@ impl<'s> Team<'s> {
     ) -> Self {
         poll.wait(server, 13 * DAY);
         let tellers = [0, 1].map(|_| poll.appoints("teller"));
-        let dates = json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) });
-        let end = time(poll.step("announce", &dates)["meeting"]["closes"].as_str().unwrap());
+        let end = time(poll.announce()["meeting"]["closes"].as_str().unwrap());
 
         poll.create_voters("没有制作方");
         let trustees = make_key(server, &poll);

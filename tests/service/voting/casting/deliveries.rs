@@ -77,11 +77,7 @@ fn staff_who_delivered_a_slip_cannot_confirm_its_voter(server: &Server) {
     let other = &open.voters[1];
     open.attest(&first, other, &open.page(other).pairing).ok(204);
 
-    let audit = open
-        .poll
-        .chair
-        .get(&format!("/api/v1/communities/{}/audit?limit=200", open.poll.community))
-        .text;
+    let audit = open.poll.read_audit().text;
     assert!(
         audit.contains("slips.delivered")
             && audit.contains("slips.delivery_taken_back")

@@ -105,10 +105,7 @@ fn an_owner_verified_by_a_real_name_service_can_vote(server: &Server) {
     open.cast(renewed["access_token"].as_str().unwrap(), &open.ballot(voter, 0, 1), None).ok(201);
 
     // Each attempt is logged, without personal data.
-    let audit = open
-        .poll
-        .chair
-        .get(&format!("/api/v1/communities/{}/audit?limit=200", open.poll.community));
+    let audit = open.poll.read_audit();
     let entries = audit.ok(200)["items"].clone();
     let seen = entries
         .as_array()

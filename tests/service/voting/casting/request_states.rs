@@ -263,10 +263,7 @@ fn an_absent_owners_callback_number_is_retained_until_the_poll_ends(server: &Ser
         json!([{ "way": "post", "phone": NEW_PHONE }, { "way": "proxy", "phone": "+14155550100" }]);
     assert_eq!(act_on_request(&open, &pending, "look").ok(200)["callbacks"], callbacks);
 
-    let log = open
-        .poll
-        .chair
-        .get(&format!("/api/v1/communities/{}/audit?limit=200", open.poll.community));
+    let log = open.poll.read_audit();
     assert!(log.text.contains("looked.callbacks") && !log.text.contains(NEW_PHONE));
     for last in 0..3 {
         ask(&open, "post", Some(&format!("1390000000{last}"))).ok(201);

@@ -119,11 +119,7 @@ fn a_slip_request_reaches_staff_once_and_does_not_void_the_slip(server: &Server)
     done(&own[0]).ok(204);
     assert_eq!(pending_requests(&open.poll), ["1-101 paper", "2-101 slip"]);
 
-    let log = open
-        .poll
-        .chair
-        .get(&format!("/api/v1/communities/{}/audit?limit=200", open.poll.community))
-        .ok(200);
+    let log = open.poll.read_audit().ok(200);
     assert_eq!(
         log["items"]
             .as_array()

@@ -78,11 +78,7 @@ fn a_session_needs_the_credential_the_serial_and_a_witness(server: &Server) {
     // Another voter's proof cannot renew the token.
     open.renew(other, &page).problem(401, "cast_session_ended");
 
-    let audit = open
-        .poll
-        .chair
-        .get(&format!("/api/v1/communities/{}/audit?limit=200", open.poll.community))
-        .text;
+    let audit = open.poll.read_audit().text;
     assert!(audit.contains("voting.voter_attested") && !audit.contains(&voter.serial));
 
     // After five wrong pairing codes, even the correct one is rejected.
@@ -268,11 +264,7 @@ fn a_voided_slip_blocks_voting_until_it_is_replaced(server: &Server) {
     )
     .ok(201);
 
-    let audit = open
-        .poll
-        .chair
-        .get(&format!("/api/v1/communities/{}/audit?limit=200", open.poll.community))
-        .text;
+    let audit = open.poll.read_audit().text;
     assert!(audit.contains("slips.voided"));
 }
 

@@ -12,7 +12,7 @@ use crate::builders::nominations::id_number;
 use crate::builders::polls::publish_poll;
 use crate::builders::tellers::Desk;
 use crate::builders::{
-    Announced, DAY, Open, later, make_key, read_disclosure, read_sheet, rfc3339, verify_record,
+    Announced, DAY, Open, make_key, read_disclosure, read_sheet, rfc3339, verify_record,
 };
 use crate::stories;
 use crate::support::assertions::assert_contains;
@@ -41,8 +41,7 @@ impl<'s> Meeting<'s> {
     fn open(server: &'s Server, mut poll: Announced<'s>) -> Self {
         poll.wait(server, 8 * DAY);
         let logins = [0, 1].map(|_| poll.appoints("teller").login);
-        let dates = json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) });
-        let announced = poll.step("announce", &dates);
+        let announced = poll.announce();
         let end = time(announced["meeting"]["closes"].as_str().unwrap());
         if announced["paper_only"] != true {
             return Self { open: Open::of(server, poll), logins, end };

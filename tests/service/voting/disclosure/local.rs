@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use crate::builders::notices::begun;
 use crate::builders::tellers::Desk;
-use crate::builders::{Announced, DAY, Open, PollBuilder, later, make_key, read_sheet};
+use crate::builders::{Announced, DAY, Open, PollBuilder, make_key, read_sheet};
 use crate::support::server::{PASSWORD, Server, program};
 
 pub(super) fn proposal(subject: &str, title: &str) -> Value {
@@ -29,8 +29,7 @@ pub(super) fn open_with_desk<'s>(
 ) -> (Open<'s>, Desk<'s>) {
     poll.wait(server, 16 * DAY);
     let logins = [0, 1].map(|_| poll.appoints("teller").login);
-    let dates = json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) });
-    let is_paper_only = poll.step("announce", &dates)["paper_only"] == true;
+    let is_paper_only = poll.announce()["paper_only"] == true;
 
     let open = if is_paper_only { open_on_paper(server, poll) } else { Open::of(server, poll) };
     let desk = Desk::with_tellers(&open, logins.map(|login| server.sign_in(&login, PASSWORD)));

@@ -236,9 +236,7 @@ fn confirming_a_substitute_is_a_task_that_keeps_the_result_clean(server: &Server
 
     confirm(colleague, &open.poll.path, "invitation", &substitute).ok(200);
     assert!(!open.has_own_task(colleague, "confirm_colleague"));
-    for voter in 0..3 {
-        open.votes(&substitute, voter, 0, 1);
-    }
+    open.vote_in_favour(&substitute, 3);
 
     desk.closes();
     publish(&mut desk.open);

@@ -48,9 +48,7 @@ fn record_box_opening(desk: &Desk<'_>) {
 
 fn decisive_ballots_from_a_late_account_get_a_warning_and_become_final(server: &Server) {
     let mut desk = open_with_substitute(server, 12);
-    for voter in 0..9 {
-        desk.open.votes(&desk.tellers[0], voter, 0, 1);
-    }
+    desk.open.vote_in_favour(&desk.tellers[0], 9);
     for voter in 9..12 {
         desk.open.votes(&desk.tellers[1], voter, 1, 1);
     }

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::builders::DAY;
-use crate::builders::terms::{current, day, names};
+use crate::builders::terms::{current, day, names, term_body};
 use crate::builders::whole::community::{MessyCommunity, Owner, owner};
 use crate::builders::whole::results::hold_election;
 use crate::builders::whole::timeline::NOMINEES;
@@ -37,12 +37,7 @@ fn a_by_election_fills_the_seat_and_a_full_election_begins_the_next_term(server:
     let community = MessyCommunity::new(server);
     let terms = format!("/api/v1/communities/{}/terms", community.id);
     let members = ["张三", "李四", "王小明", "欧阳春"].map(|name| json!({ "name": name }));
-    let typed = json!({
-        "starts_on": day(server, -400),
-        "ends_on": day(server, 300),
-        "seats": 5,
-        "members": members
-    });
+    let typed = term_body(server, -400..300, 5, &members);
     let first = community.chair.post(&terms, &typed).ok(201);
 
     let mut waited = 0;

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::again::announce_revote;
 use crate::builders::polls::step;
 use crate::builders::rulings::{order, recount, revoke};
-use crate::builders::terms::{current, day, names};
+use crate::builders::terms::{current, names, term_body};
 use crate::builders::whole::community::{LANDLORD, MessyCommunity, OWNERS, owner, weight};
 use crate::builders::whole::papers::Desk;
 use crate::builders::whole::tie::{BACKERS_OF_TIED, OTHERS_CHOICE, TIED, choice, voter_of};
@@ -237,12 +237,7 @@ fn a_by_election_enlarges_the_committee_within_the_legal_range(server: &Server) 
     let community = MessyCommunity::new(server);
     let path = format!("/api/v1/communities/{}", community.id);
     let members: Value = NOMINEES[..5].iter().map(|name| json!({ "name": name })).collect();
-    let term = json!({
-        "starts_on": day(server, -400),
-        "ends_on": day(server, 900),
-        "seats": 5,
-        "members": members
-    });
+    let term = term_body(server, -400..900, 5, &members);
     community.chair.post(&format!("{path}/terms"), &term).ok(201);
 
     let draft = |seats: u16| {

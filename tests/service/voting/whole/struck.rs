@@ -8,7 +8,7 @@ use crate::builders::whole::community::{MessyCommunity, owner};
 use crate::builders::whole::tie::{BACKERS_OF_TIED, OTHERS_CHOICE, choice, voter_of};
 use crate::builders::whole::timeline::announce_election;
 use crate::builders::whole::votes::Voting;
-use crate::builders::{Open, find_task, list_kinds, read_first_row, read_list, supervise};
+use crate::builders::{Open, find_task, list_kinds, polls, read_first_row, read_list, supervise};
 use crate::stories;
 use crate::support::server::{Answer, Person, Server};
 
@@ -160,14 +160,7 @@ fn check_election_is_repeated(server: &Server, open: &Open<'_>) {
         server.get(&format!("/api/v1/public/polls/{}", open.poll.poll)).ok(200)["repeated_by"],
         Value::Null
     );
-    let take_step = |step: &str, body: Value| {
-        chair
-            .request("POST", &format!("{new_path}/{step}"))
-            .header("If-Match", &chair.get(new_path).etag())
-            .json(&body)
-            .send()
-            .ok(200)
-    };
+    let take_step = |step: &str, body: Value| polls::step(chair, new_path, step, &body).ok(200);
     take_step(
         "publish-roll",
         json!({
