@@ -2,8 +2,9 @@
 
 use serde_json::{Value, json};
 
+use crate::builders::Election;
+use crate::builders::nominations::form;
 use crate::stories;
-use crate::support::election::{Election, form};
 use crate::support::server::{Person, Server, secret};
 
 /// A person and a company without ID numbers, and a name whose spacing is corrected.

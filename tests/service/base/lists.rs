@@ -1,27 +1,17 @@
 //! Tests searching, filtering, sorting, counting and exporting the staff's lists.
 
-use std::io::Cursor;
-
-use calamine::{Data, Reader as _, Xlsx};
 use serde_json::{Value, json};
 
-use crate::owners::claims;
+use crate::builders::nominations::form;
+use crate::builders::{Community, Election, Stage, claims, create_community, matter};
 use crate::stories;
-use crate::support::election::{Election, form};
-use crate::support::server::{Answer, Person, Server};
-use crate::voting::polls::{Stage, matter};
-
-pub(crate) const WORKBOOK: &str =
-    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+use crate::support::exports::{WORKBOOK, rows, saves};
+use crate::support::server::{Person, Server};
+use crate::support::values::escaped;
 
 const ROLL: &str = "楼栋,单元,房号,用途,专有面积,权利人姓名,证件号码\n\
     1,1,101,住宅,89.56,张三,990104194702218134\n1,1,102,住宅,70.10,李四,990104196705178472\n\
     3,2,501,住宅,120.00,王小明,99010419781216883X\n地库,,B001,车位,12.50,张三,990104194702218134\n";
-
-/// Percent-encodes text for a URL.
-pub(crate) fn escaped(text: &str) -> String {
-    text.bytes().map(|byte| format!("%{byte:02X}")).collect()
-}
 
 /// Returns one field of every item on a page.
 fn column(page: &Value, field: &str) -> Vec<String> {
@@ -30,32 +20,8 @@ fn column(page: &Value, field: &str) -> Vec<String> {
     page["items"].as_array().unwrap().iter().map(text).collect()
 }
 
-/// Reads the rows of an exported workbook as strings.
-pub(crate) fn rows(answer: &Answer) -> Vec<Vec<String>> {
-    assert_eq!(
-        (answer.status, answer.header("content-type")),
-        (200, Some(WORKBOOK)),
-        "{}",
-        answer.text
-    );
-    let mut book: Xlsx<_> =
-        calamine::open_workbook_from_rs(Cursor::new(answer.bytes.clone())).unwrap();
-    let sheet = book.worksheet_range_at(0).unwrap().unwrap();
-    let text = |cell: &Data| match cell {
-        Data::DateTime(time) => time.to_string(),
-        cell => cell.to_string(),
-    };
-    sheet.rows().map(|row| row.iter().map(text).collect()).collect()
-}
-
-pub(crate) fn saves(person: &Person<'_>, path: &str) -> Answer {
-    person.request("GET", path).header("Accept", WORKBOOK).send()
-}
-
 fn a_flat_is_found_by_its_room_and_by_its_owner(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { operator, chair, id: community, .. } = Community::new(server);
     let teller = operator.add_staff(&community, "teller");
     chair.import_roll(&community, ROLL.as_bytes());
 
@@ -101,9 +67,7 @@ fn a_flat_is_found_by_its_room_and_by_its_owner(server: &Server) {
 }
 
 fn searching_voters_by_full_name_requires_permission(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { operator, chair, id: community, .. } = Community::new(server);
     let teller = operator.add_staff(&community, "teller");
     let version = chair.import_roll(&community, ROLL.as_bytes());
 
@@ -136,9 +100,7 @@ fn searching_voters_by_full_name_requires_permission(server: &Server) {
 }
 
 fn claims_can_be_filtered_sorted_and_paginated(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let numbers: Vec<String> = ["3-2-501", "1-1-101", "1-1-102", "2-1-101"]
         .map(|unit| {
             claims::submit(
@@ -219,9 +181,7 @@ fn claims_can_be_filtered_sorted_and_paginated(server: &Server) {
 }
 
 fn an_export_matches_the_list_and_is_logged(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { operator, chair, id: community, .. } = Community::new(server);
     chair.import_roll(&community, ROLL.as_bytes());
 
     let units = format!("/api/v1/communities/{community}/roll/units");

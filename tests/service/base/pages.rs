@@ -4,24 +4,14 @@ use std::path::Path;
 
 use serde_json::json;
 
+use crate::builders::{Election, agenda};
 use crate::stories;
-use crate::support::election::Election;
-use crate::support::server::{Answer, Server};
+use crate::support::assertions::assert_security_headers;
+use crate::support::server::Server;
 
 /// Whether the program contains this page. It has none if it was built with `YEPIAO_PAGES=none`.
 fn built(page: &str) -> bool {
     Path::new(env!("YEPIAO_BUILT_PAGES")).join(page).exists()
-}
-
-pub(crate) fn assert_security_headers(answer: &Answer) {
-    assert_eq!(answer.header("referrer-policy"), Some("no-referrer"));
-    assert_eq!(answer.header("x-content-type-options"), Some("nosniff"));
-    let policy = answer.header("content-security-policy").unwrap();
-    assert!(
-        policy.contains("default-src 'none'") && policy.contains("frame-ancestors 'none'"),
-        "{policy}"
-    );
-    assert!(!policy.contains("unsafe") && !policy.contains("://"), "{policy}");
 }
 
 fn pages_send_their_security_policy_or_report_that_they_were_not_built(server: &Server) {
@@ -115,8 +105,7 @@ fn a_public_page_has_a_link_preview_of_its_poll(server: &Server) {
     let icon = server.request("GET", "/favicon.ico").header("Accept", "text/html,*/*").send();
     assert_eq!((icon.header("content-type"), &icon.bytes), (Some("image/png"), &picture.bytes));
 
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items = agenda();
     let polls = format!("/api/v1/communities/{}/polls", election.community);
     let draft =
         election.chair.post(&polls, &json!({ "title": "还没有公开", "items": items })).ok(201);
@@ -248,7 +237,7 @@ fn the_service_serves_its_openapi_document(server: &Server) {
     assert_eq!((json.status, json.header("content-type")), (200, Some("application/json")));
     assert!(
         serde_json::from_slice::<serde_json::Value>(&json.bytes).unwrap()
-            == crate::base::document::document()
+            == crate::support::document::document()
     );
     for (address, answer) in [("/api/openapi.yaml", yaml), ("/api/openapi.json", json)] {
         assert_security_headers(&answer);

@@ -2,65 +2,20 @@
 //! a request to block on it, and then changes the data that the request relies on.
 
 use diesel::connection::SimpleConnection as _;
-use diesel::sql_types::BigInt;
-use diesel::{Connection as _, PgConnection, QueryableByName, RunQueryDsl as _};
+use diesel::{Connection as _, PgConnection};
 use serde_json::json;
 use yepiao_flows::accounts::audit;
 use yepiao_store::Connection;
 
+use crate::builders::{Community, create_community};
 use crate::support::cluster::Database;
+use crate::support::races::{count, race_many_with_lock, race_with_lock};
 use crate::support::server::{Answer, PASSWORD, Server, program};
-use crate::support::wait::wait_for;
 
 const OTHER: &str = "秋天的湖光也好看2021";
 
-#[derive(QueryableByName)]
-struct Count {
-    #[diesel(sql_type = BigInt)]
-    count: i64,
-}
-
-fn count(server: &Server, query: &str) -> i64 {
-    let mut connection = PgConnection::establish(server.database()).unwrap();
-    diesel::sql_query(query).get_result::<Count>(&mut connection).unwrap().count
-}
-
 fn changes(server: &Server, text: &str) {
     PgConnection::establish(server.database()).unwrap().batch_execute(text).unwrap();
-}
-
-/// Sends concurrent requests while a transaction holds the locks taken by `lock_sql`. Once every
-/// request is blocked or finished, runs `change_sql`, commits and returns the results.
-pub(crate) fn race_many_with_lock<T: Send>(
-    server: &Server,
-    lock_sql: &str,
-    request_count: usize,
-    ask: impl Fn() -> T + Sync,
-    change_sql: &str,
-) -> Vec<T> {
-    let mut connection = PgConnection::establish(server.database()).unwrap();
-    connection.batch_execute(&format!("BEGIN; {lock_sql}")).unwrap();
-
-    std::thread::scope(|scope| {
-        let asked: Vec<_> = (0..request_count).map(|_| scope.spawn(&ask)).collect();
-        let waiting = "SELECT count(*) AS count FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'";
-        wait_for("each request is blocked or answered", || {
-            let answered = asked.iter().filter(|one| one.is_finished()).count();
-            usize::try_from(count(server, waiting)).unwrap() + answered >= request_count
-        });
-        connection.batch_execute(&format!("{change_sql}; COMMIT")).unwrap();
-        asked.into_iter().map(|one| one.join().unwrap()).collect()
-    })
-}
-
-/// Like [`race_many_with_lock`], for a single request.
-pub(crate) fn race_with_lock<T: Send>(
-    server: &Server,
-    lock_sql: &str,
-    ask: impl Fn() -> T + Sync,
-    change_sql: &str,
-) -> T {
-    race_many_with_lock(server, lock_sql, 1, ask, change_sql).pop().unwrap()
 }
 
 /// Needs the real binary, whose slow password hashing makes the guesses overlap.
@@ -116,9 +71,7 @@ fn a_password_change_does_not_undo_a_concurrent_reset() {
 #[ignore = "needs PostgreSQL"]
 fn only_the_newer_of_two_reset_links_is_valid() {
     let server = Server::on_postgres();
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let Community { operator, chair, id: community, .. } = Community::new(&server);
     let create_link = || {
         operator
             .request("POST", &format!("/api/v1/communities/{community}/staff/{}/reset", chair.id))
@@ -142,8 +95,7 @@ fn only_the_newer_of_two_reset_links_is_valid() {
 #[ignore = "needs PostgreSQL"]
 fn a_request_reads_one_consistent_snapshot() {
     let server = Server::on_postgres();
-    let operator = server.operator();
-    let chair = operator.add_staff(&operator.create_community("湖光小区"), "chair");
+    let chair = Community::new(&server).chair;
     let leaves = format!(
         "UPDATE accounts SET name = '别人' WHERE id = '{}'; DELETE FROM memberships WHERE account_id = '{}'",
         chair.id, chair.id
@@ -203,9 +155,7 @@ fn doctor_accepts_an_audit_log_that_grows_during_the_check() {
 #[ignore = "needs PostgreSQL"]
 fn two_concurrent_requests_with_one_idempotency_key_get_the_same_response() {
     let server = Server::on_postgres();
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(&server);
     let link = json!({ "secret": chair.invite(&community, "auditor") });
     let joins = || {
         let request =

@@ -9,10 +9,10 @@ use rand_core::SeedableRng as _;
 use serde_json::{Value, json};
 use yepiao::election::poll::serial::Serial;
 
+use crate::builders::nominations::{OWNERS, unit};
+use crate::builders::{Election, ORIGIN, Open, Voter, agenda};
 use crate::stories;
-use crate::support::election::{Election, OWNERS, unit};
 use crate::support::server::{Answer, PASSWORD, Server};
-use crate::voting::casting::world::{ORIGIN, Open, Voter};
 
 /// A token with another header, and without a signature unless one is given.
 fn with_header(token: &str, header: &Value, signature: Option<&str>) -> String {
@@ -208,8 +208,7 @@ fn codes_and_id_digits_cannot_be_found_by_guessing(server: &Server) {
         "basis": "S",
         "source": "议事规则"
     });
-    let matter =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let matter = agenda();
     let open = Open::ruled(server, 4, &matter, &[levels]);
     let teller = open.poll.appoints("teller");
     let confirm = |session: &str, level: &str, challenge: &Value, typed: &str| {

@@ -2,10 +2,13 @@
 
 use serde_json::{Value, json};
 
-use super::second_party::Working;
-use super::terms::{Community, SEVEN, file, step};
+use crate::builders::nominations::{form, roll, unit};
+use crate::builders::polls::step;
+use crate::builders::terms::file;
+use crate::builders::{
+    Election, Nominee, SEVEN, TermCommunity, Working, create_community, matter, next_code,
+};
 use crate::stories;
-use crate::support::election::{Election, Nominee, form, next_code, roll, unit};
 use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
 
 fn post_empty(person: &Person<'_>, path: &str) -> Answer {
@@ -31,10 +34,10 @@ fn a_chair_facing_recall_cannot_change_the_roll_or_the_property_company(server: 
     let mut working = Working::new(server, 900);
     let path = working.community.path.clone();
     let community = working.community.id.clone();
-    crate::owners::claims::submit(
+    crate::builders::claims::submit(
         server,
         &community,
-        &crate::owners::claims::of("1-1-106", "吴兰", "13904310001"),
+        &crate::builders::claims::of("1-1-106", "吴兰", "13904310001"),
     );
 
     let poll = draft_recall(&working, &working.member);
@@ -219,8 +222,7 @@ fn an_expired_committee_cannot_put_matters_to_a_vote_under_any_convener_name(ser
     };
 
     let publish_poll = |by: &Person<'_>, convener: &str| {
-        let item =
-            json!({ "type": "matter", "subject": "property_company", "title": "是否续聘绿园物业" });
+        let item = matter("是否续聘绿园物业");
         let draft = by.post(
             &format!("{}/polls", community.path),
             &json!({ "title": "续聘", "convener": convener, "items": [item] }),
@@ -273,15 +275,13 @@ fn open_nominations<'s>(
     server: &'s Server,
     purpose: &str,
     departures: &[(&str, &str)],
-) -> (Community<'s>, Election<'s>) {
-    let operator = server.operator();
-    let community_id = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community_id, "chair");
+) -> (TermCommunity<'s>, Election<'s>) {
+    let (community_id, chair) = create_community(server);
     let members =
         [chair.add_staff(&community_id, "member"), chair.add_staff(&community_id, "member")];
     let version = chair.import_roll(&community_id, roll().as_bytes())["id"].clone();
 
-    let community = Community::new(
+    let community = TermCommunity::new(
         server,
         &chair,
         &community_id,
@@ -293,10 +293,7 @@ fn open_nominations<'s>(
         community.record(&chair, kind, name).ok(201);
     }
 
-    let poll = community.begin(&chair, &json!({ "purpose": purpose })).ok(201)["id"]
-        .as_str()
-        .unwrap()
-        .to_owned();
+    let poll = community.begin(&chair, &json!({ "purpose": purpose })).created();
     let election = Election { server, community: community_id, chair, members, poll };
     election.step("publish-roll", &json!({ "roll_version": version })).ok(200);
     election.step("open-nomination", &json!({ "override_reason": "街道同意" })).ok(200);

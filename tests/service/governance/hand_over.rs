@@ -3,11 +3,12 @@
 
 use serde_json::{Value, json};
 
-use crate::accounts::offices::{read_first_row, supervise};
-use crate::governance::terms::{Community, SEVEN, day, member};
+use crate::builders::terms::{day, member, term_body};
+use crate::builders::{
+    SEVEN, TermCommunity, create_community, find_task, read_first_row, read_list, supervise,
+};
 use crate::stories;
 use crate::support::server::{Person, Server, secret};
-use crate::upkeep::tasks::{find_task, read_list};
 
 /// Returns whether this person sees committee titles (主任, 委员), and which post they hold.
 fn read_titles(person: &Person<'_>) -> Value {
@@ -20,12 +21,10 @@ fn read_own_hand_overs(person: &Person<'_>) -> Value {
 }
 
 fn a_handover_has_a_form_to_sign_and_outgoing_staff_see_who_took_over(server: &Server) {
-    let operator = server.operator();
-    let community_id = operator.create_community("湖光小区");
-    let leader = operator.add_staff(&community_id, "chair");
+    let (community_id, leader) = create_community(server);
     let helper = leader.add_staff(&community_id, "member");
     let teller = leader.add_staff(&community_id, "teller");
-    let community = Community::new(server, &leader, &community_id, &SEVEN, &[], 1000);
+    let community = TermCommunity::new(server, &leader, &community_id, &SEVEN, &[], 1000);
     let director = server.accept_invitation(&community.invite(&leader, "张三"));
     let print = |person: &Person<'_>| person.get(&format!("{}/hand-over/print", community.term));
     let leader_name = leader.get("/api/v1/me").ok(200)["name"].as_str().unwrap().to_owned();
@@ -63,13 +62,11 @@ fn a_handover_has_a_form_to_sign_and_outgoing_staff_see_who_took_over(server: &S
 }
 
 fn role_titles_depend_on_whether_a_committee_has_taken_over(server: &Server) {
-    let operator = server.operator();
-    let community_id = operator.create_community("湖光小区");
-    let leader = operator.add_staff(&community_id, "chair");
+    let (community_id, leader) = create_community(server);
     let teller = leader.add_staff(&community_id, "teller");
     assert_eq!(read_titles(&leader), json!([false, null]));
 
-    let community = Community::new(server, &leader, &community_id, &SEVEN, &[], 1000);
+    let community = TermCommunity::new(server, &leader, &community_id, &SEVEN, &[], 1000);
     let director = server.accept_invitation(&community.invite(&leader, "张三"));
     let link = community.invite(&leader, "李四");
     let looked = server
@@ -91,20 +88,13 @@ fn role_titles_depend_on_whether_a_committee_has_taken_over(server: &Server) {
 }
 
 fn a_completed_handover_task_does_not_reappear_when_a_member_joins(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let leader = operator.add_staff(&community, "chair");
+    let (community, leader) = create_community(server);
     let office = supervise(server, &community);
 
     let mut members = ["张三", "李四", "赵六", "孙七", "钱八"].map(|name| json!({ "name": name }));
     members[0]["office"] = json!("director");
     let terms = format!("/api/v1/communities/{community}/terms");
-    let body = json!({
-        "starts_on": day(server, 0),
-        "ends_on": day(server, 1000),
-        "seats": 5,
-        "members": members
-    });
+    let body = term_body(server, 0..1000, 5, &members);
     let term = leader.post(&terms, &body).ok(201);
     let path = format!("{terms}/{}", term["id"].as_str().unwrap());
 

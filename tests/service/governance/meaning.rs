@@ -2,17 +2,16 @@
 
 use serde_json::{Value, json};
 
-use crate::governance::meetings::duties;
-use crate::governance::named_lists;
-use crate::governance::terms::{self, SEVEN, current, step};
+use crate::builders::notices::{begun, filled};
+use crate::builders::polls::step;
+use crate::builders::terms::current;
+use crate::builders::{
+    Announced, ListCommunity, Open, SEVEN, TermCommunity, attach, create_community, duties, later,
+    list_kinds, read_list, request_freeze, roll,
+};
 use crate::stories;
 use crate::support::pictures::PAPER;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
-use crate::upkeep::tasks::{list_kinds, read_list};
-use crate::voting::annexes::attach;
-use crate::voting::casting::world::{Open, roll};
-use crate::voting::notices::{begun, filled, request_freeze};
-use crate::voting::opening::{Announced, later};
 
 /// Every phrase that the service or the web app has ever looked for in a title or a name.
 const TRIGGERS: &str = "对照首次第一次续聘解聘选聘未约定分摊送达公告取消推迟楼栋组长和成员得到 票，当选 人\
@@ -34,8 +33,7 @@ impl<'s> Community<'s> {
         let operator = server.operator();
         let id = operator.create_community_with_rules("送达公告小区", rules);
         let chair = operator.add_staff(&id, "chair");
-        let roll_version =
-            chair.import_roll(&id, roll(3).as_bytes())["id"].as_str().unwrap().to_owned();
+        let roll_version = chair.import_version(&id, &roll(3));
         Self { chair, path: format!("/api/v1/communities/{id}"), id, roll_version }
     }
 
@@ -67,13 +65,9 @@ impl<'s> Community<'s> {
         let poll = Announced::of(server, self.chair, self.id, &self.roll_version, 0, items, &[]);
         let mut open = Open::of(server, poll);
         let teller = server.sign_in(&login, PASSWORD);
-        for voter in 0..voters {
-            open.votes(&teller, voter, 0, 1);
-        }
+        open.vote_in_favour(&teller, voters);
 
-        open.ends(None);
-        open.opens();
-        open.step("publish-result").ok(200);
+        open.count_and_publish();
         open.poll
     }
 }
@@ -156,7 +150,7 @@ fn keywords_in_user_text_do_not_affect_verdicts_duties_or_cost_shares(server: &S
 }
 
 fn the_duties_after_a_recorded_vote_follow_its_stated_decision(server: &Server) {
-    let mut community = named_lists::Community::with_roll(
+    let mut community = ListCommunity::with_roll(
         server,
         "楼栋,单元,房号,专有面积,权利人姓名,证件号码\n1,1,101,80.00,王小明,990104196705178472\n",
     );
@@ -322,10 +316,8 @@ fn a_changed_seat_count_is_detected_however_the_call_for_candidates_is_worded(se
 }
 
 fn a_recall_does_not_transfer_to_a_namesake_when_the_member_resigns(server: &Server) {
-    let operator = server.operator();
-    let community_id = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community_id, "chair");
-    let community = terms::Community::new(server, &chair, &community_id, &SEVEN, &[], 400);
+    let (community_id, chair) = create_community(server);
+    let community = TermCommunity::new(server, &chair, &community_id, &SEVEN, &[], 400);
     let recall = json!({ "member": community.member_id("李四"), "grounds": "长期缺席。" });
     community.begin(&chair, &json!({ "purpose": "recall", "recalls": [recall] })).ok(201);
     let list_recalls = || current(&chair, &community_id)["outlook"]["polls"].take();

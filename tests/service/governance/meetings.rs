@@ -2,71 +2,17 @@
 
 use serde_json::{Value, json};
 
-use crate::base::privacy::assert_not_leaked;
-use crate::governance::issues::{Raised, assign, leak};
+use crate::builders::issues::assign;
+use crate::builders::meetings::{GUEST, plan, record, scan, step};
+use crate::builders::{
+    Community, CommunityBuilder, DAY, Raised, duties, find_task, leak, read_list,
+};
 use crate::stories;
+use crate::support::assertions::assert_not_leaked;
 use crate::support::pictures::PAPER;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
-use crate::upkeep::tasks::{find_task, read_list};
-use crate::voting::opening::DAY;
 
 const NAMES: [&str; 7] = ["赵一", "钱二", "孙三", "李四", "周五", "吴六", "郑七"];
-const GUEST: &str = "社区的欧阳书记";
-
-pub(crate) fn plan(day: &Value) -> Value {
-    json!({
-        "day": day,
-        "time": "19:00",
-        "place": "活动室",
-        "agenda": ["修<东门>门禁", "补种草坪"]
-    })
-}
-
-pub(crate) fn step(person: &Person<'_>, meeting: &str, name: &str) -> Answer {
-    person
-        .request("POST", &format!("{meeting}/{name}"))
-        .header("If-Match", &person.get(meeting).etag())
-        .send()
-}
-
-/// Records minutes in which the first `present` members attended. `agreed` gives the number of
-/// votes for each resolution.
-pub(crate) fn record(
-    person: &Person<'_>,
-    meeting: &str,
-    present: usize,
-    agreed: &[usize],
-) -> Answer {
-    let shown = person.get(meeting);
-    let ids: Vec<Value> = shown.ok(200)["members"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|member| member["id"].clone())
-        .collect();
-
-    let resolutions: Vec<Value> = agreed
-        .iter()
-        .map(|count| json!({ "text": "修<东门>门禁", "agreed": ids[..*count] }))
-        .collect();
-    let minutes = json!({ "present": ids[..present], "guests": GUEST, "resolutions": resolutions });
-    person.put(&format!("{meeting}/minutes"), &shown.etag(), &minutes)
-}
-
-pub(crate) fn scan(person: &Person<'_>, meeting: &str) -> Answer {
-    person
-        .request("POST", &format!("{meeting}/scans"))
-        .raw("application/octet-stream", PAPER.as_bytes())
-        .send()
-}
-
-/// Returns the duties in the person's only community.
-pub(crate) fn duties(person: &Person<'_>) -> Vec<Value> {
-    person.get("/api/v1/work").ok(200)["communities"][0]["duties"]
-        .as_array()
-        .cloned()
-        .unwrap_or_default()
-}
 
 /// Returns each duty with its due date.
 fn list_deadlines(person: &Person<'_>) -> Vec<String> {
@@ -76,7 +22,7 @@ fn list_deadlines(person: &Person<'_>) -> Vec<String> {
         .collect()
 }
 
-struct Fixture<'s> {
+struct Committee<'s> {
     server: &'s Server,
     chair: Person<'s>,
     supervisor: Person<'s>,
@@ -84,11 +30,10 @@ struct Fixture<'s> {
     term: Value,
 }
 
-impl<'s> Fixture<'s> {
+impl<'s> Committee<'s> {
     fn new(server: &'s Server, place: &str, starts_on: &str, ends_on: &str) -> Self {
-        let operator = server.operator();
-        let community = operator.create_community_with_rules("湖光小区", place);
-        let chair = operator.add_staff(&community, "chair");
+        let Community { operator, chair, id: community, .. } =
+            CommunityBuilder::new(server).place(place).build();
         let supervisor = operator.add_staff(&community, "supervisor");
         let path = format!("/api/v1/communities/{community}");
         chair
@@ -151,7 +96,7 @@ fn verdicts(answer: &Answer) -> Vec<Value> {
 }
 
 fn a_meeting_can_be_called_recorded_and_published(server: &Server) {
-    let mut fixture = Fixture::new(server, "jilin-changchun", "2026-01-10", "2031-01-09");
+    let mut fixture = Committee::new(server, "jilin-changchun", "2026-01-10", "2031-01-09");
     for (field, value, pointer) in [
         ("day", json!("2026-01-09"), "/day"),
         ("day", json!("下周三"), "/day"),
@@ -324,7 +269,7 @@ fn a_meeting_can_be_called_recorded_and_published(server: &Server) {
 }
 
 fn duties_appear_when_triggered_and_disappear_when_completed(server: &Server) {
-    let mut fixture = Fixture::new(server, "shanghai", "2023-10-10", "2026-10-09");
+    let mut fixture = Committee::new(server, "shanghai", "2023-10-10", "2026-10-09");
     assert_eq!(
         list_deadlines(&fixture.chair),
         ["regular_meeting 2023-12-10", "post_accounts 2026-01-24"]
@@ -342,8 +287,12 @@ fn duties_appear_when_triggered_and_disappear_when_completed(server: &Server) {
     // Each accounting period follows the last. Ticking off the duty records that the accounts were
     // posted on paper.
     let figures = json!({ "opening": 0, "income": 5, "spent": 5, "closing": 0 });
-    let details =
-        crate::voting::annexes::attach(&fixture.chair, &fixture.path, "明细", PAPER.as_bytes());
+    let details = crate::builders::attachments::attach(
+        &fixture.chair,
+        &fixture.path,
+        "明细",
+        PAPER.as_bytes(),
+    );
     let post = |from: &str, until: &str| {
         let entry = json!({ "kind": "accounts", "title": "公共收益", "period": {
             "from": from,
@@ -390,7 +339,7 @@ fn duties_appear_when_triggered_and_disappear_when_completed(server: &Server) {
 }
 
 fn a_meeting_that_members_demand_is_due_within_seven_days(server: &Server) {
-    let fixture = Fixture::new(server, "jilin-changchun", "2026-01-10", "2031-01-09");
+    let fixture = Committee::new(server, "jilin-changchun", "2026-01-10", "2031-01-09");
     let draft = |demanded_on: &str| {
         let mut plan = plan(&json!("2026-03-02"));
         plan["demanded_on"] = json!(demanded_on);
@@ -420,8 +369,8 @@ fn a_meeting_that_members_demand_is_due_within_seven_days(server: &Server) {
 }
 
 fn an_expiring_property_contract_creates_a_duty_to_hold_a_vote(server: &Server) {
-    let mut fixture = Fixture::new(server, "beijing", "2026-02-10", "2031-02-09");
-    let post = |fixture: &Fixture<'_>, kind: &str, until: &str, corrects: &Value| {
+    let mut fixture = Committee::new(server, "beijing", "2026-02-10", "2031-02-09");
+    let post = |fixture: &Committee<'_>, kind: &str, until: &str, corrects: &Value| {
         let period = json!({ "from": "2023-12-01", "until": until });
         let entry = json!({
             "kind": kind,
@@ -452,7 +401,7 @@ fn an_expiring_property_contract_creates_a_duty_to_hold_a_vote(server: &Server) 
 }
 
 fn minutes_record_the_discussion_and_distinguish_opposition_from_abstention(server: &Server) {
-    let fixture = Fixture::new(server, "jilin-changchun", "2026-01-10", "2031-01-09");
+    let fixture = Committee::new(server, "jilin-changchun", "2026-01-10", "2031-01-09");
     let chair = &fixture.chair;
     let meeting = fixture.draft("2026-03-01");
     let ids: Vec<Value> = chair.get(&meeting).ok(200)["members"]

@@ -3,17 +3,15 @@
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
-use crate::governance::issues::{Raised, assign, leak};
-use crate::governance::named_lists::Community;
-use crate::governance::second_party::Working;
-use crate::governance::terms::day;
+use crate::builders::issues::assign;
+use crate::builders::notices::{begun, filled};
+use crate::builders::terms::term_body;
+use crate::builders::{ListCommunity, Raised, Stage, Working, leak, matter, request_freeze};
 use crate::stories;
 use crate::support::server::{Person, Server};
-use crate::voting::notices::{begun, filled, request_freeze};
-use crate::voting::polls::{Stage, matter};
 
 fn posts_on_behalf_of_another_body_show_the_authors_role(server: &Server) {
-    let community = Community::new(server);
+    let community = ListCommunity::new(server);
     let operator = server.operator();
     let [member, supervisor] =
         ["member", "supervisor"].map(|role| operator.add_staff(&community.id, role));
@@ -54,12 +52,7 @@ fn posts_on_behalf_of_another_body_show_the_authors_role(server: &Server) {
     assert_eq!(marks(), json!([null, null, null]));
 
     let members = ["赵一", "钱二", "孙三", "李四", "周五"].map(|name| json!({ "name": name }));
-    let term = json!({
-        "starts_on": day(server, -30),
-        "ends_on": day(server, 900),
-        "seats": 5,
-        "members": members
-    });
+    let term = term_body(server, -30..900, 5, &members);
     community.chair.post(&community.path("terms"), &term).ok(201);
     assert_eq!(marks(), json!([null, "member", "member"]));
 
@@ -88,7 +81,7 @@ fn posts_on_behalf_of_another_body_show_the_authors_role(server: &Server) {
 }
 
 fn a_consultation_published_for_another_body_and_its_result_are_marked_as_relayed(server: &Server) {
-    let community = Community::new(server);
+    let community = ListCommunity::new(server);
     let questions = json!([{ "text": "换物业吗？", "options": ["换", "不换"] }]);
     let list = community.draft(&json!({
         "purpose": "opinion",
@@ -201,7 +194,7 @@ fn a_poll_signed_on_behalf_of_another_group_shows_the_authors_role(server: &Serv
 }
 
 fn a_relayed_notice_names_the_subdistrict_office_and_omits_the_seal_box(server: &Server) {
-    let community = Community::new(server);
+    let community = ListCommunity::new(server);
     let operator = server.operator();
     let office =
         operator.post("/api/v1/offices", &json!({ "kind": "street", "name": "湖滨街道" })).ok(201);

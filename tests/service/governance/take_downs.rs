@@ -4,34 +4,32 @@
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
-use crate::base::privacy::assert_not_leaked;
-use crate::governance::issues::{Raised, assign, leak};
-use crate::governance::named_lists::{Community, merge, name_of, phone_of};
-use crate::governance::petitions::with_code;
-use crate::governance::{meetings, terms};
+use crate::builders::consultations::{name_of, phone_of};
+use crate::builders::drafts::DAY;
+use crate::builders::issues::assign;
+use crate::builders::terms::term_body;
+use crate::builders::{
+    ListCommunity, Raised, attach, leak, meetings, pdf, terms, wait_days, with_code,
+};
 use crate::stories;
+use crate::support::assertions::assert_not_leaked;
 use crate::support::server::{Answer, Person, Server};
+use crate::support::values::{merge, text};
 use crate::support::wait::wait_for;
-use crate::upkeep::retention::wait_days;
-use crate::voting::annexes::{attach, pdf};
 
 const ACCUSATION: &str = "司马贪了钱，电话13904319876";
 const HIDDEN: [(&str, &str); 2] = [("name", "司马"), ("phone", "13904319876")];
 
-fn text(value: &Value) -> &str {
-    value.as_str().unwrap()
-}
-
 /// A community with an operator and a supervisor.
-struct Fixture<'s> {
-    community: Community<'s>,
+struct Moderators<'s> {
+    community: ListCommunity<'s>,
     operator: Person<'s>,
     supervisor: Person<'s>,
 }
 
-impl<'s> Fixture<'s> {
+impl<'s> Moderators<'s> {
     fn new(server: &'s Server) -> Self {
-        let community = Community::new(server);
+        let community = ListCommunity::new(server);
         let operator = server.operator();
         Self { supervisor: operator.add_staff(&community.id, "supervisor"), community, operator }
     }
@@ -119,7 +117,7 @@ impl<'s> Fixture<'s> {
 }
 
 fn supervisors_can_read_a_removed_entry_for_three_years_and_during_a_hold(server: &Server) {
-    let mut fixture = Fixture::new(server);
+    let mut fixture = Moderators::new(server);
     let file = fixture.attach("合同");
     let entry = fixture
         .post(&json!({
@@ -195,7 +193,7 @@ fn supervisors_can_read_a_removed_entry_for_three_years_and_during_a_hold(server
 }
 
 fn account_balances_stay_public_after_a_take_down_or_correction(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = Moderators::new(server);
     let file = fixture.attach("明细");
     let accounts = |from: &str, until: &str, balance: u64| {
         json!({ "kind": "accounts", "title": "公共收益", "period": {
@@ -264,7 +262,7 @@ fn survey(title: &str) -> Value {
 }
 
 fn a_result_cannot_be_taken_down_corrected_or_imitated(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = Moderators::new(server);
     fixture.close_survey(&fixture.publish(&survey("先修电梯")).0);
     let result = fixture.newest_entry();
     fixture.take_entry_down(&result["id"]).problem(409, "result_stays");
@@ -297,7 +295,7 @@ fn a_result_cannot_be_taken_down_corrected_or_imitated(server: &Server) {
 }
 
 fn a_notice_of_a_jurisdiction_change_cannot_be_taken_down(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = Moderators::new(server);
     let chair = &fixture.community.chair;
     let path = fixture.community.path("");
     let path = path.trim_end_matches('/');
@@ -312,15 +310,10 @@ fn a_notice_of_a_jurisdiction_change_cannot_be_taken_down(server: &Server) {
 }
 
 fn a_committee_cannot_hide_its_membership_or_its_vote_counts(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = Moderators::new(server);
     let chair = &fixture.community.chair;
     let members = ["赵一", "钱二", "孙三", "李四", "周五"].map(|name| json!({ "name": name }));
-    let term = json!({
-        "starts_on": terms::day(server, -30),
-        "ends_on": terms::day(server, 900),
-        "seats": 5,
-        "members": members
-    });
+    let term = term_body(server, -30..900, 5, &members);
     chair.post(&fixture.community.path("terms"), &term).ok(201);
 
     let notice = fixture.newest_entry();
@@ -363,7 +356,7 @@ fn a_committee_cannot_hide_its_membership_or_its_vote_counts(server: &Server) {
 }
 
 fn taking_down_a_consultation_hides_its_text_and_keeps_its_totals(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = Moderators::new(server);
     let file = fixture.attach("方案");
     let chair = &fixture.community.chair;
     let (list, id) = fixture
@@ -436,7 +429,7 @@ fn taking_down_a_consultation_hides_its_text_and_keeps_its_totals(server: &Serve
 fn a_comment_can_be_taken_down_after_its_authors_data_is_erased(server: &Server) {
     // A comment containing a phone number would not be published.
     let accusation = "司马贪了钱";
-    let mut fixture = Fixture::new(server);
+    let mut fixture = Moderators::new(server);
     let (list, id) = fixture
         .publish(&json!({ "purpose": "comments", "title": "管理规约", "text": "第一条 不养犬" }));
     fixture
@@ -499,7 +492,7 @@ fn a_comment_can_be_taken_down_after_its_authors_data_is_erased(server: &Server)
 }
 
 fn taking_down_a_petition_does_not_involve_the_committee(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = Moderators::new(server);
     let owner =
         json!({ "unit": { "building": "3", "stair": "1", "room": "101" }, "name": name_of(101) });
     let request = json!({ "kind": "meeting", "text": ACCUSATION, "owner": owner });
@@ -563,7 +556,7 @@ fn taking_down_a_petition_does_not_involve_the_committee(server: &Server) {
 }
 
 fn an_issue_retains_its_original_due_date_and_earlier_text(server: &Server) {
-    let mut fixture = Fixture::new(server);
+    let mut fixture = Moderators::new(server);
     let issue = Raised::new(server, &fixture.community.id, &leak());
     let first = assign(&fixture.community.chair, &issue, "owners_committee").ok(200);
     assert!(first.get("first_due").is_none() && first.get("summary_replaced").is_none(), "{first}");
@@ -605,7 +598,7 @@ fn an_issue_retains_its_original_due_date_and_earlier_text(server: &Server) {
 }
 
 fn the_preview_of_an_entry_points_out_phone_numbers(server: &Server) {
-    let community = Community::new(server);
+    let community = ListCommunity::new(server);
     let find_numbers = |words: &str| {
         community.chair.post(&community.path("board/preview"), &json!({ "text": words })).ok(200)
     };
@@ -614,7 +607,7 @@ fn the_preview_of_an_entry_points_out_phone_numbers(server: &Server) {
 }
 
 fn undoing_a_take_down_restores_the_entry_and_is_shown_publicly(server: &Server) {
-    let mut fixture = Fixture::new(server);
+    let mut fixture = Moderators::new(server);
     let file = fixture.attach("明细");
     let chair = &fixture.community.chair;
     let posted = fixture
@@ -670,7 +663,7 @@ fn undoing_a_take_down_restores_the_entry_and_is_shown_publicly(server: &Server)
 }
 
 fn staff_who_can_undo_a_take_down_can_preview_the_removed_text(server: &Server) {
-    let mut fixture = Fixture::new(server);
+    let mut fixture = Moderators::new(server);
     let file = fixture.attach("明细");
     let chair = &fixture.community.chair;
     let posted = fixture
@@ -682,7 +675,7 @@ fn staff_who_can_undo_a_take_down_can_preview_the_removed_text(server: &Server) 
         }))
         .ok(201);
 
-    let list_rows = |fixture: &Fixture<'_>| {
+    let list_rows = |fixture: &Moderators<'_>| {
         let items =
             fixture.supervisor.get(&fixture.community.path("take-downs")).ok(200)["items"].take();
         let summarize =
@@ -699,8 +692,8 @@ fn staff_who_can_undo_a_take_down_can_preview_the_removed_text(server: &Server) 
     let mark = fixture.take_entry_down(&posted["id"]).ok(200)["taken_down"].take();
     assert_eq!(mark["undoable_by"], everybody);
     let [taken_at, until] = ["at", "staff_undo_until"]
-        .map(|field| crate::voting::polls::time(mark[field].as_str().unwrap()));
-    assert_eq!(until - taken_at, 7 * crate::voting::polls::DAY);
+        .map(|field| crate::builders::drafts::time(mark[field].as_str().unwrap()));
+    assert_eq!(until - taken_at, 7 * DAY);
 
     // Reading the list is not logged, so it must not reveal a title that was taken down.
     assert_eq!(list_rows(&fixture), [json!([1, "", everybody]), json!([1, "", []])]);

@@ -3,71 +3,20 @@
 use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
-
-use crate::base::races::race_with_lock;
-use crate::owners::own_claims::sign_in;
-use crate::stories;
-use crate::support::election::Election;
-use crate::support::pictures::{GPS, PAPER, contains, photo};
-use crate::support::server::{Answer, PASSWORD, Person, Server};
 use yepiao::api::Rates;
+
+use crate::builders::claims::{of, sign_in, submit};
+use crate::builders::{Election, Held, create_community, matter, polls};
+use crate::stories;
+use crate::support::pictures::{GPS, PAPER, contains, photo};
+use crate::support::races::race_with_lock;
+use crate::support::server::{PASSWORD, Person, Server};
 
 const ROLL: &str = "楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n\
     1,1,101,89.56,张三,990104194702218134,13904317788\n1,1,102,70.10,李四,990104196705178472,\n";
 
-/// The reference number and secret that a claimant receives.
-pub(crate) struct Held {
-    pub(crate) number: String,
-    pub(crate) secret: String,
-}
-
-pub(crate) fn of(unit: &str, name: &str, phone: &str) -> Value {
-    json!({
-        "unit": { "room": unit },
-        "name": name,
-        "phone": phone,
-        "basis": "certificate",
-        "note": "2021年买的二手房"
-    })
-}
-
-pub(crate) fn submit(server: &Server, community: &str, claim: &Value) -> Held {
-    let made =
-        server.post(&format!("/api/v1/public/communities/{community}/claims"), claim).ok(201);
-    Held {
-        number: made["number"].as_str().unwrap().into(),
-        secret: made["secret"].as_str().unwrap().into(),
-    }
-}
-
-impl Held {
-    fn path(&self) -> String {
-        format!("/api/v1/public/claims/{}", self.number)
-    }
-
-    pub(crate) fn asks(&self, server: &Server) -> Answer {
-        server.request("GET", &self.path()).header("Yepiao-Secret", &self.secret).send()
-    }
-
-    pub(crate) fn attaches(&self, server: &Server, kind: &str, bytes: &[u8]) -> Answer {
-        let path = format!("{}/files", self.path());
-        server.request("POST", &path).header("Yepiao-Secret", &self.secret).raw(kind, bytes).send()
-    }
-
-    fn remove_file(&self, server: &Server, file: &str) -> Answer {
-        let path = format!("{}/files/{file}", self.path());
-        server.request("DELETE", &path).header("Yepiao-Secret", &self.secret).send()
-    }
-
-    fn withdraw(&self, server: &Server) -> Answer {
-        server.request("DELETE", &self.path()).header("Yepiao-Secret", &self.secret).send()
-    }
-}
-
 fn a_claim_with_attachments_can_be_rejected_with_a_reason(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let claims = format!("/api/v1/communities/{community}/claims");
 
     let claimant = submit(server, &community, &of("3号楼2单元501室", "王小明", "139 0431 0001"));
@@ -156,10 +105,8 @@ fn a_claim_with_attachments_can_be_rejected_with_a_reason(server: &Server) {
 }
 
 fn confirming_a_claim_creates_a_new_roll_version(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
-    let first = chair.import_roll(&community, ROLL.as_bytes())["id"].as_str().unwrap().to_owned();
+    let (community, chair) = create_community(server);
+    let first = chair.import_version(&community, ROLL);
     let claims = format!("/api/v1/communities/{community}/claims");
     let versions = format!("/api/v1/communities/{community}/roll/versions");
 
@@ -263,25 +210,14 @@ fn confirming_a_claim_creates_a_new_roll_version(server: &Server) {
 }
 
 fn a_claim_confirmed_after_the_announcement_waits_for_a_second_review(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let version = chair.import_roll(&community, ROLL.as_bytes())["id"].clone();
 
     let polls = format!("/api/v1/communities/{community}/polls");
-    let item =
-        json!({ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" });
+    let item = matter("是否选聘绿园物业");
     let made = chair.post(&polls, &json!({ "title": "业主大会", "items": [item] })).ok(201);
     let path = format!("{polls}/{}", made["id"].as_str().unwrap());
-    let step = |step: &str, body: Value| {
-        let etag = chair.get(&path).etag();
-        chair
-            .request("POST", &format!("{path}/{step}"))
-            .header("If-Match", &etag)
-            .json(&body)
-            .send()
-            .ok(200)
-    };
+    let step = |step: &str, body: Value| polls::step(&chair, &path, step, &body).ok(200);
 
     step("publish-roll", json!({ "roll_version": version }));
     let at = |days: i64| {
@@ -329,9 +265,7 @@ fn a_claim_confirmed_after_the_announcement_waits_for_a_second_review(server: &S
 }
 
 fn concurrent_confirmations_do_not_overwrite_each_other(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let mut base = chair.import_roll(&community, ROLL.as_bytes())["id"].clone();
 
     let names = ["赵大", "钱二", "孙三", "周四", "吴五", "郑六", "冯七", "陈八"];
@@ -363,9 +297,7 @@ fn concurrent_confirmations_do_not_overwrite_each_other(server: &Server) {
 }
 
 fn an_import_does_not_silently_undo_a_claim_confirmed_after_its_upload(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let base = chair.import_roll(&community, ROLL.as_bytes())["id"].clone();
     let import = chair.upload_roll(&community, ROLL.replace("70.10", "70.20").as_bytes());
     assert_eq!(chair.get(&import).ok(200)["base"], base);
@@ -411,9 +343,7 @@ fn an_import_does_not_silently_undo_a_claim_confirmed_after_its_upload(server: &
 }
 
 fn claim_responses_do_not_reveal_who_is_on_the_roll(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     chair.import_roll(&community, ROLL.as_bytes());
 
     let path = format!("/api/v1/public/communities/{community}/claims");
@@ -450,9 +380,7 @@ fn claim_responses_do_not_reveal_who_is_on_the_roll(server: &Server) {
 }
 
 fn withdrawing_a_claim_erases_its_details_and_files(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let claimant = submit(server, &community, &of("3-2-501", "王小明", "13904310001"));
 
     let mut stored: Vec<Value> =
@@ -603,9 +531,7 @@ fn confirm_newest(chair: &Person<'_>, community: &str, mut decision: Value) -> V
 #[test]
 fn an_owner_without_a_mainland_mobile_registers_and_gets_no_sms() {
     let server = Server::spawn_with(None, &["--sms-templates", "3", "--sms-signature", "湖光社区"]);
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(&server);
     chair.import_roll(&community, ROLL.as_bytes());
     let count_notices = || {
         let listed = chair.get(&format!("/api/v1/communities/{community}/messages")).ok(200);
@@ -760,14 +686,9 @@ fn a_concurrent_upload_does_not_prevent_withdrawing_a_claim() {
 #[ignore = "needs PostgreSQL"]
 fn an_attachment_removed_while_being_read_is_not_found() {
     let server = Server::on_postgres();
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(&server);
     let claimant = submit(&server, &community, &of("3-2-501", "王小明", "13904310001"));
-    let file = claimant.attaches(&server, "application/pdf", PAPER.as_bytes()).ok(201)["id"]
-        .as_str()
-        .unwrap()
-        .to_owned();
+    let file = claimant.attaches(&server, "application/pdf", PAPER.as_bytes()).created();
 
     let claims = format!("/api/v1/communities/{community}/claims");
     let claim = chair.get(&claims).ok(200)["items"][0]["id"].as_str().unwrap().to_owned();

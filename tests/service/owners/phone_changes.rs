@@ -3,16 +3,18 @@
 
 use serde_json::{Value, json};
 
-use crate::governance::named_lists::{id_number, merge};
-use crate::governance::petitions::with_code;
-use crate::owners::claims::{of, submit};
+use crate::builders::claims::{of, submit};
+use crate::builders::consultations::id_number;
+use crate::builders::nominations::{self, form};
+use crate::builders::surveys::OpenSurvey;
+use crate::builders::{
+    Announced, Election, Nominee, agenda, is_told_of, received_messages, with_check_digit,
+    with_code,
+};
 use crate::stories;
-use crate::support::election::{self, Election, Nominee, form, with_check_digit};
-use crate::support::server::{Answer, Person, Server};
+use crate::support::server::{Person, Server};
+use crate::support::values::merge;
 use crate::support::wait::wait_for;
-use crate::voting::casting::remote::received_messages;
-use crate::voting::casting::world::is_told_of;
-use crate::voting::opening::Announced;
 
 const HEADINGS: &str = "楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n";
 const MEMBERS_PHONE: &str = "13904319999";
@@ -56,46 +58,7 @@ fn correct(person: &Person<'_>, community: &str, room: u32, owner: &Value) {
     person.post(&format!("{}/correct", find_unit(person, community, room)), &body).ok(200);
 }
 
-/// A community with six flats and a published survey for testing owner tokens.
-struct Fixture<'s> {
-    server: &'s Server,
-    chair: Person<'s>,
-    community: String,
-    first_version: String,
-    list: String,
-}
-
-impl<'s> Fixture<'s> {
-    fn new(server: &'s Server) -> Self {
-        server.wait_until(12);
-        let operator = server.operator();
-        let community = operator.create_community_with_rules("湖光小区", "national");
-        let chair = operator.add_staff(&community, "chair");
-        let first_version = chair.import_roll(&community, roll(phone_of).as_bytes())["id"]
-            .as_str()
-            .unwrap()
-            .to_owned();
-        let lists = format!("/api/v1/communities/{community}/lists");
-        let questions = [json!({ "text": "先办哪件？", "options": ["电梯", "停车"] })];
-        let draft = chair
-            .post(
-                &lists,
-                &json!({ "purpose": "opinion", "title": "先问问大家", "questions": questions }),
-            )
-            .ok(201);
-        let list = draft["id"].as_str().unwrap().to_owned();
-        chair.request("POST", &format!("{lists}/{list}/publish")).send().ok(200);
-        Self { server, chair, community, first_version, list }
-    }
-
-    fn path(&self, rest: &str) -> String {
-        format!("/api/v1/communities/{}/{rest}", self.community)
-    }
-
-    fn public(&self, rest: &str) -> String {
-        format!("/api/v1/public/communities/{}/{rest}", self.community)
-    }
-
+impl OpenSurvey<'_> {
     /// Returns the owner's flat and name together with a code sent to `phone`.
     fn prove(&self, room: u32, phone: &str) -> Value {
         // An owner gets at most one code a minute, even if the phone number changes.
@@ -108,13 +71,6 @@ impl<'s> Fixture<'s> {
             .as_str()
             .unwrap()
             .to_owned()
-    }
-
-    fn read_own_response(&self, pass: &str) -> Answer {
-        self.server
-            .request("GET", &self.public(&format!("lists/{}/own", self.list)))
-            .header("Yepiao-Secret", pass)
-            .send()
     }
 
     fn correct(&self, room: u32, more: &Value) {
@@ -168,7 +124,7 @@ impl<'s> Fixture<'s> {
 }
 
 fn every_kind_of_phone_change_is_logged_and_revokes_the_owner_token(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = OpenSurvey::new(server, &roll(phone_of));
     let passes = ROOMS.map(|room| fixture.pass(room, &phone_of(room)));
     let list_revoked = || {
         ROOMS
@@ -243,7 +199,7 @@ fn every_kind_of_phone_change_is_logged_and_revokes_the_owner_token(server: &Ser
 }
 
 fn a_code_is_valid_only_while_its_phone_number_is_on_the_roll(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = OpenSurvey::new(server, &roll(phone_of));
     fixture.correct(101, &json!({ "phone": MEMBERS_PHONE }));
     let proof = fixture.prove(101, MEMBERS_PHONE);
     fixture.correct(101, &json!({ "phone": phone_of(101) }));
@@ -251,7 +207,7 @@ fn a_code_is_valid_only_while_its_phone_number_is_on_the_roll(server: &Server) {
 }
 
 fn removing_a_flat_or_changing_an_id_number_does_not_hide_a_phone_change(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = OpenSurvey::new(server, &roll(phone_of));
     let leave_out = |room| {
         let body = json!({ "reason": "重复登记", "leave_out": true });
         fixture
@@ -293,7 +249,7 @@ fn removing_a_flat_or_changing_an_id_number_does_not_hide_a_phone_change(server:
 }
 
 fn a_roll_change_preview_counts_invalidated_responses_and_changed_phones(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = OpenSurvey::new(server, &roll(phone_of));
     for room in [101, 106] {
         let request =
             server.request("POST", &fixture.public(&format!("lists/{}/own", fixture.list)));
@@ -357,7 +313,7 @@ fn a_roll_change_preview_counts_invalidated_responses_and_changed_phones(server:
 }
 
 fn a_former_owner_can_get_a_token_but_cannot_respond(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = OpenSurvey::new(server, &roll(phone_of));
     fixture.correct(101, &json!({ "name": "司马青", "phone": MEMBERS_PHONE }));
     let body = json!({ "reason": "重复登记", "leave_out": true });
     fixture
@@ -377,7 +333,7 @@ fn a_former_owner_can_get_a_token_but_cannot_respond(server: &Server) {
 }
 
 fn staff_cannot_infer_a_petition_code_from_the_times_of_other_codes(server: &Server) {
-    let fixture = Fixture::new(server);
+    let fixture = OpenSurvey::new(server, &roll(phone_of));
     with_code(server, &fixture.public("petition-code"), &owner(101), &phone_of(101), json!({}));
     for room in [101, 102] {
         server.post(&fixture.public("owner/code"), &owner(room)).ok(202);
@@ -398,7 +354,7 @@ fn reviewers_see_when_a_nominee_was_verified_with_a_changed_phone_number(server:
         );
     };
 
-    let identity = json!({ "unit": election::unit("102"), "name": "李四" });
+    let identity = json!({ "unit": nominations::unit("102"), "name": "李四" });
     change(MEMBERS_PHONE);
     let body = merge(identity.clone(), &json!({ "form": form() }));
     let proof =
@@ -407,10 +363,7 @@ fn reviewers_see_when_a_nominee_was_verified_with_a_changed_phone_number(server:
     server.post(&election.public("nominations"), &proof).problem(422, "code_wrong");
 
     change(MEMBERS_PHONE);
-    let forged = server.post(&election.public("nominations"), &proof).ok(201)["id"]
-        .as_str()
-        .unwrap()
-        .to_owned();
+    let forged = server.post(&election.public("nominations"), &proof).created();
 
     let is_marked = |id: &str| {
         let looked = election
@@ -433,7 +386,7 @@ fn register_phone(server: &Server, election: &Election<'_>, phone: &str) {
 
 /// Submits a registration for flat 102, which the chair approves with the change `becomes`.
 fn register(server: &Server, election: &Election<'_>, name: &str, phone: &str, becomes: &str) {
-    let claim = merge(of("102", name, phone), &json!({ "unit": election::unit("102") }));
+    let claim = merge(of("102", name, phone), &json!({ "unit": nominations::unit("102") }));
     submit(server, &election.community, &claim);
 
     let community = format!("/api/v1/communities/{}", election.community);
@@ -449,7 +402,7 @@ fn register(server: &Server, election: &Election<'_>, name: &str, phone: &str, b
 
 /// Nominates an owner of flat 102 with a code.
 fn nominate(server: &Server, election: &Election<'_>, name: &str, phone: &str) -> Nominee {
-    let identity = json!({ "unit": election::unit("102"), "name": name });
+    let identity = json!({ "unit": nominations::unit("102"), "name": name });
     let body = merge(identity.clone(), &json!({ "form": form() }));
     let proof = with_code(server, &election.public("nominations/code"), &identity, phone, body);
 
@@ -514,7 +467,7 @@ fn a_new_owners_registration_adds_no_warning_at_publication(server: &Server) {
 
 fn a_registration_forged_by_staff_does_not_displace_the_real_owner(server: &Server) {
     let election = Election::nominating(server);
-    let body = json!({ "unit": election::unit("102"), "name": "李四", "form": form() });
+    let body = json!({ "unit": nominations::unit("102"), "name": "李四", "form": form() });
     let real = Nominee::of(&server.post(&election.public("nominations/forms"), &body).ok(201));
     let review = json!({ "verdict": "accept", "saw_document": true });
     election.does(&election.members[0], &real, "reviews", &review).ok(200);
@@ -529,8 +482,7 @@ fn a_registration_forged_by_staff_does_not_displace_the_real_owner(server: &Serv
 }
 
 fn a_poll_publishes_how_many_eligible_voters_have_a_changed_phone_number(server: &Server) {
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items = agenda();
     let poll = Announced::asking(server, &roll(phone_of), &items);
     let change = |room, phone: &str| {
         correct(
@@ -542,13 +494,7 @@ fn a_poll_publishes_how_many_eligible_voters_have_a_changed_phone_number(server:
     };
 
     change(101, MEMBERS_PHONE);
-    let frozen = poll
-        .chair
-        .post(
-            &format!("{}/voters", poll.path),
-            &json!({ "made_by": "service", "because": "业主同意" }),
-        )
-        .ok(201);
+    let frozen = poll.create_voters("业主同意");
 
     // Later changes affect neither the frozen list nor its count of changed numbers.
     change(101, &phone_of(101));
@@ -586,7 +532,7 @@ fn serve_with_templates(set: &str) -> Server {
 fn the_old_phone_number_is_notified_once_a_day_and_only_with_template_set_4() {
     for (set, quota, notices) in [("3", 0, 0), ("4", 200, 3)] {
         let server = serve_with_templates(set);
-        let fixture = Fixture::new(&server);
+        let fixture = OpenSurvey::new(&server, &roll(phone_of));
         assert_eq!(
             server.get("/api/v1/public/service").ok(200)["sms"]["phone_change_notices"],
             quota
@@ -617,7 +563,7 @@ fn the_old_phone_number_is_notified_once_a_day_and_only_with_template_set_4() {
 #[ignore = "tests scale"]
 fn bulk_phone_change_notifications_are_capped_without_blocking_individual_ones() {
     let server = serve_with_templates("4");
-    let fixture = Fixture::new(&server);
+    let fixture = OpenSurvey::new(&server, &roll(phone_of));
     let take = |prefix: &str| {
         let row = |serial: u32| {
             format!(

@@ -6,8 +6,9 @@ use std::sync::mpsc::{Sender, channel};
 
 use serde_json::{Value, json};
 
-use crate::base::routes::OVERLAPPING;
+use crate::builders::{OVERLAPPING, create_community};
 use crate::support::cluster::{Database, programs};
+use crate::support::operator::{reseal, rotate_vault_key};
 use crate::support::server::{Answer, PASSWORD, Person, Server, program};
 use crate::support::sqlite::connect_sqlite;
 
@@ -84,9 +85,7 @@ fn fetch_all(chair: &Person<'_>, path: &str) -> Vec<String> {
 
 fn acknowledged_writes_survive_a_crash(postgres: Option<Database>) {
     let server = Server::spawn(postgres);
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(&server);
     let login = chair.login.clone();
 
     let stop = AtomicBool::new(false);
@@ -144,9 +143,7 @@ fn acknowledged_writes_survive_a_crash_postgres() {
 #[test]
 fn a_live_backup_is_complete_and_is_marked_when_restored() {
     let server = Server::spawn(None);
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(&server);
 
     let file = server.folder().join("copy.db");
     let before = run_during_writes(&chair, &community, || {
@@ -184,9 +181,7 @@ fn a_live_postgres_dump_is_complete_and_is_marked_when_restored() {
     let database = Database::new();
     let elsewhere = Database::new();
     let server = Server::spawn(Some(database));
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(&server);
     let version = chair.import_roll(&community, OVERLAPPING.as_bytes());
 
     let file = server.folder().join("yepiao.dump");
@@ -394,49 +389,9 @@ fn audit_log_tampering_is_blocked_or_detected_postgres() {
     audit_log_tampering_is_blocked_or_detected(Some(Database::new()));
 }
 
-/// Adds a new current vault key to the secrets file, as an operator would. Returns a function that
-/// removes the old key.
-pub(crate) fn rotate_vault_key(server: &Server) -> impl FnOnce() + use<> {
-    let file = server.folder().join("secrets.toml");
-    let old = std::fs::read_to_string(&file).unwrap();
-    let more = server.folder().join("more.toml");
-    program(&["secrets", "--test", "--out", more.to_str().unwrap()]).ok();
-    let more = std::fs::read_to_string(more).unwrap();
-
-    let value = |text: &str| {
-        text.split("[vault.keys]\n").nth(1).unwrap().split('"').nth(3).unwrap().to_owned()
-    };
-    let today = old.split("current = \"").nth(1).unwrap().split('"').next().unwrap().to_owned();
-    let both = old.replacen(&format!("current = \"{today}\""), "current = \"next\"", 1).replacen(
-        "[vault.keys]\n",
-        &format!("[vault.keys]\n\"next\" = \"{}\"\n", value(&more)),
-        1,
-    );
-    std::fs::write(&file, &both).unwrap();
-
-    let without = both.replacen(&format!("\"{today}\" = \"{}\"\n", value(&old)), "", 1);
-    move || std::fs::write(&file, without).unwrap()
-}
-
-/// Runs `yepiao admin reseal` and returns its output.
-pub(crate) fn reseal(server: &Server) -> String {
-    let file = server.folder().join("secrets.toml");
-    program(&[
-        "admin",
-        "reseal",
-        "--database",
-        server.database(),
-        "--secrets-file",
-        file.to_str().unwrap(),
-    ])
-    .ok()
-}
-
 fn data_stays_readable_after_key_rotation(postgres: Option<Database>) {
     let server = Server::spawn(postgres);
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(&server);
     let login = chair.login.clone();
     let contact = format!("/api/v1/communities/{community}/staff/{}/contact", chair.id);
 

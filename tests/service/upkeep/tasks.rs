@@ -3,83 +3,29 @@
 
 use serde_json::{Value, json};
 
-use crate::accounts::offices::{read_first_row, supervise};
-use crate::base::routes::OVERLAPPING;
-use crate::governance::issues::{Raised, leak};
-use crate::governance::meetings::step;
-use crate::governance::terms::{current, day};
+use crate::builders::drafts::{ROLL, election, time};
+use crate::builders::meetings::step;
+use crate::builders::nominations::form;
+use crate::builders::notices::{begun, filled, seen};
+use crate::builders::tasks::count_undelivered;
+use crate::builders::terms::{current, day, term_body};
+use crate::builders::{
+    Announced, BOARDS, DAY, Desk, Election, OVERLAPPING, Open, Raised, Stage, create_community,
+    find_task, freeze_notice, leak, list_kinds, make_key, matter, polls, read_first_row, read_list,
+    record_posting, request_freeze, supervise, wait_days,
+};
 use crate::stories;
-use crate::support::election::{Election, form};
+use crate::support::database::alter;
 use crate::support::server::{PASSWORD, Person, Server};
+use crate::support::values::escaped;
 use crate::support::wait::wait_for;
-use crate::upkeep::retention::wait_days;
-use crate::voting::casting::world::{Open, alter};
-use crate::voting::notices::{begun, encoded, filled, request_freeze, seen};
-use crate::voting::opening::{Announced, BOARDS, DAY, make_key};
-use crate::voting::paper::Desk;
-use crate::voting::polls::{ROLL, Stage, election, matter, time};
-
-/// Fetches the task list and asserts that its keys are unique.
-pub(crate) fn read_list(person: &Person<'_>, community: &str) -> Value {
-    let list = person
-        .get(&format!("/api/v1/communities/{}/tasks", community.rsplit('/').next().unwrap()))
-        .ok(200);
-    let keys: Vec<&str> = list["tasks"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|task| task["key"].as_str().unwrap())
-        .collect();
-    assert_eq!(
-        keys.iter().collect::<std::collections::BTreeSet<_>>().len(),
-        keys.len(),
-        "{keys:?}"
-    );
-    list
-}
-
-/// Returns the kinds of the user's own required tasks, in order.
-pub(crate) fn list_kinds(list: &Value) -> Vec<&str> {
-    let own = list["tasks"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .filter(|task| task["mine"] == true && task["urgency"] != "optional");
-    own.map(|task| task["kind"].as_str().unwrap()).collect()
-}
-
-#[track_caller]
-pub(crate) fn find_task<'l>(list: &'l Value, kind: &str) -> &'l Value {
-    let found = list["tasks"].as_array().unwrap().iter().find(|task| task["kind"] == kind);
-    found.unwrap_or_else(|| panic!("no {kind} in {list}"))
-}
-
-pub(crate) fn count_undelivered(person: &Person<'_>, community: &str) -> Value {
-    find_task(&read_list(person, community), "deliveries")["count"].clone()
-}
-
-pub(crate) fn freeze_notice(chair: &Person<'_>, poll: &str, kind: &str) -> String {
-    let (notice, draft) = begun(chair, poll, &json!({ "kind": kind }));
-    chair.put(&notice, "\"1\"", &filled(&draft, &json!(["大门"]))).ok(200);
-    request_freeze(chair, &notice, "\"2\"").ok(200);
-    notice
-}
-
-pub(crate) fn record_posting(chair: &Person<'_>, notice: &str) {
-    seen(chair, notice, &format!("place={}&seen=hangs", encoded("大门"))).ok(201);
-}
 
 /// Records a sitting committee of five whose last member resigned `days` ago. Returns the term's
 /// path.
 fn enter_resignation(server: &Server, chair: &Person<'_>, community: &str, days: i64) -> String {
     let mut members = ["张三", "李四", "赵六", "孙七", "钱八"].map(|name| json!({ "name": name }));
     members[0]["office"] = json!("director");
-    let body = json!({
-        "starts_on": day(server, -400),
-        "ends_on": day(server, 900),
-        "seats": 5,
-        "members": members
-    });
+    let body = term_body(server, -400..900, 5, &members);
     let terms = format!("/api/v1/communities/{community}/terms");
     let made = chair.post(&terms, &body).ok(201);
     let term = format!("{terms}/{}", made["id"].as_str().unwrap());
@@ -225,7 +171,7 @@ fn blocking_tasks_come_first_in_the_task_list_and_the_office_overview(server: &S
 
     let (notice, _) = poll.notice();
     for place in BOARDS {
-        seen(&poll.chair, &notice, &format!("place={}&seen=hangs", encoded(place))).ok(201);
+        seen(&poll.chair, &notice, &format!("place={}&seen=hangs", escaped(place))).ok(201);
     }
     let office = supervise(server, &community);
 
@@ -301,21 +247,14 @@ fn blocking_tasks_come_first_in_the_task_list_and_the_office_overview(server: &S
     let next = |poll: &Announced<'_>| read_list(&poll.chair, &community)["tasks"][0]["kind"].take();
     make_key(server, &poll);
     assert_eq!(next(&poll), "lock_voters");
-    poll.chair
-        .post(
-            &format!("{}/voters", poll.path),
-            &json!({ "made_by": "service", "because": "业主同意" }),
-        )
-        .ok(201);
+    poll.create_voters("业主同意");
     assert_eq!(next(&poll), "lock_opening");
     poll.chair.post(&format!("{}/opening", poll.path), &json!({})).ok(201);
     assert_ne!(read_list(&poll.chair, &community)["tasks"][0]["urgency"], "blocking");
 }
 
 fn vacancy_tasks_clear_when_ticked_off_drafted_or_recorded_on_the_roll(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     chair.import_roll(&community, ROLL.as_bytes());
     let term = enter_resignation(server, &chair, &community, 0);
 
@@ -412,12 +351,7 @@ fn a_second_vacancy_is_flagged_on_the_by_election_and_its_call_for_candidates(se
         ("publish-roll", json!({ "roll_version": version })),
         ("open-nomination", json!({ "override_reason": "街道同意" })),
     ] {
-        chair
-            .request("POST", &format!("{poll}/{step}"))
-            .header("If-Match", &chair.get(poll).etag())
-            .json(&body)
-            .send()
-            .ok(200);
+        polls::step(chair, poll, step, &body).ok(200);
     }
 
     let call = freeze_notice(chair, poll, "call_for_candidates");
@@ -629,10 +563,7 @@ fn the_delivery_count_reflects_retractions_void_slips_and_failed_messages(server
     };
     let deliver = |voter: usize| {
         let record = json!({ "serial": open.voters[voter].serial, "how": "letterbox" });
-        chair.post(&format!("{path}/slips/deliveries"), &record).ok(201)["id"]
-            .as_str()
-            .unwrap()
-            .to_owned()
+        chair.post(&format!("{path}/slips/deliveries"), &record).created()
     };
     let retract = |id: &str| {
         let answer = chair.post(
@@ -685,9 +616,7 @@ fn the_delivery_count_reflects_retractions_void_slips_and_failed_messages(server
 }
 
 fn a_partial_poll_lists_the_publish_task_only_when_its_roll_is_ready(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     chair.add_staff(&community, "member");
     let roll_with =
         |building: u8| format!("{OVERLAPPING}{building},1,101,80.00,王五,99010419781216883X,,\n");
@@ -725,9 +654,7 @@ fn a_partial_poll_lists_the_publish_task_only_when_its_roll_is_ready(server: &Se
 fn a_consultation_has_a_task_during_the_data_entry_period_and_for_a_week_after_closing(
     server: &Server,
 ) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let mut chair = operator.add_staff(&community, "chair");
+    let (community, mut chair) = create_community(server);
     chair.import_roll(&community, ROLL.as_bytes());
     let lists = format!("/api/v1/communities/{community}/lists");
     let survey = json!({
@@ -736,7 +663,7 @@ fn a_consultation_has_a_task_during_the_data_entry_period_and_for_a_week_after_c
         "days": 7,
         "questions": [{ "text": "建在哪里", "options": ["东门", "西门"] }]
     });
-    let id = chair.post(&lists, &survey).ok(201)["id"].as_str().unwrap().to_owned();
+    let id = chair.post(&lists, &survey).created();
     chair.request("POST", &format!("{lists}/{id}/publish")).send().ok(200);
 
     for (days, is_ending) in [(1, false), (4, true), (3, false)] {
@@ -766,9 +693,7 @@ fn a_consultation_has_a_task_during_the_data_entry_period_and_for_a_week_after_c
 }
 
 fn a_title_has_the_year_in_which_the_owners_will_vote(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let mut chair = operator.add_staff(&community, "chair");
+    let (community, mut chair) = create_community(server);
     assert_eq!(
         read_list(&chair, &community)["voting_years"],
         json!({ "election": 2026, "other": 2026 })
@@ -907,9 +832,7 @@ fn cancelling_a_public_poll_creates_a_task_to_notify_owners(server: &Server) {
 }
 
 fn the_task_list_shows_a_deputy_vacancy_and_an_upcoming_meeting(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let mut chair = operator.add_staff(&community, "chair");
+    let (community, mut chair) = create_community(server);
     let path = enter_resignation(server, &chair, &community, 0);
     let find_id = |name: &str| {
         let term = current(&chair, &community);
@@ -969,9 +892,7 @@ fn the_task_list_shows_a_deputy_vacancy_and_an_upcoming_meeting(server: &Server)
 }
 
 fn a_committee_notices_display_period_ends_on_a_working_day(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let mut chair = operator.add_staff(&community, "chair");
+    let (community, mut chair) = create_community(server);
 
     // Saturday, 7 March.
     wait_days(server, &mut chair, 5);

@@ -2,8 +2,9 @@
 
 use serde_json::{Value, json};
 
+use crate::builders::nominations::{form, id_number};
+use crate::builders::{Election, Nominee, next_code};
 use crate::stories;
-use crate::support::election::{Election, Nominee, form, id_number, next_code};
 use crate::support::server::{Answer, Server};
 
 fn nominate_all<'s>(server: &'s Server, names: &[&str]) -> Election<'s> {

@@ -3,16 +3,14 @@
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
-use crate::governance::terms::{day, step};
+use crate::builders::papers::weight;
+use crate::builders::polls::step;
+use crate::builders::terms::term_body;
+use crate::builders::{Announced, DAY, Desk, Open, create_community, later, read_list, roll};
 use crate::stories;
 use crate::support::pictures::PAPER;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
-use crate::upkeep::tasks::read_list;
-use crate::voting::casting::world::{Open, roll};
-use crate::voting::opening::{Announced, later};
-use crate::voting::paper::{Desk, weight};
 
-const DAY: u32 = 24 * 3600;
 const OFFERS: [&str; 3] = ["绿园物业", "万家物业", "安居物业"];
 const NONE_OF_THESE: &str = "都不同意";
 
@@ -65,16 +63,12 @@ fn vote_and_publish(open: &mut Open<'_>, answers: &[&str]) -> Value {
         open.votes(&teller, voter, answer_position(open, answer), 1);
     }
 
-    open.ends(None);
-    open.opens();
-    open.step("publish-result").ok(200);
+    open.count_and_publish();
     open.result()["certified"]["items"][0].clone()
 }
 
 fn a_draft_normalises_and_validates_its_options(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let create = |field: &str, value: Value| {
         let mut item = choice();
         item[field] = value;
@@ -114,8 +108,7 @@ fn a_draft_normalises_and_validates_its_options(server: &Server) {
     }
 
     // Options can be added while the roll is on display, but the announcement needs at least two.
-    let poll =
-        create("offers", json!([offer("绿园物业")])).ok(201)["id"].as_str().unwrap().to_owned();
+    let poll = create("offers", json!([offer("绿园物业")])).created();
     let version = chair.import_roll(&community, roll(3).as_bytes())["id"].clone();
     let path = format!("/api/v1/communities/{community}/polls/{poll}");
     let poll = Announced { chair, community, poll, path, waited: 0 };
@@ -493,12 +486,7 @@ fn the_committee_convenes_the_run_off_once_it_is_in_office(server: &Server) {
     assert_eq!(chair.get(&open.poll.path).ok(200)["convener"], "preparatory_group");
 
     let members = ["甲一", "乙二", "丙三", "丁四", "戊五"].map(|name| json!({ "name": name }));
-    let term = json!({
-        "starts_on": day(server, 0),
-        "ends_on": day(server, 900),
-        "seats": 5,
-        "members": members
-    });
+    let term = term_body(server, 0..900, 5, &members);
     chair.post(&format!("/api/v1/communities/{}/terms", open.poll.community), &term).ok(201);
 
     assert_eq!(create_run_off(&open.poll).ok(201)["convener"], "owners_committee");

@@ -3,16 +3,15 @@
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 
-use crate::governance::terms::step;
-use crate::owners::large::execute;
+use crate::builders::notices::seen;
+use crate::builders::open_polls::DetachedPoll;
+use crate::builders::polls::{ROLL, step};
+use crate::builders::{
+    DAY, Desk, Open, agenda, freeze_notice, later, make_key, publish_paper_poll, verify_record,
+};
+use crate::support::database::execute;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
-use crate::upkeep::laptop::publish_paper_poll;
-use crate::upkeep::tasks::freeze_notice;
-use crate::voting::casting::world::{DetachedPoll, Open};
-use crate::voting::disclosure::verify_record;
-use crate::voting::notices::{encoded, seen};
-use crate::voting::opening::{DAY, ROLL, later, make_key};
-use crate::voting::paper::Desk;
+use crate::support::values::escaped;
 
 const LAPTOP: &[&str] = &["--test-without", "public-url"];
 const SERVER: &[&str] = &[];
@@ -67,9 +66,7 @@ impl Vote {
         let open = Open::new(&server, 3);
         let teller = open.poll.appoints("teller");
         assert_eq!(teller.login, TELLER);
-        for voter in 0..3 {
-            open.votes(&teller, voter, 0, 1);
-        }
+        open.vote_in_favour(&teller, 3);
 
         let public = server.get(open.path("").trim_end_matches('/')).ok(200);
         let ends: Timestamp = public["meeting"]["closes"].as_str().unwrap().parse().unwrap();
@@ -130,8 +127,7 @@ fn a_laptop_that_was_off_for_the_whole_vote_asks_too() {
     let [opens, closes] = [21, 28].map(|day| later(poll.waited, day));
     poll.step("announce", &json!({ "opens": opens, "closes": closes }));
 
-    let voters = json!({ "made_by": "service", "because": "没有制作方" });
-    poll.chair.post(&format!("{}/voters", poll.path), &voters).ok(201);
+    poll.create_voters("没有制作方");
     make_key(&server, &poll);
     poll.prepares();
     server.wait(21 * DAY - 3600);
@@ -190,12 +186,12 @@ fn a_clock_far_behind_cannot_backdate_a_display_period() {
     let roll = json!({ "roll_version": versions.ok(200)["items"][0]["id"] });
 
     let server = server.restarted_at(today - days(12));
-    let draft = json!({ "title": "临时会议", "items": super::paper::matter() });
+    let draft = json!({ "title": "临时会议", "items": agenda() });
     let id = sign_in(&server, CHAIR).post(&polls, &draft).ok(201)["id"].take();
     let path = format!("{polls}/{}", id.as_str().unwrap());
     let publish = || step(&sign_in(&server, CHAIR), &path, "publish-roll", &roll);
     let post = || {
-        seen(&sign_in(&server, CHAIR), &notice, &format!("place={}&seen=hangs", encoded("大门")))
+        seen(&sign_in(&server, CHAIR), &notice, &format!("place={}&seen=hangs", escaped("大门")))
     };
 
     publish().problem(503, "clock_doubted");
@@ -221,7 +217,7 @@ fn a_posting_before_its_notice_points_to_the_clock() {
     let server = server.restarted_at(today - days(12));
     confirm(&server, OPERATOR).ok(204);
 
-    let query = format!("place={}&seen=hangs", encoded("大门"));
+    let query = format!("place={}&seen=hangs", escaped("大门"));
     let refusal = seen(&sign_in(&server, CHAIR), &notice, &query).text;
     assert!(refusal.contains("请核对电脑的时间"), "{refusal}");
 }

@@ -5,11 +5,11 @@ use diesel::{Connection as _, RunQueryDsl as _};
 use serde_json::json;
 use yepiao::election::record::RecordStage;
 
+use crate::builders::Open;
 use crate::stories;
 use crate::support::server::Server;
 use crate::support::sqlite::connect_sqlite;
 use crate::support::wait::{Job, wait_for_round};
-use crate::voting::casting::world::Open;
 
 #[derive(diesel::QueryableByName)]
 struct LeafRow {
@@ -53,9 +53,7 @@ fn swap_entry(database: &str, poll: &str, index: u64, replacement: Option<&str>)
 fn a_tampered_log_is_not_counted(server: &Server) {
     let mut open = Open::new(server, 3);
     let teller = open.poll.appoints("teller");
-    for voter in 0..2 {
-        open.votes(&teller, voter, 0, 1);
-    }
+    open.vote_in_favour(&teller, 2);
 
     // Change one digit of a nonce. The entry still parses, but its receipt no longer verifies.
     let original = swap_entry(server.database(), &open.poll.poll, 1, None);

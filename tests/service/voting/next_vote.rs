@@ -3,22 +3,13 @@
 
 use serde_json::{Value, json};
 
+use crate::builders::drafts::renewal;
+use crate::builders::notices::{begun, filled};
+use crate::builders::{
+    Announced, DAY, Desk, Open, TRUSTEES, create_community, make_key, request_freeze, roll,
+};
 use crate::stories;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
-use crate::voting::casting::world::{Open, roll};
-use crate::voting::notices::{begun, filled, request_freeze};
-use crate::voting::opening::{Announced, DAY, TRUSTEES, later, make_key};
-use crate::voting::paper::Desk;
-
-fn renewal(title: &str) -> Value {
-    let item = json!({
-        "type": "matter",
-        "subject": "property_company",
-        "title": "是否续聘绿园物业",
-        "text": "续聘三年。"
-    });
-    json!({ "title": title, "items": [item] })
-}
 
 fn without_effective_rules(mut rules: Value) -> Value {
     rules.as_object_mut().unwrap().remove("effective").unwrap();
@@ -60,16 +51,14 @@ fn publish_roll(chair: &Person<'_>, poll: &str, version: &Value) -> Answer {
 }
 
 /// Creates a community with a roll, and returns its path, its chair and the roll version.
-fn create_community(server: &Server) -> (String, Person<'_>, Value) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+fn set_up(server: &Server) -> (String, Person<'_>, Value) {
+    let (community, chair) = create_community(server);
     let version = chair.import_roll(&community, roll(4).as_bytes())["id"].clone();
     (format!("/api/v1/communities/{community}"), chair, version)
 }
 
 fn the_convener_signs_notices_and_forms(server: &Server) {
-    let (community_path, chair, version) = create_community(server);
+    let (community_path, chair, version) = set_up(server);
     let first = chair.post(&format!("{community_path}/polls"), &renewal("业主大会")).ok(201);
     assert_eq!(first["convener"], "preparatory_group");
     let poll = path_of(&first);
@@ -196,21 +185,8 @@ fn a_new_poll_inherits_settings_from_the_previous_one(server: &Server) {
     assert_eq!(chair.get(&format!("{}/staff", path_of(&by_member))).ok(200)["items"], json!([]));
 }
 
-/// Checks that a new poll can be based on an erased one. The erasure test calls this because it has
-/// already advanced the clock by years.
-pub(crate) fn begins_from_an_erased_poll(chair: &Person<'_>, erased: &str, newest_roll: &str) {
-    let handover = chair.get(&format!("{erased}/next")).ok(200);
-    assert_eq!((&handover["erased"], &handover["staff"]), (&json!(true), &json!([])), "{handover}");
-    assert_eq!(handover["roll"], json!({ "version": newest_roll }));
-    assert_eq!(handover["trustees"]["names"], json!(TRUSTEES));
-    assert_eq!(
-        chair.post(&format!("{erased}/next"), &renewal("续聘表决")).ok(201)["state"],
-        "draft"
-    );
-}
-
 fn every_new_poll_starts_from_the_community_rules(server: &Server) {
-    let (community_path, chair, _) = create_community(server);
+    let (community_path, chair, _) = set_up(server);
     let create =
         || path_of(&chair.post(&format!("{community_path}/polls"), &renewal("业主大会")).ok(201));
     let save = |changes: &Value| {
@@ -307,7 +283,7 @@ fn rules_that_the_jurisdiction_forbids_are_dropped(server: &Server) {
 }
 
 fn an_unfilled_template_placeholder_blocks_publication(server: &Server) {
-    let (community_path, chair, version) = create_community(server);
+    let (community_path, chair, version) = set_up(server);
     let mut unfilled = renewal("续聘表决");
     unfilled["items"][0]["text"] = json!("续聘【请填写：续聘几年】年。");
     let poll = path_of(&chair.post(&format!("{community_path}/polls"), &unfilled).ok(201));
@@ -325,7 +301,7 @@ fn an_unfilled_template_placeholder_blocks_publication(server: &Server) {
 }
 
 fn two_polls_of_a_community_can_be_open_at_once(server: &Server) {
-    let (community_path, chair, version) = create_community(server);
+    let (community_path, chair, version) = set_up(server);
     let community = community_path.rsplit('/').next().unwrap().to_owned();
     let first = chair.post(&format!("{community_path}/polls"), &renewal("续聘表决")).ok(201);
     publish_roll(&chair, &path_of(&first), &version).ok(200);
@@ -349,16 +325,8 @@ fn two_polls_of_a_community_can_be_open_at_once(server: &Server) {
             path: path_of(&made),
             waited: 13 * DAY,
         };
-        poll.step(
-            "announce",
-            &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }),
-        );
-        poll.chair
-            .post(
-                &format!("{}/voters", poll.path),
-                &json!({ "made_by": "service", "because": "业主同意" }),
-            )
-            .ok(201);
+        poll.announce();
+        poll.create_voters("业主同意");
         let keys = make_key(server, &poll);
         poll.prepares();
         (poll, keys)
@@ -391,9 +359,7 @@ fn two_polls_of_a_community_can_be_open_at_once(server: &Server) {
 
     // Voting in one poll does not affect the other.
     first.open.votes(&first.tellers[0], 0, 0, 1);
-    for voter in 0..3 {
-        second.open.votes(&second.tellers[0], voter, 0, 1);
-    }
+    second.open.vote_in_favour(&second.tellers[0], 3);
     assert_eq!((first.open.turnout(), second.open.turnout()), (1, 3));
 
     second.open.ends(None);
@@ -413,10 +379,7 @@ fn two_polls_of_a_community_can_be_open_at_once(server: &Server) {
     }
 
     // Print the same documents with a public authority as the convener.
-    crate::voting::casting::world::alter(
-        server,
-        "UPDATE poll_origins SET convener = 'street_office'",
-    );
+    crate::support::database::alter(server, "UPDATE poll_origins SET convener = 'street_office'");
     for sheet in ["summary", "details", "minutes", "poster"] {
         let text =
             second.open.poll.chair.get(&format!("{}/sheets/{sheet}", second.open.poll.path)).text;

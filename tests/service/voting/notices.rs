@@ -4,73 +4,27 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 
+use crate::builders::notices::{begun, filled, frozen, seen};
+use crate::builders::{create_community, matter, polls, request_freeze};
 use crate::stories;
 use crate::support::pictures::{GPS, contains, photo};
-use crate::support::server::{Answer, PASSWORD, Person, Server};
-
-const GAP: &str = "【请填写】";
+use crate::support::server::{PASSWORD, Person, Server};
+use crate::support::values::escaped;
 
 /// Creates a poll in a new community with two buildings. Returns the poll's path and the chair.
 fn create_poll(server: &Server) -> (String, Person<'_>) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let roll = "楼栋,单元,房号,专有面积,权利人姓名,证件号码\n\
         2,1,101,89.56,张三,990104194702218134\n10,1,102,70.10,李四,990104196705178472\n";
     chair.import_roll(&community, roll.as_bytes());
-    let item =
-        json!({ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" });
+    let item = matter("是否选聘绿园物业");
     let polls = format!("/api/v1/communities/{community}/polls");
     let poll = chair.post(&polls, &json!({ "title": "2026年业主大会", "items": [item] })).ok(201);
     (format!("{polls}/{}", poll["id"].as_str().unwrap()), chair)
 }
 
-/// Drafts a notice of the given kind and returns its path and content.
-pub(crate) fn begun(chair: &Person<'_>, poll: &str, kind: &Value) -> (String, Value) {
-    let made = chair.post(&format!("{poll}/notices"), kind).ok(201);
-    (format!("{poll}/notices/{}", made["id"].as_str().unwrap()), made)
-}
-
-/// Returns the draft with all placeholders filled in.
-pub(crate) fn filled(draft: &Value, places: &Value) -> Value {
-    let mut parts = draft["parts"].clone();
-    for part in parts.as_array_mut().unwrap() {
-        part["text"] = json!(part["text"].as_str().unwrap().replace(GAP, "小区门卫室"));
-    }
-    let mut body = json!({ "parts": parts, "places": places });
-    if !draft["window"].is_null() {
-        body["window"] = draft["window"].clone();
-    }
-    body
-}
-
-pub(crate) fn request_freeze(chair: &Person<'_>, notice: &str, etag: &str) -> Answer {
-    chair.request("POST", &format!("{notice}/freeze")).header("If-Match", etag).send()
-}
-
-/// Freezes a notice announcing the preparatory group, and returns its path and content.
-pub(crate) fn frozen(chair: &Person<'_>, poll: &str, places: &Value) -> (String, Value) {
-    let (notice, draft) = begun(chair, poll, &json!({ "kind": "group_formed" }));
-    chair.put(&notice, "\"1\"", &filled(&draft, places)).ok(200);
-    let frozen = request_freeze(chair, &notice, "\"2\"").ok(200);
-    (notice, frozen)
-}
-
-/// Records the state of a notice board, with a photo.
-pub(crate) fn seen(person: &Person<'_>, notice: &str, query: &str) -> Answer {
-    person
-        .request("POST", &format!("{notice}/postings?{query}"))
-        .raw("application/octet-stream", &photo(64, 48))
-        .send()
-}
-
 fn sha256(bytes: &[u8]) -> String {
     hex::encode(ring::digest::digest(&ring::digest::SHA256, bytes))
-}
-
-/// Percent-encodes text for a query string.
-pub(crate) fn encoded(text: &str) -> String {
-    text.bytes().map(|byte| format!("%{byte:02X}")).collect()
 }
 
 fn a_notice_becomes_public_and_immutable_when_frozen(server: &Server) {
@@ -183,12 +137,7 @@ fn the_roll_and_the_full_texts_are_printed_with_their_notices(server: &Server) {
     let version =
         chair.get(&format!("{community}/roll/versions")).ok(200)["items"][0]["id"].clone();
     let step = |chair: &Person<'_>, step: &str, body: Value| {
-        chair
-            .request("POST", &format!("{poll}/{step}"))
-            .header("If-Match", &chair.get(&poll).etag())
-            .json(&body)
-            .send()
-            .ok(200);
+        polls::step(chair, &poll, step, &body).ok(200);
     };
 
     // Freezes a notice and returns the staff and public paths of its printout.
@@ -357,8 +306,8 @@ fn a_notice_for_a_later_stage_is_refused(server: &Server) {
 fn postings_are_recorded_with_location_and_photo(server: &Server) {
     let (poll, chair) = create_poll(server);
     let (draft, _) = begun(&chair, &poll, &json!({ "kind": "group_formed" }));
-    let one = encoded("1号楼公告栏");
-    let two = encoded("2号楼公告栏");
+    let one = escaped("1号楼公告栏");
+    let two = escaped("2号楼公告栏");
     seen(&chair, &draft, &format!("place={one}&seen=hangs")).problem(409, "notice_not_frozen");
 
     let (notice, made) = frozen(&chair, &poll, &json!(["1号楼公告栏", "2号楼公告栏"]));
@@ -368,7 +317,7 @@ fn postings_are_recorded_with_location_and_photo(server: &Server) {
     );
 
     for (query, status, code) in [
-        (format!("place={}&seen=hangs", encoded("3号楼")), 422, "field_invalid"),
+        (format!("place={}&seen=hangs", escaped("3号楼")), 422, "field_invalid"),
         ("seen=hangs".to_owned(), 422, "field_invalid"),
         (format!("place={one}&seen=seen"), 422, "field_invalid"),
         (format!("place={one}&seen=hangs&at=yesterday"), 422, "field_invalid"),
@@ -424,7 +373,7 @@ fn postings_are_recorded_with_location_and_photo(server: &Server) {
 fn retrying_a_photo_upload_creates_only_one_posting(server: &Server) {
     let (poll, chair) = create_poll(server);
     let (notice, _) = frozen(&chair, &poll, &json!(["1号楼公告栏"]));
-    let path = format!("{notice}/postings?seen=hangs&place={}", encoded("1号楼公告栏"));
+    let path = format!("{notice}/postings?seen=hangs&place={}", escaped("1号楼公告栏"));
     let sent = || {
         let request = chair.request("POST", &path).header("Idempotency-Key", "photo-1");
         request.raw("application/octet-stream", &photo(64, 48)).send().ok(201)["id"].clone()

@@ -2,12 +2,13 @@
 
 use serde_json::{Value, json};
 
-use crate::base::privacy::assert_not_leaked;
-use crate::owners::sms_providers::count_rows;
+use crate::builders::papers::{count_draft_keys, count_stored_totals, request_key, tally, weight};
+use crate::builders::{Desk, reset_password};
 use crate::stories;
+use crate::support::assertions::assert_not_leaked;
+use crate::support::database::count_rows;
 use crate::support::pictures::photo;
-use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
-use crate::voting::paper::{Desk, tally, weight};
+use crate::support::server::{PASSWORD, Server};
 
 /// Returns a closed poll with three paper ballots, and two counts that differ by one ballot.
 fn close_with_papers(server: &Server) -> (Desk<'_>, [Value; 2]) {
@@ -22,28 +23,10 @@ fn close_with_papers(server: &Server) -> (Desk<'_>, [Value; 2]) {
     (desk, in_favour.map(|favour| tally([0, 3, 0, 0], &favour, &all)))
 }
 
-pub(crate) fn count_stored_totals(server: &Server) -> i64 {
-    count_rows(server, "paper_tallies WHERE content LIKE '%area%'")
-}
-
-pub(crate) fn count_draft_keys(server: &Server) -> i64 {
-    count_rows(server, "memos WHERE kind = 'draft_key'")
-}
-
-pub(crate) fn request_key(desk: &Desk<'_>, person: &Person<'_>) -> Answer {
-    person.request("POST", &format!("{}/papers/draft-key", desk.open.poll.path)).send()
-}
-
 /// The chair resets both tellers' passwords and uses the links herself.
 fn take_over_tellers(desk: &mut Desk<'_>) {
-    let poll = &desk.open.poll;
     for teller in &mut desk.tellers {
-        let path = format!("/api/v1/communities/{}/staff/{}/reset", poll.community, teller.id);
-        let reset = poll.chair.request("POST", &path).send().ok(201);
-        let body =
-            json!({ "secret": secret(reset["link"].as_str().unwrap()), "password": PASSWORD });
-        desk.server.post("/api/v1/invitations/reset", &body).ok(204);
-        *teller = desk.server.sign_in(&teller.login, PASSWORD);
+        *teller = reset_password(&desk.open, &desk.open.poll.chair, teller);
     }
 }
 

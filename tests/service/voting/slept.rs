@@ -4,23 +4,13 @@
 use serde_json::{Value, json};
 use yepiao::election::record::RecordStage;
 
+use crate::builders::open_polls::DetachedPoll;
+use crate::builders::{Announced, DAY, Open, agenda, later, make_key, roll};
 use crate::support::cluster::Database;
 use crate::support::server::{PASSWORD, Server};
 use crate::support::wait::{Job, wait_for_round};
-use crate::voting::casting::world::{DetachedPoll, Open, roll};
-use crate::voting::opening::{Announced, later, make_key};
-
-const DAY: u32 = 24 * 3600;
 
 impl Open<'_> {
-    /// Counts the public log entries that contain the given text.
-    pub(crate) fn count_log_entries(&self, what: &str) -> usize {
-        let entries = self.server.get(&self.path("log/entries?limit=200")).ok(200)["items"].clone();
-        let contains_text =
-            |entry: &Value| entry["entry"].as_str().is_some_and(|entry| entry.contains(what));
-        entries.as_array().unwrap().iter().filter(|entry| contains_text(entry)).count()
-    }
-
     /// Counts how often the action appears in the poll's history.
     fn count_steps(&self, action: &str) -> usize {
         let steps = self.poll.chair.get(&format!("{}/steps?limit=200", self.poll.path)).ok(200);
@@ -44,12 +34,10 @@ fn resume_after_days(server: &Server, detached: DetachedPoll, days: u32) -> Resu
 /// The poll is ready to open, but the service is down until a day after the scheduled start.
 fn a_poll_opens_once_after_downtime_over_its_start(postgres: Option<Database>) {
     let mut server = Server::spawn(postgres);
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items = agenda();
     let (community, poll, path, login, waited) = {
         let poll = Announced::asking(&server, &roll(3), &items);
-        let made = json!({ "made_by": "service", "because": "业主同意由系统制作" });
-        poll.chair.post(&format!("{}/voters", poll.path), &made).ok(201);
+        poll.create_voters("业主同意由系统制作");
         make_key(&server, &poll);
         poll.prepare_with(&json!({}));
         assert_eq!(poll.state(), "announced");
@@ -94,16 +82,13 @@ fn a_poll_is_extended_and_closed_once_despite_downtime_at_each_deadline(
     postgres: Option<Database>,
 ) {
     let mut server = Server::spawn(postgres);
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items = agenda();
     let detached = {
         let poll = Announced::asking(&server, &roll(6), &items);
         let until = json!({ "extend_until": later(poll.waited, 41) });
         let open = Open::with_plan(&server, poll, &until);
         let teller = open.poll.appoints("teller");
-        for voter in 0..3 {
-            open.votes(&teller, voter, 0, 1);
-        }
+        open.vote_in_favour(&teller, 3);
 
         // Voting ends in 10 days and can be extended by up to 10 more.
         let until = |days: u32| json!({ "until": later(open.poll.waited, days) });

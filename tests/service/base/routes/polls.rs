@@ -2,8 +2,10 @@
 
 use serde_json::{Value, json};
 
-use super::Who::{Anybody, Roles};
-use super::{ROLES, RouteCase};
+use super::table::Who::{Anybody, Roles};
+use super::table::{RouteCase, none};
+use super::world::ROLES;
+use crate::builders::drafts::create_draft;
 use crate::support::server::{Person, Server};
 
 /// Polls in every state that the routes need. Each transition gets its own poll.
@@ -53,12 +55,7 @@ impl Polls {
         let polls: Vec<String> = (0..=9)
             .map(|place| {
                 let item = if place == PUBLISHED { election() } else { matter() };
-                let made = chair
-                    .post(
-                        &format!("{community}/polls"),
-                        &json!({ "title": "业主大会", "items": [item] }),
-                    )
-                    .ok(201);
+                let made = create_draft(chair, community, &[item]);
                 let id = made["id"].as_str().unwrap().to_owned();
                 if place >= PUBLISHED {
                     let path = format!("{community}/polls/{id}/publish-roll");
@@ -108,10 +105,6 @@ fn objection() -> Value {
         "contact": "13904317788",
         "text": "我家的面积不对"
     })
-}
-
-fn none(_: &super::World<'_>) -> Value {
-    Value::Null
 }
 
 const CHAIR: &[&str] = &["chair"];

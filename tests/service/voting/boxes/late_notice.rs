@@ -3,10 +3,9 @@
 use serde_json::{Value, json};
 
 use super::{BOX, Team, Who, find_line};
+use crate::builders::{Announced, DAY, find_task, read_list};
 use crate::stories;
 use crate::support::server::Server;
-use crate::upkeep::tasks::{find_task, read_list};
-use crate::voting::opening::{Announced, DAY};
 
 const REASON: &str = "公告的照片传晚了";
 

@@ -16,15 +16,16 @@ use yepiao::election::log::opening::Opening;
 use yepiao::election::parameters::Election;
 use yepiao::election::record::RecordStage;
 
-use super::disclosure::{assert_contains, assert_disclosed, verify_record, weight};
-use crate::support::identity_check::write_roll;
+use crate::builders::disclosure::weight;
+use crate::builders::drafts::time;
+use crate::builders::identity_checks::write_roll;
+use crate::builders::papers::tally;
+use crate::builders::{
+    Announced, DAY, Open, assert_disclosed, make_key, publish_paper_poll, rfc3339, verify_record,
+};
+use crate::support::assertions::assert_contains;
 use crate::support::pictures::PAPER;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
-use crate::upkeep::laptop::publish_paper_poll;
-use crate::voting::casting::world::Open;
-use crate::voting::opening::{Announced, DAY, later, make_key};
-use crate::voting::paper::tally;
-use crate::voting::polls::{rfc3339, time};
 
 const BOX: &str = "北门";
 
@@ -84,11 +85,9 @@ impl<'s> Team<'s> {
     ) -> Self {
         poll.wait(server, 13 * DAY);
         let tellers = [0, 1].map(|_| poll.appoints("teller"));
-        let dates = json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) });
-        let end = time(poll.step("announce", &dates)["meeting"]["closes"].as_str().unwrap());
+        let end = time(poll.announce()["meeting"]["closes"].as_str().unwrap());
 
-        let voters = json!({ "made_by": "service", "because": "没有制作方" });
-        poll.chair.post(&format!("{}/voters", poll.path), &voters).ok(201);
+        poll.create_voters("没有制作方");
         let trustees = make_key(server, &poll);
         prepare(&mut poll);
         let tellers = tellers.map(|teller| server.sign_in(&teller.login, PASSWORD));

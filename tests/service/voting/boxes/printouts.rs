@@ -2,13 +2,14 @@
 
 use serde_json::json;
 
-use super::{BOX, Team, Who, assert_contains};
+use super::{BOX, Team, Who};
+use crate::builders::identity_checks::write_roll;
+use crate::builders::notices::{begun, seen};
+use crate::builders::{BOARDS, DAY, later, publish_paper_poll};
 use crate::stories;
-use crate::support::identity_check::write_roll;
+use crate::support::assertions::assert_contains;
 use crate::support::server::Server;
-use crate::upkeep::laptop::publish_paper_poll;
-use crate::voting::notices::{begun, encoded, seen};
-use crate::voting::opening::{BOARDS, DAY, later};
+use crate::support::values::escaped;
 
 fn notices_about_voting_name_every_box(server: &Server) {
     let issue = json!({ "box_names": [BOX, "南门岗亭"], "handed": true });
@@ -41,10 +42,8 @@ fn a_ballot_names_both_flats_of_its_owner(server: &Server) {
     poll.wait(server, 13 * DAY);
     let teller = poll.appoints("teller");
 
-    let dates = json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) });
-    poll.step("announce", &dates);
-    let voters = json!({ "made_by": "service", "because": "没有制作方" });
-    poll.chair.post(&format!("{}/voters", poll.path), &voters).ok(201);
+    poll.announce();
+    poll.create_voters("没有制作方");
 
     let papers = format!("{}/papers", poll.path);
     let building = json!({ "building": "1" });
@@ -62,7 +61,7 @@ fn dropping_a_board_after_voting_began_does_not_hide_its_missing_notice(server: 
     let mut team = Team::announce_with(server, 3, issue, |poll| {
         notice = poll.notice().0;
         for place in &BOARDS[1..] {
-            seen(&poll.chair, &notice, &format!("place={}&seen=hangs", encoded(place))).ok(201);
+            seen(&poll.chair, &notice, &format!("place={}&seen=hangs", escaped(place))).ok(201);
         }
         poll.chair.post(&format!("{}/opening", poll.path), &json!({})).ok(201)
     });

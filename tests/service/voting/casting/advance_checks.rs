@@ -2,17 +2,16 @@
 
 use serde_json::{Value, json};
 
-use super::world::{Open, alter, number};
-use crate::governance::issues::leak;
+use crate::builders::identity_checks::{FIRST_OWNERS_PHONE, announce, owner, write_roll};
+use crate::builders::nominations::{form, unit};
+use crate::builders::notices::begun;
+use crate::builders::rolls::number;
+use crate::builders::{Announced, Browser, DAY, Election, Open, leak};
 use crate::stories;
-use crate::support::election::{Election, form, unit};
-use crate::support::identity_check::{FIRST_OWNERS_PHONE, announce, owner, write_roll};
-use crate::support::owner::Browser;
+use crate::support::database::alter;
 use crate::support::queries;
 use crate::support::server::{Answer, PASSWORD, Server};
 use crate::support::wait::wait_for;
-use crate::voting::notices::begun;
-use crate::voting::opening::{Announced, DAY};
 
 fn open_home(phone: &Browser<'_>, pass: &str) -> Answer {
     phone.request("GET", "home").header("Yepiao-Secret", pass).send()
@@ -65,9 +64,7 @@ fn an_owner_without_a_phone_number_can_vote_unaided_after_one_id_check(server: &
     assert_eq!(token["level"], "witness");
     open.cast(token["access_token"].as_str().unwrap(), &open.ballot(voter, 0, 1), None).ok(201);
 
-    open.ends(None);
-    open.opens();
-    open.step("publish-result").ok(200);
+    open.count_and_publish();
     let record = server.get(&open.path("record")).bytes;
     let mut archive = zip::ZipArchive::new(std::io::Cursor::new(record)).unwrap();
     let annex = std::io::read_to_string(archive.by_name("ballots.jsonl").unwrap()).unwrap();

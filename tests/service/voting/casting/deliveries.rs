@@ -1,16 +1,11 @@
 //! Tests of slip delivery records. Staff who deliver a slip cannot confirm that voter's identity.
 
-use serde_json::{Value, json};
+use serde_json::json;
 
-use super::organiser::find_voter_by_room;
-use super::world::{Open, Voter};
+use crate::builders::deliveries::{assign_buildings, deliveries_path, delivery_row};
+use crate::builders::{Open, Voter, find_voter_by_room};
 use crate::stories;
 use crate::support::server::{Answer, Person, Server};
-
-/// The path of a poll's deliveries.
-fn deliveries_path(open: &Open<'_>, rest: &str) -> String {
-    format!("{}/slips/deliveries{rest}", open.poll.path)
-}
 
 fn record_delivery(open: &Open<'_>, staff: &Person<'_>, voter: &Voter, how: &str) -> Answer {
     staff.post(&deliveries_path(open, ""), &json!({ "serial": voter.serial, "how": how }))
@@ -18,7 +13,7 @@ fn record_delivery(open: &Open<'_>, staff: &Person<'_>, voter: &Voter, how: &str
 
 #[track_caller]
 fn delivery_id(recorded: &Answer) -> String {
-    recorded.ok(201)["id"].as_str().unwrap().to_owned()
+    recorded.created()
 }
 
 fn retract_delivery(open: &Open<'_>, staff: &Person<'_>, delivery: &str) -> Answer {
@@ -26,29 +21,6 @@ fn retract_delivery(open: &Open<'_>, staff: &Person<'_>, delivery: &str) -> Answ
         &deliveries_path(open, &format!("/{delivery}/take-back")),
         &json!({ "because": "other_slip" }),
     )
-}
-
-/// Assigns buildings to a canvasser who has none yet.
-#[track_caller]
-pub(super) fn assign_buildings(open: &Open<'_>, canvasser: &Person<'_>, buildings: &Value) {
-    let path = format!(
-        "/api/v1/communities/{}/staff/{}/roles/canvasser/buildings",
-        open.poll.community, canvasser.id
-    );
-    open.poll.chair.put(&path, "\"1\"", &json!({ "buildings": buildings })).ok(200);
-}
-
-/// The row of a voter in the list of slips.
-#[track_caller]
-pub(super) fn delivery_row(open: &Open<'_>, voter: &Voter) -> Value {
-    let list = open.poll.chair.get(&deliveries_path(open, "/list")).ok(200);
-    list["items"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .find(|row| row["number"] == voter.number)
-        .unwrap()
-        .clone()
 }
 
 fn staff_who_delivered_a_slip_cannot_confirm_its_voter(server: &Server) {
@@ -105,11 +77,7 @@ fn staff_who_delivered_a_slip_cannot_confirm_its_voter(server: &Server) {
     let other = &open.voters[1];
     open.attest(&first, other, &open.page(other).pairing).ok(204);
 
-    let audit = open
-        .poll
-        .chair
-        .get(&format!("/api/v1/communities/{}/audit?limit=200", open.poll.community))
-        .text;
+    let audit = open.poll.read_audit().text;
     assert!(
         audit.contains("slips.delivered")
             && audit.contains("slips.delivery_taken_back")

@@ -6,15 +6,16 @@ use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 
-use super::rate::for_each_parallel;
-use super::size::{env_numbers, large_roll, paths};
-use super::world::Open;
-use crate::accounts::offices::{Office, supervise};
+use crate::builders::offices::Office;
+use crate::builders::papers::{tally, weight};
+use crate::builders::{
+    Announced, DAY, Desk, Open, Voter, agenda, large_roll, later, make_key, supervise,
+};
 use crate::support::cluster::Database;
+use crate::support::document::paths;
+use crate::support::load::{env_numbers, for_each_parallel};
 use crate::support::pictures::PAPER;
 use crate::support::server::{Answer, PASSWORD, Server};
-use crate::voting::opening::{Announced, DAY, later, make_key};
-use crate::voting::paper::{Desk, tally, weight};
 
 /// The service's limit, 200 MB, in MiB.
 const MEMORY_LIMIT_MIB: u64 = 190;
@@ -139,15 +140,8 @@ fn open_poll<'s>(meter: &Meter<'s>, flats: u32) -> (Open<'s>, String) {
         .unwrap()
         .to_owned();
 
-    let polls = format!("/api/v1/communities/{community}/polls");
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
-    let poll = chair.post(&polls, &json!({ "title": "业主大会", "items": items })).ok(201)["id"]
-        .as_str()
-        .unwrap()
-        .to_owned();
-    let path = format!("{polls}/{poll}");
-    let mut poll = Announced { chair, community, poll, path, waited: 0 };
+    let body = json!({ "title": "业主大会", "items": agenda() });
+    let mut poll = Announced::draft(chair, community, &body);
     meter.measure("publish the roll", || {
         poll.step("publish-roll", &json!({ "roll_version": version }))
     });
@@ -181,7 +175,7 @@ fn open_poll<'s>(meter: &Meter<'s>, flats: u32) -> (Open<'s>, String) {
 
 /// Has a tenth of the voters vote on paper, and returns the tellers' tally.
 fn vote_on_paper(meter: &Meter<'_>, desk: &Desk<'_>) -> Value {
-    let issue = |batch: &[super::world::Voter]| {
+    let issue = |batch: &[Voter]| {
         desk.does(0, "", &json!({ "count": batch.len() })).ok(201);
         let voters: Vec<Value> =
             batch.iter().map(|voter| json!({ "number": voter.number })).collect();

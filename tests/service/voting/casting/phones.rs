@@ -2,14 +2,16 @@
 
 use serde_json::{Value, json};
 
-use super::organiser::find_voter_by_room;
-use super::remote::{PHONE, advance_to_noon, count_rows, next_message, received_messages};
-use super::world::{Open, Voter, alter, is_told_of, roll};
+use crate::builders::nominations::codes;
+use crate::builders::sms_slips::{PHONE, next_message};
+use crate::builders::{
+    Announced, Desk, Open, Voter, advance_to_noon, agenda, find_voter_by_room, is_told_of,
+    next_code, received_messages, roll,
+};
 use crate::stories;
-use crate::support::election::{codes, next_code};
+use crate::support::database::{alter, count_rows};
 use crate::support::server::{Answer, Person, Server};
 use crate::support::wait::wait_for;
-use crate::voting::opening::Announced;
 
 /// Opens a poll with six owners, after replacing each given phone number on the roll.
 fn with_phones<'s>(server: &'s Server, phones: &[(&str, &str)]) -> Open<'s> {
@@ -18,8 +20,7 @@ fn with_phones<'s>(server: &'s Server, phones: &[(&str, &str)]) -> Open<'s> {
         assert!(file.contains(before), "{before}");
         file = file.replace(before, after);
     }
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items = agenda();
     let mut open = Open::of(server, Announced::ruled(server, &file, &items, &[]));
     open.poll.chair = advance_to_noon(server, &open.poll.chair);
     open
@@ -69,7 +70,7 @@ fn a_landline_does_not_block_notifications_to_mobile_numbers(server: &Server) {
 
     let tellers = [teller, open.poll.appoints("teller")];
     let voter = open.voters.iter().position(|own| own.number == landline.number).unwrap();
-    let desk = crate::voting::paper::Desk { server, open, tellers };
+    let desk = Desk { server, open, tellers };
     for teller in &desk.tellers {
         desk.appoint(teller, "teller").ok(204);
     }

@@ -4,94 +4,19 @@
 use serde_json::{Value, json};
 use yepiao::api::Rates;
 
-use super::organiser::{find_voter_by_room, register_staff_phone};
-use super::world::{ORIGIN, Open, Page, Voter, last_four, roll};
-use crate::base::privacy::{assert_not_leaked, has_code};
-use crate::owners::claims::{of, submit};
+use crate::builders::claims::{of, register_staff_phone, submit};
+use crate::builders::nominations::codes;
+use crate::builders::sms_slips::{
+    PHONE, asks, count_stored_secrets, next_serial, obtain_code, release_credential,
+    start_released_session,
+};
+use crate::builders::{
+    Announced, Open, Voter, advance_to_noon, agenda, create_community, find_voter_by_room,
+    last_four, received_messages, roll, send_sms_slip,
+};
 use crate::stories;
-use crate::support::election::{codes, next_code};
+use crate::support::assertions::{assert_not_leaked, has_code};
 use crate::support::server::{Answer, PASSWORD, Person, Server};
-use crate::support::sqlite::connect_sqlite;
-use crate::support::wait::wait_for_some;
-use crate::voting::opening::Announced;
-
-/// The phone number of the owner of 1-1-101 on the frozen roll.
-pub(super) const PHONE: &str = "13804310000";
-
-/// Advances to noon, because slips are not sent at night, and signs the chair in again.
-pub(crate) fn advance_to_noon<'s>(server: &'s Server, chair: &Person<'s>) -> Person<'s> {
-    server.wait_until(12);
-    server.sign_in(&chair.login, PASSWORD)
-}
-
-pub(crate) fn send_sms_slip(chair: &Person<'_>, poll: &str, number: i64) -> Answer {
-    chair.request("POST", &format!("{poll}/voters/{number}/slip/send")).send()
-}
-
-/// Returns the texts sent to a phone with the given template, oldest first.
-pub(crate) fn received_messages(server: &Server, phone: &str, template: &str) -> Vec<String> {
-    let outbox = server.get("/api/test-outbox").ok(200);
-    let to = outbox
-        .as_array()
-        .unwrap()
-        .iter()
-        .filter(|message| message["phone"] == phone && message["template"] == template);
-    to.map(|message| message["text"].as_str().unwrap().to_owned()).collect()
-}
-
-/// Waits for the next message to [`PHONE`], skipping the first `before`.
-#[track_caller]
-pub(super) fn next_message(server: &Server, template: &str, before: usize) -> String {
-    wait_for_some(template, || received_messages(server, PHONE, template).get(before).cloned())
-}
-
-/// Returns the serial of the next SMS slip, skipping the first `before`.
-#[track_caller]
-pub(super) fn next_serial(server: &Server, before: usize) -> String {
-    extract_serial(&next_message(server, "slip_sent", before))
-}
-
-/// Extracts the serial from an SMS slip, asserting that its URL contains no secret.
-#[track_caller]
-pub(crate) fn extract_serial(text: &str) -> String {
-    assert!(text.contains(" vote.example.cn/r ") && !text.contains('#'), "{text}");
-    text.split_once("编号是 ").unwrap().1.split_once('。').unwrap().0.to_owned()
-}
-
-pub(crate) fn asks(server: &Server, serial: &str) -> Answer {
-    server.post("/api/v1/public/sent-slips/code", &json!({ "serial": serial }))
-}
-
-pub(crate) fn release_credential(
-    server: &Server,
-    serial: &str,
-    challenge: &str,
-    code: &str,
-    last_four: &str,
-) -> Answer {
-    let body =
-        json!({ "serial": serial, "challenge": challenge, "code": code, "last_four": last_four });
-    server.post("/api/v1/public/sent-slips/release", &body)
-}
-
-/// Requests a code and returns the challenge and the code received.
-#[track_caller]
-pub(super) fn obtain_code(server: &Server, serial: &str) -> (String, String) {
-    let before = codes(server, PHONE).len();
-    let sent = asks(server, serial).ok(201);
-    assert_eq!(sent["phone"], "138****0000");
-    (sent["challenge"].as_str().unwrap().to_owned(), next_code(server, PHONE, before))
-}
-
-/// Starts a voting session with a release token.
-pub(crate) fn start_released_session(open: &Open<'_>, voter: &Voter, release: &Value) -> Page {
-    let nonce = open.nonce();
-    let body = json!({ "credential": voter.credential.to_string(), "serial": voter.serial, "nonce": nonce,
-        "proof": open.proof(voter, &nonce, ORIGIN), "release": release });
-    let begun = open.server.post(&open.path("cast-sessions"), &body).ok(201);
-    let text = |name: &str| begun[name].as_str().unwrap().to_owned();
-    Page { session: text("session"), pairing: text("pairing") }
-}
 
 /// Changes the last character, keeping the format valid.
 fn with_typo(typed: &str) -> String {
@@ -109,35 +34,10 @@ fn normalized_error(answer: &Answer) -> (u16, Vec<(String, String)>, Value) {
     (answer.status, headers.filter(|(name, _)| fixed(name)).collect(), problem)
 }
 
-/// Counts rows directly in the database.
-pub(super) fn count_rows(server: &Server, rows: &str) -> i64 {
-    use diesel::{Connection as _, QueryableByName, RunQueryDsl as _};
-    #[derive(QueryableByName)]
-    struct Count {
-        #[diesel(sql_type = diesel::sql_types::BigInt)]
-        count: i64,
-    }
-    let asked = diesel::sql_query(format!("SELECT count(*) AS count FROM {rows}"));
-    let found: Count = match server.database().strip_prefix("sqlite:") {
-        Some(path) => asked.get_result(&mut connect_sqlite(path)).unwrap(),
-        None => asked
-            .get_result(&mut diesel::PgConnection::establish(server.database()).unwrap())
-            .unwrap(),
-    };
-    found.count
-}
-
-/// Counts the voters whose private credential or phone number is still stored.
-pub(super) fn count_stored_secrets(server: &Server) -> i64 {
-    count_rows(server, "poll_voters WHERE credential IS NOT NULL OR phone IS NOT NULL")
-}
-
 /// Creates a roll with two owners who have no ID number, one imported and one registered. Returns
 /// the chair, the community and the roll version.
 fn roll_without_numbers(server: &Server) -> (Person<'_>, String, String) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(server);
     let file = format!("{}2,1,201,90.00,业主丙,,13804310008\n", roll(2));
     let import = chair.upload_roll(&community, file.as_bytes());
     let act = |path: &str, etag: &str, body: &Value| {
@@ -315,8 +215,7 @@ fn an_sms_slip_goes_only_to_the_number_on_the_frozen_roll(server: &Server) {
 
 fn an_owner_whose_id_number_is_not_on_the_roll_gets_the_slip_on_paper(server: &Server) {
     let (chair, community, version) = roll_without_numbers(server);
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items = agenda();
     let open = Open::of(server, Announced::of(server, chair, community, &version, 0, &items, &[]));
     let with = find_voter_by_room(&open, "1-1-101");
     let without = [
@@ -445,13 +344,11 @@ fn a_credential_release_token_expires_after_ten_minutes_or_when_its_slip_is_repl
 }
 
 fn credentials_are_not_released_before_opening_or_after_cancellation(server: &Server) {
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items = agenda();
     let mut poll = Announced::asking(server, &roll(2), &items);
     send_sms_slip(&poll.chair, &poll.path, 1).problem(409, "voters_not_frozen");
 
-    let made = json!({ "made_by": "service", "because": "业主同意由系统制作" });
-    poll.chair.post(&format!("{}/voters", poll.path), &made).ok(201);
+    poll.create_voters("业主同意由系统制作");
     poll.chair = advance_to_noon(server, &poll.chair);
     send_sms_slip(&poll.chair, &poll.path, 1).ok(202);
     let serial = next_serial(server, 0);
@@ -484,8 +381,7 @@ fn an_sms_slip_is_rejected_after_voting_ends(server: &Server) {
 }
 
 fn sms_slips_are_unavailable_with_an_external_credential_authority(server: &Server) {
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items = agenda();
     let poll = Announced::asking(server, &roll(2), &items);
     poll.chair.post(&format!("{}/voters", poll.path), &json!({ "made_by": "authority" })).ok(201);
     let refused = send_sms_slip(&poll.chair, &poll.path, 1).problem(409, "sent_by_authority");

@@ -2,15 +2,14 @@
 
 use serde_json::{Value, json};
 
-use super::deliveries::assign_buildings;
-use super::organiser::find_voter_by_room;
-use super::remote::{PHONE, advance_to_noon, send_sms_slip};
-use super::world::{Open, is_told_of, roll};
+use crate::builders::deliveries::assign_buildings;
+use crate::builders::sms_slips::PHONE;
+use crate::builders::{
+    Announced, Browser, DAY, Open, advance_to_noon, agenda, find_task, find_voter_by_room,
+    is_told_of, roll, send_sms_slip,
+};
 use crate::stories;
-use crate::support::owner::Browser;
 use crate::support::server::{Answer, Person, Server};
-use crate::upkeep::tasks::find_task;
-use crate::voting::opening::{Announced, DAY};
 
 /// A phone number that is not on the roll.
 const NEW_PHONE: &str = "13900002468";
@@ -264,10 +263,7 @@ fn an_absent_owners_callback_number_is_retained_until_the_poll_ends(server: &Ser
         json!([{ "way": "post", "phone": NEW_PHONE }, { "way": "proxy", "phone": "+14155550100" }]);
     assert_eq!(act_on_request(&open, &pending, "look").ok(200)["callbacks"], callbacks);
 
-    let log = open
-        .poll
-        .chair
-        .get(&format!("/api/v1/communities/{}/audit?limit=200", open.poll.community));
+    let log = open.poll.read_audit();
     assert!(log.text.contains("looked.callbacks") && !log.text.contains(NEW_PHONE));
     for last in 0..3 {
         ask(&open, "post", Some(&format!("1390000000{last}"))).ok(201);
@@ -289,8 +285,7 @@ fn an_absent_owners_callback_number_is_retained_until_the_poll_ends(server: &Ser
 }
 
 fn only_request_methods_that_the_poll_allows_are_offered(server: &Server) {
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items = agenda();
     let poll = Announced::asking(server, &roll(2), &items);
     let read_offer = || {
         let public = server.get(&format!("/api/v1/public/polls/{}", poll.poll)).ok(200);

@@ -3,11 +3,10 @@
 use serde_json::{Value, json};
 use yepiao::api::Rates;
 
-use super::world::{Open, number, roll};
+use crate::builders::rolls::number;
+use crate::builders::{Announced, Desk, Open, agenda, roll};
 use crate::stories;
 use crate::support::server::{Answer, Person, Server, secret};
-use crate::voting::opening::Announced;
-use crate::voting::paper::Desk;
 
 fn request_by_address(open: &Open<'_>, building: &str, room: &str, wants: &str) -> Answer {
     open.server.post(
@@ -120,11 +119,7 @@ fn a_slip_request_reaches_staff_once_and_does_not_void_the_slip(server: &Server)
     done(&own[0]).ok(204);
     assert_eq!(pending_requests(&open.poll), ["1-101 paper", "2-101 slip"]);
 
-    let log = open
-        .poll
-        .chair
-        .get(&format!("/api/v1/communities/{}/audit?limit=200", open.poll.community))
-        .ok(200);
+    let log = open.poll.read_audit().ok(200);
     assert_eq!(
         log["items"]
             .as_array()
@@ -187,8 +182,7 @@ fn requests_by_address_do_not_reveal_who_has_voted(server: &Server) {
 
 fn an_owner_can_request_a_slip_for_any_of_their_flats_once_slips_exist(server: &Server) {
     let file = format!("{}3,1,301,50.00,业主甲,{},\n", roll(2), number(0));
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items = agenda();
     let poll = Announced::asking(server, &file, &items);
     let ask = |building: &str, room: &str| {
         let body = json!({ "building": building, "stair": "1", "room": room, "wants": "slip" });
@@ -196,12 +190,7 @@ fn an_owner_can_request_a_slip_for_any_of_their_flats_once_slips_exist(server: &
     };
 
     ask("3", "301").problem(409, "requests_closed");
-    poll.chair
-        .post(
-            &format!("{}/voters", poll.path),
-            &json!({ "made_by": "service", "because": "业主同意由系统制作" }),
-        )
-        .ok(201);
+    poll.create_voters("业主同意由系统制作");
     ask("3", "301").ok(204);
     ask("1", "101").ok(204);
     assert_eq!(pending_requests(&poll), ["1-101 slip"]);

@@ -2,12 +2,9 @@
 
 use serde_json::{Value, json};
 
-use super::organiser::find_voter_by_room;
-use super::remote::PHONE;
-use super::world::{ORIGIN, Open, Page, Voter};
-use crate::governance::petitions::with_code;
+use crate::builders::sms_slips::PHONE;
+use crate::builders::{Browser, ORIGIN, Open, Page, Voter, find_voter_by_room, with_code};
 use crate::stories;
-use crate::support::owner::Browser;
 use crate::support::server::{Answer, Server, secret};
 
 fn begin_session_with(
@@ -81,11 +78,7 @@ fn a_session_needs_the_credential_the_serial_and_a_witness(server: &Server) {
     // Another voter's proof cannot renew the token.
     open.renew(other, &page).problem(401, "cast_session_ended");
 
-    let audit = open
-        .poll
-        .chair
-        .get(&format!("/api/v1/communities/{}/audit?limit=200", open.poll.community))
-        .text;
+    let audit = open.poll.read_audit().text;
     assert!(audit.contains("voting.voter_attested") && !audit.contains(&voter.serial));
 
     // After five wrong pairing codes, even the correct one is rejected.
@@ -271,11 +264,7 @@ fn a_voided_slip_blocks_voting_until_it_is_replaced(server: &Server) {
     )
     .ok(201);
 
-    let audit = open
-        .poll
-        .chair
-        .get(&format!("/api/v1/communities/{}/audit?limit=200", open.poll.community))
-        .text;
+    let audit = open.poll.read_audit().text;
     assert!(audit.contains("slips.voided"));
 }
 

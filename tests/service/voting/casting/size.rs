@@ -6,55 +6,15 @@ use std::time::{Duration, Instant};
 
 use diesel::connection::SimpleConnection as _;
 use diesel::{Connection as _, SqliteConnection};
-use serde_json::{Value, json};
+use serde_json::json;
 
-use super::world::{Open, name, number, phone};
+use crate::builders::{Announced, Community, DAY, Open, agenda, create_community, large_roll};
+use crate::support::document::paths;
+use crate::support::load::env_numbers;
 use crate::support::server::{PASSWORD, Person, Server};
-use crate::voting::opening::{Announced, later};
 
-const DAY: u32 = 24 * 3600;
 /// The number of requests over which CPU time is averaged.
 const SAMPLES: u32 = 20;
-
-/// Builds a roll with 60 flats per stairwell and 4 stairwells per building. Every fifth flat has
-/// the same owner as the previous one.
-pub(crate) fn large_roll(flats: u32) -> String {
-    let mut file = String::from("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n");
-    for flat in 0..flats {
-        let owner = flat - flat / 5 - u32::from(flat % 5 == 4);
-        let building = 1 + flat / 240;
-        let stair = 1 + flat / 60 % 4;
-        let room = 100 * (1 + flat % 60 / 2) + 1 + flat % 2;
-        let name = name(owner);
-        let number = number(owner);
-        let phone = phone(owner);
-        file.push_str(&format!(
-            "{building},{stair},{room},{}.00,业主{name},{number},{phone}\n",
-            80 + flat % 100
-        ));
-    }
-    file
-}
-
-/// Returns the API's GET paths with the given prefix, optionally only those that take `parameter`.
-pub(super) fn paths(prefix: &str, parameter: Option<&str>) -> Vec<String> {
-    let document: Value = serde_norway::from_str(include_str!("../../../../openapi.yaml")).unwrap();
-    let fits = |(path, item): &(&String, &Value)| {
-        let named = |name: &str| {
-            item["get"]["parameters"]
-                .as_array()
-                .is_some_and(|all| all.iter().any(|one| one["name"] == name))
-        };
-        path.starts_with(prefix) && !item["get"].is_null() && parameter.is_none_or(named)
-    };
-    document["paths"]
-        .as_object()
-        .unwrap()
-        .iter()
-        .filter(fits)
-        .map(|(path, _)| path.clone())
-        .collect()
-}
 
 /// The cost of each request, by community size.
 #[derive(Default)]
@@ -122,14 +82,6 @@ impl Costs {
     }
 }
 
-/// Reads comma-separated numbers from an environment variable, with a default.
-pub(super) fn env_numbers(variable: &str, otherwise: &[u32]) -> Vec<u32> {
-    let read = |text: String| {
-        text.split(',').map(|number| number.parse().expect("numbers with commas")).collect()
-    };
-    std::env::var(variable).map_or(otherwise.to_vec(), read)
-}
-
 /// Marks two thirds of the voters as having voted, without casting ballots.
 fn simulate_turnout(server: &Server, poll: &str) {
     let path = server.database().strip_prefix("sqlite:").expect("SQLite");
@@ -145,33 +97,18 @@ fn simulate_turnout(server: &Server, poll: &str) {
 /// Measures a poll at each stage from the published roll to the published result.
 fn measure_poll(costs: &mut Costs, flats: u32) {
     let server = Server::spawn_with(None, &["--log", "warn"]);
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
+    let (community, chair) = create_community(&server);
     let begun = Instant::now();
-    let version = chair.import_roll(&community, large_roll(flats).as_bytes())["id"]
-        .as_str()
-        .unwrap()
-        .to_owned();
+    let version = chair.import_version(&community, &large_roll(flats));
     eprintln!("{flats} flats: on the roll after {:.1?}", begun.elapsed());
 
-    let polls = format!("/api/v1/communities/{community}/polls");
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
-    let poll = chair.post(&polls, &json!({ "title": "业主大会", "items": items })).ok(201)["id"]
-        .as_str()
-        .unwrap()
-        .to_owned();
-    let path = format!("{polls}/{poll}");
-    let mut poll = Announced { chair, community, poll, path, waited: 0 };
+    let body = json!({ "title": "业主大会", "items": agenda() });
+    let mut poll = Announced::draft(chair, community, &body);
     poll.step("publish-roll", &json!({ "roll_version": version }));
     costs.measure_all(&server, "roll published", &poll.poll);
 
     poll.wait(&server, 13 * DAY);
-    poll.step(
-        "announce",
-        &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }),
-    );
+    poll.announce();
     let mut open = Open::of(&server, poll);
     let teller = open.poll.appoints("teller");
     open.votes(&teller, 0, 0, 1);
@@ -187,9 +124,7 @@ fn measure_poll(costs: &mut Costs, flats: u32) {
     );
     SqliteConnection::establish(&path).unwrap().batch_execute(&only).unwrap();
 
-    open.ends(None);
-    open.opens();
-    open.step("publish-result").ok(200);
+    open.count_and_publish();
     simulate_turnout(&server, &id);
     costs.measure_all(&server, "result published", &id);
     eprintln!("{flats} flats: done after {:.1?}", begun.elapsed());
@@ -251,8 +186,7 @@ fn staff_console_lists_load_quickly() {
         "/api/v1/communities/{community}/roll/versions"
     )).ok(200)["items"][0]["id"].clone();
     let version = version.as_str().unwrap().to_owned();
-    let items =
-        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items = agenda();
     let open =
         Open::of(&server, Announced::of(&server, chair, community, &version, 0, &items, &[]));
     let chair = server.sign_in(&open.poll.chair.login, PASSWORD);
@@ -302,9 +236,7 @@ fn measures_write_latency_during_a_roll_import() {
         [("SQLite", None), ("PostgreSQL", Some(crate::support::cluster::Database::durable()))]
     {
         let server = Server::spawn_with(database, &["--log", "warn"]);
-        let operator = server.operator();
-        let community = operator.create_community("湖光小区");
-        let chair = operator.add_staff(&community, "chair");
+        let Community { operator, chair, id: community, .. } = Community::new(&server);
         let file = large_roll(env_numbers("FLATS", &[60_000])[0]);
 
         let begun = Instant::now();

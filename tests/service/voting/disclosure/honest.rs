@@ -6,16 +6,17 @@ use serde_json::{Value, json};
 use yepiao::election::log::opening::Opening;
 use yepiao::election::parameters::Election;
 
-use super::committee::{OWNERS, phone, publish_candidates};
-use super::desk::Desk;
-use super::periods::publish_poll;
-use super::{assert_contains, read_disclosure, read_sheet, verify_record};
+use crate::builders::committee_elections::{OWNERS, phone, publish_candidates};
+use crate::builders::drafts::time;
+use crate::builders::nominations::id_number;
+use crate::builders::polls::publish_poll;
+use crate::builders::tellers::Desk;
+use crate::builders::{
+    Announced, DAY, Open, make_key, read_disclosure, read_sheet, rfc3339, verify_record,
+};
 use crate::stories;
-use crate::support::election::id_number;
+use crate::support::assertions::assert_contains;
 use crate::support::server::{PASSWORD, Person, Server, program};
-use crate::voting::casting::world::Open;
-use crate::voting::opening::{Announced, DAY, later, make_key};
-use crate::voting::polls::{rfc3339, time};
 
 const BOX: &str = "北门";
 const FLATS: usize = 25;
@@ -40,15 +41,13 @@ impl<'s> Meeting<'s> {
     fn open(server: &'s Server, mut poll: Announced<'s>) -> Self {
         poll.wait(server, 8 * DAY);
         let logins = [0, 1].map(|_| poll.appoints("teller").login);
-        let dates = json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) });
-        let announced = poll.step("announce", &dates);
+        let announced = poll.announce();
         let end = time(announced["meeting"]["closes"].as_str().unwrap());
         if announced["paper_only"] != true {
             return Self { open: Open::of(server, poll), logins, end };
         }
 
-        let voters = json!({ "made_by": "service", "because": "只用纸质选票" });
-        poll.chair.post(&format!("{}/voters", poll.path), &voters).ok(201);
+        poll.create_voters("只用纸质选票");
         let trustees = make_key(server, &poll);
         poll.prepares();
         // The laptop is switched on an hour after voting begins.

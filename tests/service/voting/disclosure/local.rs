@@ -2,12 +2,10 @@
 
 use serde_json::{Value, json};
 
-use super::desk::Desk;
-use super::read_sheet;
+use crate::builders::notices::begun;
+use crate::builders::tellers::Desk;
+use crate::builders::{Announced, DAY, Open, PollBuilder, make_key, read_sheet};
 use crate::support::server::{PASSWORD, Server, program};
-use crate::voting::casting::world::Open;
-use crate::voting::notices::begun;
-use crate::voting::opening::{Announced, DAY, later, make_key};
 
 pub(super) fn proposal(subject: &str, title: &str) -> Value {
     json!({ "type": "matter", "subject": subject, "title": title, "text": "全文如下。" })
@@ -21,22 +19,7 @@ pub(super) fn publish_in<'s>(
     body: &Value,
     changes: &[Value],
 ) -> Announced<'s> {
-    let operator = server.operator();
-    let community = operator.create_community_with_rules("湖光小区", place);
-    let chair = operator.add_staff(&community, "chair");
-    let version = chair.import_roll(&community, roll.as_bytes());
-
-    let polls = format!("/api/v1/communities/{community}/polls");
-    let id = chair.post(&polls, body).ok(201)["id"].as_str().unwrap().to_owned();
-    let path = format!("{polls}/{id}");
-    if !changes.is_empty() {
-        let etag = chair.get(&path).etag();
-        chair.put(&format!("{path}/rules"), &etag, &json!({ "changes": changes })).ok(200);
-    }
-
-    let poll = Announced { chair, community, path, poll: id, waited: 0 };
-    poll.step("publish-roll", &json!({ "roll_version": version["id"] }));
-    poll
+    PollBuilder::new(server).place(place).roll(roll).body(body).rule_changes(changes).publish_roll()
 }
 
 /// Announces and opens a poll whose tellers were appointed in time, so that its result is clean.
@@ -46,8 +29,7 @@ pub(super) fn open_with_desk<'s>(
 ) -> (Open<'s>, Desk<'s>) {
     poll.wait(server, 16 * DAY);
     let logins = [0, 1].map(|_| poll.appoints("teller").login);
-    let dates = json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) });
-    let is_paper_only = poll.step("announce", &dates)["paper_only"] == true;
+    let is_paper_only = poll.announce()["paper_only"] == true;
 
     let open = if is_paper_only { open_on_paper(server, poll) } else { Open::of(server, poll) };
     let desk = Desk::with_tellers(&open, logins.map(|login| server.sign_in(&login, PASSWORD)));
@@ -55,8 +37,7 @@ pub(super) fn open_with_desk<'s>(
 }
 
 fn open_on_paper<'s>(server: &'s Server, mut poll: Announced<'s>) -> Open<'s> {
-    let voters = json!({ "made_by": "service", "because": "只用纸质选票" });
-    poll.chair.post(&format!("{}/voters", poll.path), &voters).ok(201);
+    poll.create_voters("只用纸质选票");
     let trustees = make_key(server, &poll);
     poll.prepares();
 
@@ -96,7 +77,7 @@ pub(super) fn read_term_warning(open: &Open<'_>) -> Value {
     let public = open.server.get(&format!("/api/v1/public/communities/{community}/terms/current"));
     let warning = public.ok(200)["term"]["election_warning"].clone();
 
-    let term = crate::governance::terms::current(&open.poll.chair, community);
+    let term = crate::builders::terms::current(&open.poll.chair, community);
     assert_eq!(term["election_warning"], warning);
     warning
 }

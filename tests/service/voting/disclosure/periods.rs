@@ -1,35 +1,19 @@
 //! Tests of legal periods that the chair shortened.
 
-use serde_json::{Value, json};
+use serde_json::json;
 
-use super::{assert_contains, assert_disclosed, cast_all, read_disclosure, verify_record};
+use super::cast_all;
+use crate::builders::identity_checks::write_roll;
+use crate::builders::polls::publish_roll;
+use crate::builders::{
+    DAY, Open, assert_disclosed, later, make_key, matter, read_disclosure, verify_record,
+};
 use crate::stories;
-use crate::support::identity_check::write_roll;
+use crate::support::assertions::assert_contains;
 use crate::support::server::Server;
-use crate::voting::casting::world::Open;
-use crate::voting::opening::{Announced, DAY, later, make_key};
-
-/// Creates a poll under the national rules and publishes its roll.
-pub(super) fn publish_roll<'s>(server: &'s Server, roll: &str, item: &Value) -> Announced<'s> {
-    publish_poll(server, roll, &json!({ "title": "业主大会", "items": [item] }))
-}
-
-pub(super) fn publish_poll<'s>(server: &'s Server, roll: &str, body: &Value) -> Announced<'s> {
-    let operator = server.operator();
-    let community = operator.create_community_with_rules("湖光小区", "national");
-    let chair = operator.add_staff(&community, "chair");
-    let version = chair.import_roll(&community, roll.as_bytes());
-
-    let polls = format!("/api/v1/communities/{community}/polls");
-    let created = chair.post(&polls, body).ok(201);
-    let id = created["id"].as_str().unwrap().to_owned();
-    let poll = Announced { chair, community, path: format!("{polls}/{id}"), poll: id, waited: 0 };
-    poll.step("publish-roll", &json!({ "roll_version": version["id"] }));
-    poll
-}
 
 fn the_record_and_the_printouts_state_shortened_periods(server: &Server) {
-    let item = json!({ "type": "matter", "subject": "property_company", "title": "续聘" });
+    let item = matter("续聘");
     let mut poll = publish_roll(server, &write_roll(6), &item);
     poll.wait(server, 2 * DAY);
     let reasons = json!({ "roll": "名册没有变", "notice": "合同快到期", "vote_window": "户数少" });
@@ -41,8 +25,7 @@ fn the_record_and_the_printouts_state_shortened_periods(server: &Server) {
 
     // The notice is posted three and a half days after it appears online.
     poll.wait(server, 3 * DAY + DAY / 2);
-    let credentials = json!({ "made_by": "service", "because": "业主同意由系统制作" });
-    poll.chair.post(&format!("{}/voters", poll.path), &credentials).ok(201);
+    poll.create_voters("业主同意由系统制作");
     let trustees = make_key(server, &poll);
     poll.prepares();
 
@@ -68,7 +51,7 @@ fn the_record_and_the_printouts_state_shortened_periods(server: &Server) {
 
 /// Returns an open poll in which everybody has voted, and the path of its meeting notice.
 fn vote_without_posting(server: &Server) -> (Open<'_>, String) {
-    let item = json!({ "type": "matter", "subject": "property_company", "title": "续聘" });
+    let item = matter("续聘");
     let mut poll = publish_roll(server, &write_roll(3), &item);
     poll.wait(server, 2 * DAY);
     let reasons = json!({ "roll": "名册没有变", "notice": "合同快到期", "vote_window": "户数少" });
@@ -79,8 +62,7 @@ fn vote_without_posting(server: &Server) -> (Open<'_>, String) {
         &json!({ "opens": opens, "closes": closes, "override_reasons": reasons }),
     );
 
-    let credentials = json!({ "made_by": "service", "because": "业主同意由系统制作" });
-    poll.chair.post(&format!("{}/voters", poll.path), &credentials).ok(201);
+    poll.create_voters("业主同意由系统制作");
     let trustees = make_key(server, &poll);
     let (notice, _) = poll.notice();
     poll.chair.post(&format!("{}/opening", poll.path), &json!({})).ok(201);

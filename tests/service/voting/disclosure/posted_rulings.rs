@@ -2,36 +2,21 @@
 
 use serde_json::{Value, json};
 
-use super::periods::publish_roll;
-use super::{assert_contains, cast_all, read_sheet, void_ballot};
+use super::{cast_all, void_ballot};
+use crate::builders::identity_checks::write_roll;
+use crate::builders::notices::{begun, filled};
+use crate::builders::polls::publish_roll;
+use crate::builders::rulings::{add_members, order, revoke, rule};
+use crate::builders::{
+    DAY, Open, freeze_notice, later, matter, read_list, read_sheet, record_posting, request_freeze,
+};
 use crate::stories;
-use crate::support::identity_check::write_roll;
-use crate::support::server::{PASSWORD, Person, Server};
-use crate::upkeep::tasks::{freeze_notice, read_list, record_posting};
-use crate::voting::casting::world::Open;
-use crate::voting::notices::{begun, filled, request_freeze};
-use crate::voting::opening::{Announced, DAY, later};
-use crate::voting::rulings::{order, revoke};
-
-/// The logins and names of the two members who rule.
-const MEMBERS: [(&str, &str); 2] = [("du-qiang", "杜强"), ("dong-lihua", "董丽华")];
-
-pub(super) fn add_members(server: &Server, poll: &Announced<'_>) {
-    for (login, name) in MEMBERS {
-        let secret = poll.chair.invite(&poll.community, "member");
-        let account =
-            json!({ "secret": secret, "login": login, "name": name, "password": PASSWORD });
-        server.post("/api/v1/invitations/accept", &account).ok(201);
-    }
-}
-
-pub(super) fn sign_in_members(server: &Server) -> [Person<'_>; 2] {
-    MEMBERS.map(|(login, _)| server.sign_in(login, PASSWORD))
-}
+use crate::support::assertions::assert_contains;
+use crate::support::server::Server;
 
 /// Posts a result that one voided ballot decided. Returns the poll and the notice's path.
 fn post_doubtful_result(server: &Server) -> (Open<'_>, String) {
-    let item = json!({ "type": "matter", "subject": "property_company", "title": "续聘" });
+    let item = matter("续聘");
     let mut poll = publish_roll(server, &write_roll(4), &item);
     add_members(server, &poll);
 
@@ -42,20 +27,10 @@ fn post_doubtful_result(server: &Server) -> (Open<'_>, String) {
     let mut open = Open::of(server, poll);
     cast_all(&open, &[1, 1, 0, 0]);
     void_ballot(&open, 0);
-    open.ends(None);
-    open.opens();
-
-    open.step("publish-result").ok(200);
+    open.count_and_publish();
     let notice = freeze_notice(&open.poll.chair, &open.poll.path, "result");
     record_posting(&open.poll.chair, &notice);
     (open, notice)
-}
-
-pub(super) fn rule(open: &Open<'_>, proposal: &Value) {
-    let [first, second] = sign_in_members(open.server);
-    let path = format!("{}/rulings", open.poll.path);
-    let number = &first.post(&path, proposal).ok(200)["proposals"][0]["number"];
-    second.request("POST", &format!("{path}/{number}/confirm")).send().ok(200);
 }
 
 fn has_task(open: &Open<'_>, screen: &str) -> bool {

@@ -2,17 +2,17 @@
 
 use serde_json::{Value, json};
 
-use super::committee::{election, publish_candidates, write_owners};
-use super::desk::Desk;
 use super::local::{
     open_with_desk, proposal, publish_in, read_printouts, read_report, read_result,
 };
-use super::{assert_contains, cast_before, void_ballot};
+use super::{cast_before, void_ballot};
+use crate::builders::committee_elections::{election, publish_candidates, write_owners};
+use crate::builders::identity_checks::write_roll;
+use crate::builders::tellers::Desk;
+use crate::builders::{Announced, Open};
 use crate::stories;
-use crate::support::identity_check::write_roll;
+use crate::support::assertions::assert_contains;
 use crate::support::server::Server;
-use crate::voting::casting::world::Open;
-use crate::voting::opening::Announced;
 
 fn publish<'s>(server: &'s Server, place: &str, roll: &str, items: &[Value]) -> Announced<'s> {
     let rule = json!({

@@ -2,11 +2,13 @@
 
 use serde_json::{Value, json};
 
-use super::{assert_contains, cast_all, open_poll, read_sheet};
+use super::{cast_all, open_poll};
+use crate::builders::drafts::ROLL;
+use crate::builders::notices::begun;
+use crate::builders::{Stage, matter, read_sheet};
 use crate::stories;
+use crate::support::assertions::assert_contains;
 use crate::support::server::{Person, Server};
-use crate::voting::notices::begun;
-use crate::voting::polls::{ROLL, Stage, matter};
 
 const WARNING: &str = "当地领了票就算参加表决，所以结果可能不同";
 
@@ -52,9 +54,7 @@ fn the_result_has_a_warning_that_the_chair_cannot_remove_unnoticed(server: &Serv
     let community = format!("/api/v1/communities/{}", open.poll.community);
     save(&open.poll.chair, &community, sichuan());
     cast_all(&open, &[0, 0, 1]);
-    open.ends(None);
-    open.opens();
-    open.step("publish-result").ok(200);
+    open.count_and_publish();
 
     let read_warning = || server.get(&open.path("result")).ok(200)["place_warning"].clone();
     assert_contains(&read_warning().to_string(), &[WARNING]);

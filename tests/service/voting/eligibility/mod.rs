@@ -7,14 +7,11 @@ use yepiao::crypto::seed::Seed;
 use yepiao::election::ballot::make::{Sealer, Selection};
 use yepiao::election::json::to_canonical;
 
-use crate::governance::terms;
+use crate::builders::nominations::{field_values, form, id_number};
+use crate::builders::notices::begun;
+use crate::builders::{Election, Nominee, Open, find_task, list_kinds, read_list, rng, terms};
 use crate::stories;
-use crate::support::election::{Election, Nominee, form, id_number};
 use crate::support::server::Server;
-use crate::upkeep::tasks::{find_task, list_kinds, read_list};
-use crate::voting::casting::world::{Open, rng};
-use crate::voting::notices::begun;
-use staff::field_values;
 
 const ROLL: &str = include_str!("nominees.csv");
 const QIAN_ID: &str = "990104196102021011";
@@ -219,9 +216,7 @@ fn elect_everyone(open: &mut Open<'_>) {
         open.cast(&open.token(&teller, voter), &String::from_utf8(ballot).unwrap(), None).ok(201);
     }
 
-    open.ends(None);
-    open.opens();
-    open.step("publish-result").ok(200);
+    open.count_and_publish();
 }
 
 fn a_candidates_seat_is_flagged_if_they_sell_after_the_announcement(server: &Server) {

@@ -1,7 +1,6 @@
 //! Tests of `filing.zip`, the checklist and the subdistrict office's response.
 
-use std::collections::BTreeMap;
-use std::io::{Cursor, Read as _};
+use std::io::Cursor;
 
 use calamine::{Data, Reader as _, Xlsx};
 use serde_json::{Value, json};
@@ -9,24 +8,12 @@ use yepiao::crypto::hash::Digest;
 use yepiao::election::weight::SquareMetres;
 
 use super::assert_invalid_field;
+use crate::builders::papers::{tally, weight};
+use crate::builders::{Announced, Desk, Open, agenda, attach, create_community, pdf, roll};
 use crate::stories;
+use crate::support::exports::unzip;
 use crate::support::pictures::PAPER;
 use crate::support::server::Server;
-use crate::voting::annexes::{attach, pdf};
-use crate::voting::casting::world::{Open, roll};
-use crate::voting::opening::Announced;
-use crate::voting::paper::{Desk, matter, tally, weight};
-
-pub(crate) fn unzip(bytes: Vec<u8>) -> BTreeMap<String, Vec<u8>> {
-    let mut zip = zip::ZipArchive::new(Cursor::new(bytes)).unwrap();
-    let read = |at| {
-        let mut file = zip.by_index(at).ok()?;
-        let mut bytes = Vec::new();
-        file.read_to_end(&mut bytes).unwrap();
-        Some((String::from_utf8(file.name_raw().to_vec()).unwrap(), bytes))
-    };
-    (0..).map_while(read).collect()
-}
 
 /// The rows of a spreadsheet below its headings.
 fn read_rows(bytes: &[u8]) -> Vec<Vec<Data>> {
@@ -47,7 +34,7 @@ fn as_cells(weight: &Value) -> [Data; 2] {
 }
 
 fn the_bundle_matches_the_certificate_and_lists_missing_documents(server: &Server) {
-    let (open, tellers) = Open::with_early_tellers(server, &roll(12), &matter());
+    let (open, tellers) = Open::with_early_tellers(server, &roll(12), &agenda());
     let mut desk = Desk { server, open, tellers };
     desk.does(0, "", &json!({ "count": 10 })).ok(201);
     let on_paper: Vec<usize> = (0..10).collect();
@@ -231,11 +218,8 @@ fn the_bundle_matches_the_certificate_and_lists_missing_documents(server: &Serve
 }
 
 fn attachments_are_in_the_bundle_but_not_in_the_record(server: &Server) {
-    let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
-    let version =
-        chair.import_roll(&community, roll(4).as_bytes())["id"].as_str().unwrap().to_owned();
+    let (community, chair) = create_community(server);
+    let version = chair.import_version(&community, &roll(4));
     let contract = pdf("the contract");
     let annexes = [("../合同", &contract), ("屋顶", &crate::support::pictures::photo(60, 80))].map(
         |(title, file)| attach(&chair, &format!("/api/v1/communities/{community}"), title, file),

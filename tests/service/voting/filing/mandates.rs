@@ -5,14 +5,13 @@ use yepiao::election::envelope::EnvelopeCounts;
 use yepiao::election::record::RecordStage;
 
 use super::{assert_invalid_field, with_fields};
-use crate::base::privacy::assert_not_leaked;
+use crate::builders::notices::begun;
+use crate::builders::papers::{tally, weight};
+use crate::builders::rolls::number;
+use crate::builders::{Desk, matter, rfc3339, with_check_digit};
 use crate::stories;
-use crate::support::election::with_check_digit;
+use crate::support::assertions::assert_not_leaked;
 use crate::support::server::{Answer, Server, secret};
-use crate::voting::casting::world::number;
-use crate::voting::notices::begun;
-use crate::voting::paper::{Desk, tally, weight};
-use crate::voting::polls::{matter, rfc3339};
 
 const ID: &str = "990104196705178472";
 

@@ -2,12 +2,11 @@
 
 use serde_json::json;
 
-use super::restored::restore;
-use super::{decrypt, open_with_team};
+use super::decrypt;
+use crate::builders::open_polls::restore;
+use crate::builders::papers::{tally, weight};
+use crate::builders::{Desk, Open, open_with_team, verify_record};
 use crate::support::server::{PASSWORD, Server};
-use crate::voting::casting::world::Open;
-use crate::voting::disclosure::verify_record;
-use crate::voting::paper::{Desk, tally, weight};
 
 const IN_FAVOUR: usize = 0;
 const AGAINST: usize = 1;

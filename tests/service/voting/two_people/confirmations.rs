@@ -6,23 +6,21 @@ use serde_json::{Value, json};
 
 use super::{
     TELLERS, announce_resets, answer, confirm, find_question, hand_out, invite_teller,
-    list_questions, make_chair_a_teller, open_proposal, publish, receive, request_reset, reset,
+    list_questions, make_chair_a_teller, open_proposal, publish, receive, request_reset,
     reset_teller, warns_about,
 };
-use crate::accounts::api_tokens::create_client;
+use crate::builders::identity_checks::owner;
+use crate::builders::nominations::form;
+use crate::builders::notices::begun;
+use crate::builders::papers::{tally, weight};
+use crate::builders::rulings::{recount, ruling};
+use crate::builders::{
+    Browser, DAY, Desk, Election, create_client, find_task, matter, read_disclosure, read_list,
+    take_over, verify_record,
+};
 use crate::stories;
-use crate::support::election::{Election, form};
-use crate::support::identity_check::owner;
-use crate::support::owner::Browser;
+use crate::support::database::alter;
 use crate::support::server::{PASSWORD, Server};
-use crate::upkeep::tasks::{find_task, read_list};
-use crate::voting::casting::world::alter;
-use crate::voting::disclosure::{read_disclosure, verify_record};
-use crate::voting::notices::begun;
-use crate::voting::opening::DAY;
-use crate::voting::paper::{Desk, tally, weight};
-use crate::voting::polls::matter;
-use crate::voting::rulings::{recount, ruling};
 
 /// Returns a closed poll with one paper ballot, and its totals.
 fn close_with_one_paper(server: &Server) -> (Desk<'_>, Value) {
@@ -238,9 +236,7 @@ fn confirming_a_substitute_is_a_task_that_keeps_the_result_clean(server: &Server
 
     confirm(colleague, &open.poll.path, "invitation", &substitute).ok(200);
     assert!(!open.has_own_task(colleague, "confirm_colleague"));
-    for voter in 0..3 {
-        open.votes(&substitute, voter, 0, 1);
-    }
+    open.vote_in_favour(&substitute, 3);
 
     desk.closes();
     publish(&mut desk.open);
@@ -304,7 +300,7 @@ fn a_confirmation_holds_if_the_clock_stands_still_or_was_put_back() {
     // The events of one millisecond have ids in random order, so one attempt could pass by luck.
     for seconds_back in [0, 0, 0, 0, 0, 0, 20] {
         server.wait(30);
-        reset(&server, &election.community, &election.chair, colleague);
+        take_over(&server, &election.community, &election.chair, colleague);
         server.set_clock(server.now() - Duration::from_secs(seconds_back));
 
         confirm(witness, &election.path(), "reset", colleague).ok(200);

@@ -6,16 +6,11 @@ use super::{
     assert_linked, confirm, count_in_favour, hand_out, invite_teller, make_chair_a_teller,
     open_with_team, publish, receive,
 };
+use crate::builders::identity_checks::owner;
+use crate::builders::{Browser, DAY, Desk, Open, matter, read_disclosure};
 use crate::stories;
-use crate::support::identity_check::owner;
-use crate::support::owner::Browser;
 use crate::support::pictures::PAPER;
 use crate::support::server::{PASSWORD, Person, Server};
-use crate::voting::casting::world::Open;
-use crate::voting::disclosure::read_disclosure;
-use crate::voting::opening::DAY;
-use crate::voting::paper::Desk;
-use crate::voting::polls::matter;
 
 const SUBSTITUTE: &str = "赵青";
 
@@ -53,9 +48,7 @@ fn record_box_opening(desk: &Desk<'_>) {
 
 fn decisive_ballots_from_a_late_account_get_a_warning_and_become_final(server: &Server) {
     let mut desk = open_with_substitute(server, 12);
-    for voter in 0..9 {
-        desk.open.votes(&desk.tellers[0], voter, 0, 1);
-    }
+    desk.open.vote_in_favour(&desk.tellers[0], 9);
     for voter in 9..12 {
         desk.open.votes(&desk.tellers[1], voter, 1, 1);
     }

@@ -5,19 +5,17 @@ use std::cell::RefCell;
 
 use serde_json::{Value, json};
 
-use super::super::{OVERLAPPING, World, allowed, request_as};
 use super::meter::{Meter, REQUESTS, is_wanted};
-use super::{Operation, list_measured_reads, list_operations, list_whole_reads};
-use crate::governance::issues::leak;
-use crate::governance::named_lists::merge;
-use crate::governance::petitions::with_code;
-use crate::owners::claims;
-use crate::owners::large::execute;
-use crate::support::election;
-use crate::support::owner::Browser;
+use super::operations::{Operation, list_measured_reads, list_operations, list_whole_reads};
+use crate::base::routes::table::{allowed, request_as};
+use crate::base::routes::world::World;
+use crate::builders::rolls::number;
+use crate::builders::{
+    Announced, Browser, OVERLAPPING, Open, claims, leak, nominations, with_code,
+};
+use crate::support::database::execute;
 use crate::support::server::{PASSWORD, Request, Server};
-use crate::voting::casting::world::{Open, number};
-use crate::voting::opening::Announced;
+use crate::support::values::merge;
 
 /// The number of flats per response, signature, board entry and issue.
 const FLATS_PER_ITEM: usize = 8;
@@ -183,7 +181,7 @@ pub(super) fn measure_between_polls(server: &Server, meter: &Meter<'_>, flats: u
     let forms = world.path("/api/v1/public/polls/{poll}/nominations/forms");
     meter.measure("nominations_submit_form", "", |_| {
         let form =
-            json!({ "unit": election::unit("101"), "name": "张三", "form": election::form() });
+            json!({ "unit": nominations::unit("101"), "name": "张三", "form": nominations::form() });
         server.post(&forms, &form).ok(201);
     });
 
@@ -564,8 +562,6 @@ pub(super) fn measure_poll(server: &Server, meter: &Meter<'_>, flats: usize) {
     super::checks::measure_checks(meter, &open, &teller, flats);
     measure_poll_reads(meter, &open, &teller.login, "while voting");
 
-    open.ends(None);
-    open.opens();
-    open.step("publish-result").ok(200);
+    open.count_and_publish();
     measure_poll_reads(meter, &open, &teller.login, "after the result");
 }

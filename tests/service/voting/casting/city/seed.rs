@@ -14,12 +14,10 @@ use yepiao::election::json::to_canonical;
 use yepiao::election::log::opening::Opening;
 use yepiao::election::parameters::Election;
 
+use crate::builders::{Announced, Open, TRUSTEES, Voter, large_roll, rng};
+use crate::support::load::for_each_parallel;
 use crate::support::server::{PASSWORD, Person, Server};
 use crate::voting::casting::city::gauges::Gauges;
-use crate::voting::casting::rate::for_each_parallel;
-use crate::voting::casting::size::large_roll;
-use crate::voting::casting::world::{Open, Voter, rng};
-use crate::voting::opening::{Announced, TRUSTEES};
 
 /// Six proposals with three answers each need 18 ciphertexts. The reference ballot has 19, but
 /// nominating its candidates is slow.
@@ -201,18 +199,8 @@ fn create_community<'s>(
         })
     };
     let items: Vec<Value> = (1..=MATTERS).map(matter).collect();
-    let polls = format!("/api/v1/communities/{community}/polls");
-    let poll = chair.post(&polls, &json!({ "title": "业主大会", "items": items })).ok(201)["id"]
-        .as_str()
-        .unwrap()
-        .to_owned();
-    let poll = Announced {
-        chair: chair.clone(),
-        community,
-        path: format!("{polls}/{poll}"),
-        poll,
-        waited: 0,
-    };
+    let body = json!({ "title": "业主大会", "items": items });
+    let poll = Announced::draft(chair.clone(), community, &body);
     poll.step("publish-roll", &json!({ "roll_version": version["id"] }));
     poll
 }

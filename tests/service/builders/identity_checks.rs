@@ -2,11 +2,11 @@
 
 use serde_json::{Value, json};
 
-use crate::support::owner::Browser;
+use super::rolls::number;
+use super::{Announced, Browser, Open, Page, matter};
 use crate::support::server::{Answer, Person, Server};
-use crate::voting::casting::world::{Open, Page, number};
-use crate::voting::opening::Announced;
-use crate::voting::polls::matter;
+
+pub(crate) const FIRST_OWNERS_PHONE: &str = "13804310000";
 
 /// The flat and name of the owner at this position in [`write_roll`].
 pub(crate) fn owner(index: usize) -> Value {
@@ -14,8 +14,6 @@ pub(crate) fn owner(index: usize) -> Value {
     let unit = json!({ "building": "1", "stair": "1", "room": (101 + index).to_string() });
     json!({ "unit": unit, "name": format!("王{given_name}") })
 }
-
-pub(crate) const FIRST_OWNERS_PHONE: &str = "13804310000";
 
 /// A roll in which only the first owner has a phone number.
 pub(crate) fn write_roll(flats: usize) -> String {

@@ -1,9 +1,11 @@
-//! A committee election fixture that tests advance to the stage they need.
+//! A committee election that tests advance to the stage they need.
 
 use serde_json::{Value, json};
 
-use crate::owners::namesakes::import_without_ids;
-use crate::support::server::{Answer, Person, Server};
+use super::drafts::election;
+use super::polls::step;
+use super::{create_community, import_without_ids, later};
+use crate::support::server::{Answer, Person, Request, Server};
 use crate::support::wait::wait_for_some;
 
 /// Owners: room, name, phone.
@@ -95,20 +97,12 @@ impl<'s> Election<'s> {
 
     /// Creates an election whose roll has been published.
     pub(crate) fn with_published_roll(server: &'s Server, roll: &str) -> Self {
-        let operator = server.operator();
-        let community = operator.create_community("湖光小区");
-        let chair = operator.add_staff(&community, "chair");
+        let (community, chair) = create_community(server);
         let members =
             [chair.add_staff(&community, "member"), chair.add_staff(&community, "member")];
         let version = import_without_ids(&chair, &community, roll.as_bytes());
 
-        let item = json!({
-            "type": "committee",
-            "title": "选举业主委员会委员",
-            "scope": "whole",
-            "seats": 5,
-            "alternates": 2
-        });
+        let item = election();
         let polls = format!("/api/v1/communities/{community}/polls");
         let poll = chair.post(&polls, &json!({ "title": "首次业主大会", "items": [item] })).ok(201);
 
@@ -124,13 +118,8 @@ impl<'s> Election<'s> {
 
     /// Performs a poll transition as the chair.
     #[track_caller]
-    pub(crate) fn step(&self, step: &str, body: &Value) -> Answer {
-        let etag = self.chair.get(&self.path()).etag();
-        self.chair
-            .request("POST", &format!("{}/{step}", self.path()))
-            .header("If-Match", &etag)
-            .json(body)
-            .send()
+    pub(crate) fn step(&self, name: &str, body: &Value) -> Answer {
+        step(&self.chair, &self.path(), name, body)
     }
 
     pub(crate) fn public(&self, rest: &str) -> String {
@@ -216,6 +205,25 @@ impl<'s> Election<'s> {
             .map(|one| one["name"].as_str().unwrap().to_owned())
             .collect()
     }
+
+    pub(crate) fn proposal(&self) -> Value {
+        self.chair.get(&format!("{}/candidates", self.path())).ok(200)
+    }
+
+    pub(crate) fn publish(&self) -> Answer {
+        let proposal = self.proposal();
+        let groups = proposal["groups"].as_array().unwrap().iter();
+        let order: Vec<String> =
+            groups.flat_map(|group| field_values(&group["members"], "number")).collect();
+        let body = json!({ "rule": "strokes", "order": order, "reason": "笔画相同的，按报名先后" });
+        self.step("publish-candidates", &body)
+    }
+
+    pub(crate) fn announce(&self) -> Answer {
+        let body =
+            json!({ "opens": later(0, 21), "closes": later(0, 31), "override_reason": "街道同意" });
+        self.step("announce", &body)
+    }
 }
 
 impl Nominee {
@@ -229,12 +237,7 @@ impl Nominee {
         format!("/api/v1/public/nominations/{}", self.number)
     }
 
-    pub(crate) fn asks<'s>(
-        &self,
-        server: &'s Server,
-        method: &str,
-        rest: &str,
-    ) -> super::server::Request<'s> {
+    pub(crate) fn asks<'s>(&self, server: &'s Server, method: &str, rest: &str) -> Request<'s> {
         server
             .request(method, &format!("{}{rest}", self.path()))
             .header("Yepiao-Secret", &self.secret)
@@ -269,4 +272,9 @@ pub(crate) fn codes(server: &Server, phone: &str) -> Vec<String> {
 #[track_caller]
 pub(crate) fn next_code(server: &Server, phone: &str, before: usize) -> String {
     wait_for_some(&format!("a code for {phone}"), || codes(server, phone).get(before).cloned())
+}
+
+/// Returns one text field of each object in an array.
+pub(crate) fn field_values(items: &Value, field: &str) -> Vec<String> {
+    items.as_array().unwrap().iter().map(|item| item[field].as_str().unwrap().to_owned()).collect()
 }
