@@ -24,6 +24,13 @@ pub fn checked_sum(terms: impl IntoIterator<Item = u64>) -> Result<u64, TryFromI
     exact_sum(terms).try_into()
 }
 
+/// Adds up parts of a total that is known to fit, such as areas of a roll that was built, or shares
+/// of one amount. For any other sum, use [`checked_sum`].
+#[doc(hidden)]
+pub fn sum_parts(parts: impl IntoIterator<Item = u64>) -> u64 {
+    parts.into_iter().fold(0, u64::saturating_add)
+}
+
 /// A sum over voters. Weights that are added up here are at most [`MAX`] each.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Hash, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]

@@ -9,7 +9,7 @@ use super::row::{
     AreaBasis, DeveloperHolding, HolderRow, Identity, IdentityKind, UnitAddress, UnitUse,
 };
 use super::{order, related};
-use crate::weight::Weight;
+use crate::weight::{Weight, sum_parts};
 
 /// The rule for which units count towards voting area. It is frozen with the poll's rule set.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
@@ -134,11 +134,6 @@ impl Unit {
     }
 }
 
-/// Adds up areas of a [`Roll`]. This cannot saturate, because [`Roll::build`] checks their total.
-fn sum_areas(areas: impl Iterator<Item = u64>) -> u64 {
-    areas.fold(0, u64::saturating_add)
-}
-
 impl Roll {
     /// Builds the roll, or returns every fault in the rows. `counting` decides which units add to a
     /// voter's weight.
@@ -193,7 +188,7 @@ impl Roll {
         let unsold = self.find_developers();
         let counted = self.units.iter().filter(|unit| counting.counts(unit.purpose));
         let owners: HashSet<Owner> = counted.clone().map(|unit| unit.find_owner(&unsold)).collect();
-        let area = sum_areas(counted.map(|unit| unit.area));
+        let area = sum_parts(counted.map(|unit| unit.area));
         Weight { people: u64::try_from(owners.len()).unwrap_or(u64::MAX), area }
     }
 
@@ -215,7 +210,7 @@ impl Roll {
         }
 
         let people = u64::try_from(self.voters.len()).unwrap_or(u64::MAX);
-        let area = sum_areas(self.voters.iter().map(|voter| voter.area));
+        let area = sum_parts(self.voters.iter().map(|voter| voter.area));
         self.total = Weight { people, area };
 
         if unsold.len() > 1 {
@@ -259,7 +254,7 @@ impl Roll {
         }
 
         let number = u32::try_from(self.voters.len()).unwrap_or(u32::MAX).saturating_add(1);
-        let area = sum_areas(counting.iter().map(|unit| unit.area));
+        let area = sum_parts(counting.iter().map(|unit| unit.area));
         let named: BTreeSet<&String> =
             owned_units.iter().filter_map(|unit| unit.representative.as_ref()).collect();
         let representative =

@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use yepiao_election::roll::UnitAddress;
-use yepiao_election::weight::Weight;
+use yepiao_election::weight::{Weight, checked_sum};
 use yepiao_store::Timestamp;
 use yepiao_store::voting::objection::{
     self, FindingRow, Objection, ObjectionDecision, ObjectionTopic,
@@ -235,7 +235,7 @@ fn weigh(ctx: &mut Context<'_>, poll: &Poll, voters: &BTreeSet<i64>) -> Result<W
     let mut area = 0_u64;
     for &number in voters {
         let voter = voter::by_number(ctx.conn, &poll.row.id, number)?.ok_or(unknown)?;
-        area = area.saturating_add(u64::try_from(voter.area)?);
+        area = checked_sum([area, u64::try_from(voter.area)?])?;
     }
     Ok(Weight { people: u64::try_from(voters.len())?, area })
 }

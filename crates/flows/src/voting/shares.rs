@@ -12,6 +12,7 @@ use std::sync::Arc;
 use yepiao_assembly::board::MAX_FIGURE;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::fund::{Cost, Yuan, list_costs};
+use yepiao_election::weight::sum_parts;
 use yepiao_election::roll::{Roll, UnitAddress, UnitUse, shares};
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::ids::{CommunityId, PollId};
@@ -75,7 +76,7 @@ impl ShareTable {
             .iter()
             .flat_map(|voter| voter.units.iter().map(|unit| (voter.number, *unit)))
             .collect();
-        let area = areas.iter().map(|(_, area)| *area).fold(0, u64::saturating_add);
+        let area = sum_parts(areas.iter().map(|(_, area)| *area));
         Self { costs, units: units.collect(), area, is_final_sum: false, by_voter }
     }
 
@@ -92,7 +93,7 @@ impl ShareTable {
                 .iter()
                 .filter_map(|unit| Some((unit.address.clone(), *unit.amounts.get(column)?)))
                 .collect();
-            let amount = units.iter().map(|(_, amount)| *amount).fold(0, u64::saturating_add);
+            let amount = sum_parts(units.iter().map(|(_, amount)| *amount));
             VoterShare { item: cost.item, offer: cost.offer, amount, units }
         };
         self.costs.iter().enumerate().map(to_share).collect()

@@ -9,7 +9,7 @@ use yepiao_assembly::nomination::shown_building;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::package::{Candidate, CommitteeItem, Part};
 use yepiao_election::roll::{MaskedUnit, MaskedVoter, UnitUse};
-use yepiao_election::weight::SquareMetres;
+use yepiao_election::weight::{SquareMetres, sum_parts};
 
 use crate::render::print::frame::{Frame, Sheet};
 use crate::render::print::shorten_digest;
@@ -123,7 +123,7 @@ pub(crate) fn render_roll(
 }
 
 fn describe_roll_totals(voters: &[MaskedVoter], scope: &[Part]) -> String {
-    let area = voters.iter().fold(0_u64, |sum, voter| sum.saturating_add(voter.area));
+    let area = sum_parts(voters.iter().map(|voter| voter.area));
     let place = if scope.is_empty() { "全小区" } else { "表决范围内" };
     format!("{place}业主 {} 人，计入表决的面积 {} ㎡。", voters.len(), SquareMetres(area))
 }
@@ -202,10 +202,7 @@ fn render_building(
 ) -> Markup {
     let pages = homes.chunks(ROWS_PER_TABLE.saturating_mul(2));
     let count = pages.len();
-    let area = homes
-        .iter()
-        .filter(|(unit, _)| unit.counts)
-        .fold(0_u64, |sum, (unit, _)| sum.saturating_add(unit.area));
+    let area = sum_parts(homes.iter().filter(|(unit, _)| unit.counts).map(|(unit, _)| unit.area));
     let title = format!("业主名册　{building}");
 
     let render_page = |number: usize, page: &[HomeRow<'_>]| {

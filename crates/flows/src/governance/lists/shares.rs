@@ -12,6 +12,7 @@ use yepiao_assembly::english::english_flat;
 use yepiao_assembly::list::table::label_unit;
 use yepiao_assembly::list::{Answer, Purpose, State};
 use yepiao_assembly::spelling::floor::find_floors;
+use yepiao_election::weight::sum_parts;
 use yepiao_election::outcome::MatterVerdict;
 use yepiao_election::roll::{UnitAddress, UnitUse};
 use yepiao_store::Timestamp;
@@ -127,7 +128,7 @@ pub(super) fn find_share_of(
     })?;
 
     let own = units.iter().filter_map(|unit| amounts.0.get(unit)).copied();
-    Ok((!amounts.0.is_empty()).then(|| own.fold(0, u64::saturating_add)))
+    Ok((!amounts.0.is_empty()).then(|| sum_parts(own)))
 }
 
 /// The floor of each home and shop. The number of a parking space or a storage room says nothing

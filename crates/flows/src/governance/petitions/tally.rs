@@ -7,7 +7,7 @@ use yepiao_store::governance::{named_list, petition};
 
 use crate::governance::lists::lines::RankedLine;
 use crate::governance::petitions::{Petition, disclosure, signatures};
-use crate::{Context, Result, StorageLocation};
+use crate::{OptionExt, Context, Result, StorageLocation};
 
 const TALLY_COLUMN: &str = "petition_tallies.sealed";
 
@@ -38,20 +38,20 @@ impl SignatureTally {
 
         let mut tally = Self { line_count, ..Self::default() };
         for line in signatures::list_valid_signatures(ctx, petition)? {
-            tally.count(&line, u64::saturating_add);
+            tally.count(&line, Weight::plus)?;
         }
         Ok(tally)
     }
 
-    fn count(&mut self, signature: &RankedLine, change: fn(u64, u64) -> u64) {
-        let apply = |sum: Weight| Weight {
-            people: change(sum.people, 1),
-            area: change(sum.area, signature.content.area),
-        };
-        self.signed = apply(self.signed);
+    fn count(&mut self, signature: &RankedLine, change: fn(Weight, Weight) -> Option<Weight>) -> Result<()> {
+        let weight = Weight { people: 1, area: signature.content.area };
+        let apply = |sum| change(sum, weight).or_inconsistent(&signature.row.id, "has too large an area");
+
+        self.signed = apply(self.signed)?;
         if disclosure::has_entered_details(signature) {
-            self.known_by_roll = apply(self.known_by_roll);
+            self.known_by_roll = apply(self.known_by_roll)?;
         }
+        Ok(())
     }
 
     /// Updates the totals for a new response, which must be the last in `own_lines`. The petition
@@ -66,10 +66,10 @@ impl SignatureTally {
         let added = newest_first.next();
         let replaced = newest_first.next();
         if let Some(signature) = replaced.filter(|line| signatures::is_signature(line)) {
-            self.count(signature, u64::saturating_sub);
+            self.count(signature, |sum, weight| Some(sum.less(weight)))?;
         }
         if let Some(signature) = added.filter(|line| signatures::is_signature(line)) {
-            self.count(signature, u64::saturating_add);
+            self.count(signature, Weight::plus)?;
         }
 
         self.line_count = self.line_count.saturating_add(1);

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use yepiao_election::weight::checked_sum;
 use yepiao_election::roll::UnitAddress;
 
 use crate::owners::rolls::version;
@@ -27,7 +28,7 @@ pub fn list(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Vec<Stair
     {
         for unit in voter.units.into_iter().filter(|unit| unit.counts) {
             let stair = stairs.entry((unit.address.building, unit.address.stair)).or_default();
-            stair.area = stair.area.saturating_add(unit.area);
+            stair.area = checked_sum([stair.area, unit.area])?;
             stair.voters.insert(voter.number);
         }
     }

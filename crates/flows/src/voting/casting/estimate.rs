@@ -4,7 +4,7 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use yepiao_election::outcome::least_participation;
-use yepiao_election::weight::Weight;
+use yepiao_election::weight::{Weight, checked_sum};
 use yepiao_store::voting::box_tick;
 use yepiao_store::voting::{paper, voter};
 use yepiao_store::{Timestamp, text_enum};
@@ -110,7 +110,7 @@ pub fn find(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Estimate>> {
         }
     }
 
-    let unseen = unticked_by_stairwell.values().copied().fold(0, u64::saturating_add);
+    let unseen = checked_sum(unticked_by_stairwell.into_values())?;
     Ok(Some(Estimate {
         coverage: Coverage::judge(poll, turnout, unseen, !entries.is_empty()),
         took_part: turnout.took_part,

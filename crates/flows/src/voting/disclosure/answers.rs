@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use yepiao_election::disclosure::Addendum;
-use yepiao_election::weight::Weight;
+use yepiao_election::weight::{Weight, checked_sum};
 use yepiao_store::voting::objection::ObjectionTopic;
 
 use crate::voting::findings::Upheld;
@@ -42,7 +42,7 @@ fn group<'u>(objections: impl Iterator<Item = (&'u Upheld, Weight)>) -> Vec<Answ
 /// Counts the owners for whom the objections to the roll speak.
 pub(super) fn count_objectors(upheld: &[Upheld]) -> Result<usize> {
     let answers = group(upheld.iter().map(|one| (one, one.disputed)));
-    let owners = answers.iter().map(Answer::count_owners).fold(0, u64::saturating_add);
+    let owners = checked_sum(answers.iter().map(Answer::count_owners))?;
     Ok(usize::try_from(owners)?)
 }
 
@@ -58,7 +58,7 @@ pub(super) fn find_remainder(upheld: &[Upheld], mut omitted: Weight) -> Result<O
 
         let rest = answer.disputed.less(explained);
         let unexplained = answer.objections.saturating_sub(people.min(answer.about_roll));
-        count = count.saturating_add(unexplained.max(u64::from(rest != Weight::ZERO)));
+        count = checked_sum([count, unexplained.max(u64::from(rest != Weight::ZERO))])?;
         weight = weight
             .plus(rest)
             .ok_or(InternalError::Bug("the disputed votes exceed the maximum weight"))?;
@@ -80,6 +80,8 @@ fn weigh_unnamed(objection: &Upheld) -> Option<Weight> {
     }
 
     let people = disputed.people.saturating_sub(u64::try_from(voters.len()).ok()?);
-    let area = disputed.area.saturating_mul(people).checked_div(disputed.people)?;
+    // The product of two `u64`s always fits in a `u128`.
+    let product = u128::from(disputed.area).saturating_mul(people.into());
+    let area = product.checked_div(disputed.people.into())?.try_into().ok()?;
     (people > 0).then_some(Weight { people, area })
 }

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use yepiao_election::disclosure::Addendum;
 use yepiao_election::roll::UnitAddress;
-use yepiao_election::weight::Weight;
+use yepiao_election::weight::{Weight, checked_sum};
 use yepiao_store::ids::RollId;
 use yepiao_store::owners::roll;
 use yepiao_store::voting::objection::ObjectionTopic;
@@ -100,7 +100,7 @@ fn load_areas(ctx: &mut Context<'_>, poll: &Poll, version: &RollId) -> Result<Ar
         let mut after = voting_names::load_differing(ctx, community, version, frozen)?;
         before.retain(|unit| late_owners::has_vote(poll, unit));
         after.retain(|unit| late_owners::has_vote(poll, unit));
-        Ok(sum_by_household(&list_added(&before, &after)))
+        sum_by_household(&list_added(&before, &after))
     })
 }
 
@@ -131,13 +131,13 @@ fn name_owners(unit: &Unit) -> BTreeSet<String> {
     BTreeSet::from_iter(unit.content.list_voting_names())
 }
 
-fn sum_by_household(units: &[&Unit]) -> OmittedAreas {
+fn sum_by_household(units: &[&Unit]) -> Result<OmittedAreas> {
     let mut households: HashMap<_, u64> = HashMap::new();
     for unit in units {
         let names = name_owners(unit);
         let is_unknown = names.is_empty() && unit.content.developer.is_none();
         let area = households.entry((names, is_unknown.then_some(&unit.address))).or_default();
-        *area = area.saturating_add(unit.content.area);
+        *area = checked_sum([*area, unit.content.area])?;
     }
 
     let mut areas: Vec<u64> = households.into_values().collect();
@@ -145,8 +145,8 @@ fn sum_by_household(units: &[&Unit]) -> OmittedAreas {
 
     let mut total = 0_u64;
     for area in &mut areas {
-        total = total.saturating_add(*area);
+        total = checked_sum([total, *area])?;
         *area = total;
     }
-    OmittedAreas(areas)
+    Ok(OmittedAreas(areas))
 }

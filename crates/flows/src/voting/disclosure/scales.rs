@@ -3,7 +3,7 @@
 use std::collections::{BTreeSet, HashMap};
 
 use yepiao_election::disclosure::Doubt;
-use yepiao_election::weight::Weight;
+use yepiao_election::weight::{Weight, sum_parts};
 
 #[derive(Default)]
 pub(crate) struct Scales {
@@ -82,7 +82,7 @@ impl Scales {
         let entries = numbers.iter().filter_map(|number| self.voters.get(number));
         entries.filter(|entry| entry.standing == standing).fold(Weight::ZERO, |sum, entry| Weight {
             people: sum.people.saturating_add(1),
-            area: sum.area.saturating_add(entry.area),
+            area: sum_parts([sum.area, entry.area]),
         })
     }
 }

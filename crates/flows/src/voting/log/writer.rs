@@ -2,6 +2,7 @@
 
 use yepiao_crypto::group::Encoding;
 use yepiao_crypto::hash::Digest;
+use yepiao_election::weight::checked_sum;
 use yepiao_election::channels::line::Channel;
 use yepiao_election::log::checkpoint::Checkpoint;
 use yepiao_election::log::leaf::{Entry, Leaf, Nonce};
@@ -164,7 +165,7 @@ impl Writer {
         let first = self.tree.size();
         let mut results = Vec::with_capacity(casts.len());
         let mut people = 0_i64;
-        let mut area = 0_i64;
+        let mut area = 0;
 
         for cast in casts {
             if let Some(index) = batch.leaf_index(&cast.digest)?.filter(|index| *index < first) {
@@ -187,7 +188,7 @@ impl Writer {
             rows.leaves.push(row);
             if batch.add_ballot(&cast.credential, &cast.digest, appended.leaf.index)? {
                 people = people.saturating_add(1);
-                area = area.saturating_add(to_i64(cast.area)?);
+                area = checked_sum([area, cast.area])?;
             }
 
             if self.tree.size().is_multiple_of(TILE_SIZE) {
@@ -206,7 +207,7 @@ impl Writer {
             parts: self.format_parts(),
             last_at,
             people,
-            area,
+            area: to_i64(area)?,
         });
         Ok(results)
     }

@@ -3,6 +3,7 @@
 
 use std::collections::HashMap;
 
+use yepiao_election::weight::checked_sum;
 use yepiao_election::envelope::Note;
 use yepiao_store::text_enum;
 use yepiao_store::voting::{envelope, paper};
@@ -116,6 +117,6 @@ fn are_envelopes_forgotten(
 
     let papers = paper::all(ctx.conn, &poll.row.id)?;
     let returned = papers.iter().filter(|row| row.returned_at.is_some()).count();
-    let expected = boxes.iter().map(BoxBalance::count_expected).fold(0, u32::saturating_add);
+    let expected = checked_sum(boxes.iter().map(|one| one.count_expected().into()))?;
     Ok(usize::try_from(expected)? > returned)
 }

@@ -6,6 +6,7 @@ use yepiao_api::views::MANDATE_KIND_LABELS;
 use yepiao_assembly::course::{LegalPeriod, PeriodDates};
 use yepiao_assembly::list::table::label_unit;
 use yepiao_assembly::notice::draft::spoken;
+use yepiao_election::weight::exact_sum;
 use yepiao_election::disclosure::Returned;
 use yepiao_election::language::Text;
 use yepiao_election::paper::Serials;
@@ -180,7 +181,7 @@ pub(super) fn build_minutes_report(
     if poll.omits_platform_votes() {
         report.add_text("本次只清点了纸质选票。网上的票在政府平台上，不在本记录的数字里。");
     } else if !trustees.is_empty() && !poll.is_paper_only() {
-        let secrecy = if turnout.electronic.people.saturating_add(turnout.assisted.people) == 1 {
+        let secrecy = if exact_sum([turnout.electronic.people, turnout.assisted.people]) == 1 {
             "网上只有 1 人投票，合计就是这一张票"
         } else {
             "没有单独解开选票"

@@ -8,7 +8,7 @@ use yepiao_assembly::list::table::{TableRow, label_unit};
 use yepiao_assembly::list::{Purpose, Totals};
 use yepiao_election::language::Language;
 use yepiao_election::roll::UnitAddress;
-use yepiao_election::weight::Weight;
+use yepiao_election::weight::{Weight, sum_parts};
 use yepiao_flows::governance::issues;
 use yepiao_flows::governance::lists::NamedList;
 use yepiao_flows::governance::lists::comments::{self, Comment};
@@ -227,7 +227,7 @@ impl ListSheets<'_> {
             report.add_page_break();
             report.add_heading("费用分摊");
             let amount =
-                Yuan(data.shares.iter().map(|share| share.amount).fold(0, u64::saturating_add));
+                Yuan(sum_parts(data.shares.iter().map(|share| share.amount)));
             report.add_text(format!(
                 "共 {amount} 元，由同意出资的 {} 户按份数分摊到分。以出资人的签字为准。",
                 data.shares.len()
