@@ -22,6 +22,7 @@ mod base;
 mod builders;
 mod governance;
 mod owners;
+mod prelude;
 mod simulation;
 mod support;
 #[path = "../election/interop/tool.rs"]

@@ -1,13 +1,11 @@
 //! API tokens as bearer tokens. `base/routes/api_tokens.rs` tries them on every route.
 
-use serde_json::{Value, json};
 use yepiao::api::Rates;
 
 use crate::builders::api_tokens::{TOKENS, expiring_in, token_request};
-use crate::builders::{Community, OVERLAPPING, create_client};
-use crate::stories;
+use crate::builders::{OVERLAPPING, create_client};
+use crate::prelude::*;
 use crate::support::exports::WORKBOOK;
-use crate::support::server::{PASSWORD, Person, Server};
 use crate::support::values::escaped;
 
 const ME: &str = "/api/v1/me";

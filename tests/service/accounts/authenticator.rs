@@ -3,12 +3,10 @@
 use std::process::Command;
 
 use jiff::SignedDuration;
-use serde_json::{Value, json};
 
-use crate::builders::create_community;
-use crate::stories;
+use crate::prelude::*;
 use crate::support::operator::{admin, reseal, rotate_vault_key};
-use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
+use crate::support::server::secret;
 use crate::support::totp;
 
 const PATH: &str = "/api/v1/me/authenticator";

@@ -1,14 +1,11 @@
 //! An operator enters the public holidays for a year that is not built in.
 
-use serde_json::{Value, json};
-
 use crate::builders::clock::wait_until;
 use crate::builders::drafts::ROLL;
 use crate::builders::holidays::HOLIDAYS;
 use crate::builders::notices::{begun, filled};
-use crate::builders::{Community, fictional_holidays, request_freeze};
-use crate::stories;
-use crate::support::server::{PASSWORD, Person, Server};
+use crate::builders::{fictional_holidays, request_freeze};
+use crate::prelude::*;
 
 /// Returns the health check for missing holidays. It is absent when none are missing and other
 /// holiday checks are listed instead.

@@ -1,11 +1,8 @@
 //! Tests of who can see the names on invitations, in lists and in the audit log.
 
-use serde_json::{Value, json};
-
-use crate::builders::Election;
 use crate::builders::nominations::form;
-use crate::stories;
-use crate::support::server::{Person, Server, secret};
+use crate::prelude::*;
+use crate::support::server::secret;
 
 /// A person and a company without ID numbers, and a name whose spacing is corrected.
 const ROLL: &str = "楼栋,单元,房号,专有面积,权利人姓名,证件号码\n1,1,101,89.56,郝建国,\n1,1,102,70.10,长春示范商贸有限公司,123\n\

@@ -1,15 +1,13 @@
 //! Tests of subdistrict and district offices, covering their staff's access, their independence
 //! from chairs, and their community lists.
 
-use serde_json::{Value, json};
-
 use crate::builders::offices::{assign, create, invite, text};
 use crate::builders::terms::day;
 use crate::builders::{OVERLAPPING, Raised, wait_days};
-use crate::stories;
+use crate::prelude::*;
 use crate::support::database::alter;
 use crate::support::exports::{rows, saves};
-use crate::support::server::{PASSWORD, Person, Server, secret};
+use crate::support::server::secret;
 use crate::support::values::escaped;
 
 fn community_details(name: &str) -> Value {

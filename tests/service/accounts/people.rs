@@ -1,10 +1,7 @@
 //! Tests of communities and their staff.
 
-use serde_json::{Value, json};
-
-use crate::builders::{Community, create_community};
-use crate::stories;
-use crate::support::server::{PASSWORD, Server, secret};
+use crate::prelude::*;
+use crate::support::server::secret;
 
 fn an_operator_creates_a_community_and_its_chair_invites_the_staff(server: &Server) {
     let (community, chair) = create_community(server);

@@ -1,12 +1,10 @@
 //! Tests of two-factor sign-in by SMS, covering when a code is required and how lockouts are
 //! prevented.
 
-use serde_json::{Value, json};
-
-use crate::builders::Community;
+use crate::prelude::*;
 use crate::support::cluster::Database;
 use crate::support::operator::{admin, rotate_vault_key};
-use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
+use crate::support::server::secret;
 
 /// The phone number of every account created by [`Server::accept_invitation`].
 const PHONE: &str = "13804312345";

@@ -1,9 +1,7 @@
 //! Tests of sign-in, session renewal and the handling of stolen credentials.
 
-use serde_json::json;
-
-use crate::stories;
-use crate::support::server::{PASSWORD, Server, secret};
+use crate::prelude::*;
+use crate::support::server::secret;
 
 const OTHER_PASSWORD: &str = "秋天的湖光也好看2021";
 

@@ -1,11 +1,6 @@
 //! Tests of the sign-in log and of ending other sessions.
 
-use serde_json::{Value, json};
-
-use crate::builders::Community;
-use crate::stories;
-use crate::support::server::{PASSWORD, Person, Server};
-use crate::support::wait::wait_for;
+use crate::prelude::*;
 
 fn entries(reader: &Person<'_>, path: &str) -> Vec<Value> {
     reader.get(path).ok(200)["items"].as_array().unwrap().clone()

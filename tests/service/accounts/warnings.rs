@@ -1,11 +1,8 @@
 //! Tests of the warnings that supervisors see about a community's accounts.
 
-use serde_json::{Value, json};
-
 use crate::builders::OVERLAPPING;
 use crate::builders::terms::term_body;
-use crate::stories;
-use crate::support::server::{PASSWORD, Person, Server};
+use crate::prelude::*;
 
 /// Returns the count shown on the reader's task of this kind in their first community.
 fn task_count(reader: &Person<'_>, kind: &str) -> Option<Value> {

@@ -5,15 +5,12 @@ use std::io::Write as _;
 use std::net::TcpStream;
 use std::time::{Duration, Instant};
 
-use serde_json::{Value, json};
-
 use crate::builders::claims::{of, submit};
 use crate::builders::drafts::ROLL;
-use crate::builders::{Held, Open, Stage, create_community, matter};
-use crate::stories;
+use crate::builders::{Held, Stage};
+use crate::prelude::*;
 use crate::support::database::execute;
 use crate::support::pictures::PAPER;
-use crate::support::server::{Answer, Server};
 
 /// The numbers from 2 to `last`, as the table `series`.
 fn series(last: u32) -> String {

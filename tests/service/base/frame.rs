@@ -3,13 +3,11 @@
 use std::io::{Read as _, Write as _};
 use std::net::TcpStream;
 
-use serde_json::json;
 use yepiao::api::Rates;
 
-use crate::builders::{claims, create_community};
-use crate::stories;
-use crate::support::server::{Answer, PASSWORD, Server};
-use crate::support::wait::{HANG_LIMIT, wait_for};
+use crate::builders::claims;
+use crate::prelude::*;
+use crate::support::wait::HANG_LIMIT;
 
 fn liveness_readiness_and_metrics_endpoints_respond(server: &Server) {
     assert_eq!(server.get("/health/live").ok(200)["status"], "up");

@@ -1,12 +1,9 @@
 //! Tests searching, filtering, sorting, counting and exporting the staff's lists.
 
-use serde_json::{Value, json};
-
 use crate::builders::nominations::form;
-use crate::builders::{Community, Election, Stage, claims, create_community, matter};
-use crate::stories;
+use crate::builders::{Stage, claims};
+use crate::prelude::*;
 use crate::support::exports::{WORKBOOK, rows, saves};
-use crate::support::server::{Person, Server};
 use crate::support::values::escaped;
 
 const ROLL: &str = "楼栋,单元,房号,用途,专有面积,权利人姓名,证件号码\n\

@@ -2,12 +2,9 @@
 
 use std::path::Path;
 
-use serde_json::json;
-
-use crate::builders::{Election, agenda};
-use crate::stories;
+use crate::builders::agenda;
+use crate::prelude::*;
 use crate::support::assertions::assert_security_headers;
-use crate::support::server::Server;
 
 /// Whether the program contains this page. It has none if it was built with `YEPIAO_PAGES=none`.
 fn built(page: &str) -> bool {

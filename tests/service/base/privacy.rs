@@ -1,13 +1,12 @@
 //! Checks that personal data and secrets do not leak through errors, logs, metrics or the database.
 
-use serde_json::json;
-
 use crate::builders::nominations::{codes, form};
-use crate::builders::{Election, ListCommunity, Raised, claims, create_community};
+use crate::builders::{ListCommunity, Raised, claims};
+use crate::prelude::*;
 use crate::support::assertions::{assert_not_leaked, has_code};
 use crate::support::cluster::Database;
 use crate::support::pictures::{GPS, photo};
-use crate::support::server::{Server, secret};
+use crate::support::server::secret;
 
 const LOGIN: &str = "liu-mei-of-building-7";
 const NAME: &str = "刘美如今住七栋";

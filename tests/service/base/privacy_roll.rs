@@ -1,11 +1,8 @@
 //! Checks that the names, ID numbers, phone numbers and remarks in a roll do not leak.
 
-use serde_json::{Value, json};
-
-use crate::builders::Community;
+use crate::prelude::*;
 use crate::support::assertions::assert_not_leaked;
 use crate::support::cluster::Database;
-use crate::support::server::{Answer, Server};
 
 const OWNER: &str = "慕容雪晴";
 const NUMBER: &str = "990104194702218134";

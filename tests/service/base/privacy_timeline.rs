@@ -1,15 +1,13 @@
 //! Runs a poll from a messy roll to the announcement, and checks that no personal data or secret
 //! leaks into logs, metrics, URLs, lists or the database file.
 
-use serde_json::json;
-
+use crate::builders::claims;
 use crate::builders::nominations::{OWNERS, codes, form, id_number};
 use crate::builders::notices::{frozen, seen};
-use crate::builders::{Election, claims};
+use crate::prelude::*;
 use crate::support::assertions::{assert_not_leaked, has_code};
 use crate::support::cluster::Database;
 use crate::support::pictures::{GPS, photo};
-use crate::support::server::{Answer, PASSWORD, Server};
 use crate::support::values::escaped;
 
 const CLAIMANT: [(&str, &str); 3] = [

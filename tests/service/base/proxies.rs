@@ -1,8 +1,6 @@
 //! Checks requests whose headers a proxy has rewritten, or that carry another site's cookies.
 
-use serde_json::json;
-
-use crate::support::server::Server;
+use crate::prelude::*;
 
 #[test]
 fn an_etag_still_matches_after_a_proxy_has_compressed_the_response() {

@@ -3,14 +3,12 @@
 
 use diesel::connection::SimpleConnection as _;
 use diesel::{Connection as _, PgConnection};
-use serde_json::json;
 use yepiao_flows::accounts::audit;
 use yepiao_store::Connection;
 
-use crate::builders::{Community, create_community};
+use crate::prelude::*;
 use crate::support::cluster::Database;
 use crate::support::races::{count, race_many_with_lock, race_with_lock};
-use crate::support::server::{Answer, PASSWORD, Server, program};
 
 const OTHER: &str = "秋天的湖光也好看2021";
 

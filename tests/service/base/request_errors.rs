@@ -1,10 +1,7 @@
 //! A rejected request says which field is wrong and what was expected, without repeating values.
 
-use serde_json::{Value, json};
-
-use crate::builders::{Community, create_community};
-use crate::stories;
-use crate::support::server::{PASSWORD, Request, Server};
+use crate::prelude::*;
+use crate::support::server::Request;
 
 const COMMUNITIES: &str = "/api/v1/communities";
 /// Stands for personal data that was sent in the wrong place.

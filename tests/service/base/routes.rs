@@ -37,14 +37,11 @@ mod table;
 mod terms;
 mod world;
 
-use serde_json::{Value, json};
-
 use self::table::{Route, Who, allowed, code, request, request_as, routes, table};
 use self::world::{ROLES, World};
-use crate::stories;
+use crate::prelude::*;
 use crate::support::document::{document, operations};
 use crate::support::exports::WORKBOOK;
-use crate::support::server::Server;
 
 /// The minimum number of lists that support searching, sorting, counting and export.
 const LISTS: usize = 9;

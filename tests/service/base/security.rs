@@ -6,13 +6,11 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
 use chacha20::ChaCha20Rng;
 use rand_core::SeedableRng as _;
-use serde_json::{Value, json};
 use yepiao::election::poll::serial::Serial;
 
 use crate::builders::nominations::{OWNERS, unit};
-use crate::builders::{Election, ORIGIN, Open, Voter, agenda};
-use crate::stories;
-use crate::support::server::{Answer, PASSWORD, Server};
+use crate::builders::{ORIGIN, Voter, agenda};
+use crate::prelude::*;
 
 /// A token with another header, and without a signature unless one is given.
 fn with_header(token: &str, header: &Value, signature: Option<&str>) -> String {

@@ -1,15 +1,11 @@
 //! The restrictions that follow from a recall, an expired term or a candidacy apply on every route.
 
-use serde_json::{Value, json};
-
 use crate::builders::nominations::{form, roll, unit};
 use crate::builders::polls::step;
 use crate::builders::terms::file;
-use crate::builders::{
-    Election, Nominee, SEVEN, TermCommunity, Working, create_community, matter, next_code,
-};
-use crate::stories;
-use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
+use crate::builders::{Nominee, SEVEN, TermCommunity, Working, next_code};
+use crate::prelude::*;
+use crate::support::server::secret;
 
 fn post_empty(person: &Person<'_>, path: &str) -> Answer {
     person.request("POST", path).send()

@@ -1,16 +1,13 @@
 //! Tests of the community page and its notice board. See `scope.rs` for posting the final cost
 //! shares of a repair.
 
-use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
 use crate::builders::drafts::ROLL;
 use crate::builders::notices::frozen;
-use crate::builders::{ListCommunity, Stage, attach, matter, pdf, wait_days};
-use crate::stories;
-use crate::support::server::{Answer, Server};
+use crate::builders::{ListCommunity, Stage, attach, pdf, wait_days};
+use crate::prelude::*;
 use crate::support::values::text;
-use crate::support::wait::wait_for;
 
 /// Converts a community's staff path to its public path.
 fn to_public(community: &str) -> String {

@@ -5,16 +5,14 @@ use std::fs;
 use std::io::{Cursor, Read as _};
 use std::time::{SystemTime, UNIX_EPOCH};
 
-use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
 use crate::builders::meetings::{plan, record, scan, step};
 use crate::builders::notices::frozen;
 use crate::builders::terms::day;
-use crate::builders::{Stage, Working, matter};
-use crate::stories;
+use crate::builders::{Stage, Working};
+use crate::prelude::*;
 use crate::support::database::execute;
-use crate::support::server::{PASSWORD, Person, Server, program};
 
 /// A board entry and the link on its printout.
 struct Notice {

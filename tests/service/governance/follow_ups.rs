@@ -1,11 +1,8 @@
 //! An owners' decision completes the duty that required the vote and creates follow-up duties.
 
-use serde_json::{Value, json};
-
 use crate::builders::terms::day;
-use crate::builders::{Announced, Open, create_community, duties, roll};
-use crate::stories;
-use crate::support::server::{Person, Server};
+use crate::builders::{duties, roll};
+use crate::prelude::*;
 
 fn matter(subject: &str, title: &str) -> Value {
     json!({ "type": "matter", "subject": subject, "title": title, "text": "见附件。" })

@@ -1,14 +1,10 @@
 //! Tests of the committee handover, covering its printed form, the notice to outgoing staff, and
 //! role titles.
 
-use serde_json::{Value, json};
-
 use crate::builders::terms::{day, member, term_body};
-use crate::builders::{
-    SEVEN, TermCommunity, create_community, find_task, read_first_row, read_list, supervise,
-};
-use crate::stories;
-use crate::support::server::{Person, Server, secret};
+use crate::builders::{SEVEN, TermCommunity, find_task, read_first_row, read_list, supervise};
+use crate::prelude::*;
+use crate::support::server::secret;
 
 /// Returns whether this person sees committee titles (主任, 委员), and which post they hold.
 fn read_titles(person: &Person<'_>) -> Value {

@@ -1,16 +1,13 @@
 //! Tests of community issues (议事厅), property company accounts, and objections to a consultation.
 //! `routes/issues.rs` checks the company's access to every route.
 
-use serde_json::{Value, json};
-
 use crate::builders::issues::{NAME, PHONE, ROOM, assign};
-use crate::builders::{Raised, create_community, leak, wait_days};
-use crate::stories;
+use crate::builders::{Raised, leak, wait_days};
+use crate::prelude::*;
 use crate::support::assertions::assert_not_leaked;
 use crate::support::database::count_tables;
 use crate::support::pictures::{GPS, contains};
-use crate::support::server::{PASSWORD, Person, Server, secret};
-use crate::support::wait::wait_for;
+use crate::support::server::secret;
 
 fn with_field(mut body: Value, field: &str, value: Value) -> Value {
     body[field] = value;

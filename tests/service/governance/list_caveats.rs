@@ -1,10 +1,7 @@
 //! Tests the warning on a recorded vote that counted phone responses despite local law.
 
-use serde_json::json;
-
 use crate::builders::ListCommunity;
-use crate::stories;
-use crate::support::server::Server;
+use crate::prelude::*;
 
 const WARNING: &str = "有业主在本系统用手机投了票";
 

@@ -1,16 +1,12 @@
 //! Tests of closing a recorded vote. Its electorate is fixed at the deadline, and its result
 //! discloses any staff involvement.
 
-use serde_json::{Value, json};
-
 use crate::builders::consultations::{counted, id_number, name_of, phone_of};
 use crate::builders::recorded_votes::{AGAINST, AREA, FAVOUR, ROOMS, Vote, write_roll, write_row};
 use crate::builders::{ListCommunity, assert_evidence_passes, pdf};
-use crate::stories;
+use crate::prelude::*;
 use crate::support::database::alter;
-use crate::support::server::Server;
 use crate::support::values::merge;
-use crate::support::wait::wait_for;
 
 const STAFF_PHONE: &str = "13904319999";
 

@@ -5,18 +5,15 @@ use std::collections::BTreeSet;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
-use serde_json::{Value, json};
 use yepiao::election::log::tree::leaf_hash;
 
 use crate::builders::consultations::{counted, id_number, name_of, phone_of, publish};
 use crate::builders::evidence::{download_full, download_public, to_zip, unpack, verify};
 use crate::builders::{ListCommunity, PetitionCommunity, assert_evidence_passes, petitions};
-use crate::stories;
+use crate::prelude::*;
 use crate::support::assertions::assert_not_leaked;
 use crate::support::database::execute;
-use crate::support::server::{Answer, PASSWORD, Server, program};
 use crate::support::values::{merge, text};
-use crate::support::wait::wait_for;
 
 /// Returns a receipt's outcome, followed by the response's status if the file is the full evidence.
 #[track_caller]

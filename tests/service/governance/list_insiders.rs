@@ -3,12 +3,10 @@
 
 use chacha20::ChaCha20Rng;
 use rand_core::{Rng as _, SeedableRng as _};
-use serde_json::{Value, json};
 
 use crate::builders::consultations::{counted, name_of, phone_of};
 use crate::builders::recorded_votes::{AGAINST, AREA, FAVOUR, Vote, write_roll, write_row};
-use crate::stories;
-use crate::support::server::Server;
+use crate::prelude::*;
 
 const SEEDS: u8 = 6;
 const ROOMS: [u32; 6] = [101, 102, 103, 201, 202, 203];

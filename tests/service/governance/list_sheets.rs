@@ -1,10 +1,7 @@
 //! Tests of a consultation's printouts.
 
-use serde_json::json;
-
 use crate::builders::ListCommunity;
-use crate::stories;
-use crate::support::server::Server;
+use crate::prelude::*;
 
 fn a_survey_form_has_the_same_qr_code_as_its_notice(server: &Server) {
     let community = ListCommunity::new(server);

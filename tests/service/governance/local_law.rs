@@ -2,16 +2,14 @@
 //! morning of 2026-03-03.
 
 use jiff::civil::{Date, date};
-use serde_json::{Value, json};
 
 use crate::builders::consultations::id_number;
 use crate::builders::meetings::{plan, record, scan, step};
 use crate::builders::{
-    Raised, duties, find_task, freeze_notice, leak, list_kinds, matter, read_first_row, read_list,
+    Raised, duties, find_task, freeze_notice, leak, list_kinds, read_first_row, read_list,
     record_posting, supervise, wait_days, with_code,
 };
-use crate::stories;
-use crate::support::server::{Answer, Person, Server};
+use crate::prelude::*;
 use crate::support::values::merge;
 
 const SIGNATURE: &str = "M20 150L580 160";

@@ -3,15 +3,11 @@
 
 use std::fs;
 
-use serde_json::{Value, json};
-
 use crate::builders::consultations::{id_number, name_of, phone_of, publish};
 use crate::builders::{ListCommunity, PetitionCommunity};
-use crate::stories;
+use crate::prelude::*;
 use crate::support::database::{execute, tables};
 use crate::support::operator::read_key;
-use crate::support::server::{PASSWORD, Server, program};
-use crate::support::wait::wait_for;
 
 const CORRUPT_NEIGHBOUR: &str = "UPDATE roll_units SET content = 'spoiled' WHERE room = '102';";
 

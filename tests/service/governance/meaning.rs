@@ -1,17 +1,14 @@
 //! Results, duties and shares follow from data, whatever words the staff use.
 
-use serde_json::{Value, json};
-
 use crate::builders::notices::{begun, filled};
 use crate::builders::polls::step;
 use crate::builders::terms::current;
 use crate::builders::{
-    Announced, ListCommunity, Open, SEVEN, TermCommunity, attach, create_community, duties, later,
-    list_kinds, read_list, request_freeze, roll,
+    ListCommunity, SEVEN, TermCommunity, attach, duties, later, list_kinds, read_list,
+    request_freeze, roll,
 };
-use crate::stories;
+use crate::prelude::*;
 use crate::support::pictures::PAPER;
-use crate::support::server::{Answer, PASSWORD, Person, Server};
 
 /// Every phrase that the service or the web app has ever looked for in a title or a name.
 const TRIGGERS: &str = "对照首次第一次续聘解聘选聘未约定分摊送达公告取消推迟楼栋组长和成员得到 票，当选 人\

@@ -1,16 +1,11 @@
 //! Tests of committee meetings and of the duties on the Today page. The clock starts on 2026-03-02.
 
-use serde_json::{Value, json};
-
 use crate::builders::issues::assign;
 use crate::builders::meetings::{GUEST, plan, record, scan, step};
-use crate::builders::{
-    Community, CommunityBuilder, DAY, Raised, duties, find_task, leak, read_list,
-};
-use crate::stories;
+use crate::builders::{Raised, duties, find_task, leak, read_list};
+use crate::prelude::*;
 use crate::support::assertions::assert_not_leaked;
 use crate::support::pictures::PAPER;
-use crate::support::server::{Answer, PASSWORD, Person, Server};
 
 const NAMES: [&str; 7] = ["赵一", "钱二", "孙三", "李四", "周五", "吴六", "郑七"];
 

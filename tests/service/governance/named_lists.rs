@@ -1,19 +1,16 @@
 //! Tests of consultations (named lists), covering surveys, comments on a draft, and a stairwell's
 //! recorded vote on a lift.
 
-use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
 use crate::builders::consultations::{
     SIGNATURE, counted, id_number, name_of, phone_of, roll, rooms, survey,
 };
 use crate::builders::{ListCommunity, assert_evidence_passes, attach, received_messages};
-use crate::stories;
+use crate::prelude::*;
 use crate::support::database::tables;
 use crate::support::pictures::{PAPER, contains};
-use crate::support::server::Server;
 use crate::support::values::merge;
-use crate::support::wait::wait_for;
 
 fn a_survey_counts_each_owners_latest_response_and_has_no_verdict(server: &Server) {
     let community = ListCommunity::new(server);

@@ -1,14 +1,10 @@
 //! Owners can find and add to their own issues and objections, withdraw an objection, and get
 //! notified of replies.
 
-use serde_json::{Value, json};
-
 use crate::builders::issues::assign;
 use crate::builders::nominations::{OWNERS, unit};
-use crate::builders::{Browser, Election, Raised, received_messages};
-use crate::stories;
-use crate::support::server::{Answer, Server};
-use crate::support::wait::wait_for;
+use crate::builders::{Browser, Raised, received_messages};
+use crate::prelude::*;
 
 /// A signed-in owner from [`OWNERS`].
 struct Owner<'e, 's> {

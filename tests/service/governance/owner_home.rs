@@ -1,13 +1,8 @@
 //! Tests of what the My Home page (我家) shows to a signed-in owner and what it must not reveal.
 
-use serde_json::{Value, json};
-
 use crate::builders::consultations::{id_number, name_of, phone_of, publish};
-use crate::builders::{
-    Browser, Desk, ListCommunity, Open, PetitionCommunity, petitions, with_code,
-};
-use crate::stories;
-use crate::support::server::{Answer, Server};
+use crate::builders::{Browser, Desk, ListCommunity, PetitionCommunity, petitions, with_code};
+use crate::prelude::*;
 
 /// Owner 101 has a flat and a parking space. Owner 102 shares a flat with owner 103, who has a
 /// second flat but no phone number.

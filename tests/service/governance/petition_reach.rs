@@ -1,15 +1,11 @@
 //! The committee cannot interfere with a petition, and an initiator cannot use one to read the
 //! roll.
 
-use serde_json::{Value, json};
-
 use crate::builders::PetitionCommunity;
 use crate::builders::consultations::{counted, id_number};
 use crate::builders::petitions::{CHAIRS_PHONE, Opened, name_of, owner, phone_of, roll};
-use crate::stories;
-use crate::support::server::{Person, Server};
+use crate::prelude::*;
 use crate::support::values::merge;
-use crate::support::wait::wait_for;
 
 const CO_OWNER: &str = "欧阳";
 

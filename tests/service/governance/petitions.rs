@@ -1,19 +1,16 @@
 //! Tests of petitions, covering a recall that the chair can neither read nor stop, and a request
 //! for a first assembly before a roll exists.
 
-use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
 use crate::builders::consultations::counted;
 use crate::builders::petitions::{CHAIRS_PHONE, name_of, owner, phone_of, roll, secret};
 use crate::builders::sms::list_sms_messages;
 use crate::builders::{PetitionCommunity, is_told_of, wait_days, with_code};
-use crate::stories;
+use crate::prelude::*;
 use crate::support::assertions::assert_not_leaked;
 use crate::support::database::{alter, tables};
-use crate::support::server::{PASSWORD, Server};
 use crate::support::values::merge;
-use crate::support::wait::wait_for;
 
 const DEMAND: &str = "主任两年没有公布公共收益";
 const SIGNATURE: &str = "M20 150L580 160";

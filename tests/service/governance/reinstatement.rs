@@ -1,13 +1,8 @@
 //! Tests that a mistake on the roll does not cost a committee member the seat.
 
-use serde_json::{Value, json};
-
 use crate::builders::terms::{current, member, names};
-use crate::builders::{
-    TermCommunity, create_community, find_task, import_without_ids, list_kinds, read_list,
-};
-use crate::stories;
-use crate::support::server::{PASSWORD, Person, Server};
+use crate::builders::{TermCommunity, find_task, import_without_ids, list_kinds, read_list};
+use crate::prelude::*;
 
 const MEMBERS: [&str; 6] = ["张三", "李四", "王五", "赵六", "孙七", "周八"];
 

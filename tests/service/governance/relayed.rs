@@ -1,14 +1,12 @@
 //! Anything that staff enter on behalf of another body is marked as relayed (代录).
 
-use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
 use crate::builders::issues::assign;
 use crate::builders::notices::{begun, filled};
 use crate::builders::terms::term_body;
-use crate::builders::{ListCommunity, Raised, Stage, Working, leak, matter, request_freeze};
-use crate::stories;
-use crate::support::server::{Person, Server};
+use crate::builders::{ListCommunity, Raised, Stage, Working, leak, request_freeze};
+use crate::prelude::*;
 
 fn posts_on_behalf_of_another_body_show_the_authors_role(server: &Server) {
     let community = ListCommunity::new(server);

@@ -1,12 +1,9 @@
 //! Tests of what a remembered owner can do in a consultation, and of the cost share that owners
 //! see.
 
-use serde_json::{Value, json};
-
 use crate::builders::consultations::{name_of, phone_of, publish};
 use crate::builders::{Browser, ListCommunity};
-use crate::stories;
-use crate::support::server::Server;
+use crate::prelude::*;
 
 fn publish_lift(community: &ListCommunity<'_>) -> String {
     let scope = json!([{ "building": "3" }]);

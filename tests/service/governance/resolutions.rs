@@ -1,13 +1,10 @@
 //! Tests of what a committee meeting can resolve and which members count towards its quorum.
 
-use serde_json::{Value, json};
-
 use crate::builders::Working;
 use crate::builders::approvals::{decide, set};
 use crate::builders::meetings::{plan, record, scan, step};
 use crate::builders::terms::day;
-use crate::stories;
-use crate::support::server::Server;
+use crate::prelude::*;
 
 /// Drafts a meeting `days` days from today and returns its path.
 fn draft(working: &Working<'_>, days: i64) -> String {

@@ -1,13 +1,11 @@
 //! A manually entered change to who controls a committee takes effect only after a second approver
 //! confirms it.
 
-use serde_json::json;
-
 use crate::builders::approvals::{decide, enter, proposals, set};
 use crate::builders::terms::{day, names};
-use crate::builders::{Community, DAY, SEVEN, TermCommunity, Working, offices};
-use crate::stories;
-use crate::support::server::{PASSWORD, Person, Server, secret};
+use crate::builders::{SEVEN, TermCommunity, Working, offices};
+use crate::prelude::*;
+use crate::support::server::secret;
 
 fn has_approval_task(person: &Person<'_>) -> bool {
     person.get("/api/v1/work").text.contains("term_proposals")

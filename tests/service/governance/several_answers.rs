@@ -1,12 +1,9 @@
 //! Tests of survey questions that allow several answers, and of correcting a paper form that was
 //! wrongly entered as a withdrawal.
 
-use serde_json::{Value, json};
-
 use crate::builders::ListCommunity;
 use crate::builders::consultations::counted;
-use crate::stories;
-use crate::support::server::Server;
+use crate::prelude::*;
 use crate::support::values::merge;
 
 fn publish_survey(community: &ListCommunity<'_>) -> String {

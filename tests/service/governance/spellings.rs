@@ -1,21 +1,15 @@
 //! Lookups, duplicate detection and redaction must handle the many ways in which people write
 //! names, flats, phone numbers and amounts.
 
-use serde_json::{Value, json};
-
 use crate::builders::consultations::{counted, id_number, publish};
 use crate::builders::drafts::ROLL;
 use crate::builders::issues::assign;
 use crate::builders::meetings::plan;
 use crate::builders::nominations::form;
-use crate::builders::{
-    Election, ListCommunity, PetitionCommunity, Raised, Stage, matter, with_code,
-};
-use crate::stories;
+use crate::builders::{ListCommunity, PetitionCommunity, Raised, Stage, with_code};
+use crate::prelude::*;
 use crate::support::exports::rows;
-use crate::support::server::{Answer, Server};
 use crate::support::values::{escaped, merge};
-use crate::support::wait::wait_for;
 
 const COUPLES_PHONE: &str = "19900010004";
 

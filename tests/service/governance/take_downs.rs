@@ -1,7 +1,6 @@
 //! Tests of taking down public text, covering what is hidden, what stays public and who can read
 //! the original.
 
-use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
 use crate::builders::consultations::{name_of, phone_of};
@@ -11,11 +10,9 @@ use crate::builders::terms::term_body;
 use crate::builders::{
     ListCommunity, Raised, attach, leak, meetings, pdf, terms, wait_days, with_code,
 };
-use crate::stories;
+use crate::prelude::*;
 use crate::support::assertions::assert_not_leaked;
-use crate::support::server::{Answer, Person, Server};
 use crate::support::values::{merge, text};
-use crate::support::wait::wait_for;
 
 const ACCUSATION: &str = "司马贪了钱，电话13904319876";
 const HIDDEN: [(&str, &str); 2] = [("name", "司马"), ("phone", "13904319876")];

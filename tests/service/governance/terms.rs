@@ -1,18 +1,13 @@
 //! Tests of a committee's term, covering handover, membership changes, recall and expiry. See
 //! `whole/` for the elections that begin a term.
 
-use serde_json::{Value, json};
-
 use crate::builders::polls::step;
 use crate::builders::rolls::number;
 use crate::builders::terms::{current, day, file, member, names};
-use crate::builders::{
-    Announced, Community, CommunityBuilder, DAY, Open, SEVEN, TermCommunity, create_community,
-    later, matter, roll, rulings,
-};
-use crate::stories;
+use crate::builders::{SEVEN, TermCommunity, later, roll, rulings};
+use crate::prelude::*;
 use crate::support::pictures::PAPER;
-use crate::support::server::{PASSWORD, Person, Server, secret};
+use crate::support::server::secret;
 
 /// Returns the term's open duties that are not tied to an event.
 fn duties(term: &Value) -> Vec<&str> {

@@ -2,14 +2,11 @@
 
 use std::io::{Cursor, Read as _};
 
-use serde_json::{Value, json};
-
 use crate::builders::ListCommunity;
+use crate::prelude::*;
 use crate::support::cluster::Database;
 use crate::support::operator::{find_commands, find_doctors_line};
-use crate::support::server::{PASSWORD, Server, program};
 use crate::support::stamp_authority::{Behavior, StampAuthority};
-use crate::support::wait::wait_for;
 
 fn post_notice(community: &ListCommunity<'_>, title: &str) -> Value {
     community

@@ -1,18 +1,13 @@
 //! Tests of the rights that a fresh in-person check gives an owner, and of what a witness cannot do
 //! by confirming their own phone.
 
-use serde_json::{Value, json};
-
 use crate::builders::consultations::{id_number, name_of, phone_of};
 use crate::builders::identity_checks::{announce, owner};
 use crate::builders::nominations::{form, unit};
 use crate::builders::{
-    Browser, Election, ListCommunity, Open, assert_evidence_passes, create_community,
-    import_without_ids, leak, with_code,
+    Browser, ListCommunity, assert_evidence_passes, import_without_ids, leak, with_code,
 };
-use crate::stories;
-use crate::support::server::{Answer, Person, Server};
-use crate::support::wait::wait_for;
+use crate::prelude::*;
 
 /// A member of staff who checks owners through the community's routes.
 struct Witness<'s> {

@@ -2,15 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use serde_json::{Value, json};
 use yepiao::api::Rates;
 
 use crate::builders::claims::{of, sign_in, submit};
-use crate::builders::{Election, Held, create_community, matter, polls};
-use crate::stories;
+use crate::builders::{Held, polls};
+use crate::prelude::*;
 use crate::support::pictures::{GPS, PAPER, contains, photo};
 use crate::support::races::race_with_lock;
-use crate::support::server::{PASSWORD, Person, Server};
 
 const ROLL: &str = "楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n\
     1,1,101,89.56,张三,990104194702218134,13904317788\n1,1,102,70.10,李四,990104196705178472,\n";

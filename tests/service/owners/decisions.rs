@@ -1,11 +1,9 @@
 //! Owners are notified by SMS of the decision on their registration, nomination or objection.
 
-use serde_json::{Value, json};
-
 use crate::builders::claims::{of, submit};
 use crate::builders::nominations::form;
-use crate::builders::{Election, is_told_of, received_messages};
-use crate::support::server::Server;
+use crate::builders::{is_told_of, received_messages};
+use crate::prelude::*;
 
 /// Decides two nominations, two registrations and three objections. Returns the templates of all
 /// notices that were queued.

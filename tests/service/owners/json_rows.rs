@@ -1,11 +1,7 @@
 //! Owners sent as JSON rows go through the same import as a spreadsheet.
 
-use serde_json::{Value, json};
-
-use crate::builders::create_community;
 use crate::builders::rolls::ZHANG;
-use crate::stories;
-use crate::support::server::{Answer, Person, Server};
+use crate::prelude::*;
 
 /// The roll of [`rows`].
 const CSV: &str = "楼栋,单元,房号,用途,专有面积,面积依据,权利人姓名,证件号码,手机号,份额

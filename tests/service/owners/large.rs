@@ -4,12 +4,10 @@
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use diesel::connection::SimpleConnection as _;
-use serde_json::{Value, json};
 
-use crate::builders::{Announced, Community, agenda, create_community, large_roll};
-use crate::stories;
+use crate::builders::{agenda, large_roll};
+use crate::prelude::*;
 use crate::support::database::execute;
-use crate::support::server::{PASSWORD, Person, Server};
 use crate::support::sqlite::connect_sqlite;
 use crate::support::wait::wait_for_some;
 

@@ -2,15 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use serde_json::{Value, json};
-
-use crate::builders::create_community;
 use crate::builders::sms::reports;
+use crate::prelude::*;
 use crate::support::cluster::Database;
 use crate::support::database::alter;
 use crate::support::gateway::{Gateway, GatewayKey, Reply};
-use crate::support::server::{PASSWORD, Person, Server, program};
-use crate::support::wait::{Job, retry, wait_for, wait_for_round};
+use crate::support::wait::{Job, retry, wait_for_round};
 
 const PHONE: &str = "13804312345";
 

@@ -1,13 +1,10 @@
 //! Owners who have the same name on a roll without ID numbers.
 
-use serde_json::{Value, json};
-
 use crate::builders::nominations::id_number;
 use crate::builders::notices::begun;
 use crate::builders::rolls::{answer_first_question, list_questions};
-use crate::builders::{Stage, create_community, import_without_ids, matter};
-use crate::stories;
-use crate::support::server::{Answer, Server};
+use crate::builders::{Stage, import_without_ids};
+use crate::prelude::*;
 
 /// A community with a draft poll.
 struct DraftPoll<'s>(Stage<'s>);

@@ -1,13 +1,10 @@
 //! Every owner can be found, nominated and distinguished from others, whatever address format the
 //! roll uses and even after corrections.
 
-use serde_json::{Value, json};
-
 use crate::builders::nominations::{form, id_number, roll};
 use crate::builders::notices::{begun, filled, seen};
-use crate::builders::{Election, Nominee, matter, next_code, request_freeze};
-use crate::stories;
-use crate::support::server::{Answer, PASSWORD, Server};
+use crate::builders::{Nominee, next_code, request_freeze};
+use crate::prelude::*;
 use crate::support::values::escaped;
 
 /// Builds a roll from rows of building, stairwell, room and name. Phone numbers start at

@@ -1,14 +1,11 @@
 //! Owners can recover a claim without its secret, and can replace a phone number that they no
 //! longer have.
 
-use serde_json::{Value, json};
-
 use crate::builders::claims::{confirm_phone_change, of, public_path, sign_in, submit};
-use crate::builders::{Election, Held, with_code};
-use crate::stories;
+use crate::builders::{Held, with_code};
+use crate::prelude::*;
 use crate::support::database::execute;
 use crate::support::pictures::PAPER;
-use crate::support::server::Server;
 use crate::support::values::merge;
 
 const NEW_PHONE: &str = "13904312468";

@@ -1,20 +1,15 @@
 //! However staff change an owner's phone number, the change is logged and flagged, the owner is
 //! notified, and existing tokens and codes are revoked.
 
-use serde_json::{Value, json};
-
 use crate::builders::claims::{of, submit};
 use crate::builders::consultations::id_number;
 use crate::builders::nominations::{self, form};
 use crate::builders::surveys::OpenSurvey;
 use crate::builders::{
-    Announced, Election, Nominee, agenda, is_told_of, received_messages, with_check_digit,
-    with_code,
+    Nominee, agenda, is_told_of, received_messages, with_check_digit, with_code,
 };
-use crate::stories;
-use crate::support::server::{Person, Server};
+use crate::prelude::*;
 use crate::support::values::merge;
-use crate::support::wait::wait_for;
 
 const HEADINGS: &str = "楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n";
 const MEMBERS_PHONE: &str = "13904319999";

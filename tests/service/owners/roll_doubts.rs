@@ -1,10 +1,7 @@
 //! Doubtful names are a warning for older clients, and one question for each kind in the console.
 
-use serde_json::{Value, json};
-
-use crate::builders::{create_community, import_without_ids};
-use crate::stories;
-use crate::support::server::{Person, Server};
+use crate::builders::import_without_ids;
+use crate::prelude::*;
 
 const FILE: &str = "楼栋,房号,业主,面积
 1,101,\"Lee, David\",80

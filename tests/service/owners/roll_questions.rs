@@ -2,11 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use serde_json::{Value, json};
-
 use crate::builders::with_check_digit;
-use crate::stories;
-use crate::support::server::{Answer, Person, Server};
+use crate::prelude::*;
 
 /// Returns a valid ID number for the nth adult.
 fn adult_id_number(n: u32) -> String {

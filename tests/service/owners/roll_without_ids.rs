@@ -1,11 +1,7 @@
 //! The console imports a file that has no ID numbers without asking for them.
 
-use serde_json::{Value, json};
-
-use crate::builders::create_community;
 use crate::builders::nominations::id_number;
-use crate::stories;
-use crate::support::server::{Person, Server};
+use crate::prelude::*;
 
 const AS_CONSOLE: &str = "?accept_without_ids=true";
 const FILE: &str = "楼栋,房号,业主,面积\n1,101,张三,80\n1,102,李四、王芳,80\n";

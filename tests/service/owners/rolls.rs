@@ -1,11 +1,8 @@
 //! Tests of importing a roll, reviewing its rows and creating new versions.
 
-use serde_json::{Value, json};
-
+use crate::builders::OVERLAPPING;
 use crate::builders::rolls::ZHANG;
-use crate::builders::{Community, OVERLAPPING, create_community};
-use crate::stories;
-use crate::support::server::{Answer, PASSWORD, Person, Server};
+use crate::prelude::*;
 
 fn sample(name: &str) -> Vec<u8> {
     std::fs::read(format!("{}/tests/data/huguang/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap()

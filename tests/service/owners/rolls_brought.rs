@@ -1,12 +1,9 @@
 //! Tests of rolls that contain unfamiliar terms, development phases or villas.
 
-use serde_json::json;
-
 use crate::builders::drafts::create_draft;
 use crate::builders::rolls::{CODED, explain};
-use crate::builders::{Announced, claims, create_community, make_key, matter};
-use crate::stories;
-use crate::support::server::Server;
+use crate::builders::{claims, make_key};
+use crate::prelude::*;
 use crate::support::values::escaped;
 
 const ROLL_WITH_PHASES: &str = "期数,楼栋,房号,面积,业主,身份证\n1,3,101,80,张三,990104194702218134\n2,3,101,70,李四,990104196705178472\n\

@@ -2,12 +2,10 @@
 
 use std::time::{Duration, Instant};
 
-use serde_json::{Value, json};
-
-use crate::builders::{OVERLAPPING, create_community, with_check_digit};
+use crate::builders::{OVERLAPPING, with_check_digit};
+use crate::prelude::*;
 use crate::support::cluster::Database;
 use crate::support::operator::{reseal, rotate_vault_key};
-use crate::support::server::{Answer, PASSWORD, Person, Server};
 
 /// Returns the nth valid ID number.
 fn number(n: u32) -> String {

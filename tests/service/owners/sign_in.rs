@@ -1,14 +1,11 @@
 //! Tests of the cookie that keeps owners signed in, covering shared phones, changed numbers, sold
 //! flats and the limits of its access.
 
-use serde_json::{Value, json};
-
 use crate::builders::consultations::id_number;
 use crate::builders::nominations::codes;
 use crate::builders::surveys::OpenSurvey;
-use crate::builders::{Browser, DAY, next_code, with_code};
-use crate::stories;
-use crate::support::server::{Answer, PASSWORD, Server};
+use crate::builders::{Browser, next_code, with_code};
+use crate::prelude::*;
 
 fn unit(room: u32) -> Value {
     json!({ "building": "3", "stair": "1", "room": room.to_string() })

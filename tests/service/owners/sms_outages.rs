@@ -5,16 +5,12 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::{Arc, Barrier};
 
-use serde_json::json;
-
-use crate::builders::Community;
 use crate::builders::sms::{reports, show_state};
 use crate::builders::tasks::list_tasks;
+use crate::prelude::*;
 use crate::support::cluster::Database;
 use crate::support::database::count_rows;
 use crate::support::gateway::{Gateway, Reply};
-use crate::support::server::Server;
-use crate::support::wait::wait_for;
 
 /// Creates a community without a roll, where petitioners enter their own phone numbers.
 fn set_up(server: &Server) -> Community<'_> {

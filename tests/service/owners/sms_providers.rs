@@ -3,22 +3,18 @@
 use std::io::Write as _;
 use std::process::{Command, Stdio};
 
-use serde_json::{Value, json};
-
 use crate::builders::nominations::{form, id_number, roll};
 use crate::builders::sms::show_state;
 use crate::builders::sms_slips::asks;
 use crate::builders::tasks::list_tasks;
-use crate::builders::{
-    Announced, DAY, Election, Open, advance_to_noon, agenda, create_community, find_voter_by_room,
-    send_sms_slip,
-};
+use crate::builders::{advance_to_noon, agenda, find_voter_by_room, send_sms_slip};
+use crate::prelude::*;
 use crate::support::cluster::Database;
 use crate::support::database::{alter, count_rows};
 use crate::support::gateway::Gateway;
-use crate::support::server::{CommandOutput, PASSWORD, Person, Server, program};
+use crate::support::server::CommandOutput;
 use crate::support::sms_mock::{SmsMock, add_keys};
-use crate::support::wait::{Job, wait_for, wait_for_round, wait_for_some};
+use crate::support::wait::{Job, wait_for_round, wait_for_some};
 
 /// The phone number of every staff account.
 const PHONE: &str = "13804312345";

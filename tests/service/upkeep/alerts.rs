@@ -5,14 +5,11 @@ use std::io::{Read as _, Write as _};
 use std::net::TcpListener;
 use std::os::unix::fs::FileExt as _;
 
-use serde_json::Value;
-
+use crate::prelude::*;
 use crate::support::backups::rotate;
 use crate::support::cluster::Database;
 use crate::support::gateway::{Gateway, Reply};
 use crate::support::operator::read_metric;
-use crate::support::server::{Server, program};
-use crate::support::wait::wait_for;
 
 fn next_webhook_message(webhook: &Gateway) -> String {
     let body = webhook.next().json();

@@ -6,20 +6,17 @@ use std::process::Command;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use serde_json::{Value, json};
 
 use crate::builders::claims::{of, submit};
 use crate::builders::nominations::codes;
 use crate::builders::papers::{tally, weight};
-use crate::builders::{Community, Desk, Open, next_code, roll};
-use crate::stories;
+use crate::builders::{Desk, next_code, roll};
+use crate::prelude::*;
 use crate::support::cluster::is_root;
 use crate::support::database::alter;
 use crate::support::exports::rows;
 use crate::support::gateway::{Gateway, Reply};
 use crate::support::pictures::{PAPER, photo};
-use crate::support::server::{Answer, PASSWORD, Person, Server, program};
-use crate::support::wait::wait_for;
 
 const USAGE: &str = "/api/v1/system/usage";
 const LIMITS: &str = "/api/v1/system/limits";

@@ -1,8 +1,6 @@
 //! Only `yepiao demo --empty` has the shortcut. `tests/cli/empty_demo.rs` tests it there.
 
-use serde_json::json;
-
-use crate::support::server::Server;
+use crate::prelude::*;
 
 #[test]
 fn serve_has_no_demo_shortcut_even_with_a_test_clock() {

@@ -1,10 +1,7 @@
 //! Tests the routes behind the staff console: pending work, step previews and flat details.
 
-use serde_json::{Value, json};
-
-use crate::builders::{Stage, claims, create_community, matter};
-use crate::stories;
-use crate::support::server::{Person, Server};
+use crate::builders::{Stage, claims};
+use crate::prelude::*;
 
 const ROLL: &str = "楼栋,单元,房号,用途,专有面积,权利人姓名,证件号码,手机号\n\
     1,1,101,住宅,89.56,张三,990104194702218134,13904310001\n1,1,102,住宅,70.10,李四,990104196705178472,13904310002\n\

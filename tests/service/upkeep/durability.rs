@@ -4,12 +4,10 @@
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{Sender, channel};
 
-use serde_json::{Value, json};
-
-use crate::builders::{OVERLAPPING, create_community};
+use crate::builders::OVERLAPPING;
+use crate::prelude::*;
 use crate::support::cluster::{Database, programs};
 use crate::support::operator::{reseal, rotate_vault_key};
-use crate::support::server::{Answer, PASSWORD, Person, Server, program};
 use crate::support::sqlite::connect_sqlite;
 
 /// Creates invitations until `stop` is set, and sends the ID of each acknowledged one.

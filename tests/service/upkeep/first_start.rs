@@ -6,10 +6,10 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
 
-use serde_json::{Value, json};
 use tempfile::tempdir;
 
-use crate::support::server::{CommandOutput, PASSWORD, binary};
+use crate::prelude::*;
+use crate::support::server::{CommandOutput, binary};
 
 const SERVE: [&str; 3] = ["serve", "--listen", "127.0.0.1:0"];
 const INVITE: [&str; 4] = ["admin", "invite", "--role", "operator"];

@@ -5,12 +5,12 @@ use std::net::TcpListener;
 
 use diesel::Connection as _;
 use diesel::connection::SimpleConnection as _;
-use serde_json::Value;
 
 use crate::builders::{ListCommunity, Raised, leak};
+use crate::prelude::*;
 use crate::support::cluster::Database;
 use crate::support::operator::{read_key, reseal, rotate_vault_key};
-use crate::support::server::{CommandOutput, PASSWORD, Server, program};
+use crate::support::server::CommandOutput;
 use crate::support::sqlite::connect_sqlite;
 
 fn run(server: &Server, command: &[&str], secrets: &str) -> CommandOutput {

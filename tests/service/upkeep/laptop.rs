@@ -1,16 +1,11 @@
 //! A service without SMS or a public address, and a computer that sleeps.
 
-use serde_json::json;
-
 use crate::builders::notices::begun;
 use crate::builders::polls::{ROLL, edit_poll};
 use crate::builders::tasks::count_undelivered;
-use crate::builders::{
-    Announced, Community, DAY, Election, ListCommunity, list_kinds, make_key, publish_paper_poll,
-    read_list,
-};
+use crate::builders::{ListCommunity, list_kinds, make_key, publish_paper_poll, read_list};
+use crate::prelude::*;
 use crate::support::database::execute;
-use crate::support::server::{Answer, Server};
 
 fn start_laptop() -> Server {
     Server::spawn_with(None, &["--test-without", "sms,public-url"])

@@ -10,8 +10,7 @@ use std::time::Duration;
 use diesel::connection::SimpleConnection as _;
 use diesel::{Connection as _, SqliteConnection};
 
-use crate::stories;
-use crate::support::server::{Server, program};
+use crate::prelude::*;
 use crate::support::wait::HANG_LIMIT;
 
 /// A folder with secrets and a cleanly closed database.

@@ -8,11 +8,11 @@ use diesel::dsl::sql;
 use diesel::sql_types::BigInt;
 use diesel::{Connection as _, PgConnection, RunQueryDsl as _};
 
-use crate::builders::{Open, offices};
+use crate::builders::offices;
+use crate::prelude::*;
 use crate::support::backups::rotate;
 use crate::support::cluster::Database;
-use crate::support::server::{CommandOutput, PASSWORD, Server, program};
-use crate::support::wait::wait_for;
+use crate::support::server::CommandOutput;
 
 fn run_move(source: &str, target: &Database) -> CommandOutput {
     program(&["move", "--database", source, "--to", target.url()])

@@ -1,13 +1,10 @@
 //! Tests rehearsals: practice copies of a community that are clearly marked and can be deleted
 //! without a trace.
 
-use serde_json::{Value, json};
-
 use crate::builders::drafts::create_draft;
 use crate::builders::nominations::id_number;
-use crate::builders::{Stage, claims, matter, polls, rfc3339};
-use crate::stories;
-use crate::support::server::{Person, Server};
+use crate::builders::{Stage, claims, polls, rfc3339};
+use crate::prelude::*;
 
 /// Four flats of three voters: one owns two of them, and two own one together.
 fn roll() -> String {

@@ -1,13 +1,10 @@
 //! Tests how a restore reports lost governance data. `voting/casting/restore.rs` covers ballots.
 
-use serde_json::json;
-
 use crate::builders::{Raised, leak};
+use crate::prelude::*;
 use crate::support::cluster::Database;
 use crate::support::operator::read_metric;
-use crate::support::server::{PASSWORD, Server, program};
 use crate::support::values::merge;
-use crate::support::wait::wait_for;
 
 /// Raises an issue and posts a notice. Returns their numbers.
 fn create_issue_and_notice(server: &Server, community: &str, chair: &str) -> [u64; 2] {

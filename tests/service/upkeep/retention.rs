@@ -2,17 +2,14 @@
 //! community. `tests/released/erasure.rs` searches a filed poll's whole database for leftovers.
 
 use ring::{digest, hmac};
-use serde_json::{Value, json};
 
 use crate::builders::erasure::{SERVICE_TABLES, begins_from_an_erased_poll};
 use crate::builders::nominations::id_number;
 use crate::builders::rolls::CODED;
-use crate::builders::{DAY, Open, claims, offices, roll, wait_days};
-use crate::stories;
+use crate::builders::{claims, offices, roll, wait_days};
+use crate::prelude::*;
 use crate::support::database::{count_tables, tables};
 use crate::support::pictures::PAPER;
-use crate::support::server::{PASSWORD, Person, Server, program};
-use crate::support::wait::wait_for;
 
 /// The files that contain per-voter data.
 const FILES: [&str; 5] =

@@ -8,10 +8,8 @@ use std::sync::Arc;
 
 use rustls::pki_types::pem::PemObject as _;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer};
-use serde_json::{Value, json};
 
-use crate::stories;
-use crate::support::server::{PASSWORD, Server, program};
+use crate::prelude::*;
 
 const CHECKS: &str = "/api/v1/system/checks";
 

@@ -1,8 +1,6 @@
 //! Tests the content and order of a community's task list, and that the office overview agrees with
 //! it.
 
-use serde_json::{Value, json};
-
 use crate::builders::drafts::{ROLL, election, time};
 use crate::builders::meetings::step;
 use crate::builders::nominations::form;
@@ -10,15 +8,12 @@ use crate::builders::notices::{begun, filled, seen};
 use crate::builders::tasks::count_undelivered;
 use crate::builders::terms::{current, day, term_body};
 use crate::builders::{
-    Announced, BOARDS, DAY, Desk, Election, OVERLAPPING, Open, Raised, Stage, create_community,
-    find_task, freeze_notice, leak, list_kinds, make_key, matter, polls, read_first_row, read_list,
-    record_posting, request_freeze, supervise, wait_days,
+    BOARDS, Desk, OVERLAPPING, Raised, Stage, find_task, freeze_notice, leak, list_kinds, make_key,
+    polls, read_first_row, read_list, record_posting, request_freeze, supervise, wait_days,
 };
-use crate::stories;
+use crate::prelude::*;
 use crate::support::database::alter;
-use crate::support::server::{PASSWORD, Person, Server};
 use crate::support::values::escaped;
-use crate::support::wait::wait_for;
 
 /// Records a sitting committee of five whose last member resigned `days` ago. Returns the term's
 /// path.

@@ -1,10 +1,7 @@
 //! The hidden options with which tests control the clock, the jobs and the random numbers.
 
-use serde_json::json;
-
-use crate::builders::Election;
 use crate::builders::nominations::codes;
-use crate::support::server::{Server, program};
+use crate::prelude::*;
 
 #[test]
 fn the_hooks_need_test_secrets() {

@@ -3,18 +3,15 @@
 
 use std::io::{Cursor, Write as _};
 
-use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
 use crate::builders::attachments::upload;
 use crate::builders::drafts::ROLL;
 use crate::builders::notices::{begun, filled};
-use crate::builders::{Stage, attach, matter, pdf, request_freeze, wait_days};
-use crate::stories;
+use crate::builders::{Stage, attach, pdf, request_freeze, wait_days};
+use crate::prelude::*;
 use crate::support::pictures::{GPS, PAPER, contains, photo};
-use crate::support::server::{Answer, Server};
 use crate::support::values::escaped;
-use crate::support::wait::wait_for;
 
 fn path_of(annex: &Value) -> String {
     format!("/annexes/{}", annex["sha256"].as_str().unwrap())

@@ -1,11 +1,8 @@
 //! Tests the ballot order of candidates whose names have no strokes.
 
-use serde_json::{Value, json};
-
 use crate::builders::nominations::{form, id_number};
-use crate::builders::{Election, Nominee, next_code};
-use crate::stories;
-use crate::support::server::{Answer, Server};
+use crate::builders::{Nominee, next_code};
+use crate::prelude::*;
 
 fn nominate_all<'s>(server: &'s Server, names: &[&str]) -> Election<'s> {
     let mut rows = vec!["楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号".to_owned()];

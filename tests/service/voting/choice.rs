@@ -1,15 +1,13 @@
 //! Tests of choosing between several options, from the draft through both rounds to the filing.
 
-use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
 use crate::builders::papers::weight;
 use crate::builders::polls::step;
 use crate::builders::terms::term_body;
-use crate::builders::{Announced, DAY, Desk, Open, create_community, later, read_list, roll};
-use crate::stories;
+use crate::builders::{Desk, later, read_list, roll};
+use crate::prelude::*;
 use crate::support::pictures::PAPER;
-use crate::support::server::{Answer, PASSWORD, Person, Server};
 
 const OFFERS: [&str; 3] = ["绿园物业", "万家物业", "安居物业"];
 const NONE_OF_THESE: &str = "都不同意";

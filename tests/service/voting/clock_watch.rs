@@ -1,16 +1,15 @@
 //! A clock that is wrong at the start, or that jumps while the service runs.
 
 use jiff::{SignedDuration, Timestamp};
-use serde_json::{Value, json};
 
 use crate::builders::notices::seen;
 use crate::builders::open_polls::DetachedPoll;
 use crate::builders::polls::{ROLL, step};
 use crate::builders::{
-    DAY, Desk, Open, agenda, freeze_notice, later, make_key, publish_paper_poll, verify_record,
+    Desk, agenda, freeze_notice, later, make_key, publish_paper_poll, verify_record,
 };
+use crate::prelude::*;
 use crate::support::database::execute;
-use crate::support::server::{Answer, PASSWORD, Person, Server};
 use crate::support::values::escaped;
 
 const LAPTOP: &[&str] = &["--test-without", "public-url"];

@@ -2,16 +2,14 @@
 //! record with their own clients, then sign and decrypt the tally. The final record must pass both
 //! the library's audit and `belenios-tool`.
 
-use serde_json::{Value, json};
 use yepiao::election::record::RecordStage;
 
 use crate::builders::counting::verify_with_belenios;
 use crate::builders::notices::begun;
 use crate::builders::polls::step;
 use crate::builders::trustees::falsify_share;
-use crate::builders::{DAY, Open, TRUSTEES, agenda, find_task, read_list};
-use crate::stories;
-use crate::support::server::{Server, program};
+use crate::builders::{TRUSTEES, agenda, find_task, read_list};
+use crate::prelude::*;
 use crate::support::sqlite::connect_sqlite;
 use crate::support::wait::{Job, wait_for_round};
 

@@ -1,18 +1,15 @@
 //! Tests of steps that depend on notices, objections and legal periods. Overriding a check requires
 //! a separate reason for each period.
 
-use serde_json::{Value, json};
-
 use crate::builders::drafts::{DAY as MILLIS, ROLL, election, time};
 use crate::builders::nominations::form;
 use crate::builders::notices::{begun, filled, seen};
 use crate::builders::polls::step;
 use crate::builders::{
-    Announced, BOARDS, DAY, Election, Stage, find_task, later, list_kinds, make_key, matter,
-    read_first_row, read_list, request_freeze, rfc3339, supervise,
+    BOARDS, Stage, find_task, later, list_kinds, make_key, read_first_row, read_list,
+    request_freeze, rfc3339, supervise,
 };
-use crate::stories;
-use crate::support::server::{Answer, Server};
+use crate::prelude::*;
 use crate::support::values::escaped;
 use crate::support::wait::{Job, wait_for_round};
 

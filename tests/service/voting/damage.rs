@@ -2,12 +2,9 @@
 
 use diesel::connection::SimpleConnection as _;
 use diesel::{Connection as _, RunQueryDsl as _};
-use serde_json::json;
 use yepiao::election::record::RecordStage;
 
-use crate::builders::Open;
-use crate::stories;
-use crate::support::server::Server;
+use crate::prelude::*;
 use crate::support::sqlite::connect_sqlite;
 use crate::support::wait::{Job, wait_for_round};
 

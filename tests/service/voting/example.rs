@@ -1,8 +1,6 @@
 //! The example in `.github/CONTRIBUTING.md`.
 
-use crate::builders::Open;
-use crate::stories;
-use crate::support::server::Server;
+use crate::prelude::*;
 
 fn a_proposal_is_carried_if_every_owner_votes_for_it(server: &Server) {
     let mut open = Open::new(server, 3);

@@ -1,11 +1,8 @@
 //! Tests of what is disclosed about a single flat. Anyone can get a signed proof of participation,
 //! and a supervisor can see details after an objection.
 
-use serde_json::{Value, json};
-
-use crate::builders::{Desk, Open};
-use crate::stories;
-use crate::support::server::{Answer, PASSWORD, Person, Server, program};
+use crate::builders::Desk;
+use crate::prelude::*;
 
 /// Submits an objection and returns its number.
 fn submit_objection(open: &Open<'_>, about: &str, room: &str, flat: &Value) -> i64 {

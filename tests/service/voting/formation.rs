@@ -2,16 +2,11 @@
 
 use std::path::{Path, PathBuf};
 
-use serde_json::{Value, json};
-
 use crate::builders::nominations::{form, id_number};
 use crate::builders::terms::day;
-use crate::builders::{
-    Announced, Community, CommunityBuilder, DAY, Election, Nominee, Open, later, next_code,
-};
-use crate::stories;
+use crate::builders::{Nominee, later, next_code};
+use crate::prelude::*;
 use crate::support::assertions::assert_released_verifier_refuses;
-use crate::support::server::{PASSWORD, Person, Server, program};
 use crate::verifier::run_released_verifier;
 
 /// The candidates in stroke order, followed by the other owners.

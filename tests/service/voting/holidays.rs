@@ -1,11 +1,9 @@
 //! Tests of the holiday file, which lets an operator add holidays announced after a release.
 
-use serde_json::{Value, json};
-
-use crate::builders::Community;
 use crate::builders::drafts::ROLL;
+use crate::prelude::*;
 use crate::support::cluster::Database;
-use crate::support::server::{PASSWORD, Person, Server, program, unset_clock};
+use crate::support::server::unset_clock;
 
 /// A holiday table set far in the future, so that nobody mistakes it for real data.
 const TABLE: &str = "[calendar]\nbasis = \"A\"\nsource = \"试验用，不是国务院的安排\"\n[calendar.value]\nutc_offset_minutes = 480\n\

@@ -1,13 +1,10 @@
 //! Corrections, restarts and withdrawals that interrupt the preparation of an election.
 
-use serde_json::json;
-
 use crate::builders::nominations::{form, id_number, unit};
 use crate::builders::rolls::set_owners;
-use crate::builders::{Election, Nominee, read_list};
-use crate::stories;
+use crate::builders::{Nominee, read_list};
+use crate::prelude::*;
 use crate::support::pictures::photo;
-use crate::support::server::Server;
 
 fn publish_five_candidates(election: &Election<'_>) -> [Nominee; 5] {
     let nominees = ["101", "102", "103", "104", "105"].map(|room| election.nominate(room, &form()));

@@ -1,13 +1,10 @@
 //! Tests that suggested dates avoid long holidays or name them.
 
-use serde_json::{Value, json};
-
 use crate::builders::drafts::{election, time};
 use crate::builders::fictional_holidays;
 use crate::builders::holidays::HOLIDAYS;
 use crate::builders::nominations::roll;
-use crate::stories;
-use crate::support::server::{PASSWORD, Person, Server};
+use crate::prelude::*;
 
 /// A small election under the national rules, whose roll is ready to be published.
 struct Draft<'s> {

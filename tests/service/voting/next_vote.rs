@@ -1,15 +1,10 @@
 //! Tests of a community's later polls: conveners, inherited settings, community rules and
 //! concurrent polls.
 
-use serde_json::{Value, json};
-
 use crate::builders::drafts::renewal;
 use crate::builders::notices::{begun, filled};
-use crate::builders::{
-    Announced, DAY, Desk, Open, TRUSTEES, create_community, make_key, request_freeze, roll,
-};
-use crate::stories;
-use crate::support::server::{Answer, PASSWORD, Person, Server};
+use crate::builders::{Desk, TRUSTEES, make_key, request_freeze, roll};
+use crate::prelude::*;
 
 fn without_effective_rules(mut rules: Value) -> Value {
     rules.as_object_mut().unwrap().remove("effective").unwrap();

@@ -2,15 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use serde_json::{Value, json};
-
+use crate::builders::Nominee;
 use crate::builders::nominations::{form, roll, unit};
 use crate::builders::notices::begun;
-use crate::builders::{Election, Nominee};
-use crate::stories;
+use crate::prelude::*;
 use crate::support::database::execute;
 use crate::support::pictures::photo;
-use crate::support::server::{Answer, Person, Server};
 
 fn nomination_body(room: &str, name: &str) -> Value {
     json!({ "unit": unit(room), "name": name, "form": form() })

@@ -2,14 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use serde_json::{Value, json};
 use yepiao::api::Rates;
 
 use crate::builders::nominations::{codes, form, unit};
-use crate::builders::{DAY, Election, Nominee, next_code};
-use crate::stories;
+use crate::builders::{Nominee, next_code};
+use crate::prelude::*;
 use crate::support::pictures::{GPS, PAPER, contains, photo};
-use crate::support::server::{Person, Server};
 
 fn with_field(mut value: Value, name: &str, other: Value) -> Value {
     value[name] = other;

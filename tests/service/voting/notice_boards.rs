@@ -1,11 +1,8 @@
 //! Tests of which boards get a notice, and which copy each of them gets.
 
-use serde_json::{Value, json};
-
 use crate::builders::notices::{begun, filled, seen};
-use crate::builders::{Announced, publish_paper_poll, request_freeze};
-use crate::stories;
-use crate::support::server::{Answer, Server};
+use crate::builders::{publish_paper_poll, request_freeze};
+use crate::prelude::*;
 use crate::support::values::escaped;
 
 const ROLL: &str = "楼栋,单元,房号,用途,专有面积,权利人姓名\n\

@@ -2,13 +2,11 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use serde_json::{Value, json};
 
 use crate::builders::notices::{begun, filled, frozen, seen};
-use crate::builders::{create_community, matter, polls, request_freeze};
-use crate::stories;
+use crate::builders::{polls, request_freeze};
+use crate::prelude::*;
 use crate::support::pictures::{GPS, contains, photo};
-use crate::support::server::{PASSWORD, Person, Server};
 use crate::support::values::escaped;
 
 /// Creates a poll in a new community with two buildings. Returns the poll's path and the chair.

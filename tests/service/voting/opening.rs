@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 
 use chacha20::ChaCha20Rng;
 use rand_core::SeedableRng as _;
-use serde_json::{Value, json};
 use yepiao::crypto::group::Point;
 use yepiao::crypto::hash::Digest;
 use yepiao::election::authority::{PrivateList, Voters};
@@ -17,10 +16,9 @@ use yepiao::election::poll::serial::Serial;
 use crate::builders::nominations::id_number;
 use crate::builders::notices::seen;
 use crate::builders::trustees::Program;
-use crate::builders::{Announced, BOARDS, DAY, Open, TRUSTEES, Voter, agenda, later, make_key};
-use crate::stories;
+use crate::builders::{BOARDS, TRUSTEES, Voter, agenda, later, make_key};
+use crate::prelude::*;
 use crate::support::races::race_with_lock;
-use crate::support::server::Server;
 use crate::support::values::escaped;
 use crate::support::wait::{Job, wait_for_round, wait_for_some};
 

@@ -1,13 +1,10 @@
 //! Tests of standing, consenting and withdrawing with an owner token instead of a nomination
 //! secret.
 
-use serde_json::{Value, json};
-
 use crate::builders::claims::{confirm_phone_change, of, sign_in, submit};
 use crate::builders::nominations::{form, unit};
-use crate::builders::{Browser, Election, Nominee};
-use crate::stories;
-use crate::support::server::{Answer, Server};
+use crate::builders::{Browser, Nominee};
+use crate::prelude::*;
 
 struct Owner {
     room: &'static str,

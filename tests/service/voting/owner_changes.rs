@@ -1,16 +1,10 @@
 //! Heirs, buyers and co-owners who appear after the roll was frozen, and what they are told.
 
-use serde_json::{Value, json};
-
 use crate::builders::notices::begun;
 use crate::builders::rolls::{number, set_owners};
-use crate::builders::{
-    Announced, Browser, Community, CommunityBuilder, Desk, Open, import_without_ids, matter,
-    read_list, rfc3339, take_over,
-};
-use crate::stories;
+use crate::builders::{Browser, Desk, import_without_ids, read_list, rfc3339, take_over};
+use crate::prelude::*;
 use crate::support::pictures::photo;
-use crate::support::server::{Answer, PASSWORD, Person, Server};
 
 const ROLL: &str = "楼栋,单元,房号,专有面积,权利人姓名\n\
     1,1,101,80.00,王建国\n1,1,102,80.00,赵德明\n1,1,103,80.00,孙立军\n1,1,104,80.00,周桂应\n";

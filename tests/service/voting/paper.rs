@@ -1,17 +1,15 @@
 //! Tests of issuing, receiving and counting paper ballots, and of conflicts with electronic ones.
 
-use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 use yepiao::election::record::RecordStage;
 
 use crate::builders::papers::{tally, weight};
 use crate::builders::{Desk, is_told_of};
-use crate::stories;
+use crate::prelude::*;
 use crate::support::assertions::assert_not_leaked;
 use crate::support::cluster::Database;
 use crate::support::pictures::photo;
 use crate::support::races::race_with_lock;
-use crate::support::server::{Answer, Server};
 
 /// Returns the rule that a paper ballot overrides an electronic one.
 fn paper_override_rule() -> Vec<Value> {

@@ -1,14 +1,11 @@
 //! Tests of what the service keeps while paper ballots are counted, and of who may finish a count.
 
-use serde_json::{Value, json};
-
 use crate::builders::papers::{count_draft_keys, count_stored_totals, request_key, tally, weight};
 use crate::builders::{Desk, reset_password};
-use crate::stories;
+use crate::prelude::*;
 use crate::support::assertions::assert_not_leaked;
 use crate::support::database::count_rows;
 use crate::support::pictures::photo;
-use crate::support::server::{PASSWORD, Server};
 
 /// Returns a closed poll with three paper ballots, and two counts that differ by one ballot.
 fn close_with_papers(server: &Server) -> (Desk<'_>, [Value; 2]) {

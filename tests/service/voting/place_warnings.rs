@@ -1,12 +1,9 @@
 //! Tests what staff are told about their place, from choosing it to announcing a poll.
 
-use serde_json::{Value, json};
-
+use crate::builders::Stage;
 use crate::builders::drafts::ROLL;
-use crate::builders::{Stage, matter};
-use crate::stories;
+use crate::prelude::*;
 use crate::support::database::execute;
-use crate::support::server::Server;
 
 const PLACE_WARNINGS: [&str; 3] = ["official_platform", "platform_not_counted", "named_votes"];
 

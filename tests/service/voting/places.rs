@@ -1,13 +1,11 @@
 //! Tests of each jurisdiction's rules, and of the choices they leave to a poll.
 
-use serde_json::{Value, json};
 use yepiao::election::rules::RuleSet;
 
+use crate::builders::Stage;
 use crate::builders::drafts::ROLL;
-use crate::builders::{Stage, matter};
-use crate::stories;
+use crate::prelude::*;
 use crate::support::database::execute;
-use crate::support::server::Server;
 
 /// The Changchun rule set as shipped in earlier releases.
 const UNCORRECTED: &str = include_str!("jilin-changchun-uncorrected.toml");

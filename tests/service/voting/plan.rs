@@ -1,16 +1,12 @@
 //! Tests of the proposed schedule and of the warnings shown before irreversible steps.
 
-use serde_json::{Value, json};
-
 use crate::builders::drafts::{DAY, ROLL, election, time};
 use crate::builders::nominations::{form, id_number, roll};
 use crate::builders::notices::{begun, filled, seen};
 use crate::builders::{
-    Announced, BOARDS, Election, Nominee, Stage, TRUSTEES, create_community, find_task, matter,
-    next_code, read_list, request_freeze, rfc3339,
+    BOARDS, Nominee, Stage, TRUSTEES, find_task, next_code, read_list, request_freeze, rfc3339,
 };
-use crate::stories;
-use crate::support::server::{Person, Server};
+use crate::prelude::*;
 use crate::support::values::escaped;
 
 fn read_timeline(chair: &Person<'_>, poll: &str) -> Value {

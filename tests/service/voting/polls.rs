@@ -1,13 +1,12 @@
 //! Polls, from the first draft to the announcement.
 
-use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
 use crate::builders::drafts::{DAY, ROLL, election, time};
 use crate::builders::nominations::form;
-use crate::builders::{Community, Election, Stage, create_community, matter, rfc3339};
-use crate::stories;
-use crate::support::server::{PASSWORD, Person, Server, secret};
+use crate::builders::{Stage, rfc3339};
+use crate::prelude::*;
+use crate::support::server::secret;
 
 /// A copy of `ROLL` with one area changed.
 const CORRECTED: &str = "楼栋,单元,房号,专有面积,权利人姓名,证件号码\n\

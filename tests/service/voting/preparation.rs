@@ -1,14 +1,11 @@
 //! Tests of what owners see while a poll is being prepared: early notices, and texts with their
 //! template hints removed.
 
-use serde_json::{Value, json};
-
 use crate::builders::drafts::{DAY, ROLL, election};
 use crate::builders::notices::{begun, filled, frozen};
-use crate::builders::{Election, Stage, matter, request_freeze, rfc3339};
-use crate::stories;
+use crate::builders::{Stage, request_freeze, rfc3339};
+use crate::prelude::*;
 use crate::support::database::alter;
-use crate::support::server::Server;
 
 const HINT: &str = "【本文按范本起草，不是法律意见。请按本小区情况和本地规定修改，交律师或街道办事处审阅后，删去这一行。】";
 

@@ -1,13 +1,11 @@
 //! Tests of a poll's public pages and of objections.
 
-use serde_json::{Value, json};
 use yepiao::api::Rates;
 
+use crate::builders::Stage;
 use crate::builders::drafts::{ROLL, election};
-use crate::builders::{Stage, matter};
-use crate::stories;
+use crate::prelude::*;
 use crate::support::cluster::Database;
-use crate::support::server::Server;
 
 fn the_masked_roll_is_public_during_its_display_period(server: &Server) {
     let mut stage = Stage::new(server, &[matter("是否选聘绿园物业")]);

@@ -1,15 +1,9 @@
 //! Tests that confirmed registrations survive later imports and reach the voter list.
 
-use serde_json::{Value, json};
-
 use crate::builders::nominations::id_number;
 use crate::builders::rolls::set_owners;
-use crate::builders::{
-    Announced, DAY, Open, claims, create_community, import_without_ids, later, matter,
-    verify_record,
-};
-use crate::stories;
-use crate::support::server::{Answer, Server};
+use crate::builders::{claims, import_without_ids, later, verify_record};
+use crate::prelude::*;
 
 const OLD_ROWS: [(usize, &str); 3] = [(101, "张三"), (102, "李四"), (103, "王五")];
 const REGISTERED: [&str; 4] = ["101 吴**", "102 李**", "103 王**", "104 郑**"];

@@ -3,14 +3,12 @@
 use std::io::{Cursor, Read as _};
 
 use calamine::{Data, Reader as _, Xlsx};
-use serde_json::{Value, json};
 
 use crate::builders::papers::{tally, weight};
 use crate::builders::rolls::number;
-use crate::builders::{Announced, DAY, Desk, Open, PollBuilder, later, notices, roll};
-use crate::stories;
+use crate::builders::{Desk, later, notices, roll};
+use crate::prelude::*;
 use crate::support::pictures::PAPER;
-use crate::support::server::{Answer, Server};
 
 /// Building 3 has three flats. Its first owner also has a larger flat in building 5.
 fn community_roll() -> String {

@@ -1,16 +1,10 @@
 //! Paper-only polls in which the service is the trustee.
 
-use serde_json::{Value, json};
-
 use crate::builders::papers::{tally, weight};
-use crate::builders::{
-    Announced, DAY, Open, PollBuilder, TRUSTEES, list_kinds, make_key, read_list, roll,
-};
-use crate::stories;
+use crate::builders::{TRUSTEES, list_kinds, make_key, read_list, roll};
+use crate::prelude::*;
 use crate::support::database::execute;
 use crate::support::pictures::PAPER;
-use crate::support::server::{Answer, PASSWORD, Server, program};
-use crate::support::wait::wait_for;
 
 /// The area of the only flat, in 0.01 m².
 const AREA: u64 = 8000;

@@ -1,13 +1,10 @@
 //! Tests of the elements shared by all printouts: issuer, date, space for the seal and rehearsal
 //! mark. `support/sheets.rs` checks the letterhead whenever any test prints something.
 
-use serde_json::json;
-
 use crate::builders::drafts::create_draft;
-use crate::builders::{Desk, Open, Stage, matter, roll};
-use crate::stories;
+use crate::builders::{Desk, Stage, roll};
+use crate::prelude::*;
 use crate::support::document::{document, operations};
-use crate::support::server::Server;
 use crate::support::sheets::REHEARSAL_MARK;
 
 const LETTERHEAD: &str = "<p class=\"issuer\">湖光小区业主大会筹备组</p>";

@@ -1,13 +1,12 @@
 //! Tests of deadlines that pass while all instances are down. After a restart, opening, closing and
 //! counting must each happen exactly once, and extensions must be honoured.
 
-use serde_json::{Value, json};
 use yepiao::election::record::RecordStage;
 
 use crate::builders::open_polls::DetachedPoll;
-use crate::builders::{Announced, DAY, Open, agenda, later, make_key, roll};
+use crate::builders::{agenda, later, make_key, roll};
+use crate::prelude::*;
 use crate::support::cluster::Database;
-use crate::support::server::{PASSWORD, Server};
 use crate::support::wait::{Job, wait_for_round};
 
 impl Open<'_> {

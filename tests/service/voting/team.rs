@@ -1,14 +1,10 @@
 //! Naming the team of three, joining it, and changing it.
 
-use serde_json::{Value, json};
-
 use crate::builders::drafts::election;
 use crate::builders::notices::begun;
-use crate::builders::{
-    Announced, Community, CommunityBuilder, Stage, list_kinds, make_key, read_list,
-};
-use crate::stories;
-use crate::support::server::{Answer, Person, Server, secret};
+use crate::builders::{Stage, list_kinds, make_key, read_list};
+use crate::prelude::*;
+use crate::support::server::secret;
 
 fn newcomer(name: &str) -> Value {
     json!({ "name": name, "side": "owners" })

@@ -2,15 +2,12 @@
 
 use std::net::TcpListener;
 
-use serde_json::json;
 use yepiao::crypto::hash::Digest;
 
-use crate::builders::Open;
+use crate::prelude::*;
 use crate::support::cluster::Database;
 use crate::support::operator::{find_commands, find_doctors_line, run_doctor};
-use crate::support::server::{Server, program};
 use crate::support::stamp_authority::{Behavior, StampAuthority};
-use crate::support::wait::wait_for;
 
 const LOGIN: &str = "[tsa]\nuser = 'Aladdin'\npassword = 'open sesame'\n";
 

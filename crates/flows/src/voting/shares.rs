@@ -12,8 +12,8 @@ use std::sync::Arc;
 use yepiao_assembly::board::MAX_FIGURE;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::fund::{Cost, Yuan, list_costs};
-use yepiao_election::weight::sum_parts;
 use yepiao_election::roll::{Roll, UnitAddress, UnitUse, shares};
+use yepiao_election::weight::sum_parts;
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::ids::{CommunityId, PollId};
 

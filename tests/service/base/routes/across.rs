@@ -4,8 +4,7 @@ use std::collections::BTreeMap;
 
 use super::table::{Route, Who, code, request_as, routes};
 use super::world::{ROLES, World};
-use crate::stories;
-use crate::support::server::{Person, Server};
+use crate::prelude::*;
 
 fn an_object_is_not_found_through_another_communitys_path(server: &Server) {
     let world = World::new(server);

@@ -2,16 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde_json::{Value, json};
-
 use super::credentials::Credential;
 use super::table::{Route, Who, allowed, code, request, routes};
 use super::world::World;
 use crate::builders::api_tokens::expiring_in;
 use crate::builders::create_client;
-use crate::stories;
+use crate::prelude::*;
 use crate::support::document::{document, operations};
-use crate::support::server::{Answer, Person, Server};
 
 const ACCEPTS_READ_ONLY: &str = "**Read-only tokens:** accepted.";
 

@@ -2,14 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde_json::json;
-
 use super::table::{POSTINGS, Route, Who, code, routes};
 use super::world::{ROLES, World};
 use crate::builders::offices::assign;
 use crate::builders::{create_client, issues};
-use crate::stories;
-use crate::support::server::{Person, Server};
+use crate::prelude::*;
 
 const COMPANY: &str = "property_company";
 

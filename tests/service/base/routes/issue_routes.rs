@@ -1,13 +1,11 @@
 //! The routes of issues.
 
-use serde_json::json;
-
 use super::table::Who::{Anybody, Roles};
 use super::table::{RouteCase, none};
 use crate::builders::issues::assign;
 use crate::builders::{Raised, leak};
+use crate::prelude::*;
 use crate::support::pictures::PAPER;
-use crate::support::server::{Person, Server};
 
 const HANDLERS: &[&str] = &["chair", "member", "supervisor"];
 pub(super) const ISSUES: &str = "/api/v1/communities/{community}/issues";

@@ -1,15 +1,12 @@
 //! Tests the property company on all routes.
 
-use serde_json::json;
-
 use super::issue_routes::{ISSUES, Issues};
 use super::table::Who::{Anybody, Roles, SignedIn};
 use super::table::{code, request, request_as, routes};
 use super::world::World;
 use crate::builders::issues::assign;
-use crate::stories;
+use crate::prelude::*;
 use crate::support::assertions::assert_not_leaked;
-use crate::support::server::Server;
 
 /// Calls every authenticated route in a community with a roll, polls, claims and nominations.
 fn the_property_company_cannot_see_owners_through_any_route(server: &Server) {

@@ -1,12 +1,9 @@
 //! Checks that every route enforces the documented limits of its query parameters.
 
-use serde_json::Value;
-
 use super::table::{Route, allowed, code, request_as, routes};
 use super::world::World;
-use crate::stories;
+use crate::prelude::*;
 use crate::support::document::{document, operations};
-use crate::support::server::Server;
 
 /// Values that a schema does not allow.
 fn invalid_values(schema: &Value) -> Vec<String> {

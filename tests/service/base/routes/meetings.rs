@@ -2,14 +2,12 @@
 
 use std::cell::RefCell;
 
-use serde_json::{Value, json};
-
 use super::table::Who::{self, Roles};
 use super::table::{RouteCase, none};
 use super::world::World;
 use crate::builders::meetings::{plan, record, scan, step};
 use crate::builders::terms::day;
-use crate::support::server::{Person, Server};
+use crate::prelude::*;
 
 const READERS: Who = Roles(&["chair", "member", "supervisor"]);
 const WRITERS: Who = Roles(&["chair", "member"]);

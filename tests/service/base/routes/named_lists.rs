@@ -1,12 +1,10 @@
 //! The routes for consultations and owner tokens.
 
-use serde_json::{Value, json};
-
 use super::table::Who::{self, Anybody, Roles};
 use super::table::{RouteCase, none, route};
 use super::world::ROLES;
+use crate::prelude::*;
 use crate::support::pictures::PAPER;
-use crate::support::server::Person;
 
 const WRITE: Who = Roles(&["chair", "member"]);
 const READ: Who = Roles(&["chair", "member", "supervisor"]);

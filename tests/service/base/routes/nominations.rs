@@ -2,14 +2,12 @@
 
 use std::cell::RefCell;
 
-use serde_json::{Value, json};
-
 use super::table::Who::{Anybody, Roles};
 use super::table::{RouteCase, none};
 use crate::builders::nominations::{form, unit};
 use crate::builders::{Nominee, polls};
+use crate::prelude::*;
 use crate::support::pictures::photo;
-use crate::support::server::Person;
 
 /// A poll that is open for nominations, and a nomination that is replaced after each use.
 pub(super) struct Nominations {

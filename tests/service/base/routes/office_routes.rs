@@ -1,12 +1,10 @@
 //! The routes for subdistrict offices.
 
-use serde_json::json;
-
 use super::table::Who::{self, Roles, SignedIn};
 use super::table::{RouteCase, about, none, route};
 use super::world::ROLES;
 use crate::builders::offices::{assign, create, invite};
-use crate::support::server::{Person, Server};
+use crate::prelude::*;
 
 const OPERATOR: Who = Roles(&["operator"]);
 /// `street` is an office employee without a role in any community.

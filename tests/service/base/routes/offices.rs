@@ -1,13 +1,10 @@
 //! Tests the access of a subdistrict office's staff to all routes.
 
-use serde_json::json;
-
 use super::table::Who::{Anybody, Roles, SignedIn};
 use super::table::{code, request, routes};
 use super::world::World;
 use crate::builders::offices::{assign, create, invite};
-use crate::stories;
-use crate::support::server::{Person, Server};
+use crate::prelude::*;
 use crate::support::values::escaped;
 
 fn a_subdistrict_office_can_only_access_its_own_communities(server: &Server) {

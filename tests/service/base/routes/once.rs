@@ -2,9 +2,8 @@
 
 use super::table::{Route, RouteCase, allowed, code, request, routes};
 use super::world::World;
-use crate::stories;
+use crate::prelude::*;
 use crate::support::document::{document, operations};
-use crate::support::server::Server;
 
 /// The routes that document an idempotency key.
 fn idempotent_routes() -> Vec<Route> {

@@ -1,12 +1,11 @@
 //! The routes of accounts, communities and their staff.
 
-use serde_json::json;
-
 use super::table::Who::{Anybody, Roles, SignedIn};
 use super::table::{RouteCase, about, none};
 use super::world::ROLES;
 use crate::builders::fictional_holidays;
-use crate::support::server::{PASSWORD, secret};
+use crate::prelude::*;
+use crate::support::server::secret;
 
 pub(super) const TABLE: &[RouteCase] = &[
     RouteCase { method: "GET", path: "/health/live", who: Anybody, body: none, status: 200 },

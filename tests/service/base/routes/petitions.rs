@@ -1,11 +1,9 @@
 //! The routes of petitions.
 
-use serde_json::{Value, json};
-
 use super::table::Who::{Anybody, Roles};
 use super::table::{RouteCase, none, route};
 use crate::builders::with_code;
-use crate::support::server::Server;
+use crate::prelude::*;
 
 const PHONE: &str = "13904317788";
 

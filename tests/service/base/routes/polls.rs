@@ -1,12 +1,10 @@
 //! The routes of polls.
 
-use serde_json::{Value, json};
-
 use super::table::Who::{Anybody, Roles};
 use super::table::{RouteCase, none};
 use super::world::ROLES;
 use crate::builders::drafts::create_draft;
-use crate::support::server::{Person, Server};
+use crate::prelude::*;
 
 /// Polls in every state that the routes need. Each transition gets its own poll.
 pub(super) struct Polls(Vec<String>);

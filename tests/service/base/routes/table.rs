@@ -1,7 +1,5 @@
 //! Joins the route tables with the OpenAPI document, and builds a request for each route.
 
-use serde_json::{Value, json};
-
 use super::credentials::Credential;
 use super::world::World;
 use super::{
@@ -9,9 +7,10 @@ use super::{
     meetings, messages, named_lists, nominations, notices, office_routes, opening, papers, people,
     petitions, polls, rolls, rulings, terms,
 };
+use crate::prelude::*;
 use crate::support::document::{document, operations};
 use crate::support::gateway::GatewayKey;
-use crate::support::server::{Answer, Person, Request};
+use crate::support::server::Request;
 
 pub(super) const NOTICES: &str = "/api/v1/communities/{community}/polls/{poll}/notices";
 pub(super) const NOTICE: &str = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}";

@@ -1,11 +1,9 @@
 //! The routes for committee terms.
 
-use serde_json::{Value, json};
-
 use super::table::Who::{self, Anybody, Roles};
 use super::table::{RouteCase, none};
 use super::world::World;
-use crate::support::server::{Person, Server};
+use crate::prelude::*;
 
 const KEEPERS: Who = Roles(&["chair", "supervisor"]);
 const SECOND_PARTIES: Who = Roles(&["chair", "supervisor", "operator"]);

@@ -3,16 +3,14 @@
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
-use serde_json::{Value, json};
-
 use super::meetings::Meetings;
 use super::nominations::Nominations;
 use super::polls::Polls;
 use super::{issue_routes, named_lists, office_routes, petitions, terms};
 use crate::builders::rolls::CODED;
 use crate::builders::{Held, OVERLAPPING};
+use crate::prelude::*;
 use crate::support::pictures::PAPER;
-use crate::support::server::{Person, Server};
 
 pub(super) const ROLES: [&str; 7] =
     ["operator", "chair", "member", "supervisor", "teller", "canvasser", "auditor"];

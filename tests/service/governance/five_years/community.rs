@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::{SignedDuration, Timestamp};
-use serde_json::{Value, json};
 
 use super::dates;
 use crate::builders::clock::wait_until;
@@ -12,8 +11,8 @@ use crate::builders::meetings::plan;
 use crate::builders::offices::Office;
 use crate::builders::terms::{current, day, member, names};
 use crate::builders::trustees::Program;
-use crate::builders::{Community, Open, fictional_holidays, supervise};
-use crate::support::server::{PASSWORD, Person, Server};
+use crate::builders::{fictional_holidays, supervise};
+use crate::prelude::*;
 
 /// The owners of the flats 101 to 109.
 pub(super) const OWNERS: [&str; 9] =

@@ -1,15 +1,15 @@
 //! Performs the tasks that concern the community, its committee's term and its meetings.
 
 use jiff::civil::Date;
-use serde_json::{Value, json};
 
 use super::community::{OWNERS, Simulation, items, text};
 use crate::builders::attach;
 use crate::builders::meetings::{plan, record, scan, step};
 use crate::builders::nominations::id_number;
 use crate::builders::terms::day;
+use crate::prelude::*;
 use crate::support::pictures::PAPER;
-use crate::support::server::{Person, secret};
+use crate::support::server::secret;
 
 pub(super) fn phone(owner: usize) -> String {
     format!("1390000000{owner}")

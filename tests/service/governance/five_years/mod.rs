@@ -9,12 +9,9 @@ mod dates;
 mod doing;
 mod polls;
 
-use serde_json::json;
-
 use self::community::{Event, OWNERS, Simulation, items, text};
 use crate::builders::terms::{day, member};
-use crate::stories;
-use crate::support::server::Server;
+use crate::prelude::*;
 
 const EVENTS: [(&str, Event); 3] = [
     ("2026-08-01", Event::Contract),

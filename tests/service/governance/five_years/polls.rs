@@ -1,6 +1,5 @@
 //! Performs a poll's tasks and simulates the owners' nominations and votes.
 
-use serde_json::{Value, json};
 use yepiao::crypto::seed::Seed;
 use yepiao::election::ballot::make::{Sealer, Selection};
 use yepiao::election::json::to_canonical;
@@ -10,7 +9,8 @@ use super::doing::phone;
 use crate::builders::nominations::{codes, form, unit};
 use crate::builders::notices::{begun, filled, seen};
 use crate::builders::terms::day;
-use crate::builders::{Announced, Open, make_key, next_code, request_freeze, rng};
+use crate::builders::{make_key, next_code, request_freeze, rng};
+use crate::prelude::*;
 use crate::support::values::escaped;
 
 const BOARD: &str = "1号楼公告栏";

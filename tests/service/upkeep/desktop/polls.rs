@@ -5,11 +5,9 @@ use std::fs;
 use std::net::TcpListener;
 use std::path::PathBuf;
 
-use serde_json::json;
-
 use super::window::{Laptop, NOTHING_TO_RESTORE, RESTORED, list};
-use crate::builders::{Announced, Desk, Open};
-use crate::support::server::{Server, program};
+use crate::builders::Desk;
+use crate::prelude::*;
 
 /// Writes a stick as the menu would, and returns the path of the backup.
 fn write_stick(laptop: &Laptop, name: &str, server: &Server, open: &Open<'_>) -> PathBuf {

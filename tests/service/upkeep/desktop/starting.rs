@@ -3,10 +3,8 @@
 use std::fs;
 use std::net::TcpListener;
 
-use serde_json::json;
-
 use super::window::{LOGIN, Laptop, secret};
-use crate::support::server::PASSWORD;
+use crate::prelude::*;
 
 #[cfg(target_os = "linux")]
 #[test]

@@ -6,10 +6,10 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 
 use diesel::connection::SimpleConnection as _;
-use serde_json::{Value, json};
 use tempfile::{TempDir, tempdir};
 
-use crate::support::server::{PASSWORD, binary};
+use crate::prelude::*;
+use crate::support::server::binary;
 use crate::support::sqlite::connect_sqlite;
 
 pub(super) const LOGIN: &str = "wangli";

@@ -1,11 +1,8 @@
 //! Tests that the count waits for the boxes, however late the tellers or the laptop are.
 
-use serde_json::json;
-
 use super::{BOX, Team, Who, find_line, list_levels};
 use crate::builders::{rfc3339, verify_record};
-use crate::stories;
-use crate::support::server::Server;
+use crate::prelude::*;
 
 fn the_opening_waits_for_every_envelope(server: &Server) {
     let mut team = Team::start(server, 3);

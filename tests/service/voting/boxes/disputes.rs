@@ -1,10 +1,7 @@
 //! Tests of envelopes whose fault was noticed after they were scanned as sound.
 
-use serde_json::{Value, json};
-
 use super::{BOX, Team, Who};
-use crate::stories;
-use crate::support::server::{Answer, Server};
+use crate::prelude::*;
 
 fn find_fault(team: &Team<'_>, who: Who, serial: &Value, fault: &str) -> Answer {
     team.post(who, "reversals", &json!({ "serial": serial, "envelope": fault }))

@@ -1,12 +1,9 @@
 //! Tests of printing papers and recording their hand-out.
 
-use serde_json::json;
-
 use super::{BOX, Team, Who};
-use crate::stories;
+use crate::prelude::*;
 use crate::support::assertions::assert_contains;
 use crate::support::pictures::photo;
-use crate::support::server::Server;
 
 fn the_label_says_when_and_where_to_vote(server: &Server) {
     let team = Team::announce(server, 3, json!({ "box_names": [BOX] }));

@@ -1,11 +1,8 @@
 //! Tests of polls that owners voted in although the service never opened them.
 
-use serde_json::{Value, json};
-
 use super::{BOX, Team, Who, find_line};
-use crate::builders::{Announced, DAY, find_task, read_list};
-use crate::stories;
-use crate::support::server::Server;
+use crate::builders::{find_task, read_list};
+use crate::prelude::*;
 
 const REASON: &str = "公告的照片传晚了";
 

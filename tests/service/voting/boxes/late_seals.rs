@@ -1,13 +1,11 @@
 //! Tests of boxes that are sealed after voting has ended.
 
-use serde_json::{Value, json};
 use yepiao::election::record::RecordStage;
 
 use super::{BOX, Team, Who, list_levels};
 use crate::builders::disclosure::weight;
 use crate::builders::rfc3339;
-use crate::stories;
-use crate::support::server::Server;
+use crate::prelude::*;
 
 /// Describes a box that was sealed three minutes late, with `late` or `no_late_ballots` set.
 fn seal_late(team: &Team<'_>, envelopes: usize, flag: &str) -> Value {

@@ -11,7 +11,6 @@ mod review;
 mod signed;
 mod ticks;
 
-use serde_json::{Value, json};
 use yepiao::election::log::opening::Opening;
 use yepiao::election::parameters::Election;
 use yepiao::election::record::RecordStage;
@@ -20,12 +19,10 @@ use crate::builders::disclosure::weight;
 use crate::builders::drafts::time;
 use crate::builders::identity_checks::write_roll;
 use crate::builders::papers::tally;
-use crate::builders::{
-    Announced, DAY, Open, assert_disclosed, make_key, publish_paper_poll, rfc3339, verify_record,
-};
+use crate::builders::{assert_disclosed, make_key, publish_paper_poll, rfc3339, verify_record};
+use crate::prelude::*;
 use crate::support::assertions::assert_contains;
 use crate::support::pictures::PAPER;
-use crate::support::server::{Answer, PASSWORD, Person, Server};
 
 const BOX: &str = "北门";
 

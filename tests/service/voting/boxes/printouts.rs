@@ -1,14 +1,11 @@
 //! Tests that ballots and notices name every flat and box.
 
-use serde_json::json;
-
 use super::{BOX, Team, Who};
 use crate::builders::identity_checks::write_roll;
 use crate::builders::notices::{begun, seen};
-use crate::builders::{BOARDS, DAY, later, publish_paper_poll};
-use crate::stories;
+use crate::builders::{BOARDS, later, publish_paper_poll};
+use crate::prelude::*;
 use crate::support::assertions::assert_contains;
-use crate::support::server::Server;
 use crate::support::values::escaped;
 
 fn notices_about_voting_name_every_box(server: &Server) {

@@ -1,11 +1,8 @@
 //! Tests of lost ballots that come back after a replacement was handed out.
 
-use serde_json::{Value, json};
-
 use super::{BOX, Team, Who, find_line, list_levels};
 use crate::builders::disclosure::weight;
-use crate::stories;
-use crate::support::server::Server;
+use crate::prelude::*;
 
 fn hand_out_replacement(team: &Team<'_>, voter: usize) -> Value {
     let body = json!({ "voters": [{ "number": voter + 1 }], "again": true, "handed": true });

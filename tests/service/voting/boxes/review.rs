@@ -1,8 +1,7 @@
 //! Tests of replacements, second envelopes and mistaken rejections.
 
 use super::{BOX, Team, Who};
-use crate::stories;
-use crate::support::server::Server;
+use crate::prelude::*;
 
 fn an_unused_replacement_voids_nothing(server: &Server) {
     let mut team = Team::start(server, 3);

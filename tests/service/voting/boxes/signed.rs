@@ -1,12 +1,8 @@
 //! Signed paper ballots (记名), from the poll's setting to the filed result.
 
-use serde_json::{Value, json};
-
 use super::{BOX, Team, Who};
 use crate::builders::identity_checks::write_roll;
-use crate::builders::{Announced, PollBuilder};
-use crate::stories;
-use crate::support::server::{Answer, Server, program};
+use crate::prelude::*;
 
 /// Words that are wrong wherever ballots are signed.
 const SECRET_WORDS: [&str; 8] = ["信封", "拆", "剪", "保密", "不记名", "推算", "nvelope", "deduce"];

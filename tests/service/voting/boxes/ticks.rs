@@ -2,15 +2,12 @@
 
 use std::ops::RangeInclusive;
 
-use serde_json::{Value, json};
-
 use super::{BOX, Team, Who, find_line, list_levels};
 use crate::builders::disclosure::weight;
 use crate::builders::identity_checks::write_roll;
-use crate::builders::{DAY, find_task, later, list_kinds, read_list};
-use crate::stories;
+use crate::builders::{find_task, later, list_kinds, read_list};
+use crate::prelude::*;
 use crate::support::assertions::assert_contains;
-use crate::support::server::{Answer, Server};
 
 const FLATS_PER_STAIRWELL: usize = 25;
 

@@ -1,17 +1,13 @@
 //! An owner is checked once in person, and then signs in and votes without a code.
 
-use serde_json::{Value, json};
-
 use crate::builders::identity_checks::{FIRST_OWNERS_PHONE, announce, owner, write_roll};
 use crate::builders::nominations::{form, unit};
 use crate::builders::notices::begun;
 use crate::builders::rolls::number;
-use crate::builders::{Announced, Browser, DAY, Election, Open, leak};
-use crate::stories;
+use crate::builders::{Browser, leak};
+use crate::prelude::*;
 use crate::support::database::alter;
 use crate::support::queries;
-use crate::support::server::{Answer, PASSWORD, Server};
-use crate::support::wait::wait_for;
 
 fn open_home(phone: &Browser<'_>, pass: &str) -> Answer {
     phone.request("GET", "home").header("Yepiao-Secret", pass).send()

@@ -4,8 +4,7 @@
 use std::fs;
 use std::path::Path;
 
-use crate::builders::Open;
-use crate::support::server::{Server, program};
+use crate::prelude::*;
 use crate::support::wait::wait_for_some;
 
 /// Waits until the file has the checkpoint that the service publishes, and returns it.

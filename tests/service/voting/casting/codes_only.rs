@@ -1,10 +1,8 @@
 //! Tests with an SMS provider that can only send one-time codes.
 
-use serde_json::json;
-
-use crate::builders::{Open, find_voter_by_room, send_sms_slip};
+use crate::builders::{find_voter_by_room, send_sms_slip};
+use crate::prelude::*;
 use crate::support::gateway::Gateway;
-use crate::support::server::Server;
 use crate::support::sms_mock::add_keys;
 
 #[test]

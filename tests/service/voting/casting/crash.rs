@@ -7,16 +7,15 @@ use std::collections::BTreeMap;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-use serde_json::{Value, json};
 use yepiao::election::log::checkpoint::Checkpoint;
 use yepiao::election::log::note::Note;
 use yepiao::election::log::opening::Opening;
 use yepiao::election::log::receipt::Receipt;
 
+use crate::builders::PreparedBallot;
 use crate::builders::open_polls::digests;
-use crate::builders::{Open, PreparedBallot};
+use crate::prelude::*;
 use crate::support::cluster::Database;
-use crate::support::server::{Answer, Server};
 use crate::support::wait::{HANG_LIMIT, wait_for_some};
 
 const VOTERS: u32 = 40;

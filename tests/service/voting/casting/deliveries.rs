@@ -1,11 +1,8 @@
 //! Tests of slip delivery records. Staff who deliver a slip cannot confirm that voter's identity.
 
-use serde_json::json;
-
 use crate::builders::deliveries::{assign_buildings, deliveries_path, delivery_row};
-use crate::builders::{Open, Voter, find_voter_by_room};
-use crate::stories;
-use crate::support::server::{Answer, Person, Server};
+use crate::builders::{Voter, find_voter_by_room};
+use crate::prelude::*;
 
 fn record_delivery(open: &Open<'_>, staff: &Person<'_>, voter: &Voter, how: &str) -> Answer {
     staff.post(&deliveries_path(open, ""), &json!({ "serial": voter.serial, "how": how }))

@@ -5,12 +5,10 @@ use std::io::{Read as _, Write as _};
 use std::net::TcpStream;
 use std::time::Duration;
 
+use crate::builders::PreparedBallot;
 use crate::builders::ballots::{assert_each_logged_once, prepare_ballots};
-use crate::builders::{Open, PreparedBallot};
-use crate::stories;
+use crate::prelude::*;
 use crate::support::cluster::Database;
-use crate::support::server::Server;
-use crate::support::wait::wait_for;
 
 #[test]
 #[cfg_attr(not(target_os = "linux"), ignore = "needs Linux")]

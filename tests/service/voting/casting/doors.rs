@@ -3,15 +3,13 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use serde_json::{Value, json};
 
 use crate::builders::deliveries::{assign_buildings, delivery_row};
 use crate::builders::rolls::phone;
 use crate::builders::tasks::count_undelivered;
-use crate::builders::{DAY, Desk, Open, is_told_of, notices};
-use crate::stories;
+use crate::builders::{Desk, is_told_of, notices};
+use crate::prelude::*;
 use crate::support::pictures;
-use crate::support::server::{Answer, Person, Server};
 
 fn path(open: &Open<'_>, rest: &str) -> String {
     format!("{}/{rest}", open.poll.path)

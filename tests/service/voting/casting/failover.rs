@@ -5,12 +5,10 @@ use std::process::{Command, Stdio};
 
 use diesel::connection::SimpleConnection as _;
 use diesel::{Connection as _, PgConnection};
-use serde_json::json;
 
-use crate::builders::Open;
+use crate::prelude::*;
 use crate::support::cluster::{is_root, programs};
 use crate::support::operator::run_command;
-use crate::support::server::{Server, program};
 use crate::support::wait::retry_while_busy;
 
 /// Runs each line of its input as a command and answers with its exit code. When the input ends, it

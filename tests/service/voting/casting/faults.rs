@@ -1,10 +1,6 @@
 //! Tests of forged and malformed ballots and tokens.
 
-use serde_json::json;
-
-use crate::builders::Open;
-use crate::stories;
-use crate::support::server::Server;
+use crate::prelude::*;
 
 fn forged_ballots_and_tokens_are_rejected(server: &Server) {
     let open = Open::new(server, 4);

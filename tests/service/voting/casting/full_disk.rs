@@ -4,13 +4,10 @@
 
 use std::collections::BTreeMap;
 
-use serde_json::Value;
-
+use crate::builders::PreparedBallot;
 use crate::builders::ballots::{assert_each_logged_once, prepare_ballots};
-use crate::builders::{Open, PreparedBallot};
+use crate::prelude::*;
 use crate::support::cluster::SmallDisk;
-use crate::support::server::{Answer, Server};
-use crate::support::wait::wait_for;
 
 /// The disk size. A fresh cluster needs about 25 MiB, plus two WAL segments of 16 MiB each.
 const DISK_MIB: u32 = 112;

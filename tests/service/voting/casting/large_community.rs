@@ -4,18 +4,14 @@
 use std::cell::RefCell;
 use std::time::{Duration, Instant};
 
-use serde_json::{Value, json};
-
 use crate::builders::offices::Office;
 use crate::builders::papers::{tally, weight};
-use crate::builders::{
-    Announced, DAY, Desk, Open, Voter, agenda, large_roll, later, make_key, supervise,
-};
+use crate::builders::{Desk, Voter, agenda, large_roll, later, make_key, supervise};
+use crate::prelude::*;
 use crate::support::cluster::Database;
 use crate::support::document::paths;
 use crate::support::load::{env_numbers, for_each_parallel};
 use crate::support::pictures::PAPER;
-use crate::support::server::{Answer, PASSWORD, Server};
 
 /// The service's limit, 200 MB, in MiB.
 const MEMORY_LIMIT_MIB: u64 = 190;

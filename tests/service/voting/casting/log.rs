@@ -1,15 +1,12 @@
 //! Tests that receipts match the public log, including after retries and concurrent requests.
 
-use serde_json::json;
 use yepiao::election::log::replay::Replay;
 use yepiao::election::log::rules::Rules;
 use yepiao::election::log::tree::verify_consistency;
 use yepiao::election::rules::{BuiltIn, RuleSet};
 
-use crate::builders::Open;
 use crate::builders::open_polls::digests;
-use crate::stories;
-use crate::support::server::Server;
+use crate::prelude::*;
 
 fn a_cast_ballot_gets_a_receipt_that_matches_the_log(server: &Server) {
     let mut open = Open::new(server, 4);

@@ -1,12 +1,9 @@
 //! One member of staff cannot both handle an owner's slip and vouch for the owner.
 
-use serde_json::json;
-
 use crate::builders::identity_checks::{announce, owner};
-use crate::builders::{Browser, Open, Voter, reset_password};
-use crate::stories;
+use crate::builders::{Browser, Voter, reset_password};
+use crate::prelude::*;
 use crate::support::database::alter;
-use crate::support::server::{PASSWORD, Person, Server};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Act {

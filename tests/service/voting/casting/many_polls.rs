@@ -8,13 +8,11 @@ use std::time::Duration;
 
 use diesel::connection::SimpleConnection;
 use diesel::{Connection as _, PgConnection, RunQueryDsl as _};
-use serde_json::json;
 
 use crate::builders::ballots::{assert_each_logged_once, prepare_ballots};
-use crate::builders::{Announced, DAY, Open, PreparedBallot, agenda, make_key, roll};
-use crate::stories;
+use crate::builders::{PreparedBallot, agenda, make_key, roll};
+use crate::prelude::*;
 use crate::support::database::alter;
-use crate::support::server::{Answer, PASSWORD, Server};
 use crate::support::sqlite::connect_sqlite;
 use crate::support::wait::{Job, read_metric, wait_for_metric, wait_for_round};
 

@@ -1,11 +1,8 @@
 //! Slips keep working after the service's public URL changes.
 
-use serde_json::json;
-
-use crate::builders::{ORIGIN, Open};
-use crate::stories;
+use crate::builders::ORIGIN;
+use crate::prelude::*;
 use crate::support::database::alter;
-use crate::support::server::{Answer, Server, program};
 
 const NEW_ORIGIN: &str = "https://new.example.cn";
 

@@ -1,17 +1,13 @@
 //! Tests of identity verification by a real-name service, including impersonation of an owner or of
 //! the service.
 
-use serde_json::{Value, json};
-
 use crate::builders::nominations::id_number;
 use crate::builders::rolls::name;
-use crate::builders::{
-    Announced, Open, Page, Voter, agenda, create_community, find_voter_by_room, last_four,
-};
-use crate::stories;
+use crate::builders::{Page, Voter, agenda, find_voter_by_room, last_four};
+use crate::prelude::*;
 use crate::support::assertions::assert_not_leaked;
 use crate::support::gateway::GatewayKey;
-use crate::support::server::{Answer, PASSWORD, REAL_NAMES, Server};
+use crate::support::server::REAL_NAMES;
 
 fn request_referral(open: &Open<'_>, page: &Page) -> Answer {
     open.server.post(&open.path("cast-sessions/official"), &json!({ "session": page.session }))

@@ -1,12 +1,9 @@
 //! Tests that a staff member acting alone cannot vote for an absent owner.
 
-use serde_json::{Value, json};
-
 use crate::builders::claims::{STAFF_PHONE, register_staff_phone};
 use crate::builders::nominations::codes;
-use crate::builders::{Announced, Open, Voter, agenda, find_voter_by_room, is_told_of, roll};
-use crate::stories;
-use crate::support::server::{PASSWORD, Person, Server};
+use crate::builders::{Voter, agenda, find_voter_by_room, is_told_of, roll};
+use crate::prelude::*;
 
 fn a_phone_number_corrected_during_voting_gets_no_voting_code(server: &Server) {
     let open = Open::new(server, 4);

@@ -1,17 +1,13 @@
 //! Tests of landlines, shared phone numbers and corrupted phone numbers.
 
-use serde_json::{Value, json};
-
 use crate::builders::nominations::codes;
 use crate::builders::sms_slips::{PHONE, next_message};
 use crate::builders::{
-    Announced, Desk, Open, Voter, advance_to_noon, agenda, find_voter_by_room, is_told_of,
-    next_code, received_messages, roll,
+    Desk, Voter, advance_to_noon, agenda, find_voter_by_room, is_told_of, next_code,
+    received_messages, roll,
 };
-use crate::stories;
+use crate::prelude::*;
 use crate::support::database::{alter, count_rows};
-use crate::support::server::{Answer, Person, Server};
-use crate::support::wait::wait_for;
 
 /// Opens a poll with six owners, after replacing each given phone number on the roll.
 fn with_phones<'s>(server: &'s Server, phones: &[(&str, &str)]) -> Open<'s> {

@@ -17,16 +17,14 @@
 
 use std::time::{Duration, Instant};
 
-use serde_json::{Value, json};
-
 use crate::builders::ballots::ballot_request;
 use crate::builders::drafts::election;
 use crate::builders::nominations::form;
 use crate::builders::rolls::name;
-use crate::builders::{Announced, DAY, Open, Voter, create_community, matter, roll};
+use crate::builders::{Voter, roll};
+use crate::prelude::*;
 use crate::support::cluster::Database;
 use crate::support::load::{BENCHMARK_ARGS, Connection, RawRequest, env_number, for_each_parallel};
-use crate::support::server::{PASSWORD, Person, Server};
 
 const CANDIDATES: u32 = 9;
 /// Ballots are prepared and cast in batches, because tokens expire after ten minutes.

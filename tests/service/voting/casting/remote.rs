@@ -1,7 +1,6 @@
 //! Tests of remote voting, in which an owner exchanges an SMS slip and a code for their credential.
 //! They also cover attackers who have only some of the required secrets.
 
-use serde_json::{Value, json};
 use yepiao::api::Rates;
 
 use crate::builders::claims::{of, register_staff_phone, submit};
@@ -11,12 +10,11 @@ use crate::builders::sms_slips::{
     start_released_session,
 };
 use crate::builders::{
-    Announced, Open, Voter, advance_to_noon, agenda, create_community, find_voter_by_room,
-    last_four, received_messages, roll, send_sms_slip,
+    Voter, advance_to_noon, agenda, find_voter_by_room, last_four, received_messages, roll,
+    send_sms_slip,
 };
-use crate::stories;
+use crate::prelude::*;
 use crate::support::assertions::{assert_not_leaked, has_code};
-use crate::support::server::{Answer, PASSWORD, Person, Server};
 
 /// Changes the last character, keeping the format valid.
 fn with_typo(typed: &str) -> String {

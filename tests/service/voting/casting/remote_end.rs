@@ -1,20 +1,17 @@
 //! Tests of replacing, voiding and erasing SMS slips.
 
-use serde_json::{Value, json};
-
 use crate::builders::sms::reports;
 use crate::builders::sms_slips::{
     PHONE, asks, count_stored_secrets, next_message, next_serial, obtain_code, release_credential,
     start_released_session,
 };
 use crate::builders::{
-    Announced, DAY, Open, Voter, advance_to_noon, agenda, find_voter_by_room, last_four,
-    received_messages, roll, send_sms_slip,
+    Voter, advance_to_noon, agenda, find_voter_by_room, last_four, received_messages, roll,
+    send_sms_slip,
 };
-use crate::stories;
+use crate::prelude::*;
 use crate::support::database::count_rows;
-use crate::support::server::{PASSWORD, Person, Server};
-use crate::support::wait::{Job, wait_for, wait_for_round};
+use crate::support::wait::{Job, wait_for_round};
 
 /// Advances the clock to the given hour and signs the chair in again.
 fn sign_in_at_hour<'s>(server: &'s Server, chair: &Person<'s>, hour: i64) -> Person<'s> {

@@ -1,15 +1,12 @@
 //! Tests of how a request for a slip or paper ballot appears to the owner, canvasser and chair.
 
-use serde_json::{Value, json};
-
 use crate::builders::deliveries::assign_buildings;
 use crate::builders::sms_slips::PHONE;
 use crate::builders::{
-    Announced, Browser, DAY, Open, advance_to_noon, agenda, find_task, find_voter_by_room,
-    is_told_of, roll, send_sms_slip,
+    Browser, advance_to_noon, agenda, find_task, find_voter_by_room, is_told_of, roll,
+    send_sms_slip,
 };
-use crate::stories;
-use crate::support::server::{Answer, Person, Server};
+use crate::prelude::*;
 
 /// A phone number that is not on the roll.
 const NEW_PHONE: &str = "13900002468";

@@ -1,12 +1,11 @@
 //! Tests of owners' requests for a paper ballot or a replacement slip.
 
-use serde_json::{Value, json};
 use yepiao::api::Rates;
 
 use crate::builders::rolls::number;
-use crate::builders::{Announced, Desk, Open, agenda, roll};
-use crate::stories;
-use crate::support::server::{Answer, Person, Server, secret};
+use crate::builders::{Desk, agenda, roll};
+use crate::prelude::*;
+use crate::support::server::secret;
 
 fn request_by_address(open: &Open<'_>, building: &str, room: &str, wants: &str) -> Answer {
     open.server.post(

@@ -1,10 +1,8 @@
 //! Tests that a restored database never reuses a log index and that any lost entries are reported.
 
-use serde_json::json;
 use yepiao::election::record::RecordStage;
 
-use crate::builders::Open;
-use crate::support::server::{PASSWORD, Server, program};
+use crate::prelude::*;
 
 #[test]
 fn a_restored_database_accepts_ballots_once_it_is_proved_complete() {

@@ -1,11 +1,9 @@
 //! Tests of the conditions for starting a voting session.
 
-use serde_json::{Value, json};
-
 use crate::builders::sms_slips::PHONE;
-use crate::builders::{Browser, ORIGIN, Open, Page, Voter, find_voter_by_room, with_code};
-use crate::stories;
-use crate::support::server::{Answer, Server, secret};
+use crate::builders::{Browser, ORIGIN, Page, Voter, find_voter_by_room, with_code};
+use crate::prelude::*;
+use crate::support::server::secret;
 
 fn begin_session_with(
     open: &Open<'_>,

@@ -1,13 +1,10 @@
 //! Tests of finding a ballot by the short form of its tracker.
 
-use serde_json::json;
 use yepiao::crypto::hash::Digest;
 
-use crate::builders::Open;
 use crate::builders::ballots::short_code;
-use crate::stories;
+use crate::prelude::*;
 use crate::support::database::alter;
-use crate::support::server::Server;
 
 fn a_short_code_finds_the_trackers_with_that_prefix(server: &Server) {
     let open = Open::new(server, 4);

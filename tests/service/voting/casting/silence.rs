@@ -10,12 +10,11 @@ use std::sync::atomic::{AtomicBool, AtomicUsize};
 
 use diesel::connection::SimpleConnection as _;
 use diesel::{Connection as _, PgConnection};
-use serde_json::json;
 
-use crate::builders::{Open, agenda};
+use crate::builders::agenda;
+use crate::prelude::*;
 use crate::support::cluster::Database;
 use crate::support::operator::run_command;
-use crate::support::server::{PASSWORD, Server};
 use crate::support::wait::retry_while_busy;
 
 /// A proxy for the cluster's socket that can drop a connection's traffic without closing it.

@@ -6,12 +6,11 @@ use std::time::{Duration, Instant};
 
 use diesel::connection::SimpleConnection as _;
 use diesel::{Connection as _, SqliteConnection};
-use serde_json::json;
 
-use crate::builders::{Announced, Community, DAY, Open, agenda, create_community, large_roll};
+use crate::builders::{agenda, large_roll};
+use crate::prelude::*;
 use crate::support::document::paths;
 use crate::support::load::env_numbers;
-use crate::support::server::{PASSWORD, Person, Server};
 
 /// The number of requests over which CPU time is averaged.
 const SAMPLES: u32 = 20;

@@ -1,10 +1,8 @@
 //! Tests of turnout by day and by stairwell, as charted in the staff console.
 
-use serde_json::{Value, json};
-
-use crate::builders::{DAY, Desk, Open, read_first_row};
-use crate::stories;
-use crate::support::server::{PASSWORD, Person, Server, secret};
+use crate::builders::{Desk, read_first_row};
+use crate::prelude::*;
+use crate::support::server::secret;
 
 fn days(open: &Open<'_>, person: &Person<'_>) -> Vec<Value> {
     person.get(&format!("{}/turnout/days", open.poll.path)).ok(200)["days"]

@@ -5,15 +5,14 @@ use std::net::{TcpListener, TcpStream};
 use std::path::Path;
 use std::process::{Child, ChildStderr, Command, Stdio};
 
-use serde_json::{Value, json};
 use yepiao::election::log::note::Note;
 use yepiao::election::log::receipt::Receipt;
 
 use crate::builders::ballots::short_code;
 use crate::builders::rolls::name;
-use crate::builders::{Open, Voter, find_voter_by_room, last_four};
+use crate::builders::{Voter, find_voter_by_room, last_four};
+use crate::prelude::*;
 use crate::support::gateway::GatewayKey;
-use crate::support::server::Server;
 use crate::support::wait::wait_for_some;
 
 /// Returns the messages sent with the given template.

@@ -1,17 +1,12 @@
 //! Tests of voting in an older community whose roll has no ID numbers and some unknown owners.
 
-use serde_json::{Value, json};
 use yepiao_migrations::MIGRATIONS;
 
 use crate::builders::notices::begun;
 use crate::builders::rolls::answer_first_question;
-use crate::builders::{
-    Announced, Browser, Community, CommunityBuilder, Desk, Open, Voter, claims, import_without_ids,
-    matter,
-};
-use crate::stories;
+use crate::builders::{Browser, Desk, Voter, claims, import_without_ids};
+use crate::prelude::*;
 use crate::support::database::alter;
-use crate::support::server::{Answer, Person, Server};
 
 /// 24 flats. 王建国 owns two, and three owners are unknown.
 const ROLL: &[u8] = include_bytes!("../../../data/rolls/without-ids.xlsx");

@@ -1,16 +1,13 @@
 //! Tests of a paper election in which two candidates tie for the only alternate's place.
 
-use serde_json::json;
-
 use super::{raise_objection, uphold};
 use crate::builders::committee_elections::{OWNERS, VOTES, open_election, wait_for_term};
 use crate::builders::notices::begun;
 use crate::builders::rulings::{rule, sign_in_members};
 use crate::builders::tellers::Desk;
-use crate::builders::{Open, find_task, later, read_list, read_sheet, terms};
-use crate::stories;
+use crate::builders::{find_task, later, read_list, read_sheet, terms};
+use crate::prelude::*;
 use crate::support::assertions::{assert_contains, assert_order};
-use crate::support::server::Server;
 
 /// Runs the election until the tellers agree on the totals.
 fn count_election(server: &Server) -> (Open<'_>, Desk<'_>) {

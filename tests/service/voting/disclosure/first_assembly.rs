@@ -1,7 +1,5 @@
 //! Tests of a first assembly that fails to adopt its rules where it exists only with them.
 
-use serde_json::{Value, json};
-
 use super::cast_all;
 use super::local::{
     is_warned, open_with_desk, proposal, publish_in, read_printouts, read_result, read_term_warning,
@@ -10,10 +8,9 @@ use crate::builders::committee_elections::{
     OWNERS, election, publish_candidates, wait_for_term, write_owners,
 };
 use crate::builders::identity_checks::write_roll;
-use crate::builders::{Announced, DAY, Open, read_sheet};
-use crate::stories;
+use crate::builders::read_sheet;
+use crate::prelude::*;
 use crate::support::assertions::assert_contains;
-use crate::support::server::Server;
 
 const WARNING: &str = "议事规则和管理规约都通过了，业主大会才算成立";
 const FOR: usize = 0;

@@ -2,7 +2,6 @@
 
 use std::ops::Range;
 
-use serde_json::{Value, json};
 use yepiao::election::log::opening::Opening;
 use yepiao::election::parameters::Election;
 
@@ -11,12 +10,9 @@ use crate::builders::drafts::time;
 use crate::builders::nominations::id_number;
 use crate::builders::polls::publish_poll;
 use crate::builders::tellers::Desk;
-use crate::builders::{
-    Announced, DAY, Open, make_key, read_disclosure, read_sheet, rfc3339, verify_record,
-};
-use crate::stories;
+use crate::builders::{make_key, read_disclosure, read_sheet, rfc3339, verify_record};
+use crate::prelude::*;
 use crate::support::assertions::assert_contains;
-use crate::support::server::{PASSWORD, Person, Server, program};
 
 const BOX: &str = "北门";
 const FLATS: usize = 25;

@@ -1,11 +1,9 @@
 //! Helpers for polls under the law of a particular place.
 
-use serde_json::{Value, json};
-
 use crate::builders::notices::begun;
 use crate::builders::tellers::Desk;
-use crate::builders::{Announced, DAY, Open, PollBuilder, make_key, read_sheet};
-use crate::support::server::{PASSWORD, Server, program};
+use crate::builders::{make_key, read_sheet};
+use crate::prelude::*;
 
 pub(super) fn proposal(subject: &str, title: &str) -> Value {
     json!({ "type": "matter", "subject": subject, "title": title, "text": "全文如下。" })

@@ -15,11 +15,8 @@ mod second_tally;
 mod unsupported_places;
 mod voids;
 
-use serde_json::{Value, json};
-
-use crate::builders::Open;
 use crate::builders::identity_checks::announce;
-use crate::support::server::{Person, Server};
+use crate::prelude::*;
 
 /// Opens a poll on one proposal. Each flat has 80 m².
 fn open_poll(server: &Server, flats: usize) -> Open<'_> {

@@ -1,17 +1,13 @@
 //! Tests of flats that were missing from the frozen roll.
 
-use serde_json::json;
-
 use super::{cast_before, uphold};
 use crate::builders::disclosure::weight;
 use crate::builders::rulings::ruling;
 use crate::builders::{
-    Desk, Open, assert_disclosed, claims, open_with_team, papers, read_disclosure, roll,
-    verify_record,
+    Desk, assert_disclosed, claims, open_with_team, papers, read_disclosure, roll, verify_record,
 };
-use crate::stories;
+use crate::prelude::*;
 use crate::support::assertions::assert_contains;
-use crate::support::server::Server;
 
 fn admit_omitted_flat(open: &Open<'_>, number: usize) {
     register_omitted_flat(open, number);

@@ -1,14 +1,11 @@
 //! Tests of disowned, rejected, unreturned and invalid paper ballots.
 
-use serde_json::json;
-
 use super::{open_poll, raise_objection, uphold, uphold_objection};
 use crate::builders::disclosure::weight;
 use crate::builders::tellers::Desk;
 use crate::builders::{assert_disclosed, read_disclosure, read_sheet, verify_record};
-use crate::stories;
+use crate::prelude::*;
 use crate::support::assertions::assert_contains;
-use crate::support::server::Server;
 
 fn an_owner_replaces_a_disowned_envelope(server: &Server) {
     let mut open = open_poll(server, 3);

@@ -1,7 +1,5 @@
 //! Tests of results that lack the votes cast on an official platform.
 
-use serde_json::{Value, json};
-
 use super::local::{
     is_warned, open_with_desk, proposal, publish_in, read_printouts, read_report, read_result,
     read_term_warning,
@@ -10,10 +8,9 @@ use crate::builders::committee_elections::{
     OWNERS, VOTES, election, publish_candidates, wait_for_term, write_owners,
 };
 use crate::builders::identity_checks::write_roll;
-use crate::builders::{Open, read_sheet};
-use crate::stories;
+use crate::builders::read_sheet;
+use crate::prelude::*;
 use crate::support::assertions::assert_contains;
-use crate::support::server::Server;
 
 const WARNING: &str = "没有计入业主在政府平台上投的票";
 const PLATFORM_DOCUMENT: &str = "政府平台的电子表决结果";

@@ -1,16 +1,11 @@
 //! Tests of legal periods that the chair shortened.
 
-use serde_json::json;
-
 use super::cast_all;
 use crate::builders::identity_checks::write_roll;
 use crate::builders::polls::publish_roll;
-use crate::builders::{
-    DAY, Open, assert_disclosed, later, make_key, matter, read_disclosure, verify_record,
-};
-use crate::stories;
+use crate::builders::{assert_disclosed, later, make_key, read_disclosure, verify_record};
+use crate::prelude::*;
 use crate::support::assertions::assert_contains;
-use crate::support::server::Server;
 
 fn the_record_and_the_printouts_state_shortened_periods(server: &Server) {
     let item = matter("续聘");

@@ -1,15 +1,12 @@
 //! Tests the warning on results with phone votes where local law prescribes the official platform.
 
-use serde_json::json;
-
 use super::cast_before;
 use super::local::{open_with_desk, proposal, publish_in, read_printouts, read_result};
 use crate::builders::identity_checks::write_roll;
-use crate::builders::{Announced, Open, verify_record};
-use crate::stories;
+use crate::builders::verify_record;
+use crate::prelude::*;
 use crate::support::assertions::assert_contains;
 use crate::support::database::alter;
-use crate::support::server::Server;
 
 const WARNING: &str = "网上表决要用政府的平台，这些票可能不被认可";
 

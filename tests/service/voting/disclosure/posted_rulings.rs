@@ -1,18 +1,15 @@
 //! Tests that rulings reach the notice boards and the filing with both names.
 
-use serde_json::{Value, json};
-
 use super::{cast_all, void_ballot};
 use crate::builders::identity_checks::write_roll;
 use crate::builders::notices::{begun, filled};
 use crate::builders::polls::publish_roll;
 use crate::builders::rulings::{add_members, order, revoke, rule};
 use crate::builders::{
-    DAY, Open, freeze_notice, later, matter, read_list, read_sheet, record_posting, request_freeze,
+    freeze_notice, later, read_list, read_sheet, record_posting, request_freeze,
 };
-use crate::stories;
+use crate::prelude::*;
 use crate::support::assertions::assert_contains;
-use crate::support::server::Server;
 
 /// Posts a result that one voided ballot decided. Returns the poll and the notice's path.
 fn post_doubtful_result(server: &Server) -> (Open<'_>, String) {

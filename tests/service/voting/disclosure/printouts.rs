@@ -1,13 +1,10 @@
 //! Tests where printouts put the winners and each level of remark.
 
-use serde_json::json;
-
 use crate::builders::committee_elections::open_election;
 use crate::builders::notices::begun;
 use crate::builders::{read_sheet, verify_record};
-use crate::stories;
+use crate::prelude::*;
 use crate::support::assertions::assert_order;
-use crate::support::server::Server;
 
 const NOTE: &str = "没有计入：1 人";
 const FIGURE: &str = "没有交回：1 人";

@@ -1,7 +1,5 @@
 //! Tests of the second tally, which adds silent owners to the majority (从多).
 
-use serde_json::{Value, json};
-
 use super::local::{
     open_with_desk, proposal, publish_in, read_printouts, read_report, read_result,
 };
@@ -9,10 +7,8 @@ use super::{cast_before, void_ballot};
 use crate::builders::committee_elections::{election, publish_candidates, write_owners};
 use crate::builders::identity_checks::write_roll;
 use crate::builders::tellers::Desk;
-use crate::builders::{Announced, Open};
-use crate::stories;
+use crate::prelude::*;
 use crate::support::assertions::assert_contains;
-use crate::support::server::Server;
 
 fn publish<'s>(server: &'s Server, place: &str, roll: &str, items: &[Value]) -> Announced<'s> {
     let rule = json!({

@@ -1,14 +1,11 @@
 //! Tests the warnings for a community whose local rules are not implemented.
 
-use serde_json::{Value, json};
-
 use super::{cast_all, open_poll};
 use crate::builders::drafts::ROLL;
 use crate::builders::notices::begun;
-use crate::builders::{Stage, matter, read_sheet};
-use crate::stories;
+use crate::builders::{Stage, read_sheet};
+use crate::prelude::*;
 use crate::support::assertions::assert_contains;
-use crate::support::server::{Person, Server};
 
 const WARNING: &str = "当地领了票就算参加表决，所以结果可能不同";
 

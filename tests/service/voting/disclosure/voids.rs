@@ -1,7 +1,5 @@
 //! Tests of voided and disputed electronic ballots.
 
-use serde_json::{Value, json};
-
 use super::{
     cast_all, cast_before, open_poll, raise_objection, uphold, uphold_objection, void_ballot,
 };
@@ -9,12 +7,10 @@ use crate::builders::disclosure::weight;
 use crate::builders::identity_checks::{FIRST_OWNERS_PHONE, owner, write_roll};
 use crate::builders::notices::{begun, filled};
 use crate::builders::{
-    Announced, Browser, Open, agenda, assert_disclosed, read_disclosure, read_sheet,
-    request_freeze, verify_record,
+    Browser, agenda, assert_disclosed, read_disclosure, read_sheet, request_freeze, verify_record,
 };
-use crate::stories;
+use crate::prelude::*;
 use crate::support::assertions::assert_contains;
-use crate::support::server::Server;
 
 const CLEAN: &str = "没有未计入或有争议的选票";
 

@@ -2,16 +2,14 @@
 
 mod staff;
 
-use serde_json::{Value, json};
 use yepiao::crypto::seed::Seed;
 use yepiao::election::ballot::make::{Sealer, Selection};
 use yepiao::election::json::to_canonical;
 
 use crate::builders::nominations::{field_values, form, id_number};
 use crate::builders::notices::begun;
-use crate::builders::{Election, Nominee, Open, find_task, list_kinds, read_list, rng, terms};
-use crate::stories;
-use crate::support::server::Server;
+use crate::builders::{Nominee, find_task, list_kinds, read_list, rng, terms};
+use crate::prelude::*;
 
 const ROLL: &str = include_str!("nominees.csv");
 const QIAN_ID: &str = "990104196102021011";

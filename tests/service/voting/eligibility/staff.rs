@@ -2,11 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use serde_json::{Value, json};
-
 use crate::builders::nominations::{field_values, form};
-use crate::builders::{Announced, Election, Nominee, Open, claims, import_without_ids};
-use crate::support::server::Answer;
+use crate::builders::{Nominee, claims, import_without_ids};
+use crate::prelude::*;
 
 fn address(room: &str) -> Value {
     json!({ "building": "6", "stair": "2", "room": room })

@@ -1,11 +1,8 @@
 //! Tests of what follows a final result: the filing deadline and posting the adopted rules.
 
-use serde_json::{Value, json};
-
-use crate::builders::{Announced, DAY, Open, find_task, read_first_row, read_list, supervise};
-use crate::stories;
+use crate::builders::{find_task, read_first_row, read_list, supervise};
+use crate::prelude::*;
 use crate::support::pictures::PAPER;
-use crate::support::server::{PASSWORD, Server};
 
 /// Runs a poll to its final result, with all three owners adopting both sets of rules.
 fn adopt_rules(server: &Server) -> Announced<'_> {

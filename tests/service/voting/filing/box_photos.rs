@@ -1,11 +1,8 @@
 //! Tests of the photos that document the opening of ballot boxes for the filing.
 
-use serde_json::json;
-
 use crate::builders::papers::{tally, weight};
 use crate::builders::{Desk, list_kinds, read_list};
-use crate::stories;
-use crate::support::server::Server;
+use crate::prelude::*;
 
 fn the_chair_can_add_missing_ballot_box_photos_but_not_delete_them(server: &Server) {
     let mut desk = Desk::new(server, 4, &[], 1);

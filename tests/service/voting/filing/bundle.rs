@@ -3,17 +3,15 @@
 use std::io::Cursor;
 
 use calamine::{Data, Reader as _, Xlsx};
-use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 use yepiao::election::weight::SquareMetres;
 
 use super::assert_invalid_field;
 use crate::builders::papers::{tally, weight};
-use crate::builders::{Announced, Desk, Open, agenda, attach, create_community, pdf, roll};
-use crate::stories;
+use crate::builders::{Desk, agenda, attach, pdf, roll};
+use crate::prelude::*;
 use crate::support::exports::unzip;
 use crate::support::pictures::PAPER;
-use crate::support::server::Server;
 
 /// The rows of a spreadsheet below its headings.
 fn read_rows(bytes: &[u8]) -> Vec<Vec<Data>> {

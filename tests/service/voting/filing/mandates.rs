@@ -1,6 +1,5 @@
 //! Tests of proxies, guardians and assisted voting.
 
-use serde_json::{Value, json};
 use yepiao::election::envelope::EnvelopeCounts;
 use yepiao::election::record::RecordStage;
 
@@ -8,10 +7,10 @@ use super::{assert_invalid_field, with_fields};
 use crate::builders::notices::begun;
 use crate::builders::papers::{tally, weight};
 use crate::builders::rolls::number;
-use crate::builders::{Desk, matter, rfc3339, with_check_digit};
-use crate::stories;
+use crate::builders::{Desk, rfc3339, with_check_digit};
+use crate::prelude::*;
 use crate::support::assertions::assert_not_leaked;
-use crate::support::server::{Answer, Server, secret};
+use crate::support::server::secret;
 
 const ID: &str = "990104196705178472";
 

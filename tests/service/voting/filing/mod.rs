@@ -6,11 +6,9 @@ mod bundle;
 mod mandates;
 mod offline;
 
-use serde_json::{Value, json};
-
 use crate::builders::Desk;
+use crate::prelude::*;
 use crate::support::pictures::PAPER;
-use crate::support::server::{Answer, Person};
 
 impl Desk<'_> {
     fn poll_path(&self, rest: &str) -> String {

@@ -1,15 +1,13 @@
 //! Tests of envelopes recorded after voting ends, either from sealed boxes or after a network
 //! outage.
 
-use serde_json::json;
 use yepiao::election::record::RecordStage;
 
 use super::{assert_invalid_field, with_fields};
 use crate::builders::drafts::time;
 use crate::builders::papers::{tally, weight};
 use crate::builders::{Desk, list_kinds, read_list, rfc3339};
-use crate::stories;
-use crate::support::server::{Answer, PASSWORD, Server};
+use crate::prelude::*;
 
 impl Desk<'_> {
     fn enable_offline_entry(&self) -> Answer {

@@ -2,13 +2,11 @@
 
 use std::process::Command;
 
-use serde_json::Value;
 use yepiao::election::record::RecordStage;
 
-use crate::builders::Open;
+use crate::prelude::*;
 use crate::support::cluster::{Database, SmallDisk, programs};
 use crate::support::database::alter;
-use crate::support::server::{Server, program};
 use crate::support::wait::{Job, wait_for_round};
 
 const VOTERS: u32 = 16;

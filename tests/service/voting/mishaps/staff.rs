@@ -1,13 +1,11 @@
 //! Tests that a poll survives a mistake or absence in each staff role without being cancelled.
 
-use serde_json::json;
-
 use crate::builders::notices::seen;
 use crate::builders::papers::{tally, weight};
-use crate::builders::{Announced, BOARDS, Community, DAY, Desk, Open, make_key, matter, roll};
-use crate::stories;
+use crate::builders::{BOARDS, Desk, make_key, roll};
+use crate::prelude::*;
 use crate::support::pictures::photo;
-use crate::support::server::{PASSWORD, Person, Server, secret};
+use crate::support::server::secret;
 use crate::support::values::escaped;
 
 /// Imports the wrong roll, restores the correct one and returns its version.

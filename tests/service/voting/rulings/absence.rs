@@ -1,12 +1,9 @@
 //! Rulings while the supervisor is away.
 
-use serde_json::json;
-
 use super::{publish_miscount, verdict, wait};
 use crate::builders::rulings::{recount, ruling};
-use crate::builders::{DAY, verify_record};
-use crate::stories;
-use crate::support::server::Server;
+use crate::builders::verify_record;
+use crate::prelude::*;
 
 fn two_colleagues_order_a_recount_after_seven_days_without_an_answer(server: &Server) {
     let (mut desk, right) = publish_miscount(server);

@@ -1,14 +1,11 @@
 //! Checking and changing the two people who count.
 
-use serde_json::{Value, json};
-
 use super::decrypt;
 use crate::builders::papers::{count_stored_totals, request_key, tally, weight};
 use crate::builders::rulings::recount;
 use crate::builders::staff::request_reset;
 use crate::builders::{Desk, open_with_team, reset_password, verify_record};
-use crate::stories;
-use crate::support::server::{Answer, Person, Server};
+use crate::prelude::*;
 
 /// Returns a closed poll with one paper ballot, and its totals.
 fn close_with_paper(server: &Server) -> (Desk<'_>, Value) {

@@ -1,15 +1,13 @@
 //! Which doubts keep a result from becoming final, and how rulings settle them.
 
-use serde_json::json;
 use yepiao::election::record::RecordStage;
 
 use super::{count_phone_votes, decrypt, publish_decisive_void, verdict, wait};
 use crate::builders::papers::{tally, weight};
 use crate::builders::polls::step;
 use crate::builders::rulings::{annul, revoke, ruling};
-use crate::builders::{DAY, open_with_team, verify_record};
-use crate::stories;
-use crate::support::server::Server;
+use crate::builders::{open_with_team, verify_record};
+use crate::prelude::*;
 use crate::support::wait::{Job, wait_for_round};
 
 fn a_result_that_voided_ballots_decided_waits_until_two_people_let_it_stand(server: &Server) {

@@ -1,12 +1,9 @@
 //! Which answers admit a miscount.
 
-use serde_json::{Value, json};
-
 use super::{count_phone_votes, publish_miscount, wait};
 use crate::builders::rulings::ruling;
-use crate::builders::{DAY, verify_record};
-use crate::stories;
-use crate::support::server::Server;
+use crate::builders::verify_record;
+use crate::prelude::*;
 
 fn dispute(decision: &str, people: u64) -> Value {
     json!({ "decision": decision, "disputed": { "people": people, "area_centi_m2": people * 8000 } })

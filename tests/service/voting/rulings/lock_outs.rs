@@ -1,13 +1,10 @@
 //! Removing colleagues, or resetting their passwords, after the result is published.
 
-use serde_json::json;
-
 use super::{count_phone_votes, publish_miscount, wait};
 use crate::builders::rulings::{recount, ruling};
 use crate::builders::staff::{remove, request_reset};
-use crate::builders::{DAY, Open, reset_password, verify_record};
-use crate::stories;
-use crate::support::server::Server;
+use crate::builders::{reset_password, verify_record};
+use crate::prelude::*;
 
 #[track_caller]
 fn reject(open: &Open<'_>, objection: i64) {

@@ -1,12 +1,10 @@
 //! Which restores during the voting and the count make a ruling necessary.
 
-use serde_json::json;
-
 use super::decrypt;
 use crate::builders::open_polls::restore;
 use crate::builders::papers::{tally, weight};
-use crate::builders::{Desk, Open, open_with_team, verify_record};
-use crate::support::server::{PASSWORD, Server};
+use crate::builders::{Desk, open_with_team, verify_record};
+use crate::prelude::*;
 
 const IN_FAVOUR: usize = 0;
 const AGAINST: usize = 1;

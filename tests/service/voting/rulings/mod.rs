@@ -12,11 +12,9 @@ mod recounts;
 mod restored;
 mod supplements;
 
-use serde_json::{Value, json};
-
 use crate::builders::papers::{tally, weight};
-use crate::builders::{Desk, Open, find_task, open_with_team, read_list};
-use crate::support::server::{PASSWORD, Person, Server};
+use crate::builders::{Desk, find_task, open_with_team, read_list};
+use crate::prelude::*;
 
 impl<'s> Open<'s> {
     pub(crate) fn rulings(&self, reader: &Person<'_>) -> Value {

@@ -1,13 +1,10 @@
 //! Orders outlast the team's proposals, while proposals lapse with their authors.
 
-use serde_json::{Value, json};
-
 use super::{count_phone_votes, publish_decisive_void, publish_miscount};
 use crate::builders::rulings::{annul, order, recount, revoke, ruling};
 use crate::builders::staff::remove;
-use crate::builders::{Open, matter, verify_record};
-use crate::stories;
-use crate::support::server::{Person, Server};
+use crate::builders::verify_record;
+use crate::prelude::*;
 
 fn record_order(open: &Open<'_>, person: &Person<'_>) -> i64 {
     let number = open.propose(person, &order(0));

@@ -1,14 +1,12 @@
 //! Who counts as a second person.
 
-use serde_json::json;
-
 use super::publish_decisive_void;
 use crate::builders::papers::{tally, weight};
 use crate::builders::rulings::{annul, ruling};
 use crate::builders::staff::request_reset;
-use crate::builders::{ORIGIN, Open, open_with_team, reset_password};
-use crate::stories;
-use crate::support::server::{PASSWORD, Server, program, secret};
+use crate::builders::{ORIGIN, open_with_team, reset_password};
+use crate::prelude::*;
+use crate::support::server::secret;
 
 fn accounts_that_one_person_reset_or_invited_late_are_one_person(server: &Server) {
     let mut desk = open_with_team(server, 3);

@@ -1,13 +1,10 @@
 //! Recounts of paper ballots.
 
-use serde_json::json;
-
 use super::{publish_miscount, verdict, wait};
 use crate::builders::papers::{count_draft_keys, count_stored_totals, request_key};
 use crate::builders::rulings::{annul, recount, revoke, ruling};
-use crate::builders::{DAY, freeze_notice, read_list, record_posting};
-use crate::stories;
-use crate::support::server::{Server, program};
+use crate::builders::{freeze_notice, read_list, record_posting};
+use crate::prelude::*;
 use crate::support::wait::{Job, wait_for_round};
 
 fn an_admitted_miscount_is_recounted_and_both_tallies_stay_readable(server: &Server) {

@@ -1,13 +1,12 @@
 //! Restoring a backup from the objection period.
 
 use jiff::{SignedDuration, Timestamp};
-use serde_json::json;
 
 use super::{publish_miscount, verdict};
 use crate::builders::open_polls::{DetachedPoll, restore};
 use crate::builders::rulings::recount;
-use crate::builders::{DAY, Open, verify_record};
-use crate::support::server::{PASSWORD, Server};
+use crate::builders::verify_record;
+use crate::prelude::*;
 
 const HOUR: SignedDuration = SignedDuration::from_hours(1);
 

@@ -3,14 +3,12 @@
 use std::io::Cursor;
 
 use diesel::connection::SimpleConnection as _;
-use serde_json::json;
 use yepiao::election::record::{Record, RecordWriter, audit, files};
 
 use super::{count_phone_votes, publish_miscount};
 use crate::builders::rulings::{order, ruling};
-use crate::builders::{Open, verify_record};
-use crate::stories;
-use crate::support::server::Server;
+use crate::builders::verify_record;
+use crate::prelude::*;
 use crate::support::sqlite::connect_sqlite;
 
 type Download = Record<Cursor<Vec<u8>>>;

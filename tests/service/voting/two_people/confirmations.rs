@@ -2,8 +2,6 @@
 
 use std::time::Duration;
 
-use serde_json::{Value, json};
-
 use super::{
     TELLERS, announce_resets, answer, confirm, find_question, hand_out, invite_teller,
     list_questions, make_chair_a_teller, open_proposal, publish, receive, request_reset,
@@ -15,12 +13,10 @@ use crate::builders::notices::begun;
 use crate::builders::papers::{tally, weight};
 use crate::builders::rulings::{recount, ruling};
 use crate::builders::{
-    Browser, DAY, Desk, Election, create_client, find_task, matter, read_disclosure, read_list,
-    take_over, verify_record,
+    Browser, Desk, create_client, find_task, read_disclosure, read_list, take_over, verify_record,
 };
-use crate::stories;
+use crate::prelude::*;
 use crate::support::database::alter;
-use crate::support::server::{PASSWORD, Server};
 
 /// Returns a closed poll with one paper ballot, and its totals.
 fn close_with_one_paper(server: &Server) -> (Desk<'_>, Value) {

@@ -1,18 +1,13 @@
 //! Passwords that were reset before the meeting notice.
 
-use serde_json::json;
-
 use super::{
     TELLERS, announce_and_open, assert_linked, count_in_favour, hand_out, list_questions,
     prepare_with_team, publish, receive,
 };
 use crate::builders::identity_checks::write_roll;
 use crate::builders::rulings::recount;
-use crate::builders::{
-    Announced, Desk, Open, create_community, matter, read_disclosure, take_over, verify_record,
-};
-use crate::stories;
-use crate::support::server::{PASSWORD, Server};
+use crate::builders::{Desk, read_disclosure, take_over, verify_record};
+use crate::prelude::*;
 
 fn vote_on_paper_and_publish(desk: &mut Desk<'_>) {
     for voter in 0..3 {

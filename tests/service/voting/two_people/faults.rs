@@ -1,7 +1,5 @@
 //! The ways in which one person could act as two in version 0.5.0.
 
-use serde_json::json;
-
 use super::{
     TELLERS, confirm, hand_out, invite_teller, make_chair_a_teller, open_proposal, publish,
     receive, rename, reset_teller, warns_about,
@@ -9,9 +7,8 @@ use super::{
 use crate::builders::identity_checks::owner;
 use crate::builders::nominations::{form, unit};
 use crate::builders::papers::{tally, weight};
-use crate::builders::{Browser, Election, Nominee, take_over};
-use crate::stories;
-use crate::support::server::Server;
+use crate::builders::{Browser, Nominee, take_over};
+use crate::prelude::*;
 
 fn a_chair_cannot_receive_or_count_her_own_papers_through_a_reset(server: &Server) {
     let mut desk = open_proposal(server);

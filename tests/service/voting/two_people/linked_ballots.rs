@@ -1,16 +1,13 @@
 //! The result counts and weighs the ballots that rest on two linked accounts.
 
-use serde_json::json;
-
 use super::{
     assert_linked, confirm, count_in_favour, hand_out, invite_teller, make_chair_a_teller,
     open_with_team, publish, receive,
 };
 use crate::builders::identity_checks::owner;
-use crate::builders::{Browser, DAY, Desk, Open, matter, read_disclosure};
-use crate::stories;
+use crate::builders::{Browser, Desk, read_disclosure};
+use crate::prelude::*;
 use crate::support::pictures::PAPER;
-use crate::support::server::{PASSWORD, Person, Server};
 
 const SUBSTITUTE: &str = "赵青";
 

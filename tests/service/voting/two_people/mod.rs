@@ -5,16 +5,14 @@ mod early_resets;
 mod faults;
 mod linked_ballots;
 
-use serde_json::{Value, json};
-
 use crate::builders::identity_checks::write_roll;
 use crate::builders::notices::{begun, filled, seen};
 use crate::builders::papers::{tally, weight};
 use crate::builders::{
-    Announced, BOARDS, DAY, Desk, Open, Stage, matter, read_disclosure, request_freeze, take_over,
-    verify_record,
+    BOARDS, Desk, Stage, read_disclosure, request_freeze, take_over, verify_record,
 };
-use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
+use crate::prelude::*;
+use crate::support::server::secret;
 use crate::support::values::escaped;
 
 const TELLERS: [&str; 2] = ["刘敏", "陈志远"];

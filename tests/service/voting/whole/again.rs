@@ -1,14 +1,11 @@
 //! A separate poll in which the owners choose between two candidates tied for the last seat.
 
-use serde_json::{Value, json};
-
 use crate::builders::nominations::{codes, unit};
 use crate::builders::whole::community::{Owner, owner};
 use crate::builders::whole::tie::{BACKERS_OF_TIED, OTHERS_CHOICE, TIED, choice, voter_of};
 use crate::builders::whole::timeline::PHOTOGRAPHED;
 use crate::builders::whole::votes::{Choice, Voting};
-use crate::builders::{Announced, DAY, Open};
-use crate::support::server::{PASSWORD, Server};
+use crate::prelude::*;
 
 /// Asserts that the tied candidate's photo was copied to the new poll, and no other photo was.
 fn assert_photos_copied(server: &Server, before: &str, now: &str) {

@@ -1,15 +1,12 @@
 //! Tests what an annulment means for an election's winners and for the polls that followed it.
 
-use serde_json::{Value, json};
-
 use crate::builders::rulings::{order, revoke};
 use crate::builders::terms::current;
+use crate::builders::verify_record;
 use crate::builders::whole::community::MessyCommunity;
 use crate::builders::whole::results::{annul_and_reinstate, hold_election};
 use crate::builders::whole::timeline::NOMINEES;
-use crate::builders::{DAY, Open, verify_record};
-use crate::stories;
-use crate::support::server::{PASSWORD, Person, Server, program};
+use crate::prelude::*;
 
 /// Creates a draft without saying which poll it follows.
 fn draft(chair: &Person<'_>, community: &str, scope: &str, seats: u16) -> Value {

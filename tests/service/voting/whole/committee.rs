@@ -1,14 +1,10 @@
 //! End-to-end tests of a by-election and of electing the next term's committee.
 
-use serde_json::{Value, json};
-
-use crate::builders::DAY;
 use crate::builders::terms::{current, day, names, term_body};
 use crate::builders::whole::community::{MessyCommunity, Owner, owner};
 use crate::builders::whole::results::hold_election;
 use crate::builders::whole::timeline::NOMINEES;
-use crate::stories;
-use crate::support::server::{PASSWORD, Server};
+use crate::prelude::*;
 
 /// Runs a poll for the current term in which everyone votes for `winners`. Returns the resulting
 /// term.

@@ -1,15 +1,12 @@
 //! Tests that the filing and the first meeting follow a corrected result.
 
-use serde_json::{Value, json};
-
 use crate::builders::filing::{build_scan, list_outdated, upload_documents};
 use crate::builders::rulings::{order, revoke};
+use crate::builders::verify_record;
 use crate::builders::whole::results::{SWAPPED, elect_after_recount};
 use crate::builders::whole::timeline::NOMINEES;
-use crate::builders::{Open, verify_record};
-use crate::stories;
+use crate::prelude::*;
 use crate::support::exports::unzip;
-use crate::support::server::Server;
 
 fn hand_in(open: &Open<'_>) {
     let at = open.server.now() - jiff::SignedDuration::from_mins(1);

@@ -1,7 +1,5 @@
 //! Tests that the committee's seats and roles follow ties, by-elections and court orders.
 
-use serde_json::{Value, json};
-
 use super::again::announce_revote;
 use crate::builders::polls::step;
 use crate::builders::rulings::{order, recount, revoke};
@@ -11,9 +9,9 @@ use crate::builders::whole::papers::Desk;
 use crate::builders::whole::tie::{BACKERS_OF_TIED, OTHERS_CHOICE, TIED, choice, voter_of};
 use crate::builders::whole::timeline::{NOMINEES, announce_draft, announce_election};
 use crate::builders::whole::votes::{Choice, Voting};
-use crate::builders::{Announced, DAY, Open, find_task, list_kinds, read_list, verify_record};
-use crate::stories;
-use crate::support::server::{PASSWORD, Person, Server, secret};
+use crate::builders::{find_task, list_kinds, read_list, verify_record};
+use crate::prelude::*;
+use crate::support::server::secret;
 
 /// Keeps the periods of a re-vote clear of weekends and the May holidays.
 const PAUSE_BEFORE_REVOTE: u32 = 23 * DAY;

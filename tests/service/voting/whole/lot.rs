@@ -1,19 +1,16 @@
 //! Tests of breaking a tie for the last seat by lot. The draw is announced before its seed is
 //! known, and anyone can reproduce it.
 
-use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
 use crate::builders::filing::{list_outdated, upload_documents};
+use crate::builders::terms;
 use crate::builders::whole::community::{MessyCommunity, owner};
 use crate::builders::whole::tie::{BACKERS_OF_TIED, OTHERS_CHOICE, TIED, choice, voter_of};
 use crate::builders::whole::timeline::announce_election;
 use crate::builders::whole::votes::Voting;
-use crate::builders::{Open, terms};
-use crate::stories;
+use crate::prelude::*;
 use crate::support::database::alter;
-use crate::support::server::{Answer, PASSWORD, Server};
-use crate::support::wait::wait_for;
 
 const SEED: &str = "03 08 11 19 25 31 + 07";
 

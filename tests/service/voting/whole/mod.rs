@@ -10,7 +10,6 @@ mod quorum;
 mod rulings;
 mod struck;
 
-use serde_json::{Value, json};
 use yepiao::election::record::RecordStage;
 
 use crate::builders::erasure::assert_fully_erased;
@@ -24,10 +23,9 @@ use crate::builders::whole::results;
 use crate::builders::whole::tie::{OTHERS_CHOICE, TIED, choice};
 use crate::builders::whole::timeline::announce_election;
 use crate::builders::whole::votes::Voting;
-use crate::builders::{DAY, Open, TRUSTEES, later, terms};
-use crate::stories;
+use crate::builders::{TRUSTEES, later, terms};
+use crate::prelude::*;
 use crate::support::pictures::PAPER;
-use crate::support::server::Server;
 
 /// Advances the clocks of both instances and signs the staff in again.
 fn wait<'s>(voting: &mut Voting<'s>, desk: &mut Desk<'s>, beside: &Server, seconds: u32) {

@@ -1,13 +1,10 @@
 //! Tests of extending a poll with low turnout, which then either reaches or misses the quorum.
 
-use serde_json::{Value, json};
-
 use crate::builders::whole::community::{Owner, weight};
 use crate::builders::whole::papers::Desk;
 use crate::builders::whole::votes::{Choice, Voting};
-use crate::builders::{Announced, Open, agenda, later, list_kinds, read_list, roll};
-use crate::stories;
-use crate::support::server::{Server, program};
+use crate::builders::{agenda, later, list_kinds, read_list, roll};
+use crate::prelude::*;
 use crate::support::wait::{Job, wait_for_round};
 
 /// The owners in `casting::world::roll(6)`. The quorum is four owners and 330 of 495 m².

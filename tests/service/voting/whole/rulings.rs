@@ -1,14 +1,11 @@
 //! Tests that the committee follows a recount and a court's order.
 
-use serde_json::{Value, json};
-
 use crate::builders::notices::begun;
 use crate::builders::rulings::{annul, order, revoke};
 use crate::builders::whole::results::{SWAPPED, elect_after_recount};
 use crate::builders::{freeze_notice, terms};
-use crate::stories;
+use crate::prelude::*;
 use crate::support::pictures::PAPER;
-use crate::support::server::Server;
 
 fn the_committee_follows_a_recount_an_order_and_its_revocation(server: &Server) {
     let (open, members) = elect_after_recount(server, SWAPPED, |_| {});

@@ -1,16 +1,13 @@
 //! Tests of candidates who withdraw or are disqualified after the announcement. They stay on the
 //! ballot, but their seats go to the next in line.
 
-use serde_json::{Value, json};
-
 use crate::builders::notices::begun;
 use crate::builders::whole::community::{MessyCommunity, owner};
 use crate::builders::whole::tie::{BACKERS_OF_TIED, OTHERS_CHOICE, choice, voter_of};
 use crate::builders::whole::timeline::announce_election;
 use crate::builders::whole::votes::Voting;
-use crate::builders::{Open, find_task, list_kinds, polls, read_first_row, read_list, supervise};
-use crate::stories;
-use crate::support::server::{Answer, Person, Server};
+use crate::builders::{find_task, list_kinds, polls, read_first_row, read_list, supervise};
+use crate::prelude::*;
 
 /// Strikes off the candidate at the given position on the ballot.
 fn strike_off(chair: &Person<'_>, poll: &str, place: usize, body: &Value) -> Answer {

@@ -12,9 +12,9 @@ use yepiao_assembly::english::english_flat;
 use yepiao_assembly::list::table::label_unit;
 use yepiao_assembly::list::{Answer, Purpose, State};
 use yepiao_assembly::spelling::floor::find_floors;
-use yepiao_election::weight::sum_parts;
 use yepiao_election::outcome::MatterVerdict;
 use yepiao_election::roll::{UnitAddress, UnitUse};
+use yepiao_election::weight::sum_parts;
 use yepiao_store::Timestamp;
 use yepiao_store::governance::list_share::{self, ListShares};
 

@@ -7,7 +7,7 @@ use yepiao_store::governance::{named_list, petition};
 
 use crate::governance::lists::lines::RankedLine;
 use crate::governance::petitions::{Petition, disclosure, signatures};
-use crate::{OptionExt, Context, Result, StorageLocation};
+use crate::{Context, OptionExt, Result, StorageLocation};
 
 const TALLY_COLUMN: &str = "petition_tallies.sealed";
 
@@ -43,9 +43,14 @@ impl SignatureTally {
         Ok(tally)
     }
 
-    fn count(&mut self, signature: &RankedLine, change: fn(Weight, Weight) -> Option<Weight>) -> Result<()> {
+    fn count(
+        &mut self,
+        signature: &RankedLine,
+        change: fn(Weight, Weight) -> Option<Weight>,
+    ) -> Result<()> {
         let weight = Weight { people: 1, area: signature.content.area };
-        let apply = |sum| change(sum, weight).or_inconsistent(&signature.row.id, "has too large an area");
+        let apply =
+            |sum| change(sum, weight).or_inconsistent(&signature.row.id, "has too large an area");
 
         self.signed = apply(self.signed)?;
         if disclosure::has_entered_details(signature) {

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use yepiao_election::weight::checked_sum;
 use yepiao_election::roll::UnitAddress;
+use yepiao_election::weight::checked_sum;
 
 use crate::owners::rolls::version;
 use crate::{CommunityAccess, Context, Result};

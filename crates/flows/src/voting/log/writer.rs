@@ -2,7 +2,6 @@
 
 use yepiao_crypto::group::Encoding;
 use yepiao_crypto::hash::Digest;
-use yepiao_election::weight::checked_sum;
 use yepiao_election::channels::line::Channel;
 use yepiao_election::log::checkpoint::Checkpoint;
 use yepiao_election::log::leaf::{Entry, Leaf, Nonce};
@@ -11,6 +10,7 @@ use yepiao_election::log::rules::{Rules, Schedule};
 use yepiao_election::log::stage::{Lookup, Stage, Standing};
 use yepiao_election::log::tree::{Frontier, leaf_hash, root};
 use yepiao_election::rules::Identification;
+use yepiao_election::weight::checked_sum;
 use yepiao_store::ids::Entity;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::log::{self, BallotRows, Growth, Log, Participation};

@@ -3,8 +3,8 @@
 
 use std::collections::HashMap;
 
-use yepiao_election::weight::checked_sum;
 use yepiao_election::envelope::Note;
+use yepiao_election::weight::checked_sum;
 use yepiao_store::text_enum;
 use yepiao_store::voting::{envelope, paper};
 

@@ -1,12 +1,10 @@
 //! In-person checks in a community that already has one check and one request for every flat.
 
-use serde_json::{Value, json};
-
 use super::community::{locate, name};
 use super::meter::{Meter, REQUESTS};
-use crate::builders::{Browser, Open};
+use crate::builders::Browser;
+use crate::prelude::*;
 use crate::support::database::alter;
-use crate::support::server::Person;
 
 fn owner(flat: usize) -> Value {
     let [building, stair, room] = locate(flat).map(|part| part.to_string());

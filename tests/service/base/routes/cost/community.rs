@@ -3,18 +3,15 @@
 
 use std::cell::RefCell;
 
-use serde_json::{Value, json};
-
 use super::meter::{Meter, REQUESTS, is_wanted};
 use super::operations::{Operation, list_measured_reads, list_operations, list_whole_reads};
 use crate::base::routes::table::{allowed, request_as};
 use crate::base::routes::world::World;
 use crate::builders::rolls::number;
-use crate::builders::{
-    Announced, Browser, OVERLAPPING, Open, claims, leak, nominations, with_code,
-};
+use crate::builders::{Browser, OVERLAPPING, claims, leak, nominations, with_code};
+use crate::prelude::*;
 use crate::support::database::execute;
-use crate::support::server::{PASSWORD, Request, Server};
+use crate::support::server::Request;
 use crate::support::values::merge;
 
 /// The number of flats per response, signature, board entry and issue.

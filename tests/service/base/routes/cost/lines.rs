@@ -1,11 +1,9 @@
 //! Measures adding a response to a list that already has a given number of them.
 
-use serde_json::json;
-
 use super::meter::{Meter, REQUESTS};
 use crate::builders::ListCommunity;
+use crate::prelude::*;
 use crate::support::database::execute;
-use crate::support::server::Server;
 
 const CIRCUMSTANCES: &str = "by earlier lines";
 

@@ -4,13 +4,11 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
-use serde_json::json;
-
 use super::settings::{Row, scale};
+use crate::builders::Voter;
 use crate::builders::ballots::ballot_request;
-use crate::builders::{Announced, Open, Voter};
+use crate::prelude::*;
 use crate::support::load::{Connection, RawRequest, for_each_parallel};
-use crate::support::server::Server;
 use crate::voting::casting::city::gauges::{Cost, Gauges};
 use crate::voting::casting::city::report::{Report, Target};
 use crate::voting::casting::city::seed::{City, map_parallel};

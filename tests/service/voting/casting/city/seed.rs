@@ -8,15 +8,14 @@ use std::thread::sleep;
 use std::time::{Duration, Instant};
 
 use jiff::{SignedDuration, Timestamp};
-use serde_json::{Value, json};
 use yepiao::election::custody::Custody;
 use yepiao::election::json::to_canonical;
 use yepiao::election::log::opening::Opening;
 use yepiao::election::parameters::Election;
 
-use crate::builders::{Announced, Open, TRUSTEES, Voter, large_roll, rng};
+use crate::builders::{TRUSTEES, Voter, large_roll, rng};
+use crate::prelude::*;
 use crate::support::load::for_each_parallel;
-use crate::support::server::{PASSWORD, Person, Server};
 use crate::voting::casting::city::gauges::Gauges;
 
 /// Six proposals with three answers each need 18 ciphertexts. The reference ballot has 19, but

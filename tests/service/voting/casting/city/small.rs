@@ -3,10 +3,9 @@
 
 use std::time::{Duration, Instant};
 
-use serde_json::json;
-
 use super::settings::{Row, scale};
-use crate::support::server::{PASSWORD, secret};
+use crate::prelude::*;
+use crate::support::server::secret;
 use crate::voting::casting::city::gauges::{Gauges, IdleSecond};
 use crate::voting::casting::city::report::{Report, Target, hundredths};
 use crate::voting::casting::city::seed::{City, Wave, map_parallel};

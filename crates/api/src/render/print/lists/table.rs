@@ -226,8 +226,7 @@ impl ListSheets<'_> {
         if !data.shares.is_empty() {
             report.add_page_break();
             report.add_heading("费用分摊");
-            let amount =
-                Yuan(sum_parts(data.shares.iter().map(|share| share.amount)));
+            let amount = Yuan(sum_parts(data.shares.iter().map(|share| share.amount)));
             report.add_text(format!(
                 "共 {amount} 元，由同意出资的 {} 户按份数分摊到分。以出资人的签字为准。",
                 data.shares.len()
