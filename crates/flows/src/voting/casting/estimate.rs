@@ -110,7 +110,7 @@ pub fn find(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Estimate>> {
         }
     }
 
-    let unseen = checked_sum(unticked_by_stairwell.into_values())?;
+    let unseen = checked_sum(unticked_by_stairwell.values().copied())?;
     Ok(Some(Estimate {
         coverage: Coverage::judge(poll, turnout, unseen, !entries.is_empty()),
         took_part: turnout.took_part,
