@@ -16,6 +16,7 @@ mod archives;
 mod bundles;
 mod ceremony;
 mod disclosure;
+mod disclosure_samples;
 mod forged;
 mod forged_hints;
 mod formation;

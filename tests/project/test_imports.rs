@@ -60,9 +60,10 @@ fn find_imports(files: &[(String, String)]) -> Vec<String> {
 
 #[test]
 fn no_file_imports_from_a_test_file() {
+    let tests = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests");
     let mut files = Vec::new();
-    for folder in ["tests/service", "tests/released", "tests/project"] {
-        collect_sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join(folder), &mut files);
+    for folder in ["service", "released", "project", "election", "roll", "cli"] {
+        collect_sources(&tests.join(folder), &mut files);
     }
 
     let found = find_imports(&files);

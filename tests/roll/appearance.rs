@@ -3,24 +3,14 @@
 use rust_xlsxwriter::{Format, FormatScript, Shape, Workbook};
 use yepiao::election::intake::{Book, Code, read};
 
-use super::exports::{read_lines, word_document, word_row};
-use super::files::zip;
 use super::world::*;
 
 const HEADING_ROW: &str = "<tr><td>房号<td>业主<td>面积<td>电话";
-
-pub(crate) fn sample(name: &str) -> Vec<u8> {
-    data_file(&format!("rolls/appearance/{name}"))
-}
 
 fn word_table(name_runs: &str) -> String {
     let headings = word_row(&[("", "房号"), ("", "业主"), ("", "面积")]);
     let row = word_row(&[("", "201"), ("", "@"), ("", "80")]);
     format!("<w:tbl>{headings}{}</w:tbl>", row.replace("<w:r><w:t>@</w:t></w:r>", name_runs))
-}
-
-pub(crate) fn word_run(properties: &str, text: &str) -> String {
-    format!("<w:r><w:rPr>{properties}</w:rPr><w:t>{text}</w:t></w:r>")
 }
 
 #[test]

@@ -2,36 +2,7 @@
 
 use yepiao::election::intake::{Refusal, read};
 
-use super::files::zip;
 use super::world::*;
-
-/// Returns each line of a file with its cells joined by `|`.
-pub(crate) fn read_lines(bytes: &[u8]) -> Vec<String> {
-    let book = read(bytes).unwrap();
-    let mut lines = Vec::new();
-    for line in &book.sheets[0].lines {
-        let cells: Vec<&str> = line.cells.iter().map(|cell| cell.text.as_str()).collect();
-        lines.push(cells.join("|"));
-    }
-    lines
-}
-
-pub(crate) fn word_document(body: &str) -> Vec<u8> {
-    let xml = format!("<w:document><w:body>{body}</w:body></w:document>");
-    zip(&[("word/document.xml", xml.into_bytes())])
-}
-
-pub(crate) fn word_row(cells: &[(&str, &str)]) -> String {
-    let cells: Vec<String> = cells
-        .iter()
-        .map(|(properties, text)| {
-            format!(
-                "<w:tc><w:tcPr>{properties}</w:tcPr><w:p><w:r><w:t>{text}</w:t></w:r></w:p></w:tc>"
-            )
-        })
-        .collect();
-    format!("<w:tr>{}</w:tr>", cells.concat())
-}
 
 #[test]
 fn the_same_roll_has_the_same_voters_in_every_format() {

@@ -1,7 +1,5 @@
 //! Tests invalid files, oversized files and workbook features.
 
-use std::io::Write as _;
-
 use rust_xlsxwriter::Workbook;
 use yepiao::election::intake::{Bound, Refusal, read, template};
 
@@ -21,15 +19,6 @@ fn each_unreadable_format_gets_its_own_error() {
     assert_eq!(read(b"\xff\xff\xff\xff").err(), Some(Refusal::Unknown));
     let whole = xlsx(&lines(&[row("1", "1", "101", "50", "张三", ZHANG)]));
     assert_eq!(read(&whole[..whole.len() / 2]).err(), Some(Refusal::Damaged));
-}
-
-pub(crate) fn zip(parts: &[(&str, Vec<u8>)]) -> Vec<u8> {
-    let mut writer = zip::ZipWriter::new(std::io::Cursor::new(Vec::new()));
-    for (name, content) in parts {
-        writer.start_file(*name, zip::write::SimpleFileOptions::default()).unwrap();
-        writer.write_all(content).unwrap();
-    }
-    writer.finish().unwrap().into_inner()
 }
 
 #[test]

@@ -6,8 +6,6 @@ use proptest::test_runner::RngSeed;
 use rust_xlsxwriter::{Format, FormatScript, Workbook};
 use yepiao::election::intake::Code;
 
-use super::appearance::word_run;
-use super::exports::word_document;
 use super::world::*;
 
 const COLUMNS: [&str; 5] = ["楼栋", "房号", "业主姓名", "建筑面积", "联系电话"];

@@ -2,7 +2,7 @@
 
 use yepiao::election::intake::{Bound, Refusal, read};
 
-use super::exports::word_document;
+use super::world::word_document;
 
 #[test]
 fn each_refusal_names_the_limit_that_was_exceeded() {

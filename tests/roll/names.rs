@@ -2,7 +2,6 @@
 
 use yepiao::election::intake::{Code, Preview, read};
 
-use super::appearance::sample;
 use super::world::*;
 
 fn list_names(preview: &Preview) -> Vec<&str> {

@@ -5,7 +5,6 @@ use std::process::Command;
 
 use yepiao::election::intake::{Book, Bound, Code, Refusal, read};
 
-use super::files::zip;
 use super::world::*;
 
 #[test]

@@ -1,5 +1,7 @@
 //! Builders for test spreadsheets, and helpers for inspecting their previews.
 
+use std::io::Write as _;
+
 use rust_xlsxwriter::{Format, Workbook};
 use yepiao::election::intake::{
     Action, At, Book, Code, Decision, Mapping, Preview, Refusal, Repair, preview, read,
@@ -260,4 +262,49 @@ pub(crate) fn list_owners(preview: &Preview) -> Vec<String> {
         ));
     }
     owners
+}
+
+pub(crate) fn zip(parts: &[(&str, Vec<u8>)]) -> Vec<u8> {
+    let mut writer = zip::ZipWriter::new(std::io::Cursor::new(Vec::new()));
+    for (name, content) in parts {
+        writer.start_file(*name, zip::write::SimpleFileOptions::default()).unwrap();
+        writer.write_all(content).unwrap();
+    }
+    writer.finish().unwrap().into_inner()
+}
+
+/// Returns each line of a file with its cells joined by `|`.
+pub(crate) fn read_lines(bytes: &[u8]) -> Vec<String> {
+    let book = read(bytes).unwrap();
+    let mut lines = Vec::new();
+    for line in &book.sheets[0].lines {
+        let cells: Vec<&str> = line.cells.iter().map(|cell| cell.text.as_str()).collect();
+        lines.push(cells.join("|"));
+    }
+    lines
+}
+
+pub(crate) fn word_document(body: &str) -> Vec<u8> {
+    let xml = format!("<w:document><w:body>{body}</w:body></w:document>");
+    zip(&[("word/document.xml", xml.into_bytes())])
+}
+
+pub(crate) fn word_row(cells: &[(&str, &str)]) -> String {
+    let cells: Vec<String> = cells
+        .iter()
+        .map(|(properties, text)| {
+            format!(
+                "<w:tc><w:tcPr>{properties}</w:tcPr><w:p><w:r><w:t>{text}</w:t></w:r></w:p></w:tc>"
+            )
+        })
+        .collect();
+    format!("<w:tr>{}</w:tr>", cells.concat())
+}
+
+pub(crate) fn word_run(properties: &str, text: &str) -> String {
+    format!("<w:r><w:rPr>{properties}</w:rPr><w:t>{text}</w:t></w:r>")
+}
+
+pub(crate) fn sample(name: &str) -> Vec<u8> {
+    data_file(&format!("rolls/appearance/{name}"))
 }

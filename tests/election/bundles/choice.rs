@@ -8,9 +8,8 @@ use yepiao::election::jcs::to_jcs;
 use yepiao::election::package::Agenda;
 use yepiao::election::record::files;
 
-use crate::bundles::cli::{Workspace, strip_whitespace};
 use crate::bundles::scenario::{Bundle, Scenario, Until, failed_checks};
-use crate::bundles::struck::compare_with_vector;
+use crate::bundles::workspace::{Workspace, compare_with_vector, strip_whitespace};
 use crate::bundles::world::{Setup, World};
 
 /// Builds the agenda. Each question's first answer gets 5 of 7 votes, which is more than half but

@@ -1,45 +1,14 @@
 //! End-to-end tests of `yepiao verify record.zip`.
 
-use std::fs;
-use std::process::{Command, Output};
-
 use serde_json::Value;
-use tempfile::TempDir;
 use yepiao::election::log::leaf::Leaf;
 use yepiao::election::log::receipt::Receipt;
 use yepiao::election::record::files;
 
+use crate::bundles::entries::forked;
 use crate::bundles::scenario::{Scenario, Until, checkpoint};
+use crate::bundles::workspace::{Workspace, strip_whitespace};
 use crate::bundles::world::World;
-
-/// A temporary folder in which to run the CLI.
-pub(crate) struct Workspace(TempDir);
-
-impl Workspace {
-    pub(crate) fn with(files: &[(&str, &[u8])]) -> Self {
-        let workspace = Self(TempDir::new().unwrap());
-        files
-            .iter()
-            .for_each(|(name, bytes)| fs::write(workspace.0.path().join(name), bytes).unwrap());
-        workspace
-    }
-
-    pub(crate) fn verify(&self, arguments: &[&str]) -> (Option<i32>, String, String) {
-        self.run(&[&["verify"], arguments].concat())
-    }
-
-    pub(crate) fn run(&self, arguments: &[&str]) -> (Option<i32>, String, String) {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
-        let Output { status, stdout, stderr } =
-            command.env_clear().current_dir(self.0.path()).args(arguments).output().unwrap();
-        (status.code(), String::from_utf8(stdout).unwrap(), String::from_utf8(stderr).unwrap())
-    }
-}
-
-/// Removes whitespace, so that assertions do not depend on line wrapping.
-pub(crate) fn strip_whitespace(text: &str) -> String {
-    text.split_whitespace().collect()
-}
 
 #[test]
 fn prints_the_record_report_in_both_languages() {
@@ -177,7 +146,7 @@ fn saved_files_are_checked_against_the_record() {
     };
 
     // The same poll without voter 4's ballot.
-    let forked = crate::bundles::log::forked(&world).zip();
+    let forked = forked(&world).zip();
     let whole = honest.build().zip();
     let early = Scenario { until: Until::Closed, ..Scenario::honest(&world) }.build().zip();
     let note = yepiao::election::log::note::Note::parse(receipt(5).as_bytes()).unwrap();

@@ -14,12 +14,11 @@ use yepiao::election::tally::ElectionResult;
 use yepiao_election::disclosure::Facts;
 use yepiao_election::ruling::{self, Basis, Remedy, Ruling, RulingError};
 
-use crate::bundles::cli::Workspace;
-use crate::bundles::disclosed::with_facts;
+use crate::bundles::entries::with_facts;
 use crate::bundles::scenario::Bundle;
-use crate::bundles::struck::compare_with_vector;
+use crate::bundles::workspace::{Workspace, compare_with_vector};
 use crate::bundles::world::{World, key};
-use crate::disclosure::{order, ruling, short_notice};
+use crate::disclosure_samples::{order, ruling, short_notice};
 
 /// A counted poll to which rulings are added. Its proposal is carried thanks to the paper ballot.
 #[derive(Clone)]

@@ -9,31 +9,11 @@ use yepiao::election::record::{Record, RecordComparison, Supplement, compare, fi
 use yepiao::election::weight::Weight;
 use yepiao_election::disclosure::{Addendum, Doubt, Facts, Incident, IncidentKind, Level};
 
-use crate::bundles::cli::{Workspace, strip_whitespace};
-use crate::bundles::later::{page, state};
+use crate::bundles::entries::{insert, page, state, with_facts, with_reasons};
 use crate::bundles::scenario::{Bundle, Scenario, checkpoint};
-use crate::bundles::struck::compare_with_vector;
+use crate::bundles::workspace::{Workspace, compare_with_vector, strip_whitespace};
 use crate::bundles::world::{AREAS, END, Setup, World, key};
-use crate::disclosure::short_notice;
-
-fn insert(scenario: &mut Scenario<'_>, time: u64, entry: Entry) {
-    let position = scenario.entries.partition_point(|(earlier, _)| *earlier <= time);
-    scenario.entries.insert(position, (time, entry));
-    scenario.lines = scenario.annex();
-}
-
-fn with_reasons(world: &World, reasons: Vec<String>) -> Scenario<'_> {
-    let mut scenario = Scenario::honest(world);
-    for reason in reasons {
-        let entry = Entry::State { state: State::Closed, reason: Some(reason) };
-        insert(&mut scenario, END + 1_900_000, entry);
-    }
-    scenario
-}
-
-pub(super) fn with_facts<'w>(world: &'w World, facts: &Facts) -> Scenario<'w> {
-    with_reasons(world, facts.to_reasons().unwrap())
-}
+use crate::disclosure_samples::short_notice;
 
 fn void(ballot: u64) -> Entry {
     Entry::Void { voided: ballot, reason: "冒用".into(), authority: "组长".into() }

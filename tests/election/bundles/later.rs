@@ -3,40 +3,18 @@
 
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
-use yepiao::election::log::leaf::{Entry, Leaf, Nonce, State};
+use yepiao::election::log::leaf::{Entry, Leaf, State};
 use yepiao::election::log::replay::{LogFault, Problem};
 use yepiao::election::log::tree::leaf_hash;
 use yepiao::election::record::LaterFault;
 
-use crate::bundles::cli::{Workspace, strip_whitespace};
+use crate::bundles::entries::{entry, forked, page, state};
 use crate::bundles::scenario::{Scenario, Until, checkpoint};
+use crate::bundles::workspace::{Workspace, strip_whitespace};
 use crate::bundles::world::{END, World};
-
-/// Builds a log entry dated after the record.
-fn entry(index: u64, entry: Entry) -> Vec<u8> {
-    Leaf { index, nonce: Nonce([1; 16]), time: END + 5_000_000 + index, entry }.to_bytes().unwrap()
-}
 
 fn notice(index: u64, text: &str) -> Vec<u8> {
     entry(index, Entry::Notice { sha256: Digest::of(text.as_bytes()) })
-}
-
-pub(super) fn state(index: u64, state: State, reason: Option<&str>) -> Vec<u8> {
-    entry(index, Entry::State { state, reason: reason.map(str::to_owned) })
-}
-
-/// Formats entries as a page of the API.
-pub(super) fn page(entries: &[Vec<u8>]) -> Vec<u8> {
-    let item = |entry: &Vec<u8>| {
-        json!({
-            "index": 0,
-            "hash": "",
-            "entry": String::from_utf8(entry.clone()).unwrap()
-        })
-    };
-    json!({ "items": entries.iter().map(item).collect::<Vec<Value>>(), "next": "WyI5OSJd" })
-        .to_string()
-        .into_bytes()
 }
 
 #[test]
@@ -63,7 +41,7 @@ fn newer_checkpoint_is_checked_against_later_entries() {
     let workspace = Workspace::with(&[
         ("record.zip", &honest.build().zip()),
         ("early.zip", &early),
-        ("forked.zip", &crate::bundles::log::forked(&world).zip()),
+        ("forked.zip", &forked(&world).zip()),
         ("head", &checkpoint(&world, &hashes(&after))),
         ("since", &page(&later_entries)),
         ("all", &page(&after)),

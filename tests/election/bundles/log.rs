@@ -9,7 +9,8 @@ use yepiao::election::log::receipt::{Receipt, ReceiptFault};
 use yepiao::election::log::tree::leaf_hash;
 use yepiao::election::record::{RecordComparison, files};
 
-use crate::bundles::scenario::{Bundle, Scenario, Until, checkpoint, join_lines};
+use crate::bundles::entries::forked;
+use crate::bundles::scenario::{Scenario, Until, checkpoint, join_lines};
 use crate::bundles::world::{World, key};
 
 fn assert_failed(failed_checks: &[String], check: &str) {
@@ -215,18 +216,6 @@ fn rejects_checkpoint_from_another_log() {
         *bytes = by_receipt_key.to_string().into_bytes();
     });
     assert_eq!(forged.failed_checks(), ["checkpoint"]);
-}
-
-/// Rebuilds and re-signs the whole record without voter 4's ballot.
-pub(crate) fn forked(world: &World) -> Bundle {
-    let mut scenario = Scenario::honest(world);
-    scenario.entries.remove(5);
-    let (_, Entry::Void { voided, .. }) = &mut scenario.entries[6] else { panic!() };
-    *voided = 5;
-    scenario.cast.remove(4);
-    scenario.lines = scenario.annex();
-    scenario.counted = [0, 1].map(|_| vec![0, 1, 2, 3, 5]);
-    scenario.build()
 }
 
 #[test]

@@ -10,7 +10,7 @@ use yepiao::election::record::files;
 use yepiao::election::weight::Weight;
 
 use crate::bundles::scenario::{Bundle, Scenario};
-use crate::bundles::struck::compare_with_vector;
+use crate::bundles::workspace::compare_with_vector;
 use crate::bundles::world::{AREAS, END, World};
 
 fn sign(world: &World, leaf: Leaf, signer: &NoteSigner) -> String {

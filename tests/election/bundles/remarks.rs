@@ -5,8 +5,8 @@ use yepiao::election::record::{Apart, ChosenBy, Exposed};
 use yepiao::election::rules::Identification;
 use yepiao::election::weight::Weight;
 
-use crate::bundles::cli::{Workspace, strip_whitespace};
 use crate::bundles::scenario::{Scenario, Until};
+use crate::bundles::workspace::{Workspace, strip_whitespace};
 use crate::bundles::world::{AREAS, Setup, World};
 
 #[test]

@@ -1,6 +1,5 @@
 //! Records of an election in which a candidate was struck off after the announcement.
 
-use serde_json::Value;
 use yepiao::crypto::hash::Digest;
 use yepiao::election::certificate::{CommitteeResult, ItemResult};
 use yepiao::election::log::leaf::Entry;
@@ -11,8 +10,8 @@ use yepiao::election::poll::package::{
 use yepiao::election::record::files;
 use yepiao::election::strike::{Strike, StrikeCause};
 
-use crate::bundles::cli::Workspace;
 use crate::bundles::scenario::{Bundle, Scenario};
+use crate::bundles::workspace::compare_with_vector;
 use crate::bundles::world::{END, Setup, World};
 
 const NAMES: [&str; 3] = ["赵一", "钱二", "孙三"];
@@ -189,29 +188,4 @@ fn stored_record_with_a_struck_candidate_matches_the_generated_one() {
         strike(&world, 2, StrikeCause::Ineligible, Some("房屋已经出售")),
     ];
     compare_with_vector("record-struck", &scenario(&world, &strikes, None).build().zip());
-}
-
-/// Compares the verifier's report on a record with the named vector.
-pub(crate) fn compare_with_vector(name: &str, zip: &[u8]) {
-    let file = format!("{name}.zip");
-    let workspace = Workspace::with(&[(&file, zip)]);
-    let (code, stdout, _) = workspace.verify(&["--json", "--lang", "en", &file]);
-    assert_eq!(code, Some(0), "{stdout}");
-
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/vectors/");
-    let record = format!("{folder}{name}.zip");
-    let report = format!("{folder}{name}.json");
-    if std::env::var("YEPIAO_VECTORS").as_deref() == Ok("write") {
-        std::fs::write(&record, zip).unwrap();
-        std::fs::write(&report, &stdout).unwrap();
-    }
-
-    let actual: Value = serde_json::from_str(&stdout).unwrap();
-    let expected: Value = serde_json::from_slice(&std::fs::read(report).unwrap()).unwrap();
-
-    assert_eq!(actual, expected);
-    assert_eq!(
-        crate::bundles::scenario::audit_zip(&std::fs::read(record).unwrap()).report.digests.len(),
-        actual["files"].as_object().unwrap().len()
-    );
 }

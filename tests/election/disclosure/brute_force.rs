@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use yepiao_election::disclosure::{Doubt, Facts, Incident, IncidentKind};
 
 use super::poll::{Kind, Outcome, Poll, Vote, Voter};
-use super::short_notice;
+use crate::disclosure_samples::short_notice;
 
 const POLLS: u64 = 4_000;
 

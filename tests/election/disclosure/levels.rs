@@ -4,8 +4,7 @@ use yepiao_election::disclosure::{
     Addendum, Disclosure, Doubt, Facts, Incident, IncidentKind, Level,
 };
 
-use super::poll::{Kind, Poll, Vote};
-use super::{AGAINST, FAVOUR, weight};
+use super::poll::{AGAINST, FAVOUR, Kind, Poll, Vote, weight};
 
 /// Discloses a vote in which 72 of 100 owners returned their ballot.
 fn disclose(favour: usize, add_slips: impl Fn(&mut Facts)) -> Disclosure {

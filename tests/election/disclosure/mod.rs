@@ -5,52 +5,14 @@ mod levels;
 mod poll;
 mod vectors;
 
-use yepiao::crypto::hash::Digest;
 use yepiao::election::log::leaf::{Entry, Leaf, Nonce, State};
 use yepiao::election::paper::QuestionTotals;
 use yepiao::election::weight::Weight;
-use yepiao_election::disclosure::{Disclosure, Doubt, Facts, Period, ShortPeriod, Stands};
+use yepiao_election::disclosure::{Disclosure, Doubt, Facts, ShortPeriod, Stands};
 use yepiao_election::exposure::count_exposed_by_recount;
-use yepiao_election::ruling::{Remedy, Ruling};
 
-use poll::{Kind, Poll, Vote};
-
-const FAVOUR: Vote = Vote::Marks(0b01);
-const AGAINST: Vote = Vote::Marks(0b10);
-
-pub(crate) fn short_notice() -> ShortPeriod {
-    ShortPeriod {
-        period: Period::Notice,
-        required_days: 15,
-        working_days: false,
-        actual_ms: 12_000,
-        reason: "街道同意".into(),
-    }
-}
-
-pub(crate) fn ruling(remedy: Remedy) -> Ruling {
-    Ruling {
-        remedy,
-        by: vec!["周敏".into(), "吴刚".into()],
-        reason: "异议成立".into(),
-        time: 1_795_400_000_000,
-        facts: Facts::default(),
-        superseded: String::new(),
-    }
-}
-
-pub(crate) fn order() -> Remedy {
-    Remedy::Order {
-        items: vec![0],
-        issuer: "湖光街道办事处".into(),
-        number: "湖街发〔2026〕7号".into(),
-        scan: Digest::of(b"order"),
-    }
-}
-
-fn weight(people: u64) -> Weight {
-    Weight { people, area: people * 10_000 }
-}
+use crate::disclosure_samples::short_notice;
+use poll::{AGAINST, FAVOUR, Kind, Poll, Vote};
 
 fn list_chinese(disclosure: &Disclosure) -> Vec<&str> {
     disclosure.lines.iter().map(|line| line.zh.as_str()).collect()

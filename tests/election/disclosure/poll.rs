@@ -17,6 +17,8 @@ use yepiao::election::weight::Weight;
 use yepiao_election::disclosure::{Disclosure, Doubt, Facts};
 use yepiao_election::ruling::Ruling;
 
+pub(super) const FAVOUR: Vote = Vote::Marks(0b01);
+pub(super) const AGAINST: Vote = Vote::Marks(0b10);
 const NAMES: [&str; 5] = ["赵一", "钱二", "孙三", "李四", "周五"];
 
 static RULES: LazyLock<RuleSet> =
@@ -277,4 +279,8 @@ impl Poll {
         let strikes: Vec<Strike> = self.struck.iter().map(strike).collect();
         Disclosure::of(&self.decision(), &rules, &strikes, facts, rulings)
     }
+}
+
+pub(super) fn weight(people: u64) -> Weight {
+    Weight { people, area: people * 10_000 }
 }

@@ -8,8 +8,8 @@ use yepiao_election::disclosure::{
 };
 use yepiao_election::ruling::{Remedy, Ruling};
 
-use super::poll::{Kind, Poll, Vote};
-use super::{AGAINST, FAVOUR, order, ruling, short_notice, weight};
+use super::poll::{AGAINST, FAVOUR, Kind, Poll, Vote, weight};
+use crate::disclosure_samples::{order, ruling, short_notice};
 
 fn to_case(name: &str, poll: &Poll, facts: &Facts, rulings: &[Ruling]) -> Value {
     let decision = poll.decision();

@@ -3,8 +3,8 @@
 use std::fs;
 use std::process::Command;
 
+use super::samples::{mini, mini_with_invalid_second_ballot, test_path};
 use super::tool::Tool;
-use super::{mini, mini_with_invalid_second_ballot, test_path};
 
 /// Runs the guide's script on an archive, and returns the first word of each line that it prints.
 fn run_script(tool: &Tool, archive: &[u8]) -> Vec<String> {

@@ -9,7 +9,7 @@ use yepiao::election::json::to_canonical;
 use yepiao::election::record::{Record, files};
 use yepiao::election::trustees::Item;
 
-use crate::interop::ceremony::{Finished, Program, ceremony, newer, stock};
+use crate::interop::joint_key::{Finished, Program, ceremony, newer, stock};
 use crate::interop::tool::{Tool, independent_tool_agrees};
 
 /// Runs `yepiao` in a folder and returns its output.

@@ -5,57 +5,22 @@
 //! `tests/tools/get-belenios-tool` installs the tool on older Debian releases.
 
 mod archive;
+mod audit;
 mod ceremony;
 mod guide;
 mod import;
+mod joint_key;
 mod ours;
+mod samples;
 mod tool;
 
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use samples::{flip_a_proof, mini, mini_with_invalid_second_ballot, test_path, write};
 use tool::{
     Release, StockElection, Tool, independent_tool_accepts_ballot, independent_tool_agrees,
 };
-
-fn test_path(path: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests").join(path)
-}
-
-/// A finished Belenios election with two ballots, an individual trustee and a 2-of-3 group.
-fn mini() -> PathBuf {
-    test_path("vectors/archives/mini.bel")
-}
-
-fn write(folder: &tempfile::TempDir, name: &str, bytes: &[u8]) -> PathBuf {
-    let path = folder.path().join(name);
-    fs::write(&path, bytes).unwrap();
-    path
-}
-
-/// Changes the first digit of the first proof response. The new digit is 1 or 2, so even a 76-digit
-/// response stays in range.
-fn flip_a_proof(ballot: &[u8]) -> Vec<u8> {
-    let mut ballot = ballot.to_vec();
-    let key = b"\"response\":\"";
-    let at = ballot.windows(key.len()).position(|w| w == key).unwrap() + key.len();
-    ballot[at] = if ballot[at] == b'1' { b'2' } else { b'1' };
-    ballot
-}
-
-/// The reference archive with a corrupted proof in its second ballot, and an intact hash chain.
-fn mini_with_invalid_second_ballot() -> Vec<u8> {
-    let original = fs::read(mini()).unwrap();
-    let mut number = 0;
-    archive::rechain(&original, |kind, body| {
-        if kind != "Ballot" {
-            return body.to_vec();
-        }
-        number += 1;
-        if number == 2 { flip_a_proof(body) } else { body.to_vec() }
-    })
-    .unwrap()
-}
 
 #[test]
 #[ignore = "needs belenios-tool"]
@@ -139,7 +104,7 @@ fn verifies_individual_ballots() {
 /// Runs the checks common to all elections created by belenios-tool.
 fn check_stock_election(made: &StockElection) -> Result<(), String> {
     independent_tool_agrees(&made.archive)?;
-    ours::our_audit_agrees(made)?;
+    audit::our_audit_agrees(made)?;
     let bytes = fs::read(&made.archive).map_err(|e| e.to_string())?;
     match archive::result(&bytes)? {
         Some(result) if result != made.result.as_bytes() => {

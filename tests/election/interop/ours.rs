@@ -1,21 +1,20 @@
 //! Checks that belenios-tool accepts our output, and that our audit accepts its output.
 
 use std::fs;
-use std::path::Path;
 use std::process::{Command, Output};
 
 use yepiao::crypto::group::Scalar;
 use yepiao::election::archive::{SetupFiles, Timestamp, Writer};
-use yepiao::election::audit::{Report, Stage, Totals, audit};
+use yepiao::election::audit::Totals;
 use yepiao::election::json::to_canonical;
 use yepiao::election::record::{Record, files};
 use yepiao::election::trustees::{Item, TrusteeKey};
 use zeroize::Zeroizing;
 
-use crate::interop::tool::{
-    StockElection, Tool, independent_tool_accepts_ballot, independent_tool_agrees,
-};
-use crate::interop::{archive, test_path};
+use crate::interop::archive;
+use crate::interop::audit::{report, rows};
+use crate::interop::samples::{test_path, write};
+use crate::interop::tool::{Tool, independent_tool_accepts_ballot, independent_tool_agrees};
 
 fn yepiao(arguments: &[&str]) -> Output {
     Command::new(env!("CARGO_BIN_EXE_yepiao"))
@@ -23,40 +22,6 @@ fn yepiao(arguments: &[&str]) -> Output {
         .args(["--lang", "en"])
         .output()
         .unwrap()
-}
-
-fn report(archive: &Path) -> Report {
-    audit(fs::read(archive).unwrap().as_slice(), &mut |_| {})
-}
-
-/// Parses a number from an archive, where values above 2^30 − 1 are strings.
-fn number(json: &serde_json::Value) -> u64 {
-    json.as_u64().unwrap_or_else(|| json.as_str().unwrap().parse().unwrap())
-}
-
-fn rows(json: &serde_json::Value) -> Vec<Vec<u64>> {
-    json.as_array()
-        .unwrap()
-        .iter()
-        .map(|row| row.as_array().unwrap().iter().map(number).collect())
-        .collect()
-}
-
-/// Checks that our audit accepts a belenios-tool election and finds the expected result.
-pub(crate) fn our_audit_agrees(made: &StockElection) -> Result<(), String> {
-    let report = report(&made.archive);
-    if !report.is_valid() {
-        return Err(format!("our audit: {:?}", report.checks));
-    }
-
-    let expected =
-        rows(&serde_json::from_str::<serde_json::Value>(&made.result).unwrap()["result"]);
-    let whole = matches!(report.stage, Stage::Result | Stage::Decrypting);
-    match report.totals {
-        Some(Totals::Published(totals) | Totals::Opened(totals)) if totals == expected => Ok(()),
-        None if !whole || made.archive.ends_with("half-decrypted.bel") => Ok(()),
-        totals => Err(format!("our audit: {totals:?} instead of {expected:?}")),
-    }
 }
 
 #[test]
@@ -111,7 +76,7 @@ fn belenios_accepts_archives_of_a_multiple_choice_poll() {
     for name in [files::PEOPLE, files::AREA] {
         let mut bytes = Vec::new();
         std::io::copy(&mut record.stream(name).unwrap(), &mut bytes).unwrap();
-        independent_tool_agrees(&crate::interop::write(&folder, name, &bytes)).unwrap();
+        independent_tool_agrees(&write(&folder, name, &bytes)).unwrap();
     }
 }
 
