@@ -56,7 +56,7 @@ mod tests {
         Entry {
             chain: String::new(),
             seq: 0,
-            at: Timestamp::EPOCH,
+            at: yepiao_store::Timestamp::EPOCH,
             account_id: None,
             action: action.to_owned(),
             object: String::new(),

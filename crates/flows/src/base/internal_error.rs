@@ -1,5 +1,5 @@
 //! Internal errors of the program or the machine. They are written to the log, so each message
-//! includes its cause but never any stored data.
+//! includes its cause or the ids concerned, but never personal data or secrets.
 
 use std::error::Error as StdError;
 use std::fmt;

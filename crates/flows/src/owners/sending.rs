@@ -279,7 +279,7 @@ fn find_attempt(ctx: &mut Context<'_>, id: &MessageId, attempt: &str) -> Result<
 
 fn apply_outcome(ctx: &mut Context<'_>, row: &Message, outcome: &SendOutcome) -> Result<()> {
     let current = delivery_state(row)?;
-    let expires = Some(row.expires_at).map(Timestamp::as_millis);
+    let expires = Some(row.expires_at.as_millis());
     let next = match outcome {
         SendOutcome::Accepted => current.after(Event::Taken, ctx.now.as_millis(), expires),
         SendOutcome::Refused | SendOutcome::NumberRefused => {

@@ -95,7 +95,7 @@ pub fn begin(
     for member in list_returning_staff(ctx, access, last)? {
         polls::appoint(ctx, access, &poll, &member.account, member.role.as_str())?;
     }
-    polls::lock(ctx, access, &poll.row.id)
+    poll.reload(ctx)
 }
 
 /// Suggests a convener. This is the owners' committee during its term and the residents' committee

@@ -12,7 +12,7 @@ use yepiao_store::voting::poll;
 
 use crate::accounts::audit::{self, Action as Entry};
 use crate::base::column;
-use crate::voting::polls::Poll;
+use crate::voting::polls::{Poll, LockedPoll};
 use crate::voting::{nominations, polls, repeat, team, ties};
 use crate::{CommunityAccess, Context, Refusal, Result};
 
@@ -21,7 +21,7 @@ use crate::{CommunityAccess, Context, Refusal, Result};
 pub fn restart(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    last: &Poll,
+    last: &LockedPoll,
     wants_new_title: bool,
 ) -> Result<Poll> {
     if last.phase() != Phase::Cancelled {

@@ -51,7 +51,7 @@ pub struct Log {
     pub last_at: Timestamp,
     /// Time of the `close` entry.
     pub closed_at: Option<Timestamp>,
-    /// Log index of the `sheet` entry. Despite the name and type, this is not a time.
+    /// Log index of the `sheet` entry. Despite the name, this is not a time.
     pub sheet_at: Option<i64>,
     /// The poll's last logged state.
     pub state: Option<LogState>,

@@ -109,7 +109,7 @@ impl Handover {
             title: last.row.title.clone(),
             convener,
             roll: roll.map(to_roll),
-            rules: CommunityRules::new(rules)?,
+            rules: CommunityRules::new(&last.row.community_id, rules)?,
             contact: last.contact.as_ref().map(PollContact::from),
             notice_places,
             staff: staff.into_iter().map(to_staff).collect(),

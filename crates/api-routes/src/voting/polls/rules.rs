@@ -14,7 +14,8 @@ use yepiao_assembly::pasted::clean_text;
 use yepiao_election::rules::{Adjustment, Basis, Cited, RuleSet, cited, widen_rules};
 use yepiao_flows::accounts::{communities, community_rules};
 use yepiao_flows::voting::polls;
-use yepiao_flows::{Error, InternalError, Permission};
+use yepiao_flows::{Error, InternalError, OptionExt, Permission};
+use yepiao_store::ids::{CommunityId, Entity};
 
 use crate::voting::polls::lock_for_update;
 
@@ -122,12 +123,20 @@ struct EffectiveRules {
     rules: Vec<Rule>,
 }
 
+const BROKEN_RULES: &str = "has a rule set that cannot be parsed";
+
 impl CommunityRules {
-    pub(super) fn new(rules: community_rules::StartingRules) -> Result<Self> {
+    pub(super) fn new(
+        community: &CommunityId,
+        rules: community_rules::StartingRules,
+    ) -> Result<Self> {
         let rule_set = RuleSet::parse_any(rules.text.as_bytes())
-            .map_err(|_| InternalError::Bug("a community's rule set cannot be parsed"))?;
-        let effective =
-            EffectiveRules { id: rule_set.rules().id.clone(), rules: list_rules(&rules.text)? };
+            .ok()
+            .or_inconsistent(community, BROKEN_RULES)?;
+        let effective = EffectiveRules {
+            id: rule_set.rules().id.clone(),
+            rules: list_rules(&rules.text, community.into())?,
+        };
 
         let to_rule = |Adjustment { key, value, basis, source }: Adjustment| Rule {
             key,
@@ -141,9 +150,8 @@ impl CommunityRules {
     }
 }
 
-fn list_rules(text: &str) -> Result<Vec<Rule>> {
-    let cited_rules = cited(&widen_rules(text))
-        .ok_or(Error::Internal(InternalError::Bug("a poll's rule set cannot be parsed")))?;
+fn list_rules(text: &str, owner: Entity<'_>) -> Result<Vec<Rule>> {
+    let cited_rules = cited(&widen_rules(text)).or_inconsistent(owner, BROKEN_RULES)?;
 
     let to_rule = |cited: Cited| Rule {
         key: cited.key,
@@ -161,7 +169,7 @@ fn build_rules_view(poll: &polls::Poll) -> Result<PollRules> {
         id: rule_set.id.clone(),
         name: rule_set.name.clone(),
         digest: poll.rules.digest().to_string(),
-        rules: list_rules(&poll.row.rules)?,
+        rules: list_rules(&poll.row.rules, poll.into())?,
     })
 }
 
@@ -190,7 +198,10 @@ fn show_community_rules(call: StaffCall) -> PendingAnswer {
         let community = communities::get(ctx, access)?;
         reply::json(
             200,
-            &CommunityRules::new(community_rules::load_starting_rules(ctx, &community, None)?)?,
+            &CommunityRules::new(
+                &community.id,
+                community_rules::load_starting_rules(ctx, &community, None)?,
+            )?,
         )
     })
 }
@@ -220,7 +231,10 @@ fn save_community_rules(call: StaffCall, body: Body<RuleOverridesBody>) -> Pendi
         let community = communities::get(ctx, access)?;
         reply::json(
             200,
-            &CommunityRules::new(community_rules::load_starting_rules(ctx, &community, None)?)?,
+            &CommunityRules::new(
+                &community.id,
+                community_rules::load_starting_rules(ctx, &community, None)?,
+            )?,
         )
     })
 }

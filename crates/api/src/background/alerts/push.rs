@@ -185,7 +185,7 @@ impl AlertSender {
             }
         }
 
-        let due_at = service.now() + (if failure.is_some() { RETRY } else { REPEAT });
+        let due_at = service.now() + if failure.is_some() { RETRY } else { REPEAT };
         self.due_times.extend(subjects.iter().map(|subject| ((name, subject.clone()), due_at)));
         if let Err(error) = transaction::write(service, |ctx| {
             alerts::record_outcome(ctx, channel, subjects, due_at, failure)

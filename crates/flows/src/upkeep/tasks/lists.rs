@@ -1,7 +1,7 @@
 //! The tasks of the named lists that are near or past their deadline.
 
 use jiff::civil::Date;
-use yepiao_store::TimeDelta;
+use yepiao_store::{TimeDelta, Timestamp};
 use yepiao_store::accounts::community::Community;
 use yepiao_store::upkeep::task as rows;
 
@@ -97,7 +97,7 @@ pub(super) fn list_tasks_after_deadline(
             SEE_RESULT.build()
         } else {
             let last_moment =
-                row.entry_ends_at.filter(|end| *end > ctx.now).map(|end| end.just_before());
+                row.entry_ends_at.filter(|end| *end > ctx.now).map(Timestamp::just_before);
             ENTER_LATE_RESPONSES
                 .build()
                 .with_due(last_moment.map(|at| communities::local_date(community, at)).transpose()?)

@@ -229,7 +229,7 @@ pub fn begin(
         slip_id,
         serial_digest: poll.serial_digest(&serial.to_string()).to_string(),
         begun_at: ctx.now,
-        expires_at: ctx.now + (if is_identified { RENEWAL_PERIOD } else { SECOND_FACTOR_TIMEOUT }),
+        expires_at: ctx.now + if is_identified { RENEWAL_PERIOD } else { SECOND_FACTOR_TIMEOUT },
         attempts: 0,
         level: is_identified.then_some(Identification::Sms),
         attested_by: "[]".to_owned(),

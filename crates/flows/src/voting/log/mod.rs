@@ -115,7 +115,7 @@ pub(crate) fn counted_ballot_index(
     participation.and_then(|participation| participation.ballot_idx).map(to_u64).transpose()
 }
 
-/// Converts a log index, size or time to the database's integer type.
+/// Converts a log index or size to the database's integer type.
 #[track_caller]
 fn to_i64(value: u64) -> Result<i64, Error> {
     Ok(i64::try_from(value)?)

@@ -345,7 +345,7 @@ pub fn losses(ctx: &mut Context<'_>, poll: &PollId) -> Result<Vec<(Loss, Option<
     }
     losses.sort_by_key(|(loss, _)| loss.index);
     if losses.iter().any(|(loss, _)| !loss.is_possible()) {
-        return Err(inconsistent(poll, "has a recorded loss without a matching log entry"));
+        return Err(inconsistent(poll, "has a recorded loss with impossible sizes"));
     }
     Ok(losses)
 }

@@ -135,7 +135,7 @@ fn copy_nomination(
     include_photo: impl Fn(&str) -> bool,
 ) -> Result<()> {
     let content =
-        stored.content.or_inconsistent(&stored.row.id, "is a candidate's, but has been erased")?;
+        stored.content.or_inconsistent(&stored.row.id, "has been erased and cannot be copied")?;
 
     let copy_id: NominationId = ctx.new_id();
     for photo in files::list(ctx, Owner(Kind::Nomination, &stored.row.id))? {

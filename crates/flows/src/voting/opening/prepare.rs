@@ -299,11 +299,9 @@ fn extension_error(poll: &Poll, package: &Agenda) -> Error {
     let ends = poll.ends_at();
     let max_days = poll.rules.rules().extension.value.days(package.has_election());
     let explanation = match ends.zip(max_days) {
-        Some((ends, days)) => polls::explain_latest_end(
-            poll,
-            ends.as_millis(),
-            (ends + TimeDelta::days(i64::from(days))).as_millis(),
-        ),
+        Some((ends, days)) => {
+            polls::explain_latest_end(poll, ends, ends + TimeDelta::days(days.into()))
+        }
         None => Explanation {
             messages: [
                 "按规则，这次投票不能延期；请不要填写 extend_until。".to_owned(),

@@ -102,7 +102,8 @@ pub fn reveals_choices(
 
     let Some(first_count) = rulings::find_count_under_review(ctx, poll)? else { return Ok(false) };
     let tallies = paper::tallies(ctx.conn, &poll.row.id, first_count.round)?;
-    let first = tallies.first().or_inconsistent(poll, "is being counted but has no tallies")?;
+    let first =
+        tallies.first().or_inconsistent(poll, "has no tallies for the count under review")?;
 
     let areas = secrecy::read_areas(ctx, &poll.row.id)?.paper;
     Ok(count_exposed_by_recount(&areas, &parse_totals(&first.content)?, totals) > 0)

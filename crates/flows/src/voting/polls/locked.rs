@@ -9,8 +9,8 @@ use crate::voting::disclosure;
 use crate::voting::polls::{Poll, load, load_as_system, load_public, retry_refused_steps};
 use crate::{CommunityAccess, Context, Refusal, Result};
 
-/// A poll that was read after this transaction locked it and its community. Nobody else can change
-/// it or submit an objection until the transaction ends.
+/// A poll that this transaction has created, or has read after locking it and its community. Nobody
+/// else can change it or submit an objection until the transaction ends.
 ///
 /// A function that relies on the lock takes this type, so it cannot be given a poll that was only
 /// loaded:
@@ -31,6 +31,10 @@ impl LockedPoll {
     pub(super) fn insert(ctx: &mut Context<'_>, poll: Poll) -> Result<Self> {
         poll::add(ctx.conn, &poll.row)?;
         Ok(Self(poll))
+    }
+
+    pub(crate) fn reload(self, ctx: &mut Context<'_>) -> Result<Self> {
+        load_as_system(ctx, &self.row.id).map(Self)
     }
 }
 

@@ -129,8 +129,8 @@ pub fn explanation(poll: &Poll, refusal: CourseRefusal) -> Option<Explanation> {
         }
         CourseRefusal::ExtensionTooLong => {
             let ends = poll.ends_at()?;
-            let latest = poll.course.latest_end()?;
-            return Some(explain_latest_end(poll, ends.as_millis(), latest));
+            let latest = Timestamp::from_millis(poll.course.latest_end()?);
+            return Some(explain_latest_end(poll, ends, latest));
         }
         _ => return None,
     };
@@ -153,9 +153,10 @@ pub fn refused_period(poll: &Poll, refusal: CourseRefusal) -> Option<LegalPeriod
 }
 
 /// Builds the message that states the range of end times allowed for an extension.
-pub(crate) fn explain_latest_end(poll: &Poll, ends: i64, latest: i64) -> Explanation {
+pub(crate) fn explain_latest_end(poll: &Poll, ends: Timestamp, latest: Timestamp) -> Explanation {
     let calendar = &poll.rules.rules().calendar.value;
-    let messages = match (describe_deadline(calendar, ends), describe_deadline(calendar, latest)) {
+    let describe = |time: Timestamp| describe_deadline(calendar, time.as_millis());
+    let messages = match (describe(ends), describe(latest)) {
         (Ok([ends, ends_en]), Ok([latest_zh, latest_en])) => [
             format!("新的截止时间要晚于 {ends}，最晚到 {latest_zh}。"),
             format!(
@@ -164,7 +165,7 @@ pub(crate) fn explain_latest_end(poll: &Poll, ends: i64, latest: i64) -> Explana
         ],
         _ => ["新的截止时间不对。".to_owned(), "This end time is not allowed.".to_owned()],
     };
-    Explanation { messages, latest: Some(Timestamp::from_millis(latest)), fields: Vec::new() }
+    Explanation { messages, latest: Some(latest), fields: Vec::new() }
 }
 
 /// Reloads the poll's current notice after a step.

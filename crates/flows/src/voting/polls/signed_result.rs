@@ -51,10 +51,10 @@ impl SignedResult {
 
 /// Parses the payload of `certificate.jws` without checking its signature.
 pub fn parse_payload<T: DeserializeOwned>(certificate: &str) -> Result<T> {
-    let payload = certificate
-        .split('.')
-        .nth(1)
-        .ok_or(InternalError::Bug("a stored certificate has no payload"))?;
+    let payload = certificate.split('.').nth(1).ok_or_else(|| InternalError::Corrupt {
+        column: "results.certificate",
+        cause: "no payload".into(),
+    })?;
     let payload =
         URL_SAFE_NO_PAD.decode(payload).or_internal("a certificate that is not base64url")?;
     Ok(serde_json::from_slice(&payload).or_corrupt("results.certificate")?)

@@ -43,7 +43,10 @@ pub(crate) fn check_may_lock_out(
         {
             return Err(Refusal::NeededForRuling.into());
         }
-        if let ChairedPoll::Published(poll) = &chaired {
+        // The poll may have ended while this transaction waited for its lock.
+        if let ChairedPoll::Published(poll) = &chaired
+            && poll.phase() == Phase::Published
+        {
             oversight::record_lock_out(ctx, poll, actor, account)?;
         }
     }
@@ -77,7 +80,7 @@ fn load_chaired_polls(ctx: &mut Context<'_>, account: &AccountId) -> Result<Vec<
             match poll.phase() {
                 Phase::Closed | Phase::Counted => chaired.push(ChairedPoll::Unpublished(poll)),
                 Phase::Published => {
-                    chaired.push(ChairedPoll::Published(polls::lock_as_system(ctx, &id)?))
+                    chaired.push(ChairedPoll::Published(polls::lock_as_system(ctx, &id)?));
                 }
                 _ => {}
             }

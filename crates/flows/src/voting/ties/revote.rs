@@ -13,7 +13,7 @@ use yepiao_store::voting::revote as revotes;
 
 use crate::voting::counting::Edition;
 use crate::voting::polls::signed_result::{SignedResult, Tie};
-use crate::voting::polls::{self, Poll};
+use crate::voting::polls::{LockedPoll, self, Poll};
 use crate::voting::ties::second_round::{SecondRound, check_result_published};
 use crate::voting::{counting, nominations};
 use crate::{CommunityAccess, Context, Refusal, Result};
@@ -49,7 +49,7 @@ pub(crate) fn is_outdated_revote(ctx: &mut Context<'_>, poll: &Poll) -> Result<b
 pub fn create_revote(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    tied_poll: &Poll,
+    tied_poll: &LockedPoll,
 ) -> Result<Poll> {
     check_result_published(tied_poll)?;
     let election = tied_poll.election().ok_or(Refusal::NothingToElect)?;

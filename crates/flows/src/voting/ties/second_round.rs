@@ -14,7 +14,7 @@ use yepiao_store::voting::revote as revotes;
 
 use crate::accounts::audit::{self, Action as Entry};
 use crate::base::column;
-use crate::voting::polls::{self, Poll};
+use crate::voting::polls::{LockedPoll, self, Poll};
 use crate::voting::{next_vote, team};
 use crate::{CommunityAccess, Context, Refusal, Result};
 
@@ -49,7 +49,7 @@ impl SecondRound {
         self,
         ctx: &mut Context<'_>,
         access: &CommunityAccess,
-        first_round: &Poll,
+        first_round: &LockedPoll,
         items: Vec<(AgendaItem, ItemMeaning)>,
     ) -> Result<Poll> {
         let (items, meanings): (Vec<_>, Vec<_>) = items.into_iter().unzip();
