@@ -22,7 +22,7 @@ pub(super) fn find_place_concerns(ctx: &mut Context<'_>, poll: &Poll) -> Result<
         let place = poll.find_unsupported_place(ctx)?;
         findings.extend(place.map(Finding::UnsupportedPlace));
     }
-    if phase == Phase::Counted && poll.has_signed_ballots() {
+    if matches!(phase, Phase::Counted | Phase::Published) && poll.has_signed_ballots() {
         let source = poll.find_duty_to_post_choices();
         findings.extend(source.map(|source| Finding::ChoicesToPost(source.to_owned())));
     }

@@ -114,13 +114,24 @@ fn later_polls_keep_signed_ballots_unless_asked_otherwise(server: &Server) {
 }
 
 fn owners_are_told_if_their_choices_will_be_posted(server: &Server) {
-    let team = announce(server, "guangxi", &signed());
+    let mut team = announce(server, "guangxi", &signed());
     for text in [print_ballots(&team), draft_meeting_notice(&team)] {
         assert!(
             text.contains("计票人会看到您的选择；按当地规定，每户的选择还要张贴公布"),
             "{text}"
         );
     }
+
+    // Staff are reminded for as long as the result is on display.
+    team.begin_voting();
+    team.end_voting(1);
+    team.empty_full_box();
+    team.finish(4, &[]);
+    let warnings =
+        || team.person(Who::Chair).get(&team.path("road")).ok(200)["warnings"].to_string();
+    assert!(warnings().contains("choices_to_post"), "{}", warnings());
+    team.open.step("publish-result").ok(200);
+    assert!(warnings().contains("choices_to_post"), "{}", warnings());
 }
 
 fn a_signed_election_never_mentions_envelopes_or_secrecy(server: &Server) {

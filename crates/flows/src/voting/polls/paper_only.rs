@@ -30,8 +30,8 @@ impl Poll {
         matches!(self.meaning.is_paper_only, Some(true))
     }
 
-    pub const fn has_signed_ballots(&self) -> bool {
-        matches!(self.meaning.ballot, Some(BallotKind::Signed))
+    pub fn has_signed_ballots(&self) -> bool {
+        self.ballot() == BallotKind::Signed
     }
 
     pub fn ballot(&self) -> BallotKind {
