@@ -82,7 +82,7 @@ fn only_the_original_caller_can_repeat_a_renewal_whose_response_was_lost(server:
             server.request("POST", "/api/v1/sessions/refresh").header("Yepiao-Session", "refresh");
         request.header("Cookie", cookie).header("Yepiao-Attempt", key).send()
     };
-    let cookie_of = |answer: crate::support::server::Answer| {
+    let cookie_of = |answer: Answer| {
         answer.ok(201);
         answer.header("set-cookie").unwrap().split(';').next().unwrap().to_owned()
     };
@@ -214,7 +214,7 @@ fn a_lost_password_is_reset_by_a_superior_only(server: &Server) {
 
     let older = chair.request("POST", &reset(&ours, &member.id)).send().ok(201);
     let link = chair.request("POST", &reset(&ours, &member.id)).send().ok(201);
-    let reset_with = |link: &serde_json::Value, password: &str| {
+    let reset_with = |link: &Value, password: &str| {
         let secret = secret(link["link"].as_str().unwrap());
         server.post("/api/v1/invitations/reset", &json!({ "secret": secret, "password": password }))
     };

@@ -95,7 +95,7 @@ fn unknown_paths_return_404_and_wrong_methods_405(server: &Server) {
 fn a_repeated_idempotency_key_replays_the_response_without_acting_twice(server: &Server) {
     let operator = server.operator();
     let about = json!({ "name": "湖光小区", "address": "湖光路1号", "rules": "national" });
-    let create = |key: &str, about: &serde_json::Value| {
+    let create = |key: &str, about: &Value| {
         operator
             .request("POST", "/api/v1/communities")
             .header("Idempotency-Key", key)
@@ -151,7 +151,7 @@ fn a_visitor_can_retry_with_an_idempotency_key(server: &Server) {
     let community = server.operator().create_community("湖光小区");
     let path = format!("/api/v1/public/communities/{community}/claims");
     let claim = |name: &str| claims::of("3-2-501", name, "13904310001");
-    let send = |body: &serde_json::Value| {
+    let send = |body: &Value| {
         server.request("POST", &path).header("Idempotency-Key", "1").json(body).send()
     };
 
@@ -172,7 +172,7 @@ fn a_visitor_can_retry_with_an_idempotency_key(server: &Server) {
 fn concurrent_requests_with_one_idempotency_key_act_once(server: &Server) {
     let operator = server.operator();
     let about = json!({ "name": "湖光小区", "address": "湖光路1号", "rules": "national" });
-    let ids: Vec<serde_json::Value> = std::thread::scope(|scope| {
+    let ids: Vec<Value> = std::thread::scope(|scope| {
         let all: Vec<_> = (0..6)
             .map(|_| {
                 scope.spawn(|| {

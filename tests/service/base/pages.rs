@@ -233,7 +233,7 @@ fn the_service_serves_its_openapi_document(server: &Server) {
     assert!(yaml.bytes == yepiao::api::openapi().unwrap().as_bytes());
     assert_eq!((json.status, json.header("content-type")), (200, Some("application/json")));
     assert!(
-        serde_json::from_slice::<serde_json::Value>(&json.bytes).unwrap()
+        serde_json::from_slice::<Value>(&json.bytes).unwrap()
             == crate::support::document::document()
     );
     for (address, answer) in [("/api/openapi.yaml", yaml), ("/api/openapi.json", json)] {

@@ -19,7 +19,7 @@ fn tasks(person: &Person<'_>) -> (Vec<String>, Vec<String>) {
 }
 
 fn all_invalid_fields_are_reported_together(server: &Server) {
-    let pointers = |answer: crate::support::server::Answer| {
+    let pointers = |answer: Answer| {
         let errors = answer.problem(422, "field_invalid")["errors"].as_array().unwrap().clone();
         errors.iter().map(|error| error["pointer"].as_str().unwrap()).collect::<String>()
     };

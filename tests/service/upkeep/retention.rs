@@ -203,10 +203,7 @@ fn erasure_is_announced_first_and_skips_data_on_hold_or_in_use(server: &Server) 
     let newest = sold("买家二", "13904310002");
 
     let running = chair
-        .post(
-            &at("polls"),
-            &json!({ "title": "再次表决", "items": [crate::builders::drafts::matter("换物业")] }),
-        )
+        .post(&at("polls"), &json!({ "title": "再次表决", "items": [matter("换物业")] }))
         .ok(201);
     let publish = chair
         .request("POST", &at(&format!("polls/{}/publish-roll", running["id"].as_str().unwrap())));

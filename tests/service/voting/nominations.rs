@@ -518,7 +518,7 @@ fn a_former_member_of_the_preparatory_group_can_be_a_candidate(server: &Server) 
         &election.community,
         "member"
     ), "login": "zhang-san", "name": "张三",
-            "phone": "13900000001", "password": crate::support::server::PASSWORD });
+            "phone": "13900000001", "password": PASSWORD });
     let account = server.post("/api/v1/invitations/accept", &body).ok(201)["account"]
         .as_str()
         .unwrap()
@@ -549,7 +549,7 @@ fn a_candidate_cannot_be_a_teller(server: &Server) {
             "login": login,
             "name": "张三",
             "phone": phone,
-            "password": crate::support::server::PASSWORD
+            "password": PASSWORD
         });
         server.post("/api/v1/invitations/accept", &body).ok(201)["account"]
             .as_str()
@@ -564,7 +564,7 @@ fn a_candidate_cannot_be_a_teller(server: &Server) {
             .send()
     };
     name(&tellers[0]).problem(422, "candidate_serves");
-    let candidate = server.sign_in("teller-13900000001", crate::support::server::PASSWORD);
+    let candidate = server.sign_in("teller-13900000001", PASSWORD);
     candidate
         .post(&format!("{}/papers", election.path()), &json!({ "count": 1 }))
         .problem(403, "not_serving");
@@ -671,7 +671,7 @@ fn candidates_are_in_stroke_order_and_a_changed_list_is_posted_again(server: &Se
 
     // A withdrawal changes the list, so it must be displayed for the full period again.
     server.wait(3 * DAY);
-    let chair = server.sign_in(&election.chair.login, crate::support::server::PASSWORD);
+    let chair = server.sign_in(&election.chair.login, PASSWORD);
     let election = Election { chair, ..election };
     nominees[2].asks(server, "POST", "/withdraw").send().ok(204);
     assert_eq!(nominees[2].sees(server)["standing"], "withdrawn");

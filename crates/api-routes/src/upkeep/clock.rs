@@ -21,6 +21,7 @@ struct ClockState {
     doubted: bool,
     /// The last time that the service trusted. It is later than `now` if the clock has gone back,
     /// and null unless the clock is doubted.
+    #[schema(value_type = Option<String>, format = DateTime)]
     last_seen_at: Option<Rfc3339>,
     /// Whether confirming the time would end a vote, an objection period or a consultation.
     passes_deadline: bool,

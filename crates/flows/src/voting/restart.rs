@@ -12,7 +12,7 @@ use yepiao_store::voting::poll;
 
 use crate::accounts::audit::{self, Action as Entry};
 use crate::base::column;
-use crate::voting::polls::{Poll, LockedPoll};
+use crate::voting::polls::{LockedPoll, Poll};
 use crate::voting::{nominations, polls, repeat, team, ties};
 use crate::{CommunityAccess, Context, Refusal, Result};
 

@@ -232,7 +232,7 @@ fn a_command_line_voter_gets_a_receipt_and_an_sms_confirmation() {
     let open = Open::new(&server, 4);
     // Advance to noon, because notifications are not sent at night.
     server.wait_until(12);
-    let printed = server.sign_in(&open.poll.chair.login, crate::support::server::PASSWORD);
+    let printed = server.sign_in(&open.poll.chair.login, PASSWORD);
     let printed = printed
         .post(&format!("{}/slips/print", open.poll.path), &json!({ "building": "1" }))
         .ok(200);

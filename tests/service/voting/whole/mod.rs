@@ -265,7 +265,7 @@ fn an_election_runs_from_a_messy_roll_file_to_a_final_result(server: &Server) {
     results::annul_and_reinstate(&voting.open, &revote);
 
     // The elected committee convenes future polls.
-    let chair = server.sign_in(&voting.open.poll.chair.login, crate::support::server::PASSWORD);
+    let chair = server.sign_in(&voting.open.poll.chair.login, PASSWORD);
     assert_eq!(
         chair.get(&format!("{}/next", voting.open.poll.path)).ok(200)["convener"],
         "owners_committee"

@@ -66,6 +66,7 @@ struct ImportListItem {
     begun_by: String,
     begun_at: Rfc3339,
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, format = DateTime)]
     ended_at: Option<Rfc3339>,
     /// The roll version that was created from this import.
     #[serde(skip_serializing_if = "Option::is_none")]

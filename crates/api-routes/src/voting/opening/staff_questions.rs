@@ -41,10 +41,12 @@ struct StaffQuestion {
     name: String,
     /// When the reset link or invitation was used.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, format = DateTime)]
     since: Option<Rfc3339>,
     /// When a posted notice lets the account work without a confirmation, except in rulings. For a
     /// reset that preceded the meeting notice, this is when the meeting was announced.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, format = DateTime)]
     announced_from: Option<Rfc3339>,
     /// Whether the question currently prevents any step other than a ruling.
     is_blocking: bool,

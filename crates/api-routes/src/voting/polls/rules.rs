@@ -14,7 +14,7 @@ use yepiao_assembly::pasted::clean_text;
 use yepiao_election::rules::{Adjustment, Basis, Cited, RuleSet, cited, widen_rules};
 use yepiao_flows::accounts::{communities, community_rules};
 use yepiao_flows::voting::polls;
-use yepiao_flows::{Error, InternalError, OptionExt, Permission};
+use yepiao_flows::{OptionExt, Permission};
 use yepiao_store::ids::{CommunityId, Entity};
 
 use crate::voting::polls::lock_for_update;

@@ -1,9 +1,9 @@
 //! The tasks of the named lists that are near or past their deadline.
 
 use jiff::civil::Date;
-use yepiao_store::{TimeDelta, Timestamp};
 use yepiao_store::accounts::community::Community;
 use yepiao_store::upkeep::task as rows;
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::communities;
 use crate::governance::lists::NamedList;

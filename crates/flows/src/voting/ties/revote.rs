@@ -13,7 +13,7 @@ use yepiao_store::voting::revote as revotes;
 
 use crate::voting::counting::Edition;
 use crate::voting::polls::signed_result::{SignedResult, Tie};
-use crate::voting::polls::{LockedPoll, self, Poll};
+use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::voting::ties::second_round::{SecondRound, check_result_published};
 use crate::voting::{counting, nominations};
 use crate::{CommunityAccess, Context, Refusal, Result};

@@ -14,7 +14,7 @@ use yepiao_store::voting::revote as revotes;
 
 use crate::accounts::audit::{self, Action as Entry};
 use crate::base::column;
-use crate::voting::polls::{LockedPoll, self, Poll};
+use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::voting::{next_vote, team};
 use crate::{CommunityAccess, Context, Refusal, Result};
 
