@@ -73,6 +73,8 @@ pub fn build_router() -> Router {
     governance::petitions::routes(&mut router);
     voting::nominations::routes(&mut router);
     accounts::audit::routes(&mut router);
+    accounts::events::routes(&mut router);
+    accounts::webhooks::routes(&mut router);
     owners::messages::routes(&mut router);
     owners::sms_state::routes(&mut router);
     voting::notices::routes(&mut router);

@@ -10,7 +10,7 @@ use actix_web::dev::{ServerHandle, Service as _, ServiceRequest};
 use actix_web::{App, HttpServer, web};
 
 use crate::background::ballot_queue::BallotQueue;
-use crate::background::{alerts, backups, counting, schedule, time_stamps};
+use crate::background::{alerts, backups, counting, schedule, time_stamps, webhooks};
 use crate::http::middleware;
 use crate::outside::gateway::SenderThreads;
 use crate::state::clock::Clock;
@@ -127,6 +127,7 @@ fn start_jobs(service: &web::Data<Service>) -> std::io::Result<SenderThreads> {
     drop(actix_web::rt::spawn(backups::save_checkpoints(service.clone())));
     drop(actix_web::rt::spawn(alerts::watch(service.clone())));
     drop(actix_web::rt::spawn(time_stamps::fetch_due_stamps(service.clone())));
+    drop(actix_web::rt::spawn(webhooks::deliver_events(service.clone())));
 
     SenderThreads::start(service)
 }

@@ -6,6 +6,7 @@ use yepiao_enums::{TextEnum as _, impl_schema, inline_schemas, named_schemas};
 use crate::{accounts, base, governance, owners, upkeep, voting};
 
 inline_schemas!(
+    accounts::feed::EventType,
     accounts::membership::Role,
     accounts::office::OfficeKind,
     accounts::sign_in::SignInEvent,

@@ -152,6 +152,8 @@ ids! {
     ClaimId: "owner registration",
     CommunityId: "community",
     DeliveryId: "delivery",
+    /// Identifies an event in a community's feed.
+    EventId: "event",
     FileId: "file",
     IdentityCheckId: "identity check",
     ImportId: "import",
@@ -186,4 +188,5 @@ ids! {
     VisitId: "visit",
     VoterId: "voter",
     VoterRequestId: "voter request",
+    WebhookId: "webhook",
 }

@@ -3,6 +3,7 @@
 pub(super) mod audit;
 pub(super) mod authenticator;
 pub(super) mod communities;
+pub(super) mod events;
 pub(super) mod holidays;
 pub(super) mod invitations;
 pub(super) mod me;
@@ -14,3 +15,4 @@ pub(super) mod sign_ins;
 pub(super) mod staff;
 pub(super) mod tokens;
 pub(super) mod warnings;
+pub(super) mod webhooks;

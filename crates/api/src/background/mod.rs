@@ -1,5 +1,5 @@
-//! Work that runs outside a request: the ballot queue, counting, timers, backups, checks, alerts
-//! and timestamps.
+//! Work that runs outside a request: the ballot queue, counting, timers, backups, checks, alerts,
+//! timestamps and webhooks.
 
 pub mod alerts;
 pub mod backups;
@@ -11,3 +11,4 @@ pub(crate) mod failures;
 pub mod on_demand;
 pub mod schedule;
 pub mod time_stamps;
+pub(crate) mod webhooks;

@@ -8,7 +8,7 @@ use yepiao_flows::{Error, ResultExt as _};
 use yepiao_store::Timestamp;
 
 use crate::background::schedule::{self, Backlog};
-use crate::background::{backups, ballot_queue, counting, time_stamps};
+use crate::background::{backups, ballot_queue, counting, time_stamps, webhooks};
 use crate::outside::gateway;
 use crate::state::service::Service;
 use crate::state::transaction;
@@ -65,6 +65,7 @@ pub fn run_due_jobs(service: &Service) -> BTreeSet<String> {
 
     ballot_queue::notify_pending_voters(service);
     gateway::send_due_messages(service);
+    webhooks::deliver_due_events(service);
 
     let mut saved_heads = jobs.saved_heads.lock().unwrap_or_else(PoisonError::into_inner);
     backups::save_checkpoints_once(service, &mut saved_heads);

@@ -1,4 +1,4 @@
-//! Calls to and from other systems: SMS gateways and real-name services.
+//! Calls to and from other systems: SMS gateways, real-name services and webhooks.
 
 pub mod gateway;
 pub mod identity;

@@ -7,6 +7,8 @@ use std::convert::Infallible;
 
 use chacha20::ChaCha20Rng;
 use rand_core::SeedableRng as _;
+use yepiao_flows::accounts::events;
+use yepiao_flows::voting::casting::quorum;
 use yepiao_flows::voting::disclosure;
 use yepiao_flows::voting::log::continuity;
 use yepiao_flows::{Context, Error, InternalError, ResultExt as _};
@@ -126,7 +128,7 @@ where
             let run_job = |connection: &mut Connection| {
                 let ctx = &mut service.context(connection, service.now(), &mut rng);
                 job(ctx)?;
-                disclosure::follow_changes(ctx).map_err(E::from)
+                follow_changes(ctx).map_err(E::from)
             };
             if is_write {
                 store::write(connection, run_job)
@@ -144,6 +146,13 @@ where
             result => return result,
         }
     }
+}
+
+/// Writes what follows from a flow's changes. Events come last, because they lock their feeds.
+fn follow_changes(ctx: &mut Context<'_>) -> Result<(), Error> {
+    disclosure::follow_changes(ctx)?;
+    quorum::check_raised_turnouts(ctx)?;
+    events::store_emitted(ctx)
 }
 
 /// Pauses the public logs if the database of a new connection may be missing the newest log

@@ -6,6 +6,7 @@ pub mod claims;
 pub mod demo;
 pub mod disclosure;
 pub mod estimate;
+pub mod events;
 pub mod identity_checks;
 pub mod invitations;
 pub mod law;

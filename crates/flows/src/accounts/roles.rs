@@ -28,6 +28,8 @@ pub enum Permission {
     /// Confirm and reject owners' claims.
     DecideClaims,
     ReadAudit,
+    /// Read the event feed, which has ids but no personal data.
+    ReadEvents,
     /// See how many voters voted and how many have a slip, per building and stairwell. Canvassers
     /// see only their own buildings.
     SeeTurnout,
@@ -173,6 +175,7 @@ pub const fn has_permission(role: Role, permission: Permission) -> bool {
         Permission::Rule => !matches!(role, Role::Canvasser | Role::Auditor),
         Permission::SeePapers => !matches!(role, Role::Canvasser),
         Permission::ReadAudit => matches!(role, Role::Chair | Role::Supervisor | Role::Auditor),
+        Permission::ReadEvents => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
     }
 }
 
@@ -195,6 +198,7 @@ pub const fn operator_has_permission(permission: Permission) -> bool {
             | Permission::Invite
             | Permission::SeeMessages
             | Permission::TryMessages
+            | Permission::ReadEvents
             | Permission::TakeDown
             | Permission::Rule
     )

@@ -16,7 +16,8 @@ use yepiao_election::weight::Weight;
 use yepiao_store::accounts::community::{self, Community, Filter};
 use yepiao_store::accounts::office;
 use yepiao_store::ids::{AccountId, CommunityId, OfficeId, PollId};
-use yepiao_store::upkeep::overview::{self, Preparations, TurnoutRow};
+use yepiao_store::upkeep::overview::{self, Preparations};
+use yepiao_store::voting::log::TurnoutRow;
 use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::access::OfficeAccess;

@@ -1287,6 +1287,7 @@ diesel::table! {
         poll_id -> Text,
         people -> BigInt,
         area -> BigInt,
+        has_reached_quorum -> Bool,
     }
 }
 
@@ -1741,12 +1742,49 @@ diesel::table! {
     }
 }
 
+diesel::table! {
+    feeds (community_id) {
+        community_id -> Text,
+        last_position -> BigInt,
+    }
+}
+
+diesel::table! {
+    feed_events (id) {
+        id -> Text,
+        community_id -> Text,
+        position -> BigInt,
+        kind -> Text,
+        at -> BigInt,
+        poll_id -> Nullable<Text>,
+        object_id -> Nullable<Text>,
+    }
+}
+
+diesel::table! {
+    webhooks (id) {
+        id -> Text,
+        community_id -> Text,
+        sealed -> Text,
+        origin -> Text,
+        created_at -> BigInt,
+        delivered_position -> BigInt,
+        due_at -> Nullable<BigInt>,
+        attempts -> BigInt,
+        leased_until -> Nullable<BigInt>,
+        failures -> BigInt,
+        failing_since -> Nullable<BigInt>,
+        failure -> Nullable<Text>,
+    }
+}
+
 diesel::joinable!(memberships -> accounts (account_id));
 diesel::joinable!(company_staff -> accounts (account_id));
 diesel::allow_tables_to_appear_in_same_query!(company_staff, accounts);
 diesel::allow_tables_to_appear_in_same_query!(office_staff, accounts);
 diesel::allow_tables_to_appear_in_same_query!(office_staff, offices);
 diesel::allow_tables_to_appear_in_same_query!(turnouts, voter_lists);
+diesel::allow_tables_to_appear_in_same_query!(webhooks, feeds);
 diesel::allow_tables_to_appear_in_same_query!(refresh_tokens, sessions);
 diesel::allow_tables_to_appear_in_same_query!(memberships, accounts, communities);
 diesel::allow_tables_to_appear_in_same_query!(polls, communities);

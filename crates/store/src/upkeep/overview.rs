@@ -18,6 +18,7 @@ use crate::governance::petition::PetitionRow;
 use crate::governance::term::TermRow;
 use crate::ids::{AccountId, CommunityId, NamedListId, PollId};
 use crate::owners::roll::Version;
+use crate::voting::log::TurnoutRow;
 use crate::voting::poll::Poll;
 use crate::voting::poll_agenda::PollAgenda;
 use crate::{Connection, Result, StoredDate, Timestamp};
@@ -32,16 +33,6 @@ pub struct TickRow {
     pub party: DutyHolder,
     pub duty: String,
     pub subject: String,
-}
-
-/// The stored totals of a poll that has opened. Areas are in 0.01 m².
-#[derive(Queryable)]
-pub struct TurnoutRow {
-    pub poll_id: PollId,
-    pub people: i64,
-    pub area: i64,
-    pub entitled_people: i64,
-    pub entitled_area: i64,
 }
 
 /// A community's issues in one state.

@@ -8,7 +8,7 @@ use crate::base::schema::{
     mandates, meetings, memos, messages, nominations, objections, papers, petition_phones,
     petition_tallies, petitions, poll_keys, poll_voters, roll_contacts, roll_imports,
     roll_overlaps, roll_units, rolls, sign_ins, slips, sms_reports, take_downs, terms,
-    voter_requests,
+    voter_requests, webhooks,
 };
 use crate::{Connection, Result};
 
@@ -123,6 +123,7 @@ pub const COLUMNS: &[Column] = &[
     column!(issues.text),
     column!(20, take_downs.sealed, is_not_null),
     column!(erasure_holds.reason),
+    column!(webhooks.sealed),
 ];
 
 #[cfg(test)]

@@ -15,6 +15,7 @@ use crate::base::connection::MultiBackend;
 use crate::base::prelude::*;
 use crate::base::schema::{
     ballots, clock, log_leaves, log_tiles, logs, participation, restored_logs, turnouts,
+    voter_lists,
 };
 use crate::base::together::execute_together;
 use crate::ids::PollId;
@@ -132,6 +133,16 @@ impl Growth {
     }
 }
 
+/// The stored totals of a poll that has opened. Areas are in 0.01 m².
+#[derive(Queryable)]
+pub struct TurnoutRow {
+    pub poll_id: PollId,
+    pub people: i64,
+    pub area: i64,
+    pub entitled_people: i64,
+    pub entitled_area: i64,
+}
+
 /// Inserts a new log.
 pub fn create(conn: &mut Connection, log: &Log) -> Result<()> {
     diesel::insert_into(logs::table).values(log).execute(conn)?;
@@ -149,6 +160,28 @@ pub fn turnout(conn: &mut Connection, poll: &PollId) -> Result<Option<(i64, i64)
         .select((turnouts::people, turnouts::area))
         .first(conn)
         .optional()?)
+}
+
+/// Returns the turnouts of those polls that are not marked as having reached their quorum.
+pub fn list_short_of_quorum(conn: &mut Connection, polls: &[&PollId]) -> Result<Vec<TurnoutRow>> {
+    let rows = turnouts::table
+        .inner_join(voter_lists::table.on(voter_lists::poll_id.eq(turnouts::poll_id)))
+        .filter(turnouts::has_reached_quorum.eq(false))
+        .select((
+            turnouts::poll_id,
+            turnouts::people,
+            turnouts::area,
+            voter_lists::people,
+            voter_lists::area,
+        ));
+    Ok(load_where_in!(conn, rows, turnouts::poll_id, polls))
+}
+
+/// The caller must have locked the log.
+pub fn mark_quorum_reached(conn: &mut Connection, poll: &PollId) -> Result<()> {
+    let row = turnouts::table.find(poll);
+    diesel::update(row).set(turnouts::has_reached_quorum.eq(true)).execute(conn)?;
+    Ok(())
 }
 
 /// Adds to the turnout; negative numbers reduce it. The caller must have locked the log.

@@ -109,7 +109,9 @@ pub fn mark_restored(
     crate::upkeep::erasure::cancel_all(conn)?;
     // The clock time stored in the backup is old. Clear it, so that it is not reported as a clock
     // error.
-    clock::clear_last_seen(conn)
+    clock::clear_last_seen(conn)?;
+
+    crate::accounts::feed::add_restores(conn, id, now)
 }
 
 /// The latest time at which the service is known to have written to this database.

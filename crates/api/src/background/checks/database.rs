@@ -71,6 +71,7 @@ pub(super) fn check(
     findings.extend(super::keys::check(conn, setup));
     findings.extend(super::alerts::check(conn, setup));
     findings.extend(super::time_stamps::check(conn, setup));
+    findings.extend(super::webhooks::check(conn, setup.now));
     findings.extend(backup::check_origin(conn, setup));
     findings.push(check_guards(conn));
     if !setup.is_brief {

@@ -20,6 +20,7 @@ mod running;
 mod slips;
 mod sms;
 mod time_stamps;
+mod webhooks;
 mod wording;
 
 use std::path::Path;

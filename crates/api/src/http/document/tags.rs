@@ -164,6 +164,7 @@ const GROUPS: [(&str, &[Tag]); 11] = [
             "Manage subdistrict offices 街道 and districts 区, whose staff supervise many communities."
         ),
         ("audit", "Audit log", "Read what the staff of a community did."),
+        ("events", "Events", "Follow a community from another system, by its feed or by webhooks."),
     ]),
     ("Run the service", &[
         ("health", "Health", "Check that the service is running, and read its metrics."),

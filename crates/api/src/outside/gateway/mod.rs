@@ -22,6 +22,7 @@
 mod alert_webhook;
 mod courier;
 mod direct;
+mod event_webhook;
 mod http;
 mod outbox;
 mod provider;
@@ -34,6 +35,8 @@ use std::sync::Arc;
 
 pub use alert_webhook::AlertWebhook;
 pub(crate) use courier::{SenderThreads, send_due_messages};
+pub use event_webhook::parse_webhook_url;
+pub(crate) use event_webhook::post_event;
 pub use outbox::{Outbox, TestMessage};
 use provider::ProviderGateway;
 pub(crate) use provider::SmsFinding;

@@ -205,6 +205,12 @@ actions! {
         HolidaysEntered => ("holidays.entered", ["录入放假安排", "Public holidays entered"]),
         /// An operator set a limit on SMS or files.
         LimitSet => ("limit.set", ["调整短信或文件的额度", "SMS or file limit set"]),
+        /// An operator had the community's events posted to another system.
+        WebhookCreated => ("webhook.created", ["添加事件推送地址", "Webhook created"]),
+        /// An operator had a webhook tried again at once.
+        WebhookRetried => ("webhook.retried", ["重试事件推送", "Webhook retried"]),
+        /// An operator deleted a webhook.
+        WebhookDeleted => ("webhook.deleted", ["删除事件推送地址", "Webhook deleted"]),
         /// A roll file was uploaded.
         ImportBegun => ("roll.import_begun", ["上传名册文件", "Roll file uploaded"]),
         /// The column mapping of an import was corrected.

@@ -41,6 +41,7 @@ use yepiao_store::{StoreError, TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::accounts::audit;
+use crate::accounts::events::{self, EventType};
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
 use crate::base::submission_limits::Submitter;
 use crate::base::{expiry, fields, token};
@@ -202,6 +203,7 @@ pub fn submit(
 
     claim::add(ctx.conn, &row)?;
     audit::record(ctx, community, None, audit::Action::ClaimMade, &row.id, &[])?;
+    events::emit(ctx, community, EventType::RegistrationSubmitted, None, Some(&row.id));
     Ok(credentials)
 }
 
@@ -261,6 +263,7 @@ pub fn withdraw(ctx: &mut Context<'_>, claim: &Claim) -> Result<()> {
     }
 
     erase(ctx, &claim.id)?;
+    events::emit(ctx, &claim.community_id, EventType::RegistrationDecided, None, Some(&claim.id));
     audit::record(ctx, &claim.community_id, None, audit::Action::ClaimWithdrawn, &claim.id, &[])
 }
 

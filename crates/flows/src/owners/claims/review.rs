@@ -9,6 +9,7 @@ use yepiao_store::owners::claim::{self, Claim, ClaimStatus, Decision, RejectionR
 use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
+use crate::accounts::events::{self, EventType};
 use crate::base::fields;
 use crate::base::files::{self, Kind, Owner};
 use crate::owners::claims::{PersonalData, RETENTION};
@@ -123,6 +124,8 @@ pub(super) fn save_decision(
     if !claim::decide(ctx.conn, &claim.id, claim.version, decision)? {
         return Err(Refusal::Stale.into());
     }
+
+    events::emit(ctx, &claim.community_id, EventType::RegistrationDecided, None, Some(&claim.id));
     files::set_expiry(ctx, Owner(Kind::Claim, &claim.id), decision.erase_at)
 }
 

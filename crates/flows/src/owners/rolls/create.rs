@@ -19,6 +19,7 @@ use yepiao_store::owners::{roll, roll_lookup, roll_unit};
 use yepiao_store::{StoreError, TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
+use crate::accounts::events::{self, EventType};
 use crate::base::column;
 use crate::owners::phone_changes::{self, Cause, PhoneUpdate};
 use crate::owners::rolls::contact::GivenPhones;
@@ -354,6 +355,7 @@ impl PreparedVersion {
     /// committee member who no longer owns a flat.
     pub(super) fn publish(&self, ctx: &mut Context<'_>) -> Result<Version> {
         let version = self.make_visible(ctx)?;
+        events::emit(ctx, &version.community_id, EventType::RollChanged, None, Some(&version.id));
         reactions::after_roll_changed(ctx, &self.row.community_id, &self.row.made_by)?;
         Ok(version)
     }

@@ -29,6 +29,7 @@ pub(crate) mod linked;
 mod notify;
 pub mod official;
 pub mod participants;
+pub mod quorum;
 pub mod reminders;
 pub mod remote;
 pub mod request_states;

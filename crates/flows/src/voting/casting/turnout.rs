@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 
 use jiff::civil::Date;
 use yepiao_election::log::leaf::{Entry, Leaf};
-use yepiao_election::rules::LiveTurnout;
+use yepiao_election::rules::{LiveTurnout, RuleSet};
 use yepiao_election::weight::Weight;
 use yepiao_store::Timestamp;
 use yepiao_store::ids::PollId;
@@ -61,6 +61,10 @@ pub(crate) fn voted_credentials(ctx: &mut Context<'_>, poll: &PollId) -> Result<
     Ok(log::voted_credentials(ctx.conn, poll)?.into_iter().collect())
 }
 
+pub(super) fn is_public_during_voting(rules: &RuleSet) -> bool {
+    rules.rules().live_turnout.value != LiveTurnout::Nothing
+}
+
 /// Returns the turnout of the whole poll, or `None` if the rule set hides it until voting has
 /// ended.
 pub fn public_turnout(
@@ -68,7 +72,7 @@ pub fn public_turnout(
     poll: &CastingPoll,
     has_ended: bool,
 ) -> Result<Option<Turnout>> {
-    if poll.rules.rules().live_turnout.value == LiveTurnout::Nothing && !has_ended {
+    if !is_public_during_voting(&poll.rules) && !has_ended {
         return Ok(None);
     }
     Ok(Some(total(ctx, poll.poll_id())?))

@@ -37,18 +37,18 @@ pub(crate) fn watch(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
 
 /// Logs the facts again for every poll in which this transaction has changed them.
 pub fn follow_changes(ctx: &mut Context<'_>) -> Result<()> {
-    let mut touched = std::mem::take(&mut ctx.touched);
-    for community in &touched.communities {
+    let mut polls = std::mem::take(&mut ctx.touched.polls);
+    for community in &std::mem::take(&mut ctx.touched.communities) {
         for id in poll::ids_in_phases(ctx.conn, community, UNSETTLED)? {
             // A paused log must not stop the community's other work. It catches up afterwards.
             if !restoration::awaits_checkpoint(ctx.conn, &id)? {
-                touched.polls.entry(id).or_default();
+                polls.entry(id).or_default();
             }
         }
     }
 
     // Most transactions change no fact, so this compares them before it takes the log's lock.
-    for (id, before) in touched.polls {
+    for (id, before) in polls {
         let Some(Comparison { current, logged, .. }) = compare(ctx, &id)? else { continue };
 
         // Releases up to 0.5.0 logged no facts. Their records may have been filed, so they are not

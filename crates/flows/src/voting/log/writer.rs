@@ -198,6 +198,10 @@ impl Writer {
             results.push(Ok(appended.leaf));
         }
 
+        if people > 0 {
+            ctx.touched.raised_turnouts.insert(poll.clone());
+        }
+
         rows.participations.extend(batch.save_known_voters(ctx.conn, first)?);
         let size = to_i64(self.tree.size())?;
         let last_at = Timestamp::try_from(self.stage.time)?;
@@ -333,6 +337,10 @@ impl Writer {
         log::save_participation(ctx.conn, &row, row_exists)?;
         if row.took_part() == took_part_before {
             return Ok(());
+        }
+
+        if !took_part_before {
+            ctx.touched.raised_turnouts.insert(poll_id.clone());
         }
 
         let area = voter::area(ctx.conn, poll_id, &row.credential)?.unwrap_or(0);

@@ -64,7 +64,7 @@ pub fn submit_form(
         Submitter::Frequent => FormQueue::Bulk,
         Submitter::Occasional | Submitter::Staff => FormQueue::Ordinary,
     });
-    nomination::add(ctx.conn, &row)?;
+    super::insert(ctx, &row)?;
 
     let details = [("poll", poll.row.id.as_str().into())];
     audit::record(ctx, &poll.row.community_id, None, Action::FormReceived, &row.id, &details)?;

@@ -70,6 +70,7 @@ use yepiao_store::voting::nomination::{self, Nomination as Row, NominationStatus
 use yepiao_store::{StoreError, Timestamp};
 use zeroize::Zeroizing;
 
+use crate::accounts::events::{self, EventType};
 use crate::accounts::two_people::TwoPeople;
 use crate::base::files::room::{self, Allowance};
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
@@ -293,8 +294,13 @@ impl StoredNomination {
 
     /// Stores new content, unless the row was changed meanwhile.
     fn save_content(&mut self, ctx: &mut Context<'_>, content: Content) -> Result<()> {
+        let status = content.status();
+        if status == NominationStatus::Accepted && self.row.standing != status {
+            emit_event(ctx, &self.row, EventType::NominationAccepted)?;
+        }
+
         self.row.content = Some(seal_content(ctx, &self.row.id, &content)?);
-        self.row.standing = content.status();
+        self.row.standing = status;
         self.content = Some(content);
         self.save(ctx)
     }
@@ -497,11 +503,24 @@ fn add(
 
     let (row, created) = build_row(ctx, poll, content)?;
     let row = Row { holder: holder.to_owned(), account_id: account, ..row };
-    nomination::add(ctx.conn, &row)?;
+    insert(ctx, &row)?;
 
     let stored = StoredNomination { row, content: Some(content.clone()) };
     duplicates::withdraw_superseded(ctx, poll, &stored)?;
     Ok(created)
+}
+
+/// Inserts a nomination or an unchecked form that has just arrived.
+fn insert(ctx: &mut Context<'_>, row: &Row) -> Result<()> {
+    nomination::add(ctx.conn, row)?;
+    emit_event(ctx, row, EventType::NominationSubmitted)
+}
+
+fn emit_event(ctx: &mut Context<'_>, row: &Row, kind: EventType) -> Result<()> {
+    let community = yepiao_store::voting::poll::get(ctx.conn, &row.poll_id)?.community_id;
+
+    events::emit(ctx, &community, kind, Some(&row.poll_id), Some(&row.id));
+    Ok(())
 }
 
 /// Builds a row with a new number and secret. It is not linked to anyone on the roll yet.

@@ -18,6 +18,7 @@ pub(crate) mod contact;
 mod corrections;
 mod deadlines;
 mod decisions;
+mod events;
 mod gaps;
 mod holidays;
 mod locked;
@@ -55,6 +56,7 @@ pub(crate) use corrections::current_version_id;
 pub use corrections::{has_public_corrections, load_public_corrections};
 pub use deadlines::{check_candidates_public, hides_candidate_details, retention_deadlines};
 pub(crate) use decisions::{ItemDecision, list_decisions, load_decisions};
+pub(crate) use events::emit_event;
 pub(crate) use gaps::{GAP_START, check_no_gaps};
 pub(crate) use holidays::add_missing_holidays;
 pub use holidays::{MissingHolidays, find_missing_holidays};
@@ -685,6 +687,7 @@ fn record_step(
     poll.row.course = serialize_course(&poll.course)?;
     save(ctx, poll)?;
     poll_step::add(ctx.conn, &step)?;
+    events::emit_step(ctx, poll, action);
     reasons::reload_notice(ctx, poll)?;
 
     let details = [

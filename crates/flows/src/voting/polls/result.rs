@@ -12,6 +12,7 @@ use yepiao_store::voting::timer::TimerAction;
 use yepiao_store::voting::{count, poll as poll_rows, timer};
 use yepiao_store::{TextEnum, Timestamp};
 
+use crate::accounts::events::EventType;
 use crate::accounts::rehearsal;
 use crate::accounts::two_people::TwoPeople;
 use crate::base::fields;
@@ -79,6 +80,11 @@ pub(crate) fn supersede_result(
     if poll.phase() == Phase::Published {
         timer::delete_pending_timers(ctx.conn, &poll.row.id)?;
         schedule_finalization(ctx, poll)?;
+    }
+
+    // Until the result is published, only staff may know that it was corrected.
+    if poll.phase() >= Phase::Published {
+        super::emit_event(ctx, poll, EventType::ResultCorrected);
     }
     Ok(())
 }

@@ -1,0 +1,37 @@
+//! Tells the event feed when the public turnout first reaches the quorum.
+
+use yepiao_election::outcome::least_participation;
+use yepiao_election::weight::Weight;
+use yepiao_store::ids::PollId;
+use yepiao_store::voting::log;
+
+use crate::accounts::events::EventType;
+use crate::voting::casting::turnout;
+use crate::voting::polls;
+use crate::{Context, Result};
+
+/// Checks the polls whose turnout this transaction has raised, and whose logs it therefore holds.
+/// Unless one of them reaches its quorum, this is one query and takes no lock.
+pub fn check_raised_turnouts(ctx: &mut Context<'_>) -> Result<()> {
+    let raised = std::mem::take(&mut ctx.touched.raised_turnouts);
+    let ids: Vec<&PollId> = raised.iter().collect();
+
+    for row in log::list_short_of_quorum(ctx.conn, &ids)? {
+        let quorum = least_participation(to_weight(row.entitled_people, row.entitled_area)?);
+        if !quorum.within(to_weight(row.people, row.area)?) {
+            continue;
+        }
+
+        // The mark stays if ballots are voided later, so that the event is not repeated.
+        log::mark_quorum_reached(ctx.conn, &row.poll_id)?;
+        let poll = polls::load_as_system(ctx, &row.poll_id)?;
+        if turnout::is_public_during_voting(&poll.rules) {
+            polls::emit_event(ctx, &poll, EventType::PollQuorumReached);
+        }
+    }
+    Ok(())
+}
+
+fn to_weight(people: i64, area: i64) -> Result<Weight> {
+    Ok(Weight { people: u64::try_from(people)?, area: u64::try_from(area)? })
+}
