@@ -2,6 +2,7 @@
 
 mod api_tokens;
 mod authenticator;
+mod events;
 mod holiday_years;
 mod names;
 mod offices;
@@ -10,3 +11,4 @@ mod second_factor;
 mod sessions;
 mod sign_ins;
 mod warnings;
+mod webhooks;

@@ -12,6 +12,7 @@ mod counting;
 mod credentials;
 mod described_roles;
 mod doors;
+mod events;
 mod filing;
 mod identity_checks;
 mod issue_routes;

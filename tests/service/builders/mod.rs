@@ -17,6 +17,7 @@ pub(crate) mod deliveries;
 pub(crate) mod disclosure;
 pub(crate) mod drafts;
 pub(crate) mod erasure;
+pub(crate) mod events;
 pub(crate) mod evidence;
 pub(crate) mod filing;
 pub(crate) mod holidays;

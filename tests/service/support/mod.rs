@@ -21,3 +21,4 @@ pub(crate) mod stamp_authority;
 pub(crate) mod totp;
 pub(crate) mod values;
 pub(crate) mod wait;
+pub(crate) mod webhook_receiver;

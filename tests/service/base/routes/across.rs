@@ -25,7 +25,8 @@ fn an_object_is_not_found_through_another_communitys_path(server: &Server) {
         }
 
         world.refresh(known.path);
-        let Some(person) = may.iter().find_map(|role| theirs.get(role)) else {
+        let staff = may.iter().find_map(|role| theirs.get(role));
+        let Some(person) = staff.or(may.contains(&"operator").then_some(operator)) else {
             panic!("{place}: nobody may")
         };
         let request = request_as(&world, Some(person), known, |path| {

@@ -144,8 +144,9 @@ fn list_fields<'d>(document: &'d Value, part: &'d Value) -> BTreeSet<&'d str> {
 fn no_route_for_read_only_tokens_returns_a_secret_or_a_printout() {
     const SECRET_WORDS: [&str; 7] =
         ["link", "url", "secret", "token", "credential", "serial", "password"];
-    /// Fields that link to public pages.
-    const PUBLIC_LINKS: [(&str, &str); 3] = [
+    /// Fields that link to public pages or to other routes.
+    const PUBLIC_LINKS: [(&str, &str); 4] = [
+        ("events_list_events", "link"),
         ("notices_show_entry", "link"),
         ("issues_list_issues", "links"),
         ("issues_show_issue", "links"),

@@ -3,9 +3,9 @@
 use super::credentials::Credential;
 use super::world::World;
 use super::{
-    annexes, board, casting, claims, counting, doors, filing, identity_checks, issue_routes,
-    meetings, messages, named_lists, nominations, notices, office_routes, opening, papers, people,
-    petitions, polls, rolls, rulings, terms,
+    annexes, board, casting, claims, counting, doors, events, filing, identity_checks,
+    issue_routes, meetings, messages, named_lists, nominations, notices, office_routes, opening,
+    papers, people, petitions, polls, rolls, rulings, terms,
 };
 use crate::prelude::*;
 use crate::support::document::{document, operations};
@@ -84,6 +84,7 @@ pub(super) fn table() -> impl Iterator<Item = &'static RouteCase> {
         notices::TABLE,
         board::TABLE,
         messages::TABLE,
+        events::TABLE,
         terms::TABLE,
         office_routes::TABLE,
         people::LAST,

@@ -316,6 +316,7 @@ impl<'s> World<'s> {
             .replace("{entry}", &self.entry)
             .replace("{take_down}", "none")
             .replace("{token}", "none")
+            .replace("{webhook}", "none")
             // No slip has been delivered.
             .replace("{delivery}", "none")
             .replace("{visit}", "none")

@@ -102,6 +102,10 @@ const EXEMPTIONS: &[Exemption] = &[
         reason: "These need an external SMS gateway or real-name service.",
     },
     Exemption {
+        names: "events",
+        reason: "Webhooks need an external receiver. An invariant checks the feed that they post.",
+    },
+    Exemption {
         names: "sessions_send_sign_in_code me_send_own_code system_switch_second_factor",
         reason: "The simulated staff sign in with a password only.",
     },

@@ -3,6 +3,7 @@
 mod committee;
 mod dates;
 mod evidence;
+mod feed;
 mod records;
 mod truth;
 mod views;
@@ -81,6 +82,8 @@ impl Run<'_> {
     }
 
     fn judge_poll(&mut self, outcome: &mut Outcome) {
+        self.check_feed();
+
         let result = self.read_public("/result");
         if result.is_null() {
             let state = &self.read_public("")["state"];

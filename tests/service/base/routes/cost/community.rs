@@ -73,6 +73,19 @@ fn copy_entries_and_issues(world: &World<'_>, count: usize) {
     execute(world.server, &statements);
 }
 
+/// Lengthens the feed by one event for each flat.
+fn add_events(world: &World<'_>, flats: usize) {
+    let community = &world.community;
+    let statements = format!(
+        "WITH RECURSIVE copies (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM copies WHERE n < {flats})
+         INSERT INTO feed_events (id, community_id, position, kind, at, object_id)
+         SELECT 'event-' || n, community_id, last_position + n, 'roll.changed', n, 'version-' || n
+         FROM feeds, copies WHERE community_id = '{community}';
+         UPDATE feeds SET last_position = last_position + {flats} WHERE community_id = '{community}';"
+    );
+    execute(world.server, &statements);
+}
+
 /// Measures a GET request if it succeeds in the current state.
 fn measure_read<'s>(
     meter: &Meter<'_>,
@@ -134,6 +147,7 @@ pub(super) fn measure_between_polls(server: &Server, meter: &Meter<'_>, flats: u
         enter_signature(index);
     }
     copy_entries_and_issues(&world, item_count);
+    add_events(&world, flats);
     meter.settle();
 
     for operation in list_measured_reads() {
@@ -142,6 +156,11 @@ pub(super) fn measure_between_polls(server: &Server, meter: &Meter<'_>, flats: u
             request_as(&world, allowed(&world, known), known, |path| path + operation.query)
         });
     }
+
+    let near_the_end = yepiao_api::http::page::encode_cursor(&[format!("event-{}", flats - 60)]);
+    meter.measure("events_list_events", "near the end", |_| {
+        chair.get(&format!("{staff}/events?cursor={near_the_end}")).ok(200);
+    });
 
     meter.measure("lists_enter_line", "", enter_line);
     meter.measure("petitions_enter_signature", "", enter_signature);

@@ -5,6 +5,7 @@
 pub(super) const MEASURED: &str = "
     audit_list claims_list claims_state claims_submit communities_list communities_show communities_show_retention
     counting_certificate counting_how_far counting_keys counting_list counting_outcome
+    events_list_events
     imports_list imports_list_words issues_list_issues issues_list_public_issues issues_raise_issue issues_show_issue
     issues_show_public_issue lists_add_own_line lists_enter_line lists_list_lists lists_list_public_lists lists_list_scans
     lists_show_list lists_show_own_line lists_show_public_list lists_show_public_list_shares
@@ -221,6 +222,10 @@ pub(super) const CONSTANT: &[(&str, &str)] = &[
          nominations_ask_again nominations_dismiss_form public_published public_lots public_published_photo",
     ),
     ("reads the flats of one building, by a range of an index", "public_list_flats"),
+    (
+        "reads the few webhooks of one community",
+        "events_create_webhook events_list_webhooks events_retry_webhook events_delete_webhook",
+    ),
     (
         "reads one committee and its meetings",
         "meetings_tick_duty meetings_untick_duty meetings_create_meeting meetings_show_meeting_attendance meetings_show_meeting
