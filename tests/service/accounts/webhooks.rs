@@ -267,7 +267,7 @@ fn no_event_is_missed_with_two_instances_a_crash_and_a_failing_receiver() {
     std::thread::scope(|scope| {
         let writers: Vec<_> =
             (0..WRITERS).map(|writer| scope.spawn(move || write(writer))).collect();
-        while !writers.iter().all(|writer| writer.is_finished()) {
+        while !writers.iter().all(std::thread::ScopedJoinHandle::is_finished) {
             polled.extend(feed.read(&reader));
         }
     });
