@@ -2129,6 +2129,64 @@ paths:
           $ref: "#/components/responses/TooManyRequests"
         default:
           $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/events":
+    get:
+      tags:
+      - events
+      summary: List what has happened in a community.
+      description: |-
+        Store each page's `cursor` and send it with your next request, and you miss no event. If the
+        service was restored from a backup, you get a `feed.restored` event and should read the current
+        state again. Ignore types that you do not know.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** accepted.
+      operationId: events_list_events
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: cursor
+        in: query
+        description: The `next` value from the previous page. Omit it for the first page.
+        required: false
+        schema:
+          type: string
+          maxLength: 4000
+      - name: limit
+        in: query
+        description: "Maximum number of items on the page: 1 to 200, by default 50."
+        required: false
+        schema:
+          type: integer
+          format: int64
+          maximum: 200
+          minimum: 1
+      responses:
+        "200":
+          description: A page, oldest first
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/FeedPage"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
   "/api/v1/communities/{community}/identity-checks":
     get:
       tags:
@@ -24089,6 +24147,246 @@ paths:
           $ref: "#/components/responses/TooManyRequests"
         default:
           $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/webhooks":
+    get:
+      tags:
+      - events
+      summary: List a community's webhooks.
+      description: |-
+        **Roles:** `operator`.
+
+        **Read-only tokens:** not accepted.
+      operationId: events_list_webhooks
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: cursor
+        in: query
+        description: The `next` value from the previous page. Omit it for the first page.
+        required: false
+        schema:
+          type: string
+          maxLength: 4000
+      - name: limit
+        in: query
+        description: "Maximum number of items on the page: 1 to 200, by default 50."
+        required: false
+        schema:
+          type: integer
+          format: int64
+          maximum: 200
+          minimum: 1
+      responses:
+        "200":
+          description: A page, oldest first
+          content:
+            application/json:
+              schema:
+                type: object
+                description: A page of a list.
+                required:
+                - items
+                properties:
+                  items:
+                    type: array
+                    items:
+                      type: object
+                      description: A webhook and the state of its deliveries.
+                      required:
+                      - id
+                      - origin
+                      - created_at
+                      - waiting
+                      properties:
+                        created_at:
+                          type: string
+                          format: date-time
+                        failure:
+                          $ref: "#/components/schemas/WebhookFailure"
+                          description: Missing unless the last attempt failed.
+                        id:
+                          type: string
+                        origin:
+                          type: string
+                          description: The URL's scheme, host and port. The rest is not shown, because it may hold a secret.
+                        waiting:
+                          type: integer
+                          format: int64
+                          description: The number of events that have not been delivered yet.
+                    description: The items, in a fixed order.
+                  next:
+                    type: string
+                    description: "`cursor` for the next page; missing on the last page."
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+    post:
+      tags:
+      - events
+      summary: Create a webhook.
+      description: |-
+        The service posts each later event of the community to the URL, in order and at least once. It
+        signs them according to Standard Webhooks, and does not follow redirects.
+
+        The secret is shown once. If the response is lost, repeat the request with the same
+        `Idempotency-Key`.
+
+        **Roles:** `operator`.
+
+        **Read-only tokens:** not accepted.
+      operationId: events_create_webhook
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewWebhook"
+        required: true
+      responses:
+        "201":
+          description: The webhook and its secret
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/CreatedWebhook"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/webhooks/{webhook}":
+    delete:
+      tags:
+      - events
+      summary: Delete a webhook.
+      description: |-
+        Events that it has not delivered remain in the feed.
+
+        **Roles:** `operator`.
+
+        **Read-only tokens:** not accepted.
+      operationId: events_delete_webhook
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: webhook
+        in: path
+        description: The webhook's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        "204":
+          description: Deleted
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/webhooks/{webhook}/retry":
+    post:
+      tags:
+      - events
+      summary: Retry a failing webhook now.
+      description: |-
+        This also restarts a webhook whose receiver answered 410. Delivery continues with the event that
+        failed.
+
+        **Roles:** `operator`.
+
+        **Read-only tokens:** not accepted.
+      operationId: events_retry_webhook
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: webhook
+        in: path
+        description: The webhook's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      responses:
+        "204":
+          description: The next attempt is due
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
   /api/v1/identity/confirmations:
     post:
       tags:
@@ -38626,6 +38924,20 @@ components:
         token:
           type: string
           description: "The token. Send it in the header `Authorization: Bearer TOKEN`."
+    CreatedWebhook:
+      type: object
+      description: A new webhook.
+      required:
+      - id
+      - secret
+      properties:
+        id:
+          type: string
+        secret:
+          type: string
+          description: |-
+            The receiver checks signatures with this secret, which begins with `whsec_`. It cannot be
+            shown again.
     DataRetention:
       type: object
       description: How long a community's personal data is kept, and what will be erased next.
@@ -39871,6 +40183,82 @@ components:
           example: "2"
           minLength: 1
       additionalProperties: false
+    FeedEvent:
+      type: object
+      description: Something that happened in a community.
+      required:
+      - id
+      - type
+      - timestamp
+      - data
+      properties:
+        data:
+          $ref: "#/components/schemas/FeedEventData"
+        id:
+          type: string
+          description: Never used again, even after a restore. A webhook sends it as `webhook-id`.
+        timestamp:
+          type: string
+          format: date-time
+          description: When it happened, by the service's clock. Do not sort events by it.
+        type:
+          type: string
+          enum:
+          - roll.changed
+          - registration.submitted
+          - registration.decided
+          - nomination.submitted
+          - nomination.accepted
+          - candidates.published
+          - poll.changed
+          - poll.announced
+          - poll.opened
+          - poll.quorum_reached
+          - poll.closed
+          - poll.cancelled
+          - result.published
+          - result.corrected
+          - result.final
+          - feed.restored
+    FeedEventData:
+      type: object
+      description: The ids of what an event is about. Which of them are present depends on the event's type.
+      required:
+      - community
+      - link
+      properties:
+        community:
+          type: string
+        link:
+          type: string
+          description: The path at which to `GET` the current state. It needs its usual permission.
+        nomination:
+          type: string
+        poll:
+          type: string
+        registration:
+          type: string
+          description: An owner registration, which other operations call a claim.
+        roll_version:
+          type: string
+    FeedPage:
+      type: object
+      description: A page of the event feed.
+      required:
+      - items
+      - cursor
+      properties:
+        cursor:
+          type: string
+          description: Where to continue, now or later. It is present even if the page is empty, and never expires.
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/FeedEvent"
+          description: The events, oldest first.
+        next:
+          type: string
+          description: The same as `cursor`, but missing if no further event is waiting.
     FieldProblem:
       type: object
       description: An invalid field.
@@ -45953,6 +46341,20 @@ components:
       description: |-
         The party that generates the poll's credentials. Technically, it could vote in place of any
         owner who does not vote.
+    NewWebhook:
+      type: object
+      description: A request to create a webhook.
+      required:
+      - url
+      properties:
+        url:
+          type: string
+          description: |-
+            Where to post events. It must use HTTPS, unless its host is `localhost`, `127.0.0.1` or a
+            container's name.
+          maxLength: 2000
+          minLength: 1
+      additionalProperties: false
     NextStep:
       type: object
       description: The poll's next step.
@@ -56254,6 +56656,27 @@ components:
           description: "The kind of warning: `unreachable`, `fewer_than_seats` or `no_choice`."
         words:
           $ref: "#/components/schemas/Words"
+    WebhookFailure:
+      type: object
+      description: The failed attempts since the last delivery.
+      required:
+      - cause
+      - since
+      - attempts
+      properties:
+        attempts:
+          type: integer
+          format: int64
+        cause:
+          type: string
+          description: Why the last attempt failed, such as `HTTP 503`.
+        retry_at:
+          type: string
+          format: date-time
+          description: Missing if the receiver has stopped the webhook by answering 410.
+        since:
+          type: string
+          format: date-time
     Weights:
       type: object
       description: A number of people and the total area that they own.
@@ -56708,6 +57131,9 @@ tags:
 - name: audit
   description: Read what the staff of a community did.
   x-displayName: Audit log
+- name: events
+  description: Follow a community from another system, by its feed or by webhooks.
+  x-displayName: Events
 - name: health
   description: Check that the service is running, and read its metrics.
   x-displayName: Health
@@ -56769,6 +57195,7 @@ x-tagGroups:
   tags:
   - offices
   - audit
+  - events
 - name: Run the service
   tags:
   - health

@@ -646,6 +646,32 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/communities/{community}/events": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List what has happened in a community.
+         * @description Store each page's `cursor` and send it with your next request, and you miss no event. If the
+         *     service was restored from a backup, you get a `feed.restored` event and should read the current
+         *     state again. Ignore types that you do not know.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
+        get: operations["events_list_events"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/communities/{community}/identity-checks": {
         parameters: {
             query?: never;
@@ -7393,6 +7419,89 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/communities/{community}/webhooks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List a community's webhooks.
+         * @description **Roles:** `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
+        get: operations["events_list_webhooks"];
+        put?: never;
+        /**
+         * Create a webhook.
+         * @description The service posts each later event of the community to the URL, in order and at least once. It
+         *     signs them according to Standard Webhooks, and does not follow redirects.
+         *
+         *     The secret is shown once. If the response is lost, repeat the request with the same
+         *     `Idempotency-Key`.
+         *
+         *     **Roles:** `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
+        post: operations["events_create_webhook"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/webhooks/{webhook}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Delete a webhook.
+         * @description Events that it has not delivered remain in the feed.
+         *
+         *     **Roles:** `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
+        delete: operations["events_delete_webhook"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/webhooks/{webhook}/retry": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Retry a failing webhook now.
+         * @description This also restarts a webhook whose receiver answered 410. Delivery continues with the event that
+         *     failed.
+         *
+         *     **Roles:** `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
+        post: operations["events_retry_webhook"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/identity/confirmations": {
         parameters: {
             query?: never;
@@ -13041,6 +13150,15 @@ export interface components {
             /** @description The token. Send it in the header `Authorization: Bearer TOKEN`. */
             token: string;
         };
+        /** @description A new webhook. */
+        CreatedWebhook: {
+            id: string;
+            /**
+             * @description The receiver checks signatures with this secret, which begins with `whsec_`. It cannot be
+             *     shown again.
+             */
+            secret: string;
+        };
         /** @description How long a community's personal data is kept, and what will be erased next. */
         DataRetention: {
             /**
@@ -13688,6 +13806,39 @@ export interface components {
              * @example 2
              */
             stair?: string;
+        };
+        /** @description Something that happened in a community. */
+        FeedEvent: {
+            data: components["schemas"]["FeedEventData"];
+            /** @description Never used again, even after a restore. A webhook sends it as `webhook-id`. */
+            id: string;
+            /**
+             * Format: date-time
+             * @description When it happened, by the service's clock. Do not sort events by it.
+             */
+            timestamp: string;
+            /** @enum {string} */
+            type: "roll.changed" | "registration.submitted" | "registration.decided" | "nomination.submitted" | "nomination.accepted" | "candidates.published" | "poll.changed" | "poll.announced" | "poll.opened" | "poll.quorum_reached" | "poll.closed" | "poll.cancelled" | "result.published" | "result.corrected" | "result.final" | "feed.restored";
+        };
+        /** @description The ids of what an event is about. Which of them are present depends on the event's type. */
+        FeedEventData: {
+            community: string;
+            /** @description The path at which to `GET` the current state. It needs its usual permission. */
+            link: string;
+            nomination?: string;
+            poll?: string;
+            /** @description An owner registration, which other operations call a claim. */
+            registration?: string;
+            roll_version?: string;
+        };
+        /** @description A page of the event feed. */
+        FeedPage: {
+            /** @description Where to continue, now or later. It is present even if the page is empty, and never expires. */
+            cursor: string;
+            /** @description The events, oldest first. */
+            items: components["schemas"]["FeedEvent"][];
+            /** @description The same as `cursor`, but missing if no further event is waiting. */
+            next?: string;
         };
         /** @description An invalid field. */
         FieldProblem: {
@@ -16925,6 +17076,14 @@ export interface components {
             changed_phones?: components["schemas"]["IgnoredField"];
             /** @enum {string} */
             made_by: "service";
+        };
+        /** @description A request to create a webhook. */
+        NewWebhook: {
+            /**
+             * @description Where to post events. It must use HTTPS, unless its host is `localhost`, `127.0.0.1` or a
+             *     container's name.
+             */
+            url: string;
         };
         /** @description The poll's next step. */
         NextStep: {
@@ -22563,6 +22722,20 @@ export interface components {
             code: string;
             words: components["schemas"]["Words"];
         };
+        /** @description The failed attempts since the last delivery. */
+        WebhookFailure: {
+            /** Format: int64 */
+            attempts: number;
+            /** @description Why the last attempt failed, such as `HTTP 503`. */
+            cause: string;
+            /**
+             * Format: date-time
+             * @description Missing if the receiver has stopped the webhook by answering 410.
+             */
+            retry_at?: string;
+            /** Format: date-time */
+            since: string;
+        };
         /** @description A number of people and the total area that they own. */
         Weights: {
             /**
@@ -24253,6 +24426,41 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    events_list_events: {
+        parameters: {
+            query?: {
+                /** @description The `next` value from the previous page. Omit it for the first page. */
+                cursor?: string;
+                /** @description Maximum number of items on the page: 1 to 200, by default 50. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page, oldest first */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FeedPage"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["UnprocessableContent"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
         };
@@ -39022,6 +39230,159 @@ export interface operations {
             404: components["responses"]["NotFound"];
             413: components["responses"]["ContentTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    events_list_webhooks: {
+        parameters: {
+            query?: {
+                /** @description The `next` value from the previous page. Omit it for the first page. */
+                cursor?: string;
+                /** @description Maximum number of items on the page: 1 to 200, by default 50. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page, oldest first */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description The items, in a fixed order. */
+                        items: {
+                            /** Format: date-time */
+                            created_at: string;
+                            /** @description Missing unless the last attempt failed. */
+                            failure?: components["schemas"]["WebhookFailure"];
+                            id: string;
+                            /** @description The URL's scheme, host and port. The rest is not shown, because it may hold a secret. */
+                            origin: string;
+                            /**
+                             * Format: int64
+                             * @description The number of events that have not been delivered yet.
+                             */
+                            waiting: number;
+                        }[];
+                        /** @description `cursor` for the next page; missing on the last page. */
+                        next?: string;
+                    };
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    events_create_webhook: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewWebhook"];
+            };
+        };
+        responses: {
+            /** @description The webhook and its secret */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CreatedWebhook"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    events_delete_webhook: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The webhook's id. */
+                webhook: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Deleted */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    events_retry_webhook: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The webhook's id. */
+                webhook: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The next attempt is due */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
             422: components["responses"]["UnprocessableContent"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
