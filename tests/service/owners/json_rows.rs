@@ -1,6 +1,7 @@
 //! Owners sent as JSON rows go through the same import as a spreadsheet.
 
 use crate::builders::rolls::ZHANG;
+use crate::builders::rolls::{name, number};
 use crate::prelude::*;
 
 /// The roll of [`rows`].
@@ -108,7 +109,47 @@ fn json_rows_have_the_same_row_limit_as_a_spreadsheet() {
     assert_eq!(from_rows["code"], from_file["code"]);
 }
 
+fn an_import_that_only_replaces_a_phone_number_reports_a_change(server: &Server) {
+    let (community, chair) = create_community(server);
+    let import = |phone: &str, status: u16| {
+        let mut rows = rows();
+        rows[0]["phone"] = json!(phone);
+        let result = apply_import(&chair, &send(&chair, &community, &rows)).ok(status);
+        json!([result["changed"], result["is_new_version"]])
+    };
+
+    assert_eq!(import("13904317788", 201), json!([true, true]));
+    assert_eq!(import("13904317799", 200), json!([true, false]));
+    assert_eq!(import("13904317799", 200), json!([false, false]));
+
+    // The second number gets no SMS, but it is stored.
+    assert_eq!(import("13904317799/13904317700", 200), json!([true, false]));
+}
+
+#[test]
+fn an_import_that_is_written_in_batches_reports_a_replaced_phone_number() {
+    let server = Server::on_sqlite();
+    let (community, chair) = create_community(&server);
+    let import = |first_phone: u32| {
+        let mut file = "楼栋,房号,专有面积,权利人姓名,证件号码,手机号\n".to_owned();
+        for flat in 0..2001 {
+            let (building, room) = (flat / 9 + 1, flat % 9 + 101);
+            let phone = if flat == 0 { first_phone } else { flat };
+            let owner = format!("业主{},{}", name(flat), number(flat));
+            file.push_str(&format!("{building},{room},80,{owner},1390431{phone:04}\n"));
+        }
+
+        let path = format!("{}/take", chair.upload_roll(&community, file.as_bytes()));
+        chair.request("POST", &path).header("If-Match", "\"1\"").json(&json!({})).send()
+    };
+
+    import(0).ok(201);
+    assert_eq!(import(9999).ok(200)["changed"], true);
+    assert_eq!(import(9999).ok(200)["changed"], false);
+}
+
 stories!(
+    an_import_that_only_replaces_a_phone_number_reports_a_change,
     json_rows_give_the_same_roll_as_a_spreadsheet,
     json_row_with_a_mistyped_id_number_needs_review,
     invalid_json_row_is_reported_without_its_values

@@ -17,7 +17,9 @@ use yepiao_assembly::roll_import::{self, Note, Preview, RowPosition as Row};
 use yepiao_election::roll::Finding;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::owners::rolls::Death;
-use yepiao_flows::owners::rolls::complete::{CheckedImport, PreparedImport, ReplaceOptions};
+use yepiao_flows::owners::rolls::complete::{
+    CheckedImport, CompletedImport, PreparedImport, ReplaceOptions,
+};
 use yepiao_flows::owners::rolls::create::SavedVersion;
 use yepiao_flows::owners::rolls::import::{self, ImportDraft};
 use yepiao_flows::owners::rolls::{complete, upload};
@@ -247,8 +249,12 @@ struct CompleteImportBody {
 #[derive(Serialize, ToSchema)]
 #[schema(as = TakenRoll)]
 struct ImportResult {
-    /// Whether the roll changed. If not, `version` is the existing newest version.
+    /// Whether the import changed any unit, owner or phone number.
     changed: bool,
+    /// Whether `version` was created by this import. Phone numbers are not part of a version, so
+    /// this is false if nothing else changed.
+    is_new_version: bool,
+    /// The newest version of the roll.
     version: RollVersion,
     /// The units that keep their registered owners despite the file. Missing if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -425,7 +431,7 @@ async fn show_import(call: StaffCall, path: PathParams<ImportPath>) -> Answer {
             body = ImportResult,
             headers(("Location" = String))
         ),
-        (status = 200, description = "Nothing changed", body = ImportResult)
+        (status = 200, description = "No new version, although phone numbers may have changed", body = ImportResult)
     )
 )]
 async fn complete_import(
@@ -442,21 +448,33 @@ async fn complete_import(
     });
 
     let prepared = Arc::new(prepare_import(&call, &path, &body, checked.await?).await?);
-    write_row_batches(&call, &path, version, &prepared).await?;
+    let has_changed_phones = write_row_batches(&call, &path, version, &prepared).await?;
 
     call.write(body.raw_bytes(), move |ctx, access| {
         let version = version?;
         import::check_open(ctx, access, &path.import, version)?;
         body.read()?;
-        let saved = complete::complete_import(ctx, access, &path.import, version, prepared.get()?)?;
+        let CompletedImport { saved, has_changed } = complete::complete_import(
+            ctx,
+            access,
+            &path.import,
+            version,
+            prepared.get()?,
+            has_changed_phones,
+        )?;
 
         let warnings = prepared.get()?.kept_registrations.iter().map(ImportWarning::from).collect();
-        let changed = matches!(saved, SavedVersion::Created(_));
+        let is_new_version = matches!(saved, SavedVersion::Created(_));
         let roll = saved.version();
         let location = format!("/api/v1/communities/{}/roll/versions/{}", path.community, roll.id);
         let response = reply::json(
-            if changed { 201 } else { 200 },
-            &ImportResult { changed, version: RollVersion::from_row(roll)?, warnings },
+            if is_new_version { 201 } else { 200 },
+            &ImportResult {
+                changed: has_changed,
+                is_new_version,
+                version: RollVersion::from_row(roll)?,
+                warnings,
+            },
         )?;
         Ok(reply::with_header(response, "Location", location))
     })
@@ -507,24 +525,27 @@ async fn prepare_import(
     .await
 }
 
-/// Writes the rows of a large import in batches, with one transaction per batch.
+/// Writes the rows of a large import in batches, with one transaction per batch. Returns whether a
+/// phone number changed.
 async fn write_row_batches(
     call: &StaffCall,
     path: &ImportPath,
     version: Result<i64, Code>,
     prepared: &Arc<CheckedChange<PreparedImport>>,
-) -> Result<(), Problem> {
+) -> Result<bool, Problem> {
     let batch_count = prepared.get().map_or(0, PreparedImport::batch_count);
+    let mut has_changed_phones = false;
+
     for batch in 0..batch_count {
         let path = path.clone();
         let prepared = prepared.clone();
-        call.write_value(move |ctx, access| {
+        let written = call.write_value(move |ctx, access| {
             import::check_open(ctx, access, &path.import, version?)?;
             Ok(complete::write_batch(ctx, access, prepared.get()?, batch)?)
-        })
-        .await?;
+        });
+        has_changed_phones |= written.await?;
     }
-    Ok(())
+    Ok(has_changed_phones)
 }
 
 /// Discard an import and delete its file.

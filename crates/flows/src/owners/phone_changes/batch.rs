@@ -36,6 +36,8 @@ pub(super) struct Outcome {
     /// The number of right holders whose number was given, changed or removed.
     pub(super) changed: usize,
     pub(super) old_numbers: Vec<OldNumber>,
+    /// Whether any stored number changed, even one that gets no SMS.
+    pub(super) has_edited_numbers: bool,
 }
 
 pub(super) struct Batch<'c> {
@@ -111,6 +113,8 @@ impl<'c> Batch<'c> {
     pub(super) fn apply(&mut self, ctx: &Context<'_>, update: &PhoneUpdate, outcome: &mut Outcome) {
         let own = self.get(&update.holder);
         let mut record = self.with_new_numbers(update);
+        outcome.has_edited_numbers |= record.phones != own.phones;
+
         let load_predecessor =
             |arrival: &Arrival| arrival.predecessor().map(|key| self.get(key)).unwrap_or_default();
         let mut earlier: Vec<Record> = update.arrivals.iter().map(load_predecessor).collect();

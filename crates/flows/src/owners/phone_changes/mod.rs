@@ -81,13 +81,14 @@ pub enum Cause<'c> {
 }
 
 /// Stores the numbers. The caller must have locked the roll, and `updates` must name each right
-/// holder only once.
+/// holder only once. Returns whether any number differs from before, which is never the case for the
+/// first roll.
 pub(super) fn save(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     cause: Cause<'_>,
     updates: &[PhoneUpdate],
-) -> Result<()> {
+) -> Result<bool> {
     let community = access.community();
     let mut outcome = Outcome::default();
     for updates in updates.chunks(BATCH_SIZE) {
@@ -106,10 +107,10 @@ pub(super) fn save(
         Cause::WholeRoll(id) => (Action::RollPhonesChanged, id),
         Cause::Correction(id) => (Action::UnitPhoneChanged, id),
         Cause::Claim(id) => (Action::ClaimPhoneChanged, id),
-        Cause::FirstRoll => return Ok(()),
+        Cause::FirstRoll => return Ok(false),
     };
     if outcome.changed == 0 {
-        return Ok(());
+        return Ok(outcome.has_edited_numbers);
     }
 
     let notified_count = notices::notify_old_numbers(ctx, community, cause, &outcome.old_numbers)?;
@@ -119,7 +120,8 @@ pub(super) fn save(
         action,
         object,
         &[("owners", outcome.changed.into()), ("told", notified_count.into())],
-    )
+    )?;
+    Ok(outcome.has_edited_numbers)
 }
 
 /// How many right holders' numbers [`save`] would change. Writes nothing.

@@ -224,13 +224,14 @@ fn lock_base_version(
 /// Writes one batch of a large import. Batches are numbered from 0.
 ///
 /// The new version stays hidden and the roll stays locked until [`complete_import`] is called.
-/// Phone numbers take effect immediately, so each batch logs its own changes.
+/// Phone numbers take effect immediately, so each batch logs its own changes. Returns whether this
+/// batch changed a number.
 pub fn write_batch(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     prepared: &PreparedImport,
     batch: usize,
-) -> Result<()> {
+) -> Result<bool> {
     let first = batch.saturating_mul(ROWS_PER_BATCH);
     let rows = first..first.saturating_add(ROWS_PER_BATCH);
     let unit_rows = prepared.unit_row_count();
@@ -258,15 +259,24 @@ pub fn write_batch(
     )
 }
 
+/// What an import did to the roll.
+pub struct CompletedImport {
+    pub saved: SavedVersion,
+    /// Whether anything changed. Phone numbers are not part of a version, so they can change
+    /// without a new one.
+    pub has_changed: bool,
+}
+
 /// Creates the next version of the roll from a prepared import. Refused if the import was changed
-/// since `version`.
+/// since `version`. `has_changed_phones` is whether [`write_batch`] reported a change.
 pub fn complete_import(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     id: &ImportId,
     version: i64,
     prepared: &PreparedImport,
-) -> Result<SavedVersion> {
+    mut has_changed_phones: bool,
+) -> Result<CompletedImport> {
     if prepared.version != version {
         return Err(Refusal::Stale.into());
     }
@@ -278,7 +288,8 @@ pub fn complete_import(
         next => {
             lock_base_version(ctx, access, prepared)?;
             if prepared.batch_count() == 0 {
-                phone_changes::save(ctx, access, prepared.cause(), &prepared.phones)?;
+                has_changed_phones =
+                    phone_changes::save(ctx, access, prepared.cause(), &prepared.phones)?;
             }
             match next {
                 NextVersion::New(next) => SavedVersion::Created(next.write_all(ctx)?),
@@ -292,14 +303,15 @@ pub fn complete_import(
         return Err(Refusal::Stale.into());
     }
 
+    let has_changed = has_changed_phones || matches!(saved, SavedVersion::Created(_));
     let details = [
         ("import", id.as_str().into()),
         ("number", roll.number.into()),
         ("digest", roll.digest.as_str().into()),
-        ("changed", matches!(saved, SavedVersion::Created(_)).into()),
+        ("changed", has_changed.into()),
     ];
     audit::record_in_community(ctx, access, Action::RollTaken, &roll.id, &details)?;
-    Ok(saved)
+    Ok(CompletedImport { saved, has_changed })
 }
 
 pub fn discard_import(
