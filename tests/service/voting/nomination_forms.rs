@@ -341,7 +341,27 @@ fn a_form_may_give_a_landline_or_a_number_abroad(server: &Server) {
     }
 }
 
+fn the_list_of_nominations_points_to_the_forms_that_are_waiting(server: &Server) {
+    let election = Election::nominating(server);
+    let read_page = || election.chair.get(&format!("{}/nominations", election.path())).ok(200);
+    let count =
+        |page: Value| json!([page["items"].as_array().unwrap().len(), page["unchecked_forms"]]);
+    assert_eq!(count(read_page()), json!([0, 0]));
+
+    let nominee = send(&election, "107", "孙七");
+    let stranger = send(&election, "999", "张三");
+    assert_eq!(count(read_page()), json!([0, 2]));
+
+    let forms = election.chair.get(read_page()["unchecked_forms_path"].as_str().unwrap()).ok(200);
+    assert_eq!(forms["items"].as_array().unwrap().len(), 2);
+
+    dismiss(&election, &stranger, "请带证件来").ok(200);
+    accept_in_person(&election, 0, &nominee).ok(200);
+    assert_eq!(count(read_page()), json!([1, 0]));
+}
+
 stories!(
+    the_list_of_nominations_points_to_the_forms_that_are_waiting,
     a_form_may_give_a_landline_or_a_number_abroad,
     a_rejected_forgery_does_not_block_the_owners_paper_form,
     reviewers_are_warned_when_an_owner_has_another_submission,

@@ -120,16 +120,23 @@ pub(crate) fn label_cell(labels: &[(&str, Text)], code: &str) -> Cell {
 #[derive(Serialize, ToSchema)]
 pub(crate) struct ListPage<T> {
     /// The items, in the requested order.
-    items: Vec<T>,
+    pub(crate) items: Vec<T>,
     /// The `cursor` for the next page; use it with the same filter and order. Missing on the last
     /// page.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
-    next: Option<String>,
+    pub(crate) next: Option<String>,
     /// The total number of matching rows, if `count=true` was sent.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
-    count: Option<usize>,
+    pub(crate) count: Option<usize>,
+}
+
+impl<R> ListPage<R> {
+    pub(crate) fn map<T>(self, to_view: impl Fn(R) -> T) -> ListPage<T> {
+        let Self { items, next, count } = self;
+        ListPage { items: items.into_iter().map(to_view).collect(), next, count }
+    }
 }
 
 /// Responds with a page of a list or, if the caller accepts a spreadsheet, with all matching rows
@@ -145,13 +152,14 @@ pub(crate) fn send_list<R: ListRow, T: Serialize + 'static>(
     + Send
     + 'static,
 ) -> PendingAnswer {
-    Box::pin(respond_with_list(call, query, to_view, job))
+    Box::pin(send_list_as(call, query, |page| page.map(to_view), job))
 }
 
-async fn respond_with_list<R: ListRow, T: Serialize>(
+/// Like [`send_list`], for a page with more fields than [`ListPage`].
+pub(crate) async fn send_list_as<R: ListRow, P: Serialize>(
     call: StaffCall,
     query: ListQuery<R>,
-    to_view: impl Fn(R) -> T,
+    to_page: impl FnOnce(ListPage<R>) -> P,
     job: impl Fn(&mut Context<'_>, &CommunityAccess, &ListReader<R>) -> Result<ListResult<R>>
     + Send
     + 'static,
@@ -174,7 +182,7 @@ async fn respond_with_list<R: ListRow, T: Serialize>(
         .await?;
     }
 
-    send_rows(&call, found, to_view, utc_offset).await
+    send_rows(&call, found, to_page, utc_offset).await
 }
 
 /// Like [`send_list`], but for lists with no personal data or timestamps. Nothing is written to the
@@ -188,24 +196,20 @@ pub(crate) fn send_impersonal_list<G: 'static, R: ListRow, T: Serialize + 'stati
     let reader = ListReader::new(query, accepts_workbook(&call));
     Box::pin(async move {
         let found = call.query_value(move |ctx, access| job(ctx, access, &reader)).await?;
-        send_rows(&call, found, to_view, 0).await
+        send_rows(&call, found, |page| page.map(to_view), 0).await
     })
 }
 
-async fn send_rows<R: ListRow, T: Serialize>(
+async fn send_rows<R: ListRow, P: Serialize>(
     call: &Call,
     found: ListRows<R>,
-    to_view: impl Fn(R) -> T,
+    to_page: impl FnOnce(ListPage<R>) -> P,
     utc_offset: i32,
 ) -> Answer {
     let ListRows { rows, next, count, .. } = found;
     if !accepts_workbook(call) {
-        let page = ListPage {
-            items: rows.into_iter().map(to_view).collect(),
-            next: next.as_deref().map(encode_cursor),
-            count,
-        };
-        return call.to_response(reply::json(200, &page));
+        let page = ListPage { items: rows, next: next.as_deref().map(encode_cursor), count };
+        return call.to_response(reply::json(200, &to_page(page)));
     }
     send_workbook(call, rows, utc_offset).await
 }

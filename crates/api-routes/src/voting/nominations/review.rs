@@ -23,7 +23,7 @@ use yepiao_store::ids::{FileId, NominationId, PollId};
 use yepiao_store::voting::nomination::Nomination as Row;
 use zeroize::Zeroizing;
 
-use crate::list::{Column, ListPage, ListQuery, ListRow, Order, label_cell, send_list};
+use crate::list::{Column, ListPage, ListQuery, ListRow, Order, label_cell, send_list_as};
 use crate::voting::nominations::form::SubmittedForm;
 use crate::voting::nominations::{Nomination, NominationPath, nomination_reply};
 
@@ -235,6 +235,30 @@ struct NamesQuery {
     names: bool,
 }
 
+/// One page of nominations, with a pointer to the forms that are not nominations yet.
+// The fields of `ListPage` are repeated, because flattening it would turn the released schema into
+// an `allOf`.
+#[derive(Serialize, ToSchema)]
+struct NominationPage {
+    /// The items, in the requested order.
+    #[schema(inline)]
+    items: Vec<Nomination>,
+    /// The `cursor` for the next page; use it with the same filter and order. Missing on the last
+    /// page.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    next: Option<String>,
+    /// The total number of matching rows, if `count=true` was sent.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    count: Option<usize>,
+    /// How many forms that were sent without a code are waiting for their first review. They are
+    /// not among the `items`, and the filters do not apply to them.
+    unchecked_forms: i64,
+    /// The path at which those forms are listed.
+    unchecked_forms_path: String,
+}
+
 struct NominationRow {
     row: Row,
     /// The nominee's name, if the request asked for names.
@@ -301,6 +325,9 @@ pub(super) fn routes(router: &mut Router) {
 
 /// List a poll's nominations.
 ///
+/// A form that was sent without an SMS code appears here only after its first review. Until then,
+/// it is counted in `unchecked_forms` and listed by `GET …/nominations/forms`.
+///
 /// The list contains no personal data unless names are requested. Only the preparatory group and
 /// supervisors may get it.
 #[utoipa::path(
@@ -312,18 +339,33 @@ pub(super) fn routes(router: &mut Router) {
     responses((
         status = 200,
         description = "A page, oldest first",
-        body = inline(ListPage<Nomination>)
+        body = inline(NominationPage)
     ))
 )]
-fn list_nominations(
+async fn list_nominations(
     call: StaffCall,
     path: PathParams<PollPath>,
     options: QueryParams<NamesQuery>,
     query: QueryParams<ListQuery<NominationRow>>,
-) -> PendingAnswer {
+) -> Answer {
+    // The forms are counted first, so that one which is reviewed meanwhile cannot be missed.
+    let poll_id = path.poll.clone();
+    let forms = call.query_value(move |ctx, access| {
+        let poll = polls::load(ctx, access, &poll_id)?;
+        let forms_path =
+            format!("/api/v1/communities/{}/polls/{poll_id}/nominations/forms", access.community());
+        Ok((nominations::count_forms(ctx, &poll)?.waiting, forms_path))
+    });
+    let (unchecked_forms, unchecked_forms_path) = forms.await?;
+
     let to_view =
         |NominationRow { row, name, own_review }| Nomination { name, own_review, ..row.into() };
-    send_list(call, query.into_inner(), to_view, move |ctx, access, list| {
+    let to_page = |page: ListPage<NominationRow>| {
+        let ListPage { items, next, count } = page.map(to_view);
+        NominationPage { items, next, count, unchecked_forms, unchecked_forms_path }
+    };
+
+    send_list_as(call, query.into_inner(), to_page, move |ctx, access, list| {
         let selection = list.read(ctx, access, |ctx, access, [after], rows| {
             let items =
                 nominations::page(ctx, access, &path.poll, &after, rows)?.into_iter().map(|row| {
@@ -336,6 +378,7 @@ fn list_nominations(
         })?;
         Ok(selection.with_audit(Action::LookedAtNominees, |item| item.name.is_some()))
     })
+    .await
 }
 
 /// Get a nomination with its personal data.

@@ -128,6 +128,8 @@ pub(super) fn routes(router: &mut Router) {
 /// response does not reveal who is on the roll. The sender then shows the reference number and an
 /// identity document to two reviewers. The secret lets them read, change and withdraw the form like
 /// any other nomination.
+///
+/// Until its first review, staff find the form with `GET …/nominations/forms`.
 #[utoipa::path(
     post,
     path = "/api/v1/public/polls/{poll}/nominations/forms",

@@ -78,7 +78,7 @@ pub struct FormCounts {
     pub dismissed: i64,
 }
 
-pub(crate) fn count_forms(ctx: &mut Context<'_>, poll: &Poll) -> Result<FormCounts> {
+pub fn count_forms(ctx: &mut Context<'_>, poll: &Poll) -> Result<FormCounts> {
     Ok(FormCounts {
         waiting: nomination::count_forms(ctx.conn, &poll.row.id, NominationStatus::InReview)?,
         dismissed: nomination::count_forms(ctx.conn, &poll.row.id, NominationStatus::Rejected)?,

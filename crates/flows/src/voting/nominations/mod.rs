@@ -32,8 +32,8 @@ pub use entry::{
     PaperNomination, check_unchanged, record_id_check, record_nomination, record_paper_withdrawal,
     replace_photo,
 };
-pub use forms::{FormCounts, SentForm, submit_form};
-pub(crate) use forms::{count_forms, delete_form_photos};
+pub(crate) use forms::delete_form_photos;
+pub use forms::{FormCounts, SentForm, count_forms, submit_form};
 pub(crate) use namesakes::NomineeNames;
 pub use nominee::{
     accept_recommendation, find_by_secret, resend_code, self_nominate, send_code,
