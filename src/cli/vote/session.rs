@@ -130,24 +130,7 @@ pub(super) fn verify_identity(
             None,
         ) {
             Ok(sent) => {
-                let wait = sent.get("wait_seconds").and_then(Value::as_i64).unwrap_or(0);
-                print_error(&match (lang, wait) {
-                    (Language::Chinese, 0) => "验证码已发到名册上的手机。验证码：".to_owned(),
-                    (Language::English, 0) => {
-                        "a code was sent to your registered phone. Enter the code:".to_owned()
-                    }
-                    (Language::Chinese, _) => {
-                        format!(
-                            "这部手机刚收过别的验证码，您的 {wait} 秒后发到名册上的手机。验证码："
-                        )
-                    }
-                    (Language::English, _) => {
-                        format!(
-                            "your registered phone just received another code, so this one will \
-                             be sent in {wait} s. Enter the code:"
-                        )
-                    }
-                });
+                print_error(&build_code_prompt(&sent, lang));
 
                 let typed = ask::line(lang)?;
                 let body = json!({ "session": session.secret.as_str(), "level": "sms", "challenge": string_field(&sent, "challenge"),
@@ -187,6 +170,33 @@ pub(super) fn verify_identity(
     });
     let token = client.post("cast-sessions/confirm", &body, None)?;
     Ok(Zeroizing::new(string_field(&token, "access_token")))
+}
+
+/// Asks for the SMS code, and says when to expect it.
+fn build_code_prompt(sent: &Value, lang: Language) -> String {
+    if sent.get("sms_unavailable").is_some() {
+        let prompt = lang.pick(
+            "现在发不出短信。十分钟内恢复的话，验证码会补发；也可以加上 --witness 重新运行，请工作人员核对身份。验证码：",
+            "SMS is unavailable, so the code will only arrive if that is fixed within ten minutes. \
+             To have staff check your ID instead, start again with --witness. Enter the code:",
+        );
+        return prompt.to_owned();
+    }
+
+    let wait = sent.get("wait_seconds").and_then(Value::as_i64).unwrap_or(0);
+    match (lang, wait) {
+        (Language::Chinese, 0) => "验证码已发到名册上的手机。验证码：".to_owned(),
+        (Language::English, 0) => {
+            "a code was sent to your registered phone. Enter the code:".to_owned()
+        }
+        (Language::Chinese, _) => {
+            format!("这部手机刚收过别的验证码，您的 {wait} 秒后发到名册上的手机。验证码：")
+        }
+        (Language::English, _) => format!(
+            "your registered phone just received another code, so this one will be sent in \
+             {wait} s. Enter the code:"
+        ),
+    }
 }
 
 fn ask_digits(lang: Language) -> Result<Zeroizing<String>, CommandError> {

@@ -50,7 +50,8 @@ export const openBallot: typeof Public.openBallot = async (link, { language = 'z
 
     async sendCode() {
       const sent = await client.json<Schemas['CastCodeSent']>('/cast-sessions/code', { session });
-      return { phone: sent.phone, waitSeconds: sent.wait_seconds };
+      const { phone, wait_seconds: waitSeconds, sms_unavailable: smsUnavailable } = sent;
+      return { phone, waitSeconds, ...(smsUnavailable && { smsUnavailable }) };
     },
 
     async confirm(code, method = 'sms') {

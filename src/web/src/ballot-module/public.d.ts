@@ -26,8 +26,8 @@ export interface Ballot {
   /** For `witness`: four digits that the voter tells the teller who checks their ID. */
   readonly pairing: string;
 
-  /** For `sms`: sends a code to the phone on the roll, whose masked number is returned. */
-  sendCode(): Promise<{ readonly phone: string; readonly waitSeconds: number }>;
+  /** For `sms`: sends a code to the phone on the roll. Check `smsUnavailable` before you tell the voter to expect it. */
+  sendCode(): Promise<CodeRequest>;
   /** Confirms the voter with the SMS code or, for `digits`, the last four characters of their ID number. */
   confirm(code: string, method?: 'sms' | 'digits'): Promise<void>;
   /** For `official`: returns the URL at which the voter proves their identity. */
@@ -37,6 +37,18 @@ export interface Ballot {
    * voter is confirmed. Repeating the call with the same choices never casts a second ballot.
    */
   cast(choices: readonly Choice[]): Promise<Receipt>;
+}
+
+export interface CodeRequest {
+  /** The masked number. */
+  readonly phone: string;
+  /** How long the code is held back, because the phone has just received another one. */
+  readonly waitSeconds: number;
+  /**
+   * Present if nothing could be sent, so offer another of the ballot's `methods`. With `no_provider`, the service has no
+   * SMS. With `outage`, the code is still sent if the problem is fixed within ten minutes.
+   */
+  readonly smsUnavailable?: 'no_provider' | 'outage';
 }
 
 export interface Question {

@@ -10,9 +10,10 @@ use yepiao::election::log::receipt::Receipt;
 
 use crate::builders::ballots::short_code;
 use crate::builders::rolls::name;
+use crate::builders::sms::show_state;
 use crate::builders::{Voter, find_voter_by_room, last_four};
 use crate::prelude::*;
-use crate::support::gateway::GatewayKey;
+use crate::support::gateway::{Gateway, GatewayKey, Reply};
 use crate::support::wait::wait_for_some;
 
 /// Returns the messages sent with the given template.
@@ -203,6 +204,24 @@ fn the_command_line_refers_a_voter_without_a_phone_to_the_staff() {
     open.attest(&teller, voter, &pairing).ok(204);
     assert!(child.wait().unwrap().success());
     assert_eq!(open.checkpoint().size, 2);
+}
+
+#[test]
+fn the_command_line_says_when_no_code_can_be_sent() {
+    let gateway = Gateway::new();
+    let server = Server::spawn_with(None, &["--sms-url", &gateway.url]);
+    let open = Open::new(&server, 2);
+
+    gateway.answers([422; 30].map(Reply::Status));
+    for number in 0..8 {
+        let path = format!("/api/v1/public/communities/{}/claims/code", open.poll.community);
+        server.post(&path, &json!({ "phone": format!("1390000000{number}") })).ok(202);
+    }
+    wait_for("the outage", || show_state(&server)["voting_codes_out"] == true);
+
+    let (mut child, mut output) = start_vote(&server, find_voter_by_room(&open, "1-1-101"), &[]);
+    read_after(&mut output, "SMS is unavailable");
+    child.wait().unwrap();
 }
 
 #[test]
