@@ -77,15 +77,17 @@ fn a_rehearsal_copies_the_flats_but_not_the_real_owners(server: &Server) {
     let step = |step: &str, body: &Value| polls::step(chair, &poll, step, body);
 
     step("publish-roll", &json!({ "roll_version": copied["id"] })).ok(200);
-    let next = chair.get(&format!("{poll}/road")).ok(200)["next"].clone();
+    let timeline = chair.get(&format!("{poll}/road")).ok(200);
+    let next = &timeline["next"];
     assert_eq!(
         (&next["action"], &next["ready"], &next["blockers"]),
         (&json!("announce"), &json!(true), &json!([])),
         "{next}"
     );
 
-    let announced =
-        step("announce", &json!({ "opens": next["opens"], "closes": next["closes"] })).ok(200);
+    let dates = json!({ "opens": next["opens"], "closes": next["closes"] });
+    assert_eq!(timeline["proposed_voting"], dates);
+    let announced = step("announce", &dates).ok(200);
     assert_eq!(announced["state"], "announced");
     let reasons: Vec<&Value> =
         announced["overrides"].as_array().unwrap().iter().map(|one| &one["reason"]).collect();

@@ -216,6 +216,9 @@ fn voting_can_open_without_a_reason_once_a_delayed_notice_period_has_ended(serve
         [&server.get(&public).ok(200)["expected_start"], &community["polls"][0]["expected_start"]],
         ["2026-04-08"; 2]
     );
+    let plan = poll.chair.get(&format!("{}/road", poll.path)).ok(200)["plan"].take();
+    let voting = plan.as_array().unwrap().iter().find(|stage| stage["state"] == "open");
+    assert_eq!(voting.unwrap()["from"], "2026-04-08");
     assert!(
         poll.chair
             .post(&format!("{}/slips/sheet", poll.path), &json!({}))

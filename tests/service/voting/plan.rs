@@ -327,7 +327,84 @@ fn the_first_call_for_candidates_ends_with_the_roll_display_and_a_second_gets_a_
     assert!(deadline() > stage.now() + 7 * DAY);
 }
 
+/// Returns the day on which voting starts, after checking that the timeline agrees with itself.
+#[track_caller]
+fn read_agreed_start(stage: &Stage<'_>, query: &str) -> String {
+    const BEIJING: i64 = 8 * 3_600_000;
+
+    let timeline = stage.chair.get(&format!("{}/road{query}", stage.poll)).ok(200);
+    let opens = time(timeline["proposed_voting"]["opens"].as_str().unwrap());
+    let day = rfc3339(opens + BEIJING)[..10].to_owned();
+
+    assert_eq!(find_stage(&timeline, "open")["from"], day);
+    day
+}
+
+fn the_plan_and_the_proposed_dates_name_the_same_start(server: &Server) {
+    let mut stage = Stage::new(server, &[matter("换物业")]);
+    server.wait_until(12);
+    stage.wait_until(0);
+    read_agreed_start(&stage, "");
+
+    stage.publishes(ROLL);
+    post(&stage.chair, &freeze(&stage.chair, &stage.poll, "roll"), &BOARDS);
+    let while_on_display = read_agreed_start(&stage, "");
+    assert!(stage.next_step()["opens"].as_str().unwrap()[..10] <= *while_on_display);
+    assert!(read_agreed_start(&stage, "?announce_today=true") < while_on_display);
+
+    stage.wait_for("roll");
+    assert_eq!(read_agreed_start(&stage, ""), while_on_display);
+}
+
+fn the_plan_for_an_announcement_today_comes_true(server: &Server) {
+    let mut stage = Stage::new(server, &[matter("换物业")]);
+    stage.publishes(ROLL);
+
+    // Nobody has recorded that the roll was posted, which does not block the announcement.
+    stage.wait_until(stage.now() + 13 * DAY);
+    assert!(read_agreed_start(&stage, "?announce_today=true") < read_agreed_start(&stage, ""));
+    let before = stage.chair.get(&format!("{}/road?announce_today=true", stage.poll)).ok(200);
+
+    stage.step("announce", &before["proposed_voting"]).ok(200);
+    let after = read_timeline(&stage.chair, &stage.poll);
+    for state in ["announced", "open"] {
+        assert_eq!(find_stage(&before, state), find_stage(&after, state));
+    }
+}
+
+fn a_blocker_names_the_call_that_removes_it(server: &Server) {
+    let stage = Stage::new(server, &[matter("换物业")]);
+    let read_hint = || stage.next_step()["blockers"][0]["hint"]["en"].as_str().unwrap().to_owned();
+    assert!(read_hint().contains("`POST …/roll/import-rows`"));
+
+    stage.publishes(ROLL);
+    assert!(read_hint().contains("`POST …/announce`"));
+    let refused = stage.step("announce", &stage.voting_dates()).problem(409, "period_runs");
+    assert_eq!(refused["hint"], stage.next_step()["blockers"][0]["hint"]["zh"]);
+}
+
+/// Another test checks that the calls in all hints exist.
+#[test]
+fn every_code_that_can_block_a_step_has_a_call_that_removes_it() {
+    const BLOCKERS: &str = "no_roll gaps_unfilled roll_counts_otherwise extent_empty \
+        overlaps_undecided poll_too_large objections_unanswered period_runs calendar \
+        notice_not_posted nominee_in_doubt nominations_undecided no_candidates nothing_asked \
+        candidates_changed candidates_differ not_nominated no_election not_small too_few_offers \
+        package_unsound roll_not_frozen roll_differs other_rules too_early too_late no_opening \
+        opening_differs vote_window trustees_missing voters_not_frozen points_missing \
+        ruling_needed recount_running";
+
+    let server = Server::on_sqlite();
+    for code in BLOCKERS.split(' ') {
+        let page = server.get(&format!("/problems/{code}")).text;
+        assert!(page.contains("<code>POST …") || page.contains("<code>PUT …"), "{code}");
+    }
+}
+
 stories!(
+    the_plan_for_an_announcement_today_comes_true,
+    a_blocker_names_the_call_that_removes_it,
+    the_plan_and_the_proposed_dates_name_the_same_start,
     the_first_call_for_candidates_ends_with_the_roll_display_and_a_second_gets_a_full_period,
     the_chair_is_warned_about_too_few_trustees_and_draft_notices_are_prefilled,
     proposed_dates_allow_for_late_posting_and_the_earliest_dates_get_a_warning,

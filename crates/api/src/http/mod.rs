@@ -15,7 +15,7 @@ pub mod page;
 pub mod password_attempts;
 pub mod paths;
 pub mod problem;
-mod problem_hints;
+pub mod problem_hints;
 pub mod problem_types;
 pub mod query;
 pub mod range;

@@ -28,13 +28,14 @@ pub(super) fn build_hint(request: &HttpRequest, code: Code) -> Option<Text<Strin
 }
 
 /// Returns the hint for an error code, if it has one.
-pub(super) fn find_hint(code: &str) -> Option<Text> {
+pub fn find_hint(code: &str) -> Option<Text> {
     HINTS.iter().find(|(codes, _)| codes.contains(&code)).map(|(_, hint)| *hint)
 }
 
 /// Error codes and their hint. Put calls and fields in backticks, so that a test can look them up
 /// in the OpenAPI document. A call needs enough of its path to match only one operation, and a
-/// public call must start at `/public`.
+/// public call must start at `/public`. The timeline shows the same hints for its blockers, so a code
+/// that can block a step needs a call that removes it.
 #[rustfmt::skip]
 const HINTS: &[(&[&str], Text)] = &[
     // Staff.
@@ -144,7 +145,12 @@ const HINTS: &[(&[&str], Text)] = &[
         "Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, \
          `GET …/public/polls/{poll}/count` shows what the count is waiting for.",
     ]),
-    (&["too_early", "notice_too_early", "not_open_yet"], [
+    (&["too_early"], [
+        "投票按公告的时间自动开始和结束，不能提前。如果要改时间，先调用 `POST …/polls/{poll}/cancel`，再调用 `POST …/begin-again`。",
+        "Wait, because voting opens and closes automatically at the announced times. To choose \
+         other times, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`.",
+    ]),
+    (&["notice_too_early", "not_open_yet"], [
         "工作人员可以用 `GET …/polls/{poll}/road` 查看下一步及其条件。",
         "Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.",
     ]),
@@ -155,15 +161,16 @@ const HINTS: &[(&[&str], Text)] = &[
          paper-only poll with ballots in boxes can still be counted after `POST …/open`. Voting \
          cannot be extended once it has ended.",
     ]),
-    (&["period_runs"], [
-        "如果要缩短期限，在 `override_reasons` 中为每个期限填写理由。理由会公开。",
-        "To shorten the periods, give a reason for each in `override_reasons`. The reasons are \
-         published.",
+    (&["period_runs", "calendar"], [
+        "如果不等期满，调用 `POST …/open-nomination`、`POST …/announce`、`POST …/open` 或 `POST …/make-final` 时，在 `override_reasons` 中为每个期限填写理由。理由会公开。",
+        "To continue without waiting, give a reason for each period in the `override_reasons` of \
+         `POST …/open-nomination`, `POST …/announce`, `POST …/open` or `POST …/make-final`. The \
+         reasons are published.",
     ]),
     (&["vote_window"], [
-        "发布公告时调整 `opens` 和 `closes`，或在 `override_reasons.vote_window` 中填写公开的理由。",
-        "Announce different `opens` and `closes` times, or give a public reason in \
-         `override_reasons.vote_window`.",
+        "调整 `POST …/announce` 的 `opens` 和 `closes`，或在 `override_reasons.vote_window` 中填写公开的理由。开始晚了的，把理由提交到 `POST …/open`。",
+        "Send different `opens` and `closes` times to `POST …/announce`, or give a public reason \
+         in `override_reasons.vote_window`. After a late start, send the reason to `POST …/open`.",
     ]),
     (&["notice_not_posted"], [
         "依次调用 `POST …/notices`、`POST …/notices/{notice}/freeze`，再为每个地点调用 `POST …/notices/{notice}/postings`。也可以在 `override_reasons` 中填写公开的理由。",
@@ -186,6 +193,15 @@ const HINTS: &[(&[&str], Text)] = &[
     (&["extent_empty"], [
         "用 `PUT …/polls/{poll}` 修改 `extent`。",
         "Change the `extent` with `PUT …/polls/{poll}`.",
+    ]),
+    (&["package_unsound"], [
+        "用 `PUT …/polls/{poll}` 修改 `items`，或由候选人用 `PUT …/public/nominations/{number}` 修改报名表。",
+        "Change the `items` with `PUT …/polls/{poll}`, or have the candidate change their form \
+         with `PUT …/public/nominations/{number}`.",
+    ]),
+    (&["poll_too_large"], [
+        "用 `PUT …/polls/{poll}` 减少 `items`，或缩小 `extent`。",
+        "Remove some `items`, or narrow the `extent`, with `PUT …/polls/{poll}`.",
     ]),
     (&["other_rules"], [
         "调用 `POST …/go-back`，把 `to` 设为 `draft`。",
@@ -286,7 +302,7 @@ const HINTS: &[(&[&str], Text)] = &[
         "先调用 `POST …/polls/{poll}/opening`。",
         "Call `POST …/polls/{poll}/opening` first.",
     ]),
-    (&["opening_prepared"], [
+    (&["opening_prepared", "opening_differs"], [
         "如果要重新开始，先调用 `POST …/polls/{poll}/cancel`，再调用 `POST …/begin-again`。",
         "To start again, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`.",
     ]),

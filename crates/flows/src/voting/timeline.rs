@@ -4,6 +4,7 @@
 use yepiao_assembly::course::{
     Act, Action, Actor, CourseRefusal, Objections, Obstacle, Outlook, Phase,
 };
+use yepiao_assembly::plan::Voting;
 use yepiao_assembly::role::Role;
 use yepiao_election::outcome::least_participation;
 use yepiao_election::package::candidates_digest;
@@ -21,7 +22,9 @@ use crate::voting::casting::estimate::{self, Estimate};
 use crate::voting::casting::turnout::{self, Turnout};
 use crate::voting::counting::{self, Progress};
 use crate::voting::paper::offline;
-use crate::voting::polls::{Milestone, Poll, list_milestones, notice_posted_since};
+use crate::voting::polls::{
+    AnnouncementDay, CalendarPlan, Milestone, Poll, list_milestones, notice_posted_since,
+};
 use crate::voting::{nominations, opening, polls, rulings};
 use crate::{CommunityAccess, Context, Error, Permission, Refusal, Result, ResultExt as _};
 
@@ -83,13 +86,16 @@ pub struct Timeline {
     /// The work that remains before the next automatic step. `None` if the state has no such work
     /// or the caller is an auditor.
     pub progress: Option<PhaseProgress>,
+    pub plan: CalendarPlan,
 }
 
-/// Returns a poll's timeline and what blocks its next step.
+/// Returns a poll's timeline and what blocks its next step. `intended` matters only while that step
+/// is the announcement.
 pub fn load_timeline(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
+    intended: AnnouncementDay,
 ) -> Result<Timeline> {
     let has_doubts =
         poll.phase() < Phase::Announced && !nominations::list_doubts(ctx, poll)?.is_empty();
@@ -155,7 +161,26 @@ pub fn load_timeline(
     } else {
         None
     };
-    Ok(Timeline { milestones: list_milestones(ctx, poll)?, next, progress })
+    let plan = plan_after(ctx, poll, next.as_ref(), intended)?;
+    Ok(Timeline { milestones: list_milestones(ctx, poll)?, next, progress, plan })
+}
+
+/// Plans the calendar from the next step onwards.
+fn plan_after(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    next: Option<&UpcomingStep>,
+    intended: AnnouncementDay,
+) -> Result<CalendarPlan> {
+    let can_be_today = next.is_some_and(|next| next.action == StepAction::Announce);
+    let day = if can_be_today { intended } else { AnnouncementDay::AfterNotices };
+    let plan = polls::plan_calendar_with(ctx, poll, day)?;
+
+    // A rehearsal has no calendar, and votes as soon as it can.
+    let soonest = next
+        .and_then(|next| next.voting_window)
+        .map(|(opens, closes)| Voting { opens: opens.as_millis(), closes: closes.as_millis() });
+    Ok(CalendarPlan { voting: plan.voting.or(soonest), ..plan })
 }
 
 /// Lists the extension limits that can be chosen when preparing an announced poll's opening, in

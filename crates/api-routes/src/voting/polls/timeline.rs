@@ -1,18 +1,20 @@
 //! A poll's timeline, with its current state, next step, blockers and deadlines.
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_api::http::problem_hints::find_hint;
 use yepiao_api::http::{problem, reply};
 use yepiao_api::views::PeopleAndArea;
 use yepiao_api::views::estimate::TurnoutEstimate;
 use yepiao_api::views::plan::{PlanStage, StepWarning};
 use yepiao_api::views::polls::BilingualText;
 use yepiao_api::{
-    Access, PathParams, PendingAnswer, PollPath, Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
+    Access, PathParams, PendingAnswer, PollPath, QueryParams, Rfc3339, Router, StaffCall,
+    add_routes, to_rfc3339,
 };
 use yepiao_assembly::course::{LegalPeriod, Obstacle, Phase};
 use yepiao_flows::voting::casting::turnout::Turnout;
-use yepiao_flows::voting::polls::{CalendarPlan, Milestone, Poll};
+use yepiao_flows::voting::polls::{AnnouncementDay, CalendarPlan, Milestone, Poll};
 use yepiao_flows::voting::repeat::{self, Repeat};
 use yepiao_flows::voting::review::ReviewOptions;
 use yepiao_flows::voting::timeline::{PhaseProgress, Timeline, UpcomingStep};
@@ -20,6 +22,17 @@ use yepiao_flows::voting::{polls, review, timeline};
 use yepiao_flows::{Permission, Refusal};
 use yepiao_store::Timestamp;
 use yepiao_store::voting::poll_step::StepAction;
+
+/// The query parameter for planning an early announcement.
+#[derive(Debug, Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+struct TimelineQuery {
+    /// Whether `plan` and `proposed_voting` assume that the chair announces the meeting today,
+    /// instead of waiting until the current notice has been on display for its whole period. It
+    /// applies only if the next step is `announce`.
+    #[serde(default)]
+    announce_today: bool,
+}
 
 /// The timeline of a poll.
 #[derive(Serialize, ToSchema)]
@@ -42,10 +55,10 @@ struct PollTimeline {
     #[schema(nullable = false)]
     counting: Option<CountingProgress>,
     /// The schedule: actual dates for past states, proposed dates for future ones. Empty for
-    /// rehearsals and cancelled polls.
+    /// rehearsals and cancelled polls. Its `open` stage has the day on which voting is expected to
+    /// start. `proposed_voting` and `expected_start` always name the same day.
     plan: Vec<PlanStage>,
-    /// The voting dates that would be suggested if the meeting were announced today. Missing after
-    /// the announcement.
+    /// The voting dates to send to `announce`. They follow `plan`. Missing after the announcement.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     proposed_voting: Option<ProposedVoting>,
@@ -148,12 +161,12 @@ struct NextStep {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     earliest: Option<Rfc3339>,
-    /// The earliest start of voting if the meeting is announced at `earliest`. Unlike
-    /// `proposed_voting`, this does not allow an extra day for posting the notice.
+    /// The legal limit for the announcement's `opens`, if the meeting is announced at `earliest`.
+    /// It leaves no time to post the notice, so announce the dates in `proposed_voting` instead.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     opens: Option<Rfc3339>,
-    /// The earliest end of voting if the meeting is announced at `earliest`.
+    /// The legal limit for the announcement's `closes`, if voting starts at `opens`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     closes: Option<Rfc3339>,
@@ -170,6 +183,10 @@ struct Blocker {
     /// The error code that the step would return.
     code: &'static str,
     words: BilingualText,
+    /// The calls that remove the blocker, for programmers. The step's error has the same `hint`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    hint: Option<BilingualText>,
     /// The legal period that blocks the step. This is also its key in `override_reasons`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -191,7 +208,8 @@ impl Blocker {
         };
 
         let words = explanation.map_or(messages, |explanation| explanation.messages).into();
-        Self { code, words, period: None, until: None, can_be_set_aside: false }
+        let hint = find_hint(code).map(BilingualText::from);
+        Self { code, words, hint, period: None, until: None, can_be_set_aside: false }
     }
 
     fn new(poll: &Poll, Obstacle { refusal, until, can_be_set_aside }: Obstacle) -> Self {
@@ -235,19 +253,26 @@ pub(super) fn routes(router: &mut Router) {
     path = "/api/v1/communities/{community}/polls/{poll}/road",
     tag = "polls",
     operation_id = "road",
-    params(PollPath),
+    params(PollPath, TimelineQuery),
     responses((
         status = 200,
         description = "The poll's steps with their times",
         body = PollTimeline
     ))
 )]
-fn show_next_steps(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+fn show_next_steps(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    query: QueryParams<TimelineQuery>,
+) -> PendingAnswer {
     let service = call.shared_service();
+    let intended =
+        if query.announce_today { AnnouncementDay::Today } else { AnnouncementDay::AfterNotices };
+
     call.query(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
-        let Timeline { milestones, next, progress: phase_progress } =
-            timeline::load_timeline(ctx, access, &poll)?;
+        let Timeline { milestones, next, progress: phase_progress, plan } =
+            timeline::load_timeline(ctx, access, &poll, intended)?;
 
         let to_view = |milestone: Milestone| TimelineMilestone {
             state: milestone.phase,
@@ -295,7 +320,7 @@ fn show_next_steps(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer
         };
 
         let next = next.map(|next| NextStep::new(&poll, next));
-        let CalendarPlan { stages, voting: proposed } = polls::plan_calendar(ctx, &poll)?;
+        let CalendarPlan { stages, voting: proposed } = plan;
         let plan = stages.into_iter().map(PlanStage::from).collect();
         let proposed_voting = proposed.map(|period| ProposedVoting {
             opens: to_rfc3339(Timestamp::from_millis(period.opens)),

@@ -66,10 +66,12 @@ pub(crate) use origin::{find_in_lineage, record_origin};
 pub use paper_only::VotingMethod;
 pub(crate) use petition::link_petition;
 pub(crate) use place::{follow_place, move_drafts};
-pub use plan::{CalendarPlan, Milestone, find_nomination_end, list_milestones, plan_calendar};
+pub use plan::{
+    AnnouncementDay, CalendarPlan, Milestone, find_nomination_end, list_milestones, plan_calendar,
+};
 pub(crate) use plan::{
-    load_planning_defaults, local_day, plan_first_assembly, propose_nomination_dates,
-    propose_voting_year, read_history,
+    load_planning_defaults, local_day, plan_calendar_with, plan_first_assembly,
+    propose_nomination_dates, propose_voting_year, read_history,
 };
 pub use reasons::{WaiverReasons, explanation, refused_period};
 pub(crate) use reasons::{explain_latest_end, explained_error};

@@ -124,21 +124,54 @@ pub struct CalendarPlan {
     /// The planned stages. Empty if the poll has no calendar, if it has lapsed, or if its dates are
     /// outside the calendar's range.
     pub stages: Vec<Stage>,
-    /// The voting dates to propose if the poll is announced today. `None` after the announcement.
+    /// The voting dates of these stages. `None` after the announcement.
     pub voting: Option<Voting>,
 }
 
+/// When a plan expects the meeting to be announced.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum AnnouncementDay {
+    /// Once every earlier notice has been on display for its whole period.
+    AfterNotices,
+    /// Today, even if that cuts a notice's period short.
+    Today,
+}
+
 pub fn plan_calendar(ctx: &mut Context<'_>, poll: &Poll) -> Result<CalendarPlan> {
+    plan_calendar_with(ctx, poll, AnnouncementDay::AfterNotices)
+}
+
+pub(crate) fn plan_calendar_with(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    announcement: AnnouncementDay,
+) -> Result<CalendarPlan> {
     let has_lapsed = poll.has_lapsed(ctx.now);
-    let Some(history) = read_history(ctx, poll)?.filter(|_| !has_lapsed) else {
+    let Some(mut history) = read_history(ctx, poll)?.filter(|_| !has_lapsed) else {
         return Ok(CalendarPlan::default());
     };
 
     let planner = Planner::new(poll.rules.rules());
-    let voting =
-        planner.propose_voting(history.today, &history).ok().filter(|_| history.voting.is_none());
-
     let mut stages = planner.plan(&history).unwrap_or_default();
+    let find_announcement = |stages: &[Stage]| {
+        stages.iter().find(|stage| stage.phase == Phase::Announced).map(|stage| stage.from)
+    };
+
+    if announcement == AnnouncementDay::Today && find_announcement(&stages) > Some(history.today) {
+        history.reached.insert(Phase::Announced, history.today);
+        stages = planner.plan(&history).unwrap_or_default();
+    }
+
+    let voting = find_announcement(&stages)
+        .filter(|_| history.voting.is_none())
+        .and_then(|day| planner.propose_voting(day, &history).ok());
+
+    // A meeting notice that was posted late moves the start of voting.
+    let open = stages.iter_mut().find(|stage| stage.phase == Phase::Open);
+    if let Some((open, day)) = open.zip(poll.find_expected_start(ctx.now)) {
+        open.from = day;
+    }
+
     if poll.has_decided_nothing() {
         stages.retain(|stage| stage.phase != Phase::Filed);
     } else if !history.elects || poll.has_elected_nobody() {

@@ -3,6 +3,7 @@
 import { computed, ref } from 'vue';
 import { useRouter } from 'vue-router';
 import AppIcon from '../../base/parts/AppIcon.vue';
+import type { Schema } from '../../base/query.ts';
 import { t, type Bilingual } from '../../i18n/index.ts';
 import { describeModels } from '../items/models.ts';
 import { openDueNotices } from '../notices/open-due.ts';
@@ -11,7 +12,7 @@ import { labelled } from '../words.ts';
 import { tasksOf, usePlace } from '../work.ts';
 import { canCountLapsed } from './lapse.ts';
 import type { Progress } from './progress.ts';
-import { STEP_ICONS, STEP_NOTICES } from './steps.ts';
+import { proposeVotingFromToday, STEP_ICONS, STEP_NOTICES } from './steps.ts';
 import StepDialog from './StepDialog.vue';
 import { findStepWords, TEXTS } from './words.ts';
 
@@ -46,6 +47,18 @@ const reminder = computed(() => {
     : undefined;
 });
 
+/** The plan may expect the announcement on a later day, but the dialog makes it today. */
+const votingFromToday = ref<Schema<'ProposedVoting'>>();
+
+async function open(): Promise<void> {
+  if (next.value?.action === 'announce') {
+    // If this fails, the dialog offers the planned dates, which are valid too.
+    const { community, id: poll } = progress.poll;
+    votingFromToday.value = await proposeVotingFromToday(community, poll).catch(() => undefined);
+  }
+  isOpen.value = true;
+}
+
 function finish(): void {
   const action = next.value?.action ?? '';
   const message = action === 'announce' ? TEXTS.announced : labelled(TEXTS.done, name.value);
@@ -60,7 +73,7 @@ function finish(): void {
 </script>
 
 <template>
-  <button type="button" class="button" :class="{ main }" @click="isOpen = true">
+  <button type="button" class="button" :class="{ main }" @click="open">
     <AppIcon v-if="icon" :icon="icon" />{{ t(label ?? name) }}
   </button>
   <!-- Teleported so that the dialog does not inherit styles from the card or page header. -->
@@ -74,6 +87,7 @@ function finish(): void {
       :next="next"
       :words="words"
       :timeline="progress.timeline"
+      :voting="votingFromToday ?? progress.timeline.proposed_voting"
       :is-paper-only="progress.poll.paper_only === true"
       :has-election="progress.poll.items.some(({ type }) => type === 'committee')"
       :has-offers="progress.poll.items.some(({ type }) => type === 'choice')"

@@ -35,13 +35,15 @@ import { speaksAgainst } from './warnings.ts';
 import WarningsTick from './WarningsTick.vue';
 import { PERIODS, postBy, TEXTS, type StepWords } from './words.ts';
 
-const { community, poll, version, next, timeline, isPaperOnly } = defineProps<{
+const { community, poll, version, next, timeline, voting, isPaperOnly } = defineProps<{
   community: string;
   poll: string;
   version: string;
   next: Schema<'NextStep'>;
   words: StepWords | undefined;
   timeline: Schema<'PollRoad'>;
+  /** The dates that an announcement starts with. */
+  voting: Schema<'ProposedVoting'> | undefined;
   isPaperOnly: boolean;
   hasElection?: boolean;
   hasOffers?: boolean;
@@ -66,8 +68,8 @@ const hasOpenObjections = computed(
 );
 const reason = ref('');
 
-const opens = ref(timeline.proposed_voting?.opens ?? next.opens ?? '');
-const closes = ref(timeline.proposed_voting?.closes ?? next.closes ?? '');
+const opens = ref(voting?.opens ?? '');
+const closes = ref(voting?.closes ?? '');
 const proposed = { opens: opens.value, closes: closes.value };
 const isEndChosen = ref(false);
 // Move the end date along with the start until the user edits it, so that voting is not shortened by accident.

@@ -118,3 +118,13 @@ export async function previewStep({
   const params = { path: { community, poll }, header: { 'If-Match': version } };
   return read(api.POST('/api/v1/communities/{community}/polls/{poll}/preview', { params, body }));
 }
+
+/** Returns the voting dates to propose if the meeting is announced today. */
+export async function proposeVotingFromToday(
+  community: string,
+  poll: string,
+): Promise<Schema<'ProposedVoting'> | undefined> {
+  const params = { path: { community, poll }, query: { announce_today: true } };
+  const timeline = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/road', { params }));
+  return timeline.proposed_voting;
+}
