@@ -54,6 +54,7 @@ const WITNESS: ErrorCodes = &[
 ];
 const RECORD: ErrorCodes =
     &["record_not_public", "erased", "owner_pass_ended", "owner_code_needed", "former_owner"];
+const RULING: ErrorCodes = &["ruling_not_possible", "ruling_conflict", "own_doubt", "not_serving"];
 const TRUSTEE: ErrorCodes = &["trustee_link_worthless", "wrong_state", "message_given"];
 
 /// Each operation's ID, shared errors and specific errors. This includes the steps that the
@@ -74,6 +75,11 @@ const OPERATIONS: &[(&str, &[ErrorCodes], ErrorCodes)] = &[
         "token_expired", "token_read_only",
         "authenticator_code_required", "authenticator_code_wrong",
     ]),
+    ("me_create_token", &[CHECK_CODE], &[
+        "sign_in_failed", "locked", "too_many_tokens", "sign_in_code_required",
+        "authenticator_code_required", "authenticator_code_wrong",
+    ]),
+    ("me_revoke_token", &[], &[]),
     ("communities_found", &[], &[]),
     ("communities_list", &[], &[]),
     ("staff_invite_somebody", &[], &[
@@ -103,10 +109,14 @@ const OPERATIONS: &[(&str, &[ErrorCodes], ErrorCodes)] = &[
     ("claims_list", &[], &[]),
     ("claims_look", &[], &[]),
     ("claims_confirm", &[], &["claim_decided", "roll_contradicts", "title_document_missing"]),
+    ("units_list", &[], &[]),
+    ("units_correct", &[], &["stale", "roll_contradicts"]),
+    ("public_roll_corrections", &[], &["roll_taken_down"]),
 
     // Call the election.
     ("polls_begin", &[], &["own_recall"]),
     ("polls_show", &[], &[]),
+    ("polls_road", &[], &[]),
     ("polls_name_team", &[], &[
         "wrong_state", "opening_prepared", "trustees_began", "team_member_twice", "name_twice",
         "conflict_of_interest", "candidate_serves",
@@ -129,6 +139,8 @@ const OPERATIONS: &[(&str, &[ErrorCodes], ErrorCodes)] = &[
     ("nominations_submit_form", &[], &[
         "nomination_closed", "nothing_to_elect", "only_the_tied", "forms_full",
     ]),
+    ("nominations_list", &[], &[]),
+    ("nominations_list_forms", &[], &[]),
     ("nominations_look", &[], &["nomination_withdrawn"]),
     ("nominations_review", &[], &[
         "nomination_closed", "nomination_withdrawn", "no_consent", "not_identified", "not_in_group",
@@ -142,6 +154,7 @@ const OPERATIONS: &[(&str, &[ErrorCodes], ErrorCodes)] = &[
         "draw_missing", "order_in_doubt", "order_wrong", "package_unsound", "sitting_member",
         "candidate_in_group", "nominee_in_doubt",
     ]),
+    ("public_published", &[], &["candidates_taken_down"]),
 
     // Prepare the voting.
     ("polls_announce", &[STEP, PERIOD, ROLL], &[
@@ -193,6 +206,8 @@ const OPERATIONS: &[(&str, &[ErrorCodes], ErrorCodes)] = &[
         "ballot_false", "ballot_of_another", "cast_in_flight", "not_recognised", "voted_already",
         "voted_on_paper", "voting_ended", "voting_elsewhere", "restored",
     ]),
+    ("voting_public", &[OPEN_POLL], &[]),
+    ("voting_by_stair", &[], &["not_open_yet", "poll_cancelled"]),
     ("log_checkpoint", &[OPEN_POLL], &[]),
     ("log_inclusion", &[OPEN_POLL], &["not_in_log"]),
 
@@ -205,6 +220,14 @@ const OPERATIONS: &[(&str, &[ErrorCodes], ErrorCodes)] = &[
     ("counting_certificate", &[], &["not_counted"]),
     ("counting_keys", &[], &[]),
     ("counting_record", &[RECORD], &["record_not_ready", "poll_cancelled", "restored"]),
+
+    // Correct the result.
+    ("rulings_show_rulings", &[], &[]),
+    ("rulings_propose_ruling", &[RULING], &[]),
+    ("rulings_upload_order", &[UPLOAD, STORAGE], &["ruling_not_possible", "not_own_proposal"]),
+    ("rulings_confirm_ruling", &[RULING], &[
+        "supervisor_must_rule", "order_scan_missing", "same_person", "accounts_linked",
+    ]),
 ];
 
 pub(super) fn includes(operation_id: &str) -> bool {
