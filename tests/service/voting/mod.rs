@@ -34,6 +34,7 @@ mod places;
 mod plan;
 mod polls;
 mod preparation;
+mod printed_notices;
 mod publication;
 mod registrations;
 mod rulings;

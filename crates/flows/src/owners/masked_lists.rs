@@ -68,7 +68,7 @@ const fn address_parts(address: &UnitAddress) -> [&String; 3] {
 
 impl MaskedList {
     /// Builds the list. The roll's voters must be sorted by number.
-    fn new(roll: &MaskedRoll) -> Self {
+    pub(crate) fn new(roll: &MaskedRoll) -> Self {
         let units = || {
             roll.voters.iter().flat_map(|voter| voter.units.iter().map(|unit| (voter.number, unit)))
         };
@@ -178,6 +178,11 @@ impl MaskedList {
                 .collect();
         };
         self.find(&unit, after, limit)
+    }
+
+    /// Unpacks every voter, which is slow for a large list.
+    pub fn to_voters(&self) -> Vec<MaskedVoter> {
+        self.page(None, 0, usize::MAX)
     }
 
     /// Like `page`, but `unit` must be spelled exactly as in the list.

@@ -5,6 +5,7 @@
 
 use maud::{Markup, html};
 use yepiao_assembly::notice::Part;
+use yepiao_election::roll::MaskedVoter;
 use yepiao_flows::voting::notices::{Annex, Board, Boards, ResultFigures};
 use yepiao_flows::voting::polls::Poll;
 
@@ -26,12 +27,13 @@ pub(super) struct BoardCopies<'c> {
 impl BoardCopies<'_> {
     /// The pages are not numbered, because a board with pages 17 and 18 would look incomplete.
     pub(super) fn to_document(&self, annex_pages: &Markup) -> Document {
+        let voters = self.unpack_voters();
         let body = html! {
             (self.notice.render_with_note(None))
             (annex_pages)
             @for board in &self.boards.others {
                 (self.render_summary(board))
-                @if let Some(building) = &board.building { (self.render_own_rows(building)) }
+                @if let Some(building) = &board.building { (self.render_own_rows(&voters, building)) }
             }
         };
 
@@ -79,13 +81,22 @@ impl BoardCopies<'_> {
         poster.render()
     }
 
-    fn render_own_rows(&self, building: &str) -> Markup {
+    /// Unpacks the notice's list of voters once for all buildings. No notice has two such lists.
+    fn unpack_voters(&self) -> Vec<MaskedVoter> {
+        let voters = self.annexes.iter().find_map(|annex| match annex {
+            Annex::Roll(list, _) | Annex::Participants(list) => Some(list.to_voters()),
+            _ => None,
+        });
+        voters.unwrap_or_default()
+    }
+
+    fn render_own_rows(&self, voters: &[MaskedVoter], building: &str) -> Markup {
         let frame = self.annex_frame;
         let render = |annex: &Annex| match annex {
-            Annex::Roll(voters, digest) => {
+            Annex::Roll(_, digest) => {
                 annexes::render_roll_of(frame, voters, *digest, &self.poll.scope, building)
             }
-            Annex::Participants(voters) => annexes::render_participants_in(frame, voters, building),
+            Annex::Participants(_) => annexes::render_participants_in(frame, voters, building),
             Annex::Shares(table) => shares::render_shares_in(frame, table, building),
             Annex::Drafts(_)
             | Annex::Items(_)

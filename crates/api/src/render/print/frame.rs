@@ -27,7 +27,7 @@ const LARGE_FONT_MAX_ISSUER_LEN: usize = 17;
 
 /// The top of the frame. Ballots and slips have only this part of it, because they are cut and
 /// folded.
-#[derive(Clone, Default, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct Letterhead {
     /// The issuing body, including the "entered on behalf" note (代录) if there is one.
     pub(super) issuer: String,
@@ -60,7 +60,7 @@ impl Letterhead {
 }
 
 /// The style of the issuer's signature block.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Closing {
     /// Name and date, with a place for the seal.
     Seal,
@@ -73,7 +73,7 @@ pub(super) enum Closing {
 }
 
 /// Everything printed around a sheet's content.
-#[derive(Clone)]
+#[derive(Debug, Clone)]
 pub struct Frame {
     pub letterhead: Letterhead,
     /// The line below the title, such as the poll's name. May be empty.

@@ -11,6 +11,7 @@
 //! | [`offers`] | the offers of a choice, side by side |
 //! | [`poster`] | the result on one page |
 //! | [`notice_data`] | loads the data for a notice, its attachments and the poster |
+//! | [`table_cache`] | keeps the pages of a public notice's tables |
 //! | [`board_copies`] | a notice's copies for all its boards |
 //! | [`board`] | an entry of the community's board, and the stairwell poster |
 //! | [`slips`] | voting slips (投票通知单) |
@@ -49,6 +50,7 @@ pub mod shares;
 pub mod slips;
 #[cfg(test)]
 mod snapshot;
+mod table_cache;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -152,7 +154,7 @@ fn render_qr(text: &str) -> Option<Markup> {
 }
 
 /// A QR code with a caption.
-#[derive(Clone)]
+#[derive(Debug, Clone)]
 pub struct QrLink {
     /// The URL in the QR code.
     pub link: String,

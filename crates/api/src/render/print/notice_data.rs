@@ -18,6 +18,7 @@ use crate::render::print::frame::Frame;
 use crate::render::print::notice::{NoticePage, part_text};
 use crate::render::print::offers::render_comparisons;
 use crate::render::print::poster::Poster;
+use crate::render::print::table_cache::TableCache;
 use crate::render::print::{Document, QrLink, annex_list, ballots, heading, shares};
 use crate::state::service::Service;
 
@@ -171,13 +172,20 @@ fn render_annexes(
         ));
     }
 
+    let tables = TableCache { service, reader, frame };
     for annex in listed {
         pages.push(match annex {
-            Annex::Roll(voters, digest) => {
-                annexes::render_roll(frame, voters, *digest, &poll.scope)
+            Annex::Roll(list, digest) => {
+                tables.render(list, &(*digest, &poll.scope), |frame, list, (digest, scope)| {
+                    annexes::render_roll(frame, &list.to_voters(), *digest, scope)
+                })
             }
-            Annex::Participants(voters) => annexes::render_participants(frame, voters),
-            Annex::Shares(table) => shares::render_shares(frame, table),
+            Annex::Participants(list) => tables.render(list, &(), |frame, list, ()| {
+                annexes::render_participants(frame, &list.to_voters())
+            }),
+            Annex::Shares(table) => {
+                tables.render(table, &(), |frame, table, ()| shares::render_shares(frame, table))
+            }
             Annex::Drafts(texts) => annexes::render_texts(frame, "草案全文", texts),
             Annex::Items(texts) => {
                 html! {

@@ -8,9 +8,9 @@ use yepiao_crypto::hash::Digest;
 use yepiao_election::language::Language;
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::AgendaItem;
-use yepiao_election::roll::MaskedVoter;
 use yepiao_election::strike::Strike;
 
+use crate::owners::masked_lists::MaskedList;
 use crate::owners::rolls;
 use crate::voting::filing::figures::{self, CertifiedTotals};
 use crate::voting::notices::Notice;
@@ -34,7 +34,7 @@ pub enum Audience {
 
 /// A document that a notice refers to.
 pub enum Annex {
-    Roll(Vec<MaskedVoter>, Digest),
+    Roll(Arc<MaskedList>, Digest),
     /// The current drafts of the owners' rules, with their titles.
     Drafts(Vec<(String, String)>),
     /// The texts of all items, with their titles.
@@ -49,7 +49,7 @@ pub enum Annex {
     Shares(Arc<ShareTable>),
     Result(Box<ResultFigures>),
     /// The voters who took part.
-    Participants(Vec<MaskedVoter>),
+    Participants(Arc<MaskedList>),
 }
 
 /// A poll's result, including the ties that were later decided by a random draw.
@@ -144,7 +144,7 @@ pub fn list_annexes(
                 return Ok(Vec::new());
             };
             read_roll(ctx, poll, reader)?
-                .map(|voters| Annex::Roll(voters, digest))
+                .map(|list| Annex::Roll(list, digest))
                 .into_iter()
                 .collect()
         }
@@ -184,13 +184,15 @@ fn read_roll(
     ctx: &mut Context<'_>,
     poll: &Poll,
     reader: Audience,
-) -> Result<Option<Vec<MaskedVoter>>> {
+) -> Result<Option<Arc<MaskedList>>> {
     let result = match (reader, &poll.row.roll_version_id) {
-        (Audience::Public, _) => polls::load_original_roll(ctx, &poll.row.id)
-            .map(|(_, _, roll)| roll.list.page(None, 0, usize::MAX)),
+        (Audience::Public, _) => {
+            polls::load_original_roll(ctx, &poll.row.id).map(|(_, _, roll)| roll.list)
+        }
         (Audience::Staff, Some(version)) => {
             rolls::open_part(ctx, &poll.row.community_id, version, &poll.scope)
-                .map(|stored| rolls::unknown::label_voters(&stored.roll, stored.masked).voters)
+                .map(|stored| rolls::unknown::label_voters(&stored.roll, stored.masked))
+                .map(|roll| Arc::new(MaskedList::new(&roll)))
         }
         (Audience::Staff, None) | (Audience::Office, _) => return Ok(None),
     };

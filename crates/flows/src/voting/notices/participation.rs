@@ -3,10 +3,12 @@
 //! Owners normally get an SMS when a ballot is cast in their name, and can read the list online.
 //! Where either is missing, the list on the board is how they discover a stolen vote.
 
+use std::sync::Arc;
+
 use yepiao_assembly::message::kind::Kind as MessageKind;
 use yepiao_assembly::notice::{Kind, Notice, Part};
-use yepiao_election::roll::MaskedVoter;
 
+use crate::owners::masked_lists::MaskedList;
 use crate::owners::messages::Topic;
 use crate::voting::casting::participants;
 use crate::voting::polls::Poll;
@@ -30,9 +32,9 @@ pub(super) fn add_to_notice(text: &mut Notice) {
 }
 
 /// Returns the voters who took part, for as long as the list is public.
-pub(super) fn read(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Vec<MaskedVoter>>> {
+pub(super) fn read(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Arc<MaskedList>>> {
     match participants::load_participation_list(ctx, &poll.row.id) {
         Err(Error::Refused(_)) => Ok(None),
-        result => Ok(Some(result?.list.page(None, 0, usize::MAX))),
+        result => Ok(Some(result?.list)),
     }
 }

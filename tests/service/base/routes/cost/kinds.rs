@@ -123,8 +123,8 @@ pub(super) const READS_EVERYTHING: &[Reading] = &[
         measured: "lists_show_table lists_download_table lists_export_list_table lists_print_list_sheet slips_print_lists
             slips_print_register polls_print_shares polls_export_shares filing_print_sheet filing_download_bundle notices_sheet",
         once: "",
-        // Needs a paper ballot count.
-        without_data: "papers_print_sheet",
+        // These need a paper ballot count, and a roll that is still on display.
+        without_data: "papers_print_sheet public_notice_print",
     },
     // Reads one response while a list is open, and the final hashes once it has closed. Needs a
     // receipt.
@@ -189,7 +189,7 @@ pub(super) const CONSTANT: &[(&str, &str)] = &[
          lists_delete_list lists_answer_comment objections_answer_one objections_answer_many objections_look
          notices_show notices_change notices_discard notices_postings notices_post notices_read_taken_down_text
          notices_read_text_to_put_back notices_drop_place notices_restore_place
-         public_notice public_notice_frozen public_notice_print public_notice_text
+         public_notice public_notice_frozen public_notice_text
          petitions_request_initiator_code petitions_create_initiator_pass petitions_abandon_petition
          petitions_resume_initiator petitions_forget_initiator
          counting_show_time_stamps counting_download_opening_stamp counting_download_certificate_stamp",
