@@ -6231,17 +6231,17 @@ paths:
             - [`nothing_asked`](/problems/nothing_asked): There is nothing to vote on yet. Add a question first. Change the `items` with `PUT …/polls/{poll}`.
             - [`not_small`](/problems/not_small): The rules require a larger committee for this many households. Add more seats. Change the `items` with `PUT …/polls/{poll}`.
             - [`too_few_offers`](/problems/too_few_offers): This question needs at least two options. Add another, or make it a yes-or-no question. Change the `items` with `PUT …/polls/{poll}`.
-            - [`package_unsound`](/problems/package_unsound): Some text in the questions or candidate details cannot be printed on a ballot. Check it, then announce the meeting again
+            - [`package_unsound`](/problems/package_unsound): Some text in the questions or candidate details cannot be printed on a ballot. Check it, then announce the meeting again. Change the `items` with `PUT …/polls/{poll}`, or have the candidate change their form with `PUT …/public/nominations/{number}`.
             - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Candidates” first. Look for `doubt` in `POST …/nominations/{nomination}/look`, then call `POST …/nominations/{nomination}/match` or `POST …/nominations/{nomination}/remove`.
             - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
             - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
             - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted. Call `POST …/notices`, `POST …/notices/{notice}/freeze` and, for each place, `POST …/notices/{notice}/postings`. Alternatively, give a public reason in `override_reasons`.
-            - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To shorten the periods, give a reason for each in `override_reasons`. The reasons are published.
-            - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue.
+            - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To continue without waiting, give a reason for each period in the `override_reasons` of `POST …/open-nomination`, `POST …/announce`, `POST …/open` or `POST …/make-final`. The reasons are published.
+            - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue. To continue without waiting, give a reason for each period in the `override_reasons` of `POST …/open-nomination`, `POST …/announce`, `POST …/open` or `POST …/make-final`. The reasons are published.
             - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): The roll and this poll's rules count parking spaces differently. Import the roll again using those rules. Import the roll again, and set `parking_as_area` in `POST …/imports/{import}/take` to match the rules.
             - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first. List them with `GET …/versions/{version}/overlaps`, and send a `reason` for each to `POST …/overlaps/{pair}`.
             - [`extent_empty`](/problems/extent_empty): A building or stairwell chosen for this poll is no longer on the roll. Edit the questions and choose again who can vote. Change the `extent` with `PUT …/polls/{poll}`.
-            - [`poll_too_large`](/problems/poll_too_large): There are too many voters. The limit is 50,000, or lower if there are many questions. Remove some questions, or split this into several votes
+            - [`poll_too_large`](/problems/poll_too_large): There are too many voters. The limit is 50,000, or lower if there are many questions. Remove some questions, or split this into several votes. Remove some `items`, or narrow the `extent`, with `PUT …/polls/{poll}`.
             - [`gaps_unfilled`](/problems/gaps_unfilled): The questions still have blanks in brackets. Fill them in under “Change the questions”. Change the `items` with `PUT …/polls/{poll}`.
           headers:
             Yepiao-Request:
@@ -6262,7 +6262,7 @@ paths:
           description: |-
             - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
             - [`ends_before_beginning`](/problems/ends_before_beginning), for example: Voting must end after it begins.
-            - [`vote_window`](/problems/vote_window), for example: Voting must last 5 to 60 days, unless you publish a reason. Announce different `opens` and `closes` times, or give a public reason in `override_reasons.vote_window`.
+            - [`vote_window`](/problems/vote_window), for example: Voting must last 5 to 60 days, unless you publish a reason. Send different `opens` and `closes` times to `POST …/announce`, or give a public reason in `override_reasons.vote_window`. After a late start, send the reason to `POST …/open`.
             - [`reason_missing`](/problems/reason_missing), for example: A reason is needed.
             - [`reason_text`](/problems/reason_text), for example: The reason is empty.
           headers:
@@ -8677,6 +8677,9 @@ paths:
       - nominations
       summary: List a poll's nominations.
       description: |-
+        A form that was sent without an SMS code appears here only after its first review. Until then,
+        it is counted in `unchecked_forms` and listed by `GET …/nominations/forms`.
+
         The list contains no personal data unless names are requested. Only the preparatory group and
         supervisors may get it.
 
@@ -8751,9 +8754,11 @@ paths:
             application/json:
               schema:
                 type: object
-                description: One page of a list for staff.
+                description: One page of nominations, with a pointer to the forms that are not nominations yet.
                 required:
                 - items
+                - unchecked_forms
+                - unchecked_forms_path
                 properties:
                   count:
                     type: integer
@@ -8819,6 +8824,34 @@ paths:
                     description: |-
                       The `cursor` for the next page; use it with the same filter and order. Missing on the last
                       page.
+                  unchecked_forms:
+                    type: integer
+                    format: int64
+                    description: |-
+                      How many forms that were sent without a code are waiting for their first review. They are
+                      not among the `items`, and the filters do not apply to them.
+                  unchecked_forms_path:
+                    type: string
+                    description: The path at which those forms are listed.
+              example:
+                items:
+                - created_at: "2026-06-11T01:00:33Z"
+                  id: 019eb431-f368-7bdb-9e02-d03f7f500db8
+                  number: RMWM0D0Z
+                  origin: self_nominated
+                  own_review: not_given
+                  standing: accepted
+                  version: 3
+                - created_at: "2026-06-11T01:00:33.711Z"
+                  id: 019eb431-f62f-708c-a8a9-ecba6c75881e
+                  number: 2NB4AQMJ
+                  origin: self_nominated
+                  own_review: not_given
+                  standing: accepted
+                  version: 3
+                next: WyIwMTllYjQzMS1mNjJmLTcwOGMtYThhOS1lY2JhNmM3NTg4MWUiXQ
+                unchecked_forms: 0
+                unchecked_forms_path: /api/v1/communities/019e80b2-5447-7577-a3ef-9217f13ed9e0/polls/1Abzv9RHvGkYZNyw5hXDhj/nominations/forms
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
               schema:
                 type: string
@@ -9021,6 +9054,21 @@ paths:
                     description: |-
                       The `cursor` for the next page; use it with the same filter and order. Missing on the last
                       page.
+              example:
+                items:
+                - address:
+                    building: "1"
+                    room: "101"
+                    stair: "1"
+                  nomination:
+                    created_at: "2026-07-16T01:00:52.527Z"
+                    id: 019f6870-d3af-7270-8077-a377cd45c294
+                    name: 丁文华
+                    number: DCZE5QH3
+                    origin: self_nominated
+                    standing: in_review
+                    version: 1
+                  state: ready
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
               schema:
                 type: string
@@ -11756,11 +11804,11 @@ paths:
           description: |-
             - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
             - [`no_opening`](/problems/no_opening), for example: The preparations are not locked yet. Finish the remaining steps under “Prepare for voting”. Call `POST …/polls/{poll}/opening` first.
-            - [`too_early`](/problems/too_early), for example: It is too early for this step. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+            - [`too_early`](/problems/too_early), for example: It is too early for this step. Wait, because voting opens and closes automatically at the announced times. To choose other times, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`.
             - [`too_late`](/problems/too_late), for example: It is too late for this step. To announce, choose `opens` and `closes` times in the future. If the poll missed its voting window, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`. A paper-only poll with ballots in boxes can still be counted after `POST …/open`. Voting cannot be extended once it has ended.
             - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted. Call `POST …/notices`, `POST …/notices/{notice}/freeze` and, for each place, `POST …/notices/{notice}/postings`. Alternatively, give a public reason in `override_reasons`.
-            - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To shorten the periods, give a reason for each in `override_reasons`. The reasons are published.
-            - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue.
+            - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To continue without waiting, give a reason for each period in the `override_reasons` of `POST …/open-nomination`, `POST …/announce`, `POST …/open` or `POST …/make-final`. The reasons are published.
+            - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue. To continue without waiting, give a reason for each period in the `override_reasons` of `POST …/open-nomination`, `POST …/announce`, `POST …/open` or `POST …/make-final`. The reasons are published.
           headers:
             Yepiao-Request:
               schema:
@@ -11779,7 +11827,7 @@ paths:
         "422":
           description: |-
             - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-            - [`vote_window`](/problems/vote_window), for example: Voting must last 5 to 60 days, unless you publish a reason. Announce different `opens` and `closes` times, or give a public reason in `override_reasons.vote_window`.
+            - [`vote_window`](/problems/vote_window), for example: Voting must last 5 to 60 days, unless you publish a reason. Send different `opens` and `closes` times to `POST …/announce`, or give a public reason in `override_reasons.vote_window`. After a late start, send the reason to `POST …/open`.
             - [`reason_missing`](/problems/reason_missing), for example: A reason is needed.
             - [`reason_text`](/problems/reason_text), for example: The reason is empty.
           headers:
@@ -11926,8 +11974,8 @@ paths:
             - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
             - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
             - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted. Call `POST …/notices`, `POST …/notices/{notice}/freeze` and, for each place, `POST …/notices/{notice}/postings`. Alternatively, give a public reason in `override_reasons`.
-            - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To shorten the periods, give a reason for each in `override_reasons`. The reasons are published.
-            - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue.
+            - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To continue without waiting, give a reason for each period in the `override_reasons` of `POST …/open-nomination`, `POST …/announce`, `POST …/open` or `POST …/make-final`. The reasons are published.
+            - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue. To continue without waiting, give a reason for each period in the `override_reasons` of `POST …/open-nomination`, `POST …/announce`, `POST …/open` or `POST …/make-final`. The reasons are published.
           headers:
             Yepiao-Request:
               schema:
@@ -14354,7 +14402,7 @@ paths:
             - [`same_as_published`](/problems/same_as_published), for example: Nothing has changed since this was published.
             - [`draw_missing`](/problems/draw_missing): Lots have not been drawn for the current candidates. Announce a draw and enter its random number first. Call `POST …/candidates/lots`, then `POST …/candidates/lots/seed`.
             - [`order_in_doubt`](/problems/order_in_doubt): Some names cannot be sorted by stroke count. Set the order yourself and give a reason, or draw lots. List all nomination numbers in `order`, and give a `reason`.
-            - [`package_unsound`](/problems/package_unsound): Some text in the questions or candidate details cannot be printed on a ballot. Check it, then announce the meeting again
+            - [`package_unsound`](/problems/package_unsound): Some text in the questions or candidate details cannot be printed on a ballot. Check it, then announce the meeting again. Change the `items` with `PUT …/polls/{poll}`, or have the candidate change their form with `PUT …/public/nominations/{number}`.
             - [`sitting_member`](/problems/sitting_member): A sitting member cannot stand in a by-election. Reject the nomination and give the reason. If this is a different person with the same name, first enter the sitting member's flat under “Committee”
             - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who wants to stand for election must give up that role first. Remove the role with `DELETE …/{community}/staff/{account}/roles/{role}`.
             - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Candidates” first. Look for `doubt` in `POST …/nominations/{nomination}/look`, then call `POST …/nominations/{nomination}/match` or `POST …/nominations/{nomination}/remove`.
@@ -14837,7 +14885,7 @@ paths:
             - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): The roll and this poll's rules count parking spaces differently. Import the roll again using those rules. Import the roll again, and set `parking_as_area` in `POST …/imports/{import}/take` to match the rules.
             - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first. List them with `GET …/versions/{version}/overlaps`, and send a `reason` for each to `POST …/overlaps/{pair}`.
             - [`extent_empty`](/problems/extent_empty): A building or stairwell chosen for this poll is no longer on the roll. Edit the questions and choose again who can vote. Change the `extent` with `PUT …/polls/{poll}`.
-            - [`poll_too_large`](/problems/poll_too_large): There are too many voters. The limit is 50,000, or lower if there are many questions. Remove some questions, or split this into several votes
+            - [`poll_too_large`](/problems/poll_too_large): There are too many voters. The limit is 50,000, or lower if there are many questions. Remove some questions, or split this into several votes. Remove some `items`, or narrow the `extent`, with `PUT …/polls/{poll}`.
             - [`gaps_unfilled`](/problems/gaps_unfilled): The questions still have blanks in brackets. Fill them in under “Change the questions”. Change the `items` with `PUT …/polls/{poll}`.
           headers:
             Yepiao-Request:
@@ -15051,6 +15099,15 @@ paths:
         required: true
         schema:
           type: string
+      - name: announce_today
+        in: query
+        description: |-
+          Whether `plan` and `proposed_voting` assume that the chair announces the meeting today,
+          instead of waiting until the current notice has been on display for its whole period. It
+          applies only if the next step is `announce`.
+        required: false
+        schema:
+          type: boolean
       responses:
         "200":
           description: The poll's steps with their times
@@ -15058,12 +15115,112 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/PollRoad"
+              example:
+                next:
+                  action: publish_roll
+                  blockers: []
+                  earliest: "2026-07-16T01:00:52.226Z"
+                  ready: true
+                  roll_version: 019e80b2-570b-7c5d-96d2-3a220b97aae3
+                plan:
+                - from: "2026-07-16"
+                  post_by: "2026-07-16"
+                  provisional: false
+                  state: roll_published
+                  until: "2026-07-23"
+                - from: "2026-07-24"
+                  provisional: false
+                  state: nominating
+                  until: "2026-07-23"
+                - from: "2026-07-24"
+                  post_by: "2026-07-24"
+                  provisional: false
+                  state: candidates_published
+                  until: "2026-07-31"
+                - from: "2026-08-01"
+                  post_by: "2026-08-02"
+                  provisional: false
+                  state: announced
+                - from: "2026-08-18"
+                  provisional: false
+                  state: open
+                  until: "2026-08-27"
+                - from: "2026-08-27"
+                  provisional: false
+                  state: counted
+                - from: "2026-08-27"
+                  post_by: "2026-08-27"
+                  provisional: false
+                  state: published
+                  until: "2026-09-03"
+                - from: "2026-09-04"
+                  provisional: false
+                  state: final
+                - from: "2026-09-04"
+                  provisional: false
+                  state: filed
+                  until: "2026-09-28"
+                proposed_voting:
+                  closes: "2026-08-27T09:00:00Z"
+                  opens: "2026-08-18T01:00:00Z"
+                state: draft
+                stops:
+                - name:
+                    en: draft
+                    zh: 草案
+                  reached_at: "2026-07-16T01:00:52.182Z"
+                  state: draft
+                - name:
+                    en: roll published
+                    zh: 名册公示
+                  state: roll_published
+                - name:
+                    en: nominating
+                    zh: 报名
+                  state: nominating
+                - name:
+                    en: candidates published
+                    zh: 候选人公示
+                  state: candidates_published
+                - name:
+                    en: announced
+                    zh: 会议公告
+                  state: announced
+                - name:
+                    en: open
+                    zh: 投票中
+                  state: open
+                - name:
+                    en: closed
+                    zh: 截止
+                  state: closed
+                - name:
+                    en: counted
+                    zh: 计票
+                  state: counted
+                - name:
+                    en: result published
+                    zh: 结果公示
+                  state: published
+                - name:
+                    en: final
+                    zh: 生效
+                  state: final
+                - name:
+                    en: filed
+                    zh: 备案
+                  state: filed
+                warnings: []
+        "400":
+          $ref: "#/components/responses/BadRequest"
         "401":
           $ref: "#/components/responses/Unauthorized"
         "403":
           $ref: "#/components/responses/Forbidden"
         "404":
           $ref: "#/components/responses/NotFound"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         default:
@@ -15211,6 +15368,42 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/Rulings"
+              example:
+                can_count: false
+                chair_alone: false
+                doubtful_items: []
+                miscount: false
+                options:
+                - items:
+                  - 0
+                  kind: order
+                  needs_broken_seals: false
+                  rulings: []
+                proposals:
+                - advice: []
+                  can_confirm: false
+                  can_withdraw: true
+                  confirmers:
+                  - 钱运维
+                  items:
+                  - 0
+                  kind: order
+                  needs_scan: true
+                  number: 1
+                  obstacle:
+                    code: same_person
+                    en: A different person must do this. An account counts as the person who reset its password, or who invited it after the meeting was announced
+                    zh: 要由另一个人来办。给同事重设过密码，或者在会议公告以后才邀请同事的，两个账号算同一个人
+                  order:
+                    issuer: 青竹街道办事处
+                    number: 青街决〔2026〕1号
+                  proposed_at: "2026-07-16T01:00:51.584Z"
+                  proposed_by: 周组长
+                  reason: 会议通知没有送达全体业主。
+                  seals_broken: false
+                  state: proposed
+                  witnesses: []
+                rulings: []
         "401":
           $ref: "#/components/responses/Unauthorized"
         "403":
@@ -15262,6 +15455,14 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/NewRuling"
+            example:
+              items:
+              - 0
+              kind: order
+              order:
+                issuer: 青竹街道办事处
+                number: 青街决〔2026〕1号
+              reason: 会议通知没有送达全体业主。
         required: true
       responses:
         "200":
@@ -15270,14 +15471,75 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/Rulings"
+              example:
+                can_count: false
+                chair_alone: false
+                doubtful_items: []
+                miscount: false
+                options:
+                - items:
+                  - 0
+                  kind: order
+                  needs_broken_seals: false
+                  rulings: []
+                proposals:
+                - advice: []
+                  can_confirm: false
+                  can_withdraw: true
+                  confirmers:
+                  - 钱运维
+                  items:
+                  - 0
+                  kind: order
+                  needs_scan: true
+                  number: 1
+                  obstacle:
+                    code: same_person
+                    en: A different person must do this. An account counts as the person who reset its password, or who invited it after the meeting was announced
+                    zh: 要由另一个人来办。给同事重设过密码，或者在会议公告以后才邀请同事的，两个账号算同一个人
+                  order:
+                    issuer: 青竹街道办事处
+                    number: 青街决〔2026〕1号
+                  proposed_at: "2026-07-16T01:00:51.584Z"
+                  proposed_by: 周组长
+                  reason: 会议通知没有送达全体业主。
+                  seals_broken: false
+                  state: proposed
+                  witnesses: []
+                rulings: []
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
           $ref: "#/components/responses/Unauthorized"
         "403":
-          $ref: "#/components/responses/Forbidden"
+          description: |-
+            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+            - [`not_serving`](/problems/not_serving): You are not assigned to this poll. Ask the chair to add you under “Staff and settings → Tellers and canvassers”, then reload this page. The chair appoints you with `POST …/team` or `PUT …/polls/{poll}/staff/{account}/roles/{role}`.
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "404":
           $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - [`ruling_not_possible`](/problems/ruling_not_possible): This ruling is not possible now. Reload the page to see which rulings are
+            - [`ruling_conflict`](/problems/ruling_conflict): Candidates, members facing recall, property staff and accounts that they could be using cannot take part. Ask another colleague
+            - [`own_doubt`](/problems/own_doubt): You voided a ballot or upheld the objection, so two other people must decide whether to annul the result
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "413":
           $ref: "#/components/responses/ContentTooLarge"
         "415":
@@ -15344,14 +15606,71 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/Rulings"
+              example:
+                can_count: false
+                chair_alone: false
+                doubtful_items: []
+                miscount: false
+                options:
+                - items: []
+                  kind: revoke
+                  needs_broken_seals: false
+                  rulings:
+                  - 1
+                proposals: []
+                rulings:
+                - confirmed_at: "2026-07-16T01:00:52.018Z"
+                  confirmed_by: 钱运维
+                  items:
+                  - 0
+                  kind: order
+                  number: 1
+                  order:
+                    issuer: 青竹街道办事处
+                    number: 青街决〔2026〕1号
+                  proposed_at: "2026-07-16T01:00:51.584Z"
+                  proposed_by: 周组长
+                  reason: 会议通知没有送达全体业主。
+                  seals_broken: false
+                  state: confirmed
+                  witnesses: []
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
           $ref: "#/components/responses/Unauthorized"
         "403":
-          $ref: "#/components/responses/Forbidden"
+          description: |-
+            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+            - [`not_serving`](/problems/not_serving): You are not assigned to this poll. Ask the chair to add you under “Staff and settings → Tellers and canvassers”, then reload this page. The chair appoints you with `POST …/team` or `PUT …/polls/{poll}/staff/{account}/roles/{role}`.
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "404":
           $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - [`supervisor_must_rule`](/problems/supervisor_must_rule): A supervisor must confirm this ruling. If there is no supervisor, the operator confirms orders
+            - [`order_scan_missing`](/problems/order_scan_missing): The proposer must upload a scan of the order first. Upload it to `PUT …/rulings/{ruling}/scan`.
+            - [`same_person`](/problems/same_person): A different person must do this. An account counts as the person who reset its password, or who invited it after the meeting was announced
+            - [`accounts_linked`](/problems/accounts_linked): Two accounts count as one person after a password reset. Ask another colleague to do this step, or to open Today and confirm the reset under Colleague confirmations. A confirmation does not apply to earlier acts. Another colleague reads `GET …/staff-questions` and calls `POST …/staff-questions/confirm`.
+            - [`ruling_not_possible`](/problems/ruling_not_possible): This ruling is not possible now. Reload the page to see which rulings are
+            - [`ruling_conflict`](/problems/ruling_conflict): Candidates, members facing recall, property staff and accounts that they could be using cannot take part. Ask another colleague
+            - [`own_doubt`](/problems/own_doubt): You voided a ballot or upheld the objection, so two other people must decide whether to annul the result
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "422":
           $ref: "#/components/responses/UnprocessableContent"
         "429":
@@ -15461,6 +15780,42 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/Rulings"
+              example:
+                can_count: false
+                chair_alone: false
+                doubtful_items: []
+                miscount: false
+                options:
+                - items:
+                  - 0
+                  kind: order
+                  needs_broken_seals: false
+                  rulings: []
+                proposals:
+                - advice: []
+                  can_confirm: false
+                  can_withdraw: true
+                  confirmers:
+                  - 钱运维
+                  items:
+                  - 0
+                  kind: order
+                  needs_scan: false
+                  number: 1
+                  obstacle:
+                    code: same_person
+                    en: A different person must do this. An account counts as the person who reset its password, or who invited it after the meeting was announced
+                    zh: 要由另一个人来办。给同事重设过密码，或者在会议公告以后才邀请同事的，两个账号算同一个人
+                  order:
+                    issuer: 青竹街道办事处
+                    number: 青街决〔2026〕1号
+                  proposed_at: "2026-07-16T01:00:51.584Z"
+                  proposed_by: 周组长
+                  reason: 会议通知没有送达全体业主。
+                  seals_broken: false
+                  state: proposed
+                  witnesses: []
+                rulings: []
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -15469,14 +15824,64 @@ paths:
           $ref: "#/components/responses/Forbidden"
         "404":
           $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - [`ruling_not_possible`](/problems/ruling_not_possible): This ruling is not possible now. Reload the page to see which rulings are
+            - [`not_own_proposal`](/problems/not_own_proposal): This is somebody else's proposal. If you disagree, propose a different ruling
+            - [`files_full`](/problems/files_full): You cannot add any more files. Remove one first
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "413":
           $ref: "#/components/responses/ContentTooLarge"
         "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
+          description: |-
+            - The body is not of a type that this operation accepts. If it should be JSON, the code is `not_json`.
+            - [`file_kind`](/problems/file_kind): Upload a JPEG, PNG or WebP photo. Supporting documents can also be PDFs
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "422":
-          $ref: "#/components/responses/UnprocessableContent"
+          description: |-
+            - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
+            - [`file_unreadable`](/problems/file_unreadable): This picture cannot be read. Take it again
+            - [`picture_too_large`](/problems/picture_too_large): This picture is too large. Reduce it to 40 million pixels or fewer
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "429":
           $ref: "#/components/responses/TooManyRequests"
+        "507":
+          description: |-
+            - [`storage_quota`](/problems/storage_quota): The file was not saved because this community's storage is full. Ask the operator to raise the limit under “System”, then try again. Owners can also take documents to a staff member. The operator can raise the limit with `POST …/system/limits`.
+            - [`disk_full`](/problems/disk_full): This file or signature was not saved because the server's remaining disk space is reserved for voting. Ask the operator to free up space, then try again
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         default:
           $ref: "#/components/responses/OtherError"
   "/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/withdraw":
@@ -17746,12 +18151,38 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/Stairs"
+              example:
+                stairs:
+                - building: "1"
+                  canvassers: []
+                  handed_over: 0
+                  stair: "1"
+                  turnout:
+                    entitled:
+                      area: 63800
+                      people: 8
+                    took_part:
+                      area: 54900
+                      people: 7
         "401":
           $ref: "#/components/responses/Unauthorized"
         "403":
           $ref: "#/components/responses/Forbidden"
         "404":
           $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+            - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         default:
@@ -20950,7 +21381,7 @@ paths:
         required: true
       responses:
         "200":
-          description: Nothing changed
+          description: No new version, although phone numbers may have changed
           content:
             application/json:
               schema:
@@ -20967,6 +21398,7 @@ paths:
                 $ref: "#/components/schemas/TakenRoll"
               example:
                 changed: true
+                is_new_version: true
                 version:
                   digest: d76e5d008c95bec3d6f4feabb1221bf846213e9533847ba1f2bf95b6555430ff
                   id: 019e80b2-958b-7e9a-9244-81475ce57844
@@ -21290,6 +21722,16 @@ paths:
                     description: |-
                       The `cursor` for the next page; use it with the same filter and order. Missing on the last
                       page.
+              example:
+                items:
+                - area_centi_m2: 7050
+                  building: "1"
+                  id: 019e80b2-5678-7952-87d3-cf12b931e006
+                  names: 丁**
+                  room: "101"
+                  stair: "1"
+                  use: residential
+                next: WyIwMTAwMDEzMTAwMDEwMDAxMzEwMDAxMDAwMzMxMzAzMTAwNTE2MDZkNzA0ZDgxYzkxZiJd
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
               schema:
                 type: string
@@ -21351,6 +21793,9 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/UnitCorrection"
+            example:
+              area_centi_m2: 7150
+              reason: 按不动产权证更正面积。
         required: true
       responses:
         "200":
@@ -21359,6 +21804,25 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/RollVersion"
+              example:
+                digest: bf1e5ccf6998847d3e4af2af8dd230988cc9881f06c1d8a81a1b935506e4508a
+                id: 019f6870-d306-7c51-89ec-e37d2ce3b37f
+                made_at: "2026-07-16T01:00:52.358Z"
+                made_by: 019e80b2-5517-7348-be40-4713e2d628eb
+                masked_digest: c092cd88391e8ba31f9f1d6b94c6390241e4ab7f91d94774c9be05adc5a89bb6
+                number: 3
+                origin: amendment
+                parking: 0
+                parking_counts: false
+                residential: 8
+                shops: 0
+                storage: 0
+                with_parking:
+                  area_centi_m2: 63900
+                  people: 8
+                without_parking:
+                  area_centi_m2: 63900
+                  people: 8
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -21367,6 +21831,28 @@ paths:
           $ref: "#/components/responses/Forbidden"
         "404":
           $ref: "#/components/responses/NotFound"
+        "409":
+          description: "- [`roll_contradicts`](/problems/roll_contradicts): This change would give one ID number two names, or give one unit two areas or uses"
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "412":
+          description: "- [`stale`](/problems/stale): Someone else has just changed this. Reload and try again"
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "413":
           $ref: "#/components/responses/ContentTooLarge"
         "415":
@@ -24975,6 +25461,10 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/NewProgramToken"
+            example:
+              name: 物业系统
+              password: 4BTrFUe3p1AzC-ZiaCJuTrP8
+              read_only: true
         required: true
       responses:
         "201":
@@ -24983,20 +25473,91 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/CreatedProgramToken"
+              example:
+                id: 019f6870-cf6e-7662-ab8c-d7a4eb525ff0
+                token: yepiao_KWIVF5Wp2xXextqZbn2kRqwweSPLBtLtWVOmJRea_Mo
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
-          $ref: "#/components/responses/Unauthorized"
+          description: |-
+            - The credential is missing, wrong or expired. For staff, the code is `not_signed_in`, `session_ended`, `token_expired` or `token_revoked`.
+            - [`sign_in_failed`](/problems/sign_in_failed): The login or password is wrong. If you forgot your password, ask the chair for a reset link
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "403":
-          $ref: "#/components/responses/Forbidden"
+          description: |-
+            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+            - [`sign_in_code_required`](/problems/sign_in_code_required): Enter the code sent to you by SMS. API clients should use an API token instead, which you can create under “My account”. Call `POST …/sessions/codes`, then sign in with the `code`.
+            - [`authenticator_code_required`](/problems/authenticator_code_required): Enter the 6-digit code from your authenticator app, or a recovery code
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "409":
+          description: "- [`too_many_tokens`](/problems/too_many_tokens): You can have up to 10 API tokens. Revoke one that you no longer use"
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "410":
+          description: "- [`code_worthless`](/problems/code_worthless): This code is no longer valid. Request a new one"
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "413":
           $ref: "#/components/responses/ContentTooLarge"
         "415":
           $ref: "#/components/responses/UnsupportedMediaType"
         "422":
-          $ref: "#/components/responses/UnprocessableContent"
+          description: |-
+            - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
+            - [`authenticator_code_wrong`](/problems/authenticator_code_wrong): That code is wrong or has been used. Try another recovery code, or wait for the app's next code
+            - [`code_wrong`](/problems/code_wrong): That code is wrong. Check it and try again
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "429":
-          $ref: "#/components/responses/TooManyRequests"
+          description: |-
+            - You reached a rate limit (`too_many_requests`). Wait for `Retry-After`.
+            - [`locked`](/problems/locked): Too many attempts. Try again later
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         default:
           $ref: "#/components/responses/OtherError"
   /api/v1/messages/reports:
@@ -30358,8 +30919,71 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/CandidateList"
+              example:
+                candidates:
+                - age_band: 60-69
+                  building: 1栋
+                  name: 丁文华
+                  occupation: 退休
+                  plans: 公共收益每季度公布。
+                  political_status: 群众
+                  resume: 2016年入住。
+                - age_band: 60-69
+                  building: 1栋
+                  name: 王秀兰
+                  occupation: 退休
+                  plans: 公共收益每季度公布。
+                  political_status: 群众
+                  resume: 2016年入住。
+                - age_band: 60-69
+                  building: 1栋
+                  name: 叶建国
+                  occupation: 退休
+                  plans: 公共收益每季度公布。
+                  political_status: 群众
+                  resume: 2016年入住。
+                - age_band: 60-69
+                  building: 1栋
+                  name: 刘桂英
+                  occupation: 退休
+                  plans: 公共收益每季度公布。
+                  political_status: 群众
+                  resume: 2016年入住。
+                - age_band: 60-69
+                  building: 1栋
+                  name: 李志强
+                  occupation: 退休
+                  plans: 公共收益每季度公布。
+                  political_status: 群众
+                  resume: 2016年入住。
+                - age_band: 60-69
+                  building: 1栋
+                  name: 赵小明
+                  occupation: 退休
+                  plans: 公共收益每季度公布。
+                  political_status: 群众
+                  resume: 2016年入住。
+                digest: 337d670c99de3629a370d7087cbcf25d26971bf177cac9e0ba0bbbfaef70e4be
+                dismissed_forms: 0
+                dropped: []
+                published_at: "2026-06-11T01:00:36.072Z"
+                rule: strokes
+                unchecked_forms: 0
+                undecided: []
+                warnings: []
         "404":
           $ref: "#/components/responses/NotFound"
+        "410":
+          description: "- [`candidates_taken_down`](/problems/candidates_taken_down): The candidates' details are no longer public. Their names and votes are in the result"
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         default:
@@ -31909,6 +32533,8 @@ paths:
         response does not reveal who is on the roll. The sender then shows the reference number and an
         identity document to two reviewers. The secret lets them read, change and withdraw the form like
         any other nomination.
+
+        Until its first review, staff find the form with `GET …/nominations/forms`.
       operationId: nominations_submit_form
       parameters:
       - name: poll
@@ -33474,10 +34100,39 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/RollCorrections"
+              example:
+                items:
+                - after:
+                    area_centi_m2: 7150
+                    name: 丁**
+                    use: residential
+                  before:
+                    area_centi_m2: 7050
+                    name: 丁**
+                    use: residential
+                  building: "1"
+                  facets:
+                  - area
+                  room: "101"
+                  stair: "1"
+                total:
+                  area_centi_m2: 63900
+                  people: 8
         "400":
           $ref: "#/components/responses/BadRequest"
         "404":
           $ref: "#/components/responses/NotFound"
+        "410":
+          description: "- [`roll_taken_down`](/problems/roll_taken_down): The roll is no longer on display. Ask a staff member if you want to see your own entry"
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "422":
           $ref: "#/components/responses/UnprocessableContent"
         "429":
@@ -33896,8 +34551,40 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/OfAll"
+              example:
+                turnout:
+                  entitled:
+                    area: 63800
+                    people: 8
+                  took_part:
+                    area: 54900
+                    people: 7
         "404":
           $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+            - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "410":
+          description: "- [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public"
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         default:
@@ -36360,6 +37047,9 @@ components:
         code:
           type: string
           description: The error code that the step would return.
+        hint:
+          $ref: "#/components/schemas/Words"
+          description: The calls that remove the blocker, for programmers. The step's error has the same `hint`.
         period:
           type: string
           description: The legal period that blocks the step. This is also its key in `override_reasons`.
@@ -45986,7 +46676,7 @@ components:
         closes:
           type: string
           format: date-time
-          description: The earliest end of voting if the meeting is announced at `earliest`.
+          description: The legal limit for the announcement's `closes`, if voting starts at `opens`.
         earliest:
           type: string
           format: date-time
@@ -45997,8 +46687,8 @@ components:
           type: string
           format: date-time
           description: |-
-            The earliest start of voting if the meeting is announced at `earliest`. Unlike
-            `proposed_voting`, this does not allow an extra day for posting the notice.
+            The legal limit for the announcement's `opens`, if the meeting is announced at `earliest`.
+            It leaves no time to post the notice, so announce the dates in `proposed_voting` instead.
         ready:
           type: boolean
           description: Whether the step is possible now.
@@ -50209,12 +50899,11 @@ components:
             $ref: "#/components/schemas/PlanStage"
           description: |-
             The schedule: actual dates for past states, proposed dates for future ones. Empty for
-            rehearsals and cancelled polls.
+            rehearsals and cancelled polls. Its `open` stage has the day on which voting is expected to
+            start. `proposed_voting` and `expected_start` always name the same day.
         proposed_voting:
           $ref: "#/components/schemas/ProposedVoting"
-          description: |-
-            The voting dates that would be suggested if the meeting were announced today. Missing after
-            the announcement.
+          description: The voting dates to send to `announce`. They follow `plan`. Missing after the announcement.
         repeated_by:
           type: string
           description: The id of the later poll that repeats an undecided question from this one.
@@ -54575,13 +55264,20 @@ components:
       description: The result of an import.
       required:
       - changed
+      - is_new_version
       - version
       properties:
         changed:
           type: boolean
-          description: Whether the roll changed. If not, `version` is the existing newest version.
+          description: Whether the import changed any unit, owner or phone number.
+        is_new_version:
+          type: boolean
+          description: |-
+            Whether `version` was created by this import. Phone numbers are not part of a version, so
+            this is false if nothing else changed.
         version:
           $ref: "#/components/schemas/RollVersion"
+          description: The newest version of the roll.
         warnings:
           type: array
           items:

@@ -2789,7 +2789,10 @@ export interface paths {
         };
         /**
          * List a poll's nominations.
-         * @description The list contains no personal data unless names are requested. Only the preparatory group and
+         * @description A form that was sent without an SMS code appears here only after its first review. Until then,
+         *     it is counted in `unchecked_forms` and listed by `GET …/nominations/forms`.
+         *
+         *     The list contains no personal data unless names are requested. Only the preparatory group and
          *     supervisors may get it.
          *
          *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
@@ -10127,6 +10130,8 @@ export interface paths {
          *     response does not reveal who is on the roll. The sender then shows the reference number and an
          *     identity document to two reviewers. The secret lets them read, change and withdraw the form like
          *     any other nomination.
+         *
+         *     Until its first review, staff find the form with `GET …/nominations/forms`.
          */
         post: operations["nominations_submit_form"];
         delete?: never;
@@ -11772,6 +11777,8 @@ export interface components {
             can_be_set_aside: boolean;
             /** @description The error code that the step would return. */
             code: string;
+            /** @description The calls that remove the blocker, for programmers. The step's error has the same `hint`. */
+            hint?: components["schemas"]["Words"];
             /**
              * @description The legal period that blocks the step. This is also its key in `override_reasons`.
              * @enum {string}
@@ -16934,7 +16941,7 @@ export interface components {
             blockers: components["schemas"]["Blocker"][];
             /**
              * Format: date-time
-             * @description The earliest end of voting if the meeting is announced at `earliest`.
+             * @description The legal limit for the announcement's `closes`, if voting starts at `opens`.
              */
             closes?: string;
             /**
@@ -16945,8 +16952,8 @@ export interface components {
             earliest?: string;
             /**
              * Format: date-time
-             * @description The earliest start of voting if the meeting is announced at `earliest`. Unlike
-             *     `proposed_voting`, this does not allow an extra day for posting the notice.
+             * @description The legal limit for the announcement's `opens`, if the meeting is announced at `earliest`.
+             *     It leaves no time to post the notice, so announce the dates in `proposed_voting` instead.
              */
             opens?: string;
             /** @description Whether the step is possible now. */
@@ -19226,13 +19233,11 @@ export interface components {
             next?: components["schemas"]["NextStep"];
             /**
              * @description The schedule: actual dates for past states, proposed dates for future ones. Empty for
-             *     rehearsals and cancelled polls.
+             *     rehearsals and cancelled polls. Its `open` stage has the day on which voting is expected to
+             *     start. `proposed_voting` and `expected_start` always name the same day.
              */
             plan: components["schemas"]["PlanStage"][];
-            /**
-             * @description The voting dates that would be suggested if the meeting were announced today. Missing after
-             *     the announcement.
-             */
+            /** @description The voting dates to send to `announce`. They follow `plan`. Missing after the announcement. */
             proposed_voting?: components["schemas"]["ProposedVoting"];
             /** @description The id of the later poll that repeats an undecided question from this one. */
             repeated_by?: string;
@@ -21613,8 +21618,14 @@ export interface components {
         };
         /** @description The result of an import. */
         TakenRoll: {
-            /** @description Whether the roll changed. If not, `version` is the existing newest version. */
+            /** @description Whether the import changed any unit, owner or phone number. */
             changed: boolean;
+            /**
+             * @description Whether `version` was created by this import. Phone numbers are not part of a version, so
+             *     this is false if nothing else changed.
+             */
+            is_new_version: boolean;
+            /** @description The newest version of the roll. */
             version: components["schemas"]["RollVersion"];
             /** @description The units that keep their registered owners despite the file. Missing if there are none. */
             warnings?: components["schemas"]["ImportWarning"][];
@@ -27026,17 +27037,17 @@ export interface operations {
              *     - [`nothing_asked`](/problems/nothing_asked): There is nothing to vote on yet. Add a question first. Change the `items` with `PUT …/polls/{poll}`.
              *     - [`not_small`](/problems/not_small): The rules require a larger committee for this many households. Add more seats. Change the `items` with `PUT …/polls/{poll}`.
              *     - [`too_few_offers`](/problems/too_few_offers): This question needs at least two options. Add another, or make it a yes-or-no question. Change the `items` with `PUT …/polls/{poll}`.
-             *     - [`package_unsound`](/problems/package_unsound): Some text in the questions or candidate details cannot be printed on a ballot. Check it, then announce the meeting again
+             *     - [`package_unsound`](/problems/package_unsound): Some text in the questions or candidate details cannot be printed on a ballot. Check it, then announce the meeting again. Change the `items` with `PUT …/polls/{poll}`, or have the candidate change their form with `PUT …/public/nominations/{number}`.
              *     - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Candidates” first. Look for `doubt` in `POST …/nominations/{nomination}/look`, then call `POST …/nominations/{nomination}/match` or `POST …/nominations/{nomination}/remove`.
              *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
              *     - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
              *     - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted. Call `POST …/notices`, `POST …/notices/{notice}/freeze` and, for each place, `POST …/notices/{notice}/postings`. Alternatively, give a public reason in `override_reasons`.
-             *     - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To shorten the periods, give a reason for each in `override_reasons`. The reasons are published.
-             *     - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue.
+             *     - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To continue without waiting, give a reason for each period in the `override_reasons` of `POST …/open-nomination`, `POST …/announce`, `POST …/open` or `POST …/make-final`. The reasons are published.
+             *     - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue. To continue without waiting, give a reason for each period in the `override_reasons` of `POST …/open-nomination`, `POST …/announce`, `POST …/open` or `POST …/make-final`. The reasons are published.
              *     - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): The roll and this poll's rules count parking spaces differently. Import the roll again using those rules. Import the roll again, and set `parking_as_area` in `POST …/imports/{import}/take` to match the rules.
              *     - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first. List them with `GET …/versions/{version}/overlaps`, and send a `reason` for each to `POST …/overlaps/{pair}`.
              *     - [`extent_empty`](/problems/extent_empty): A building or stairwell chosen for this poll is no longer on the roll. Edit the questions and choose again who can vote. Change the `extent` with `PUT …/polls/{poll}`.
-             *     - [`poll_too_large`](/problems/poll_too_large): There are too many voters. The limit is 50,000, or lower if there are many questions. Remove some questions, or split this into several votes
+             *     - [`poll_too_large`](/problems/poll_too_large): There are too many voters. The limit is 50,000, or lower if there are many questions. Remove some questions, or split this into several votes. Remove some `items`, or narrow the `extent`, with `PUT …/polls/{poll}`.
              *     - [`gaps_unfilled`](/problems/gaps_unfilled): The questions still have blanks in brackets. Fill them in under “Change the questions”. Change the `items` with `PUT …/polls/{poll}`.
              */
             409: {
@@ -27055,7 +27066,7 @@ export interface operations {
             /**
              * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
              *     - [`ends_before_beginning`](/problems/ends_before_beginning), for example: Voting must end after it begins.
-             *     - [`vote_window`](/problems/vote_window), for example: Voting must last 5 to 60 days, unless you publish a reason. Announce different `opens` and `closes` times, or give a public reason in `override_reasons.vote_window`.
+             *     - [`vote_window`](/problems/vote_window), for example: Voting must last 5 to 60 days, unless you publish a reason. Send different `opens` and `closes` times to `POST …/announce`, or give a public reason in `override_reasons.vote_window`. After a late start, send the reason to `POST …/open`.
              *     - [`reason_missing`](/problems/reason_missing), for example: A reason is needed.
              *     - [`reason_text`](/problems/reason_text), for example: The reason is empty.
              */
@@ -28652,6 +28663,33 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "items": [
+                     *         {
+                     *           "created_at": "2026-06-11T01:00:33Z",
+                     *           "id": "019eb431-f368-7bdb-9e02-d03f7f500db8",
+                     *           "number": "RMWM0D0Z",
+                     *           "origin": "self_nominated",
+                     *           "own_review": "not_given",
+                     *           "standing": "accepted",
+                     *           "version": 3
+                     *         },
+                     *         {
+                     *           "created_at": "2026-06-11T01:00:33.711Z",
+                     *           "id": "019eb431-f62f-708c-a8a9-ecba6c75881e",
+                     *           "number": "2NB4AQMJ",
+                     *           "origin": "self_nominated",
+                     *           "own_review": "not_given",
+                     *           "standing": "accepted",
+                     *           "version": 3
+                     *         }
+                     *       ],
+                     *       "next": "WyIwMTllYjQzMS1mNjJmLTcwOGMtYThhOS1lY2JhNmM3NTg4MWUiXQ",
+                     *       "unchecked_forms": 0,
+                     *       "unchecked_forms_path": "/api/v1/communities/019e80b2-5447-7577-a3ef-9217f13ed9e0/polls/1Abzv9RHvGkYZNyw5hXDhj/nominations/forms"
+                     *     }
+                     */
                     "application/json": {
                         /** @description The total number of matching rows, if `count=true` was sent. */
                         count?: number;
@@ -28689,6 +28727,14 @@ export interface operations {
                          *     page.
                          */
                         next?: string;
+                        /**
+                         * Format: int64
+                         * @description How many forms that were sent without a code are waiting for their first review. They are
+                         *     not among the `items`, and the filters do not apply to them.
+                         */
+                        unchecked_forms: number;
+                        /** @description The path at which those forms are listed. */
+                        unchecked_forms_path: string;
                     };
                     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
                 };
@@ -28776,6 +28822,29 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "items": [
+                     *         {
+                     *           "address": {
+                     *             "building": "1",
+                     *             "room": "101",
+                     *             "stair": "1"
+                     *           },
+                     *           "nomination": {
+                     *             "created_at": "2026-07-16T01:00:52.527Z",
+                     *             "id": "019f6870-d3af-7270-8077-a377cd45c294",
+                     *             "name": "丁文华",
+                     *             "number": "DCZE5QH3",
+                     *             "origin": "self_nominated",
+                     *             "standing": "in_review",
+                     *             "version": 1
+                     *           },
+                     *           "state": "ready"
+                     *         }
+                     *       ]
+                     *     }
+                     */
                     "application/json": {
                         /** @description The total number of matching rows, if `count=true` was sent. */
                         count?: number;
@@ -30784,11 +30853,11 @@ export interface operations {
             /**
              * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
              *     - [`no_opening`](/problems/no_opening), for example: The preparations are not locked yet. Finish the remaining steps under “Prepare for voting”. Call `POST …/polls/{poll}/opening` first.
-             *     - [`too_early`](/problems/too_early), for example: It is too early for this step. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+             *     - [`too_early`](/problems/too_early), for example: It is too early for this step. Wait, because voting opens and closes automatically at the announced times. To choose other times, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`.
              *     - [`too_late`](/problems/too_late), for example: It is too late for this step. To announce, choose `opens` and `closes` times in the future. If the poll missed its voting window, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`. A paper-only poll with ballots in boxes can still be counted after `POST …/open`. Voting cannot be extended once it has ended.
              *     - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted. Call `POST …/notices`, `POST …/notices/{notice}/freeze` and, for each place, `POST …/notices/{notice}/postings`. Alternatively, give a public reason in `override_reasons`.
-             *     - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To shorten the periods, give a reason for each in `override_reasons`. The reasons are published.
-             *     - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue.
+             *     - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To continue without waiting, give a reason for each period in the `override_reasons` of `POST …/open-nomination`, `POST …/announce`, `POST …/open` or `POST …/make-final`. The reasons are published.
+             *     - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue. To continue without waiting, give a reason for each period in the `override_reasons` of `POST …/open-nomination`, `POST …/announce`, `POST …/open` or `POST …/make-final`. The reasons are published.
              */
             409: {
                 headers: {
@@ -30805,7 +30874,7 @@ export interface operations {
             415: components["responses"]["UnsupportedMediaType"];
             /**
              * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-             *     - [`vote_window`](/problems/vote_window), for example: Voting must last 5 to 60 days, unless you publish a reason. Announce different `opens` and `closes` times, or give a public reason in `override_reasons.vote_window`.
+             *     - [`vote_window`](/problems/vote_window), for example: Voting must last 5 to 60 days, unless you publish a reason. Send different `opens` and `closes` times to `POST …/announce`, or give a public reason in `override_reasons.vote_window`. After a late start, send the reason to `POST …/open`.
              *     - [`reason_missing`](/problems/reason_missing), for example: A reason is needed.
              *     - [`reason_text`](/problems/reason_text), for example: The reason is empty.
              */
@@ -30939,8 +31008,8 @@ export interface operations {
              *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
              *     - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
              *     - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted. Call `POST …/notices`, `POST …/notices/{notice}/freeze` and, for each place, `POST …/notices/{notice}/postings`. Alternatively, give a public reason in `override_reasons`.
-             *     - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To shorten the periods, give a reason for each in `override_reasons`. The reasons are published.
-             *     - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue.
+             *     - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To continue without waiting, give a reason for each period in the `override_reasons` of `POST …/open-nomination`, `POST …/announce`, `POST …/open` or `POST …/make-final`. The reasons are published.
+             *     - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue. To continue without waiting, give a reason for each period in the `override_reasons` of `POST …/open-nomination`, `POST …/announce`, `POST …/open` or `POST …/make-final`. The reasons are published.
              */
             409: {
                 headers: {
@@ -32573,7 +32642,7 @@ export interface operations {
              *     - [`same_as_published`](/problems/same_as_published), for example: Nothing has changed since this was published.
              *     - [`draw_missing`](/problems/draw_missing): Lots have not been drawn for the current candidates. Announce a draw and enter its random number first. Call `POST …/candidates/lots`, then `POST …/candidates/lots/seed`.
              *     - [`order_in_doubt`](/problems/order_in_doubt): Some names cannot be sorted by stroke count. Set the order yourself and give a reason, or draw lots. List all nomination numbers in `order`, and give a `reason`.
-             *     - [`package_unsound`](/problems/package_unsound): Some text in the questions or candidate details cannot be printed on a ballot. Check it, then announce the meeting again
+             *     - [`package_unsound`](/problems/package_unsound): Some text in the questions or candidate details cannot be printed on a ballot. Check it, then announce the meeting again. Change the `items` with `PUT …/polls/{poll}`, or have the candidate change their form with `PUT …/public/nominations/{number}`.
              *     - [`sitting_member`](/problems/sitting_member): A sitting member cannot stand in a by-election. Reject the nomination and give the reason. If this is a different person with the same name, first enter the sitting member's flat under “Committee”
              *     - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who wants to stand for election must give up that role first. Remove the role with `DELETE …/{community}/staff/{account}/roles/{role}`.
              *     - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Candidates” first. Look for `doubt` in `POST …/nominations/{nomination}/look`, then call `POST …/nominations/{nomination}/match` or `POST …/nominations/{nomination}/remove`.
@@ -33026,7 +33095,7 @@ export interface operations {
              *     - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): The roll and this poll's rules count parking spaces differently. Import the roll again using those rules. Import the roll again, and set `parking_as_area` in `POST …/imports/{import}/take` to match the rules.
              *     - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first. List them with `GET …/versions/{version}/overlaps`, and send a `reason` for each to `POST …/overlaps/{pair}`.
              *     - [`extent_empty`](/problems/extent_empty): A building or stairwell chosen for this poll is no longer on the roll. Edit the questions and choose again who can vote. Change the `extent` with `PUT …/polls/{poll}`.
-             *     - [`poll_too_large`](/problems/poll_too_large): There are too many voters. The limit is 50,000, or lower if there are many questions. Remove some questions, or split this into several votes
+             *     - [`poll_too_large`](/problems/poll_too_large): There are too many voters. The limit is 50,000, or lower if there are many questions. Remove some questions, or split this into several votes. Remove some `items`, or narrow the `extent`, with `PUT …/polls/{poll}`.
              *     - [`gaps_unfilled`](/problems/gaps_unfilled): The questions still have blanks in brackets. Fill them in under “Change the questions”. Change the `items` with `PUT …/polls/{poll}`.
              */
             409: {
@@ -33157,7 +33226,14 @@ export interface operations {
     };
     polls_road: {
         parameters: {
-            query?: never;
+            query?: {
+                /**
+                 * @description Whether `plan` and `proposed_voting` assume that the chair announces the meeting today,
+                 *     instead of waiting until the current notice has been on display for its whole period. It
+                 *     applies only if the next step is `announce`.
+                 */
+                announce_today?: boolean;
+            };
             header?: never;
             path: {
                 /** @description The community's id. */
@@ -33175,12 +33251,168 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "next": {
+                     *         "action": "publish_roll",
+                     *         "blockers": [],
+                     *         "earliest": "2026-07-16T01:00:52.226Z",
+                     *         "ready": true,
+                     *         "roll_version": "019e80b2-570b-7c5d-96d2-3a220b97aae3"
+                     *       },
+                     *       "plan": [
+                     *         {
+                     *           "from": "2026-07-16",
+                     *           "post_by": "2026-07-16",
+                     *           "provisional": false,
+                     *           "state": "roll_published",
+                     *           "until": "2026-07-23"
+                     *         },
+                     *         {
+                     *           "from": "2026-07-24",
+                     *           "provisional": false,
+                     *           "state": "nominating",
+                     *           "until": "2026-07-23"
+                     *         },
+                     *         {
+                     *           "from": "2026-07-24",
+                     *           "post_by": "2026-07-24",
+                     *           "provisional": false,
+                     *           "state": "candidates_published",
+                     *           "until": "2026-07-31"
+                     *         },
+                     *         {
+                     *           "from": "2026-08-01",
+                     *           "post_by": "2026-08-02",
+                     *           "provisional": false,
+                     *           "state": "announced"
+                     *         },
+                     *         {
+                     *           "from": "2026-08-18",
+                     *           "provisional": false,
+                     *           "state": "open",
+                     *           "until": "2026-08-27"
+                     *         },
+                     *         {
+                     *           "from": "2026-08-27",
+                     *           "provisional": false,
+                     *           "state": "counted"
+                     *         },
+                     *         {
+                     *           "from": "2026-08-27",
+                     *           "post_by": "2026-08-27",
+                     *           "provisional": false,
+                     *           "state": "published",
+                     *           "until": "2026-09-03"
+                     *         },
+                     *         {
+                     *           "from": "2026-09-04",
+                     *           "provisional": false,
+                     *           "state": "final"
+                     *         },
+                     *         {
+                     *           "from": "2026-09-04",
+                     *           "provisional": false,
+                     *           "state": "filed",
+                     *           "until": "2026-09-28"
+                     *         }
+                     *       ],
+                     *       "proposed_voting": {
+                     *         "closes": "2026-08-27T09:00:00Z",
+                     *         "opens": "2026-08-18T01:00:00Z"
+                     *       },
+                     *       "state": "draft",
+                     *       "stops": [
+                     *         {
+                     *           "name": {
+                     *             "en": "draft",
+                     *             "zh": "草案"
+                     *           },
+                     *           "reached_at": "2026-07-16T01:00:52.182Z",
+                     *           "state": "draft"
+                     *         },
+                     *         {
+                     *           "name": {
+                     *             "en": "roll published",
+                     *             "zh": "名册公示"
+                     *           },
+                     *           "state": "roll_published"
+                     *         },
+                     *         {
+                     *           "name": {
+                     *             "en": "nominating",
+                     *             "zh": "报名"
+                     *           },
+                     *           "state": "nominating"
+                     *         },
+                     *         {
+                     *           "name": {
+                     *             "en": "candidates published",
+                     *             "zh": "候选人公示"
+                     *           },
+                     *           "state": "candidates_published"
+                     *         },
+                     *         {
+                     *           "name": {
+                     *             "en": "announced",
+                     *             "zh": "会议公告"
+                     *           },
+                     *           "state": "announced"
+                     *         },
+                     *         {
+                     *           "name": {
+                     *             "en": "open",
+                     *             "zh": "投票中"
+                     *           },
+                     *           "state": "open"
+                     *         },
+                     *         {
+                     *           "name": {
+                     *             "en": "closed",
+                     *             "zh": "截止"
+                     *           },
+                     *           "state": "closed"
+                     *         },
+                     *         {
+                     *           "name": {
+                     *             "en": "counted",
+                     *             "zh": "计票"
+                     *           },
+                     *           "state": "counted"
+                     *         },
+                     *         {
+                     *           "name": {
+                     *             "en": "result published",
+                     *             "zh": "结果公示"
+                     *           },
+                     *           "state": "published"
+                     *         },
+                     *         {
+                     *           "name": {
+                     *             "en": "final",
+                     *             "zh": "生效"
+                     *           },
+                     *           "state": "final"
+                     *         },
+                     *         {
+                     *           "name": {
+                     *             "en": "filed",
+                     *             "zh": "备案"
+                     *           },
+                     *           "state": "filed"
+                     *         }
+                     *       ],
+                     *       "warnings": []
+                     *     }
+                     */
                     "application/json": components["schemas"]["PollRoad"];
                 };
             };
+            400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            422: components["responses"]["UnprocessableContent"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
         };
@@ -33279,6 +33511,56 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "can_count": false,
+                     *       "chair_alone": false,
+                     *       "doubtful_items": [],
+                     *       "miscount": false,
+                     *       "options": [
+                     *         {
+                     *           "items": [
+                     *             0
+                     *           ],
+                     *           "kind": "order",
+                     *           "needs_broken_seals": false,
+                     *           "rulings": []
+                     *         }
+                     *       ],
+                     *       "proposals": [
+                     *         {
+                     *           "advice": [],
+                     *           "can_confirm": false,
+                     *           "can_withdraw": true,
+                     *           "confirmers": [
+                     *             "钱运维"
+                     *           ],
+                     *           "items": [
+                     *             0
+                     *           ],
+                     *           "kind": "order",
+                     *           "needs_scan": true,
+                     *           "number": 1,
+                     *           "obstacle": {
+                     *             "code": "same_person",
+                     *             "en": "A different person must do this. An account counts as the person who reset its password, or who invited it after the meeting was announced",
+                     *             "zh": "要由另一个人来办。给同事重设过密码，或者在会议公告以后才邀请同事的，两个账号算同一个人"
+                     *           },
+                     *           "order": {
+                     *             "issuer": "青竹街道办事处",
+                     *             "number": "青街决〔2026〕1号"
+                     *           },
+                     *           "proposed_at": "2026-07-16T01:00:51.584Z",
+                     *           "proposed_by": "周组长",
+                     *           "reason": "会议通知没有送达全体业主。",
+                     *           "seals_broken": false,
+                     *           "state": "proposed",
+                     *           "witnesses": []
+                     *         }
+                     *       ],
+                     *       "rulings": []
+                     *     }
+                     */
                     "application/json": components["schemas"]["Rulings"];
                 };
             };
@@ -33306,6 +33588,19 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "items": [
+                 *         0
+                 *       ],
+                 *       "kind": "order",
+                 *       "order": {
+                 *         "issuer": "青竹街道办事处",
+                 *         "number": "青街决〔2026〕1号"
+                 *       },
+                 *       "reason": "会议通知没有送达全体业主。"
+                 *     }
+                 */
                 "application/json": components["schemas"]["NewRuling"];
             };
         };
@@ -33316,13 +33611,91 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "can_count": false,
+                     *       "chair_alone": false,
+                     *       "doubtful_items": [],
+                     *       "miscount": false,
+                     *       "options": [
+                     *         {
+                     *           "items": [
+                     *             0
+                     *           ],
+                     *           "kind": "order",
+                     *           "needs_broken_seals": false,
+                     *           "rulings": []
+                     *         }
+                     *       ],
+                     *       "proposals": [
+                     *         {
+                     *           "advice": [],
+                     *           "can_confirm": false,
+                     *           "can_withdraw": true,
+                     *           "confirmers": [
+                     *             "钱运维"
+                     *           ],
+                     *           "items": [
+                     *             0
+                     *           ],
+                     *           "kind": "order",
+                     *           "needs_scan": true,
+                     *           "number": 1,
+                     *           "obstacle": {
+                     *             "code": "same_person",
+                     *             "en": "A different person must do this. An account counts as the person who reset its password, or who invited it after the meeting was announced",
+                     *             "zh": "要由另一个人来办。给同事重设过密码，或者在会议公告以后才邀请同事的，两个账号算同一个人"
+                     *           },
+                     *           "order": {
+                     *             "issuer": "青竹街道办事处",
+                     *             "number": "青街决〔2026〕1号"
+                     *           },
+                     *           "proposed_at": "2026-07-16T01:00:51.584Z",
+                     *           "proposed_by": "周组长",
+                     *           "reason": "会议通知没有送达全体业主。",
+                     *           "seals_broken": false,
+                     *           "state": "proposed",
+                     *           "witnesses": []
+                     *         }
+                     *       ],
+                     *       "rulings": []
+                     *     }
+                     */
                     "application/json": components["schemas"]["Rulings"];
                 };
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
+            /**
+             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+             *     - [`not_serving`](/problems/not_serving): You are not assigned to this poll. Ask the chair to add you under “Staff and settings → Tellers and canvassers”, then reload this page. The chair appoints you with `POST …/team` or `PUT …/polls/{poll}/staff/{account}/roles/{role}`.
+             */
+            403: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             404: components["responses"]["NotFound"];
+            /**
+             * @description - [`ruling_not_possible`](/problems/ruling_not_possible): This ruling is not possible now. Reload the page to see which rulings are
+             *     - [`ruling_conflict`](/problems/ruling_conflict): Candidates, members facing recall, property staff and accounts that they could be using cannot take part. Ask another colleague
+             *     - [`own_doubt`](/problems/own_doubt): You voided a ballot or upheld the objection, so two other people must decide whether to annul the result
+             */
+            409: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             413: components["responses"]["ContentTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["UnprocessableContent"];
@@ -33355,13 +33728,85 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "can_count": false,
+                     *       "chair_alone": false,
+                     *       "doubtful_items": [],
+                     *       "miscount": false,
+                     *       "options": [
+                     *         {
+                     *           "items": [],
+                     *           "kind": "revoke",
+                     *           "needs_broken_seals": false,
+                     *           "rulings": [
+                     *             1
+                     *           ]
+                     *         }
+                     *       ],
+                     *       "proposals": [],
+                     *       "rulings": [
+                     *         {
+                     *           "confirmed_at": "2026-07-16T01:00:52.018Z",
+                     *           "confirmed_by": "钱运维",
+                     *           "items": [
+                     *             0
+                     *           ],
+                     *           "kind": "order",
+                     *           "number": 1,
+                     *           "order": {
+                     *             "issuer": "青竹街道办事处",
+                     *             "number": "青街决〔2026〕1号"
+                     *           },
+                     *           "proposed_at": "2026-07-16T01:00:51.584Z",
+                     *           "proposed_by": "周组长",
+                     *           "reason": "会议通知没有送达全体业主。",
+                     *           "seals_broken": false,
+                     *           "state": "confirmed",
+                     *           "witnesses": []
+                     *         }
+                     *       ]
+                     *     }
+                     */
                     "application/json": components["schemas"]["Rulings"];
                 };
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
+            /**
+             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+             *     - [`not_serving`](/problems/not_serving): You are not assigned to this poll. Ask the chair to add you under “Staff and settings → Tellers and canvassers”, then reload this page. The chair appoints you with `POST …/team` or `PUT …/polls/{poll}/staff/{account}/roles/{role}`.
+             */
+            403: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             404: components["responses"]["NotFound"];
+            /**
+             * @description - [`supervisor_must_rule`](/problems/supervisor_must_rule): A supervisor must confirm this ruling. If there is no supervisor, the operator confirms orders
+             *     - [`order_scan_missing`](/problems/order_scan_missing): The proposer must upload a scan of the order first. Upload it to `PUT …/rulings/{ruling}/scan`.
+             *     - [`same_person`](/problems/same_person): A different person must do this. An account counts as the person who reset its password, or who invited it after the meeting was announced
+             *     - [`accounts_linked`](/problems/accounts_linked): Two accounts count as one person after a password reset. Ask another colleague to do this step, or to open Today and confirm the reset under Colleague confirmations. A confirmation does not apply to earlier acts. Another colleague reads `GET …/staff-questions` and calls `POST …/staff-questions/confirm`.
+             *     - [`ruling_not_possible`](/problems/ruling_not_possible): This ruling is not possible now. Reload the page to see which rulings are
+             *     - [`ruling_conflict`](/problems/ruling_conflict): Candidates, members facing recall, property staff and accounts that they could be using cannot take part. Ask another colleague
+             *     - [`own_doubt`](/problems/own_doubt): You voided a ballot or upheld the objection, so two other people must decide whether to annul the result
+             */
+            409: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             422: components["responses"]["UnprocessableContent"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
@@ -33427,6 +33872,56 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "can_count": false,
+                     *       "chair_alone": false,
+                     *       "doubtful_items": [],
+                     *       "miscount": false,
+                     *       "options": [
+                     *         {
+                     *           "items": [
+                     *             0
+                     *           ],
+                     *           "kind": "order",
+                     *           "needs_broken_seals": false,
+                     *           "rulings": []
+                     *         }
+                     *       ],
+                     *       "proposals": [
+                     *         {
+                     *           "advice": [],
+                     *           "can_confirm": false,
+                     *           "can_withdraw": true,
+                     *           "confirmers": [
+                     *             "钱运维"
+                     *           ],
+                     *           "items": [
+                     *             0
+                     *           ],
+                     *           "kind": "order",
+                     *           "needs_scan": false,
+                     *           "number": 1,
+                     *           "obstacle": {
+                     *             "code": "same_person",
+                     *             "en": "A different person must do this. An account counts as the person who reset its password, or who invited it after the meeting was announced",
+                     *             "zh": "要由另一个人来办。给同事重设过密码，或者在会议公告以后才邀请同事的，两个账号算同一个人"
+                     *           },
+                     *           "order": {
+                     *             "issuer": "青竹街道办事处",
+                     *             "number": "青街决〔2026〕1号"
+                     *           },
+                     *           "proposed_at": "2026-07-16T01:00:51.584Z",
+                     *           "proposed_by": "周组长",
+                     *           "reason": "会议通知没有送达全体业主。",
+                     *           "seals_broken": false,
+                     *           "state": "proposed",
+                     *           "witnesses": []
+                     *         }
+                     *       ],
+                     *       "rulings": []
+                     *     }
+                     */
                     "application/json": components["schemas"]["Rulings"];
                 };
             };
@@ -33434,10 +33929,66 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            /**
+             * @description - [`ruling_not_possible`](/problems/ruling_not_possible): This ruling is not possible now. Reload the page to see which rulings are
+             *     - [`not_own_proposal`](/problems/not_own_proposal): This is somebody else's proposal. If you disagree, propose a different ruling
+             *     - [`files_full`](/problems/files_full): You cannot add any more files. Remove one first
+             */
+            409: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             413: components["responses"]["ContentTooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["UnprocessableContent"];
+            /**
+             * @description - The body is not of a type that this operation accepts. If it should be JSON, the code is `not_json`.
+             *     - [`file_kind`](/problems/file_kind): Upload a JPEG, PNG or WebP photo. Supporting documents can also be PDFs
+             */
+            415: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /**
+             * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
+             *     - [`file_unreadable`](/problems/file_unreadable): This picture cannot be read. Take it again
+             *     - [`picture_too_large`](/problems/picture_too_large): This picture is too large. Reduce it to 40 million pixels or fewer
+             */
+            422: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             429: components["responses"]["TooManyRequests"];
+            /**
+             * @description - [`storage_quota`](/problems/storage_quota): The file was not saved because this community's storage is full. Ask the operator to raise the limit under “System”, then try again. Owners can also take documents to a staff member. The operator can raise the limit with `POST …/system/limits`.
+             *     - [`disk_full`](/problems/disk_full): This file or signature was not saved because the server's remaining disk space is reserved for voting. Ask the operator to free up space, then try again
+             */
+            507: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             default: components["responses"]["OtherError"];
         };
     };
@@ -34939,12 +35490,48 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "stairs": [
+                     *         {
+                     *           "building": "1",
+                     *           "canvassers": [],
+                     *           "handed_over": 0,
+                     *           "stair": "1",
+                     *           "turnout": {
+                     *             "entitled": {
+                     *               "area": 63800,
+                     *               "people": 8
+                     *             },
+                     *             "took_part": {
+                     *               "area": 54900,
+                     *               "people": 7
+                     *             }
+                     *           }
+                     *         }
+                     *       ]
+                     *     }
+                     */
                     "application/json": components["schemas"]["Stairs"];
                 };
             };
             401: components["responses"]["Unauthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            /**
+             * @description - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+             *     - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
+             */
+            409: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
         };
@@ -37035,7 +37622,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Nothing changed */
+            /** @description No new version, although phone numbers may have changed */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -37054,6 +37641,7 @@ export interface operations {
                     /**
                      * @example {
                      *       "changed": true,
+                     *       "is_new_version": true,
                      *       "version": {
                      *         "digest": "d76e5d008c95bec3d6f4feabb1221bf846213e9533847ba1f2bf95b6555430ff",
                      *         "id": "019e80b2-958b-7e9a-9244-81475ce57844",
@@ -37248,6 +37836,22 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "items": [
+                     *         {
+                     *           "area_centi_m2": 7050,
+                     *           "building": "1",
+                     *           "id": "019e80b2-5678-7952-87d3-cf12b931e006",
+                     *           "names": "丁**",
+                     *           "room": "101",
+                     *           "stair": "1",
+                     *           "use": "residential"
+                     *         }
+                     *       ],
+                     *       "next": "WyIwMTAwMDEzMTAwMDEwMDAxMzEwMDAxMDAwMzMxMzAzMTAwNTE2MDZkNzA0ZDgxYzkxZiJd"
+                     *     }
+                     */
                     "application/json": {
                         /** @description The total number of matching rows, if `count=true` was sent. */
                         count?: number;
@@ -37300,6 +37904,12 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "area_centi_m2": 7150,
+                 *       "reason": "按不动产权证更正面积。"
+                 *     }
+                 */
                 "application/json": components["schemas"]["UnitCorrection"];
             };
         };
@@ -37310,6 +37920,30 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "digest": "bf1e5ccf6998847d3e4af2af8dd230988cc9881f06c1d8a81a1b935506e4508a",
+                     *       "id": "019f6870-d306-7c51-89ec-e37d2ce3b37f",
+                     *       "made_at": "2026-07-16T01:00:52.358Z",
+                     *       "made_by": "019e80b2-5517-7348-be40-4713e2d628eb",
+                     *       "masked_digest": "c092cd88391e8ba31f9f1d6b94c6390241e4ab7f91d94774c9be05adc5a89bb6",
+                     *       "number": 3,
+                     *       "origin": "amendment",
+                     *       "parking": 0,
+                     *       "parking_counts": false,
+                     *       "residential": 8,
+                     *       "shops": 0,
+                     *       "storage": 0,
+                     *       "with_parking": {
+                     *         "area_centi_m2": 63900,
+                     *         "people": 8
+                     *       },
+                     *       "without_parking": {
+                     *         "area_centi_m2": 63900,
+                     *         "people": 8
+                     *       }
+                     *     }
+                     */
                     "application/json": components["schemas"]["RollVersion"];
                 };
             };
@@ -37317,6 +37951,28 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            /** @description - [`roll_contradicts`](/problems/roll_contradicts): This change would give one ID number two names, or give one unit two areas or uses */
+            409: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description - [`stale`](/problems/stale): Someone else has just changed this. Reload and try again */
+            412: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             413: components["responses"]["ContentTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["UnprocessableContent"];
@@ -39692,6 +40348,13 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "name": "物业系统",
+                 *       "password": "4BTrFUe3p1AzC-ZiaCJuTrP8",
+                 *       "read_only": true
+                 *     }
+                 */
                 "application/json": components["schemas"]["NewProgramToken"];
             };
         };
@@ -39702,16 +40365,98 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "id": "019f6870-cf6e-7662-ab8c-d7a4eb525ff0",
+                     *       "token": "yepiao_KWIVF5Wp2xXextqZbn2kRqwweSPLBtLtWVOmJRea_Mo"
+                     *     }
+                     */
                     "application/json": components["schemas"]["CreatedProgramToken"];
                 };
             };
             400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
+            /**
+             * @description - The credential is missing, wrong or expired. For staff, the code is `not_signed_in`, `session_ended`, `token_expired` or `token_revoked`.
+             *     - [`sign_in_failed`](/problems/sign_in_failed): The login or password is wrong. If you forgot your password, ask the chair for a reset link
+             */
+            401: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /**
+             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+             *     - [`sign_in_code_required`](/problems/sign_in_code_required): Enter the code sent to you by SMS. API clients should use an API token instead, which you can create under “My account”. Call `POST …/sessions/codes`, then sign in with the `code`.
+             *     - [`authenticator_code_required`](/problems/authenticator_code_required): Enter the 6-digit code from your authenticator app, or a recovery code
+             */
+            403: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description - [`too_many_tokens`](/problems/too_many_tokens): You can have up to 10 API tokens. Revoke one that you no longer use */
+            409: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description - [`code_worthless`](/problems/code_worthless): This code is no longer valid. Request a new one */
+            410: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             413: components["responses"]["ContentTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["UnprocessableContent"];
-            429: components["responses"]["TooManyRequests"];
+            /**
+             * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
+             *     - [`authenticator_code_wrong`](/problems/authenticator_code_wrong): That code is wrong or has been used. Try another recovery code, or wait for the app's next code
+             *     - [`code_wrong`](/problems/code_wrong): That code is wrong. Check it and try again
+             */
+            422: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /**
+             * @description - You reached a rate limit (`too_many_requests`). Wait for `Retry-After`.
+             *     - [`locked`](/problems/locked): Too many attempts. Try again later
+             */
+            429: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             default: components["responses"]["OtherError"];
         };
     };
@@ -43605,10 +44350,89 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "candidates": [
+                     *         {
+                     *           "age_band": "60-69",
+                     *           "building": "1栋",
+                     *           "name": "丁文华",
+                     *           "occupation": "退休",
+                     *           "plans": "公共收益每季度公布。",
+                     *           "political_status": "群众",
+                     *           "resume": "2016年入住。"
+                     *         },
+                     *         {
+                     *           "age_band": "60-69",
+                     *           "building": "1栋",
+                     *           "name": "王秀兰",
+                     *           "occupation": "退休",
+                     *           "plans": "公共收益每季度公布。",
+                     *           "political_status": "群众",
+                     *           "resume": "2016年入住。"
+                     *         },
+                     *         {
+                     *           "age_band": "60-69",
+                     *           "building": "1栋",
+                     *           "name": "叶建国",
+                     *           "occupation": "退休",
+                     *           "plans": "公共收益每季度公布。",
+                     *           "political_status": "群众",
+                     *           "resume": "2016年入住。"
+                     *         },
+                     *         {
+                     *           "age_band": "60-69",
+                     *           "building": "1栋",
+                     *           "name": "刘桂英",
+                     *           "occupation": "退休",
+                     *           "plans": "公共收益每季度公布。",
+                     *           "political_status": "群众",
+                     *           "resume": "2016年入住。"
+                     *         },
+                     *         {
+                     *           "age_band": "60-69",
+                     *           "building": "1栋",
+                     *           "name": "李志强",
+                     *           "occupation": "退休",
+                     *           "plans": "公共收益每季度公布。",
+                     *           "political_status": "群众",
+                     *           "resume": "2016年入住。"
+                     *         },
+                     *         {
+                     *           "age_band": "60-69",
+                     *           "building": "1栋",
+                     *           "name": "赵小明",
+                     *           "occupation": "退休",
+                     *           "plans": "公共收益每季度公布。",
+                     *           "political_status": "群众",
+                     *           "resume": "2016年入住。"
+                     *         }
+                     *       ],
+                     *       "digest": "337d670c99de3629a370d7087cbcf25d26971bf177cac9e0ba0bbbfaef70e4be",
+                     *       "dismissed_forms": 0,
+                     *       "dropped": [],
+                     *       "published_at": "2026-06-11T01:00:36.072Z",
+                     *       "rule": "strokes",
+                     *       "unchecked_forms": 0,
+                     *       "undecided": [],
+                     *       "warnings": []
+                     *     }
+                     */
                     "application/json": components["schemas"]["CandidateList"];
                 };
             };
             404: components["responses"]["NotFound"];
+            /** @description - [`candidates_taken_down`](/problems/candidates_taken_down): The candidates' details are no longer public. Their names and votes are in the result */
+            410: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
         };
@@ -46353,11 +47177,50 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "items": [
+                     *         {
+                     *           "after": {
+                     *             "area_centi_m2": 7150,
+                     *             "name": "丁**",
+                     *             "use": "residential"
+                     *           },
+                     *           "before": {
+                     *             "area_centi_m2": 7050,
+                     *             "name": "丁**",
+                     *             "use": "residential"
+                     *           },
+                     *           "building": "1",
+                     *           "facets": [
+                     *             "area"
+                     *           ],
+                     *           "room": "101",
+                     *           "stair": "1"
+                     *         }
+                     *       ],
+                     *       "total": {
+                     *         "area_centi_m2": 63900,
+                     *         "people": 8
+                     *       }
+                     *     }
+                     */
                     "application/json": components["schemas"]["RollCorrections"];
                 };
             };
             400: components["responses"]["BadRequest"];
             404: components["responses"]["NotFound"];
+            /** @description - [`roll_taken_down`](/problems/roll_taken_down): The roll is no longer on display. Ask a staff member if you want to see your own entry */
+            410: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             422: components["responses"]["UnprocessableContent"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
@@ -46650,10 +47513,49 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "turnout": {
+                     *         "entitled": {
+                     *           "area": 63800,
+                     *           "people": 8
+                     *         },
+                     *         "took_part": {
+                     *           "area": 54900,
+                     *           "people": 7
+                     *         }
+                     *       }
+                     *     }
+                     */
                     "application/json": components["schemas"]["OfAll"];
                 };
             };
             404: components["responses"]["NotFound"];
+            /**
+             * @description - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+             *     - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
+             */
+            409: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public */
+            410: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
         };
