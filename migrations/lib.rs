@@ -102,6 +102,7 @@ pub const MIGRATIONS: &[(i64, &str, &str)] = &[
     (103, "count-methods", include_str!("0103-count-methods.sql")),
     (104, "box-ticks", include_str!("0104-box-ticks.sql")),
     (105, "place-revisions", include_str!("0105-place-revisions.sql")),
+    (107, "synced-versions", include_str!("0107-synced-versions.sql")),
 ];
 
 #[cfg(test)]

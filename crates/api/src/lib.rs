@@ -54,7 +54,7 @@ pub use crate::http::handler_error::HandlerError;
 pub use crate::http::page::{
     Page, PageQuery, PathParams, QueryParams, SearchQuery, parse_cursor_key,
 };
-pub use crate::http::paths::{CommunityPath, OfficePath, PollPath, PublicPollPath};
+pub use crate::http::paths::{CommunityPath, FlatPath, OfficePath, PollPath, PublicPollPath};
 pub use crate::http::problem::Code;
 pub use crate::http::router::Router;
 pub use crate::state::clock::{Rfc3339, describe_time, to_rfc3339};

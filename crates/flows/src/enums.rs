@@ -9,6 +9,7 @@ inline_schemas!(
     accounts::committee::PollPurpose,
     accounts::invite::InvitationState,
     accounts::join::LinkState,
+    accounts::program_tokens::Scope,
     governance::board::PollChange,
     governance::issues::ReporterDetail,
     governance::issues::links::LinkKind,

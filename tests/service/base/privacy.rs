@@ -156,6 +156,14 @@ fn assert_no_owner_data_leaks(server: Server) {
         errors.push(server.post(&claims, &spoiled));
     }
 
+    let flat = format!("/api/v1/communities/{}/roll/flats/9/1/101", election.community);
+    let put_flat = |phone: &str| {
+        let body = json!({ "area_centi_m2": 5000, "owners": [{ "name": name, "phone": phone }] });
+        election.chair.request("PUT", &flat).json(&body).send()
+    };
+    put_flat(phone).ok(201);
+    errors.push(put_flat(&format!("{phone}1")));
+
     let issue = json!({ "name": name, "room": "1-1-108", "contact": phone, "text": note });
     Raised::new(&server, &election.community, &issue).add_photo(&server, 60).ok(204);
     let issues = format!("/api/v1/public/communities/{}/issues", election.community);
@@ -200,6 +208,7 @@ fn assert_no_owner_data_leaks(server: Server) {
         format!("/api/v1/communities/{}/issues", election.community),
         format!("{path}/nominations"),
         path.clone(),
+        flat.clone(),
     ];
     let listed = listed.map(|path| election.chair.get(&path).text);
     let open = ["/metrics".to_owned(), format!("/api/v1/public/polls/{}", election.poll)]

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::nominations::unit;
 use super::{Election, Open, with_code};
-use crate::support::server::{Answer, Server};
+use crate::support::server::{Answer, Person, Server};
 
 /// A phone number that belongs to a staff member rather than an owner.
 pub(crate) const STAFF_PHONE: &str = "13900009999";
@@ -81,18 +81,22 @@ pub(crate) fn sign_in(
 
 /// Confirms the newest claim as a change of number, and returns what the staff saw.
 pub(crate) fn confirm_phone_change(election: &Election<'_>) -> Value {
-    let claims = format!("/api/v1/communities/{}/claims", election.community);
-    let listed = election.chair.get(&claims).ok(200);
+    confirm_newest(&election.chair, &election.community, "contact")
+}
+
+/// Confirms the newest claim as this kind of change, and returns what the staff saw.
+pub(crate) fn confirm_newest(chair: &Person<'_>, community: &str, becomes: &str) -> Value {
+    let claims = format!("/api/v1/communities/{community}/claims");
+    let listed = chair.get(&claims).ok(200);
     let path = format!(
         "{claims}/{}",
         listed["items"].as_array().unwrap().last().unwrap()["id"].as_str().unwrap()
     );
 
-    let looked = election.chair.request("POST", &format!("{path}/look")).send();
+    let looked = chair.request("POST", &format!("{path}/look")).send();
     let body =
-        json!({ "base": looked.ok(200)["base"], "becomes": "contact", "answer": "已经核对。" });
-    election
-        .chair
+        json!({ "base": looked.ok(200)["base"], "becomes": becomes, "answer": "已经核对。" });
+    chair
         .request("POST", &format!("{path}/confirm"))
         .header("If-Match", &looked.etag())
         .json(&body)

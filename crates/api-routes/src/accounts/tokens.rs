@@ -15,7 +15,7 @@ use yepiao_api::{
 };
 use yepiao_flows::accounts::access::Caller;
 use yepiao_flows::accounts::idempotency::Reply;
-use yepiao_flows::accounts::program_tokens::{self, ListedToken, NewToken, TokenScope};
+use yepiao_flows::accounts::program_tokens::{self, ListedToken, NewToken, Scope, TokenScope};
 use yepiao_flows::accounts::second_factor::Credentials;
 use yepiao_flows::accounts::sign_in;
 use yepiao_store::ids::ProgramTokenId;
@@ -48,6 +48,11 @@ struct NewProgramToken {
     /// false.
     #[serde(default)]
     read_only: Option<bool>,
+    /// Limits the token to syncing the `roll`, to following `events`, or to both. It cannot be
+    /// combined with `read_only`.
+    #[serde(default)]
+    #[schema(min_items = 1)]
+    scopes: Option<Vec<Scope>>,
     /// When the token expires, along with any session that it opened. By default, it never does.
     #[serde(default)]
     #[schema(format = DateTime)]
@@ -78,6 +83,10 @@ struct ProgramToken {
     /// Whether the token is limited to the operations that accept read-only tokens.
     #[schema(required = false)]
     read_only: bool,
+    /// The parts of the API to which the token is limited. Missing if it has no such limit.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    scopes: Vec<Scope>,
     /// Whether the token is from before version 0.6.0, and so cannot be used as a bearer token.
     #[schema(required = false)]
     sign_in_only: bool,
@@ -96,6 +105,7 @@ impl From<ListedToken> for ProgramToken {
             created_at: to_rfc3339(token.created_at),
             used_at: token.used_at.map(to_rfc3339),
             read_only: token.scope == TokenScope::ReadOnly,
+            scopes: program_tokens::list_scopes(token.scope).to_vec(),
             sign_in_only: token.scope == TokenScope::SignIn,
             expires_at: token.expires_at.map(to_rfc3339),
         }
@@ -121,8 +131,9 @@ fn page_reply(tokens: Vec<ListedToken>, limit: i64) -> Result<Reply> {
 /// Create an API token.
 ///
 /// Use the token (API key) as a bearer token. It needs no code and has your account's current
-/// roles. Unless it is read-only, it also works as the password in `POST /api/v1/sessions`. It is
-/// valid until it expires or is revoked, or until the password is set through a reset link.
+/// roles. Unless it is read-only or has `scopes`, it also works as the password in
+/// `POST /api/v1/sessions`. It is valid until it expires or is revoked, or until the password is set
+/// through a reset link.
 ///
 /// The token is shown once. If the response is lost, repeat the request with the same password and
 /// `Idempotency-Key`.
@@ -135,13 +146,15 @@ fn page_reply(tokens: Vec<ListedToken>, limit: i64) -> Result<Reply> {
 )]
 async fn create_token(call: StaffCall<Caller>, body: Body<NewProgramToken>) -> Answer {
     let login = begin_reauthentication(&call).await?;
-    let NewProgramToken { name, password, code, read_only, expires_at } =
+    let NewProgramToken { name, password, code, read_only, scopes, expires_at } =
         body.read().map_err(|failure| call.problem(failure))?;
     let expires_at = expires_at
         .map(|time| parse_time_field("expires_at", &time))
         .transpose()
         .map_err(|refusal| call.problem(refusal.into()))?;
-    let input = NewToken { name, is_read_only: read_only.unwrap_or(false), expires_at };
+    let scope = program_tokens::choose_scope(read_only.unwrap_or(false), scopes.as_deref())
+        .map_err(|refusal| call.problem(refusal.into()))?;
+    let input = NewToken { name, scope, expires_at };
 
     // The password is checked even for a replay. Otherwise, any of the account's sessions and
     // tokens could fetch the new token.
@@ -173,10 +186,14 @@ async fn create_token(call: StaffCall<Caller>, body: Body<NewProgramToken>) -> A
 /// The bytes by which a repeated request is recognised. They leave out the password, because a
 /// stored reply keeps only a fast hash of its request.
 fn identify_request(input: &NewToken) -> Bytes {
-    match input {
-        // Replies that were stored before an upgrade are identified by the name alone.
-        NewToken { name, is_read_only: false, expires_at: None } => name.clone().into(),
-        _ => json!([input.name, input.is_read_only, input.expires_at]).to_string().into(),
+    let NewToken { name, scope, expires_at } = input;
+    match (scope, expires_at) {
+        // The first two forms match the replies that were stored before an upgrade.
+        (TokenScope::Full, None) => name.clone().into(),
+        (TokenScope::Full | TokenScope::ReadOnly, _) => {
+            json!([name, *scope == TokenScope::ReadOnly, expires_at]).to_string().into()
+        }
+        _ => json!([name, scope.as_str(), expires_at]).to_string().into(),
     }
 }
 

@@ -111,6 +111,15 @@ const HINTS: &[(&[&str], Text)] = &[
         "See `GET …/imports/{import}/changes`. Set `keep_others` to keep these units, or \
          `most_removed` to remove them.",
     ]),
+    (&["flat_outdated", "roll_in_use"], [
+        "业主用 `POST …/public/communities/{community}/claims` 登记。",
+        "The owner registers with `POST …/public/communities/{community}/claims`.",
+    ]),
+    (&["member_flat"], [
+        "业主用 `POST …/public/communities/{community}/claims` 登记。导入时请去掉列出的房屋，并设置 `keep_others`。",
+        "The owner registers with `POST …/public/communities/{community}/claims`. In an import, \
+         leave out the listed flats and set `keep_others`.",
+    ]),
     (&["roll_counts_otherwise"], [
         "重新导入，并在 `POST …/imports/{import}/take` 中按规则设置 `parking_as_area`。",
         "Import the roll again, and set `parking_as_area` in `POST …/imports/{import}/take` to \

@@ -1,4 +1,4 @@
-//! Checks URLs that an operator configures: the service's own and those of external services.
+//! Checks the URLs that an operator configures, and encodes text for URLs.
 
 /// Whether requests may be sent to this URL. It must use https (or http for localhost and tests)
 /// and have no user name, password or fragment.
@@ -33,6 +33,16 @@ pub(crate) fn has_single_label_host(url: &str) -> bool {
 pub(crate) fn is_origin(url: &str, is_test: bool) -> bool {
     let has_no_path = url.split_once("://").is_some_and(|(_, rest)| !rest.contains(['/', '?']));
     has_no_path && is_allowed(url, is_test)
+}
+
+/// Percent-encodes all but the unreserved characters of RFC 3986.
+pub(crate) fn percent_encode(text: &str) -> String {
+    let is_unreserved = |byte: u8| byte.is_ascii_alphanumeric() || b"-_.~".contains(&byte);
+    text.bytes()
+        .map(|byte| {
+            if is_unreserved(byte) { char::from(byte).to_string() } else { format!("%{byte:02X}") }
+        })
+        .collect()
 }
 
 #[cfg(test)]

@@ -4,6 +4,7 @@
 //! A token acts as its account, so it is never a second person and has no permissions of its own.
 //! It cannot create another token or change the password, because both need the password.
 
+use yepiao_enums::text_enum;
 pub use yepiao_store::accounts::program_token::{ProgramToken, TokenScope};
 use yepiao_store::accounts::{account, program_token};
 use yepiao_store::ids::{AccountId, ProgramTokenId};
@@ -28,10 +29,62 @@ const PREFIX: &str = "yepiao_";
 /// The use of a bearer token is recorded only this often, so that most reads write nothing.
 const USE_RECORD_INTERVAL: TimeDelta = TimeDelta::hours(1);
 
+text_enum! {
+    /// A part of the API to which a token can be limited.
+    pub enum Scope { Roll, Events }
+}
+
+/// The parts of the API to which a token is limited. Empty if it has no such limit.
+pub const fn list_scopes(scope: TokenScope) -> &'static [Scope] {
+    match scope {
+        TokenScope::SignIn | TokenScope::Full | TokenScope::ReadOnly => &[],
+        TokenScope::Roll => &[Scope::Roll],
+        TokenScope::Events => &[Scope::Events],
+        TokenScope::RollAndEvents => &[Scope::Roll, Scope::Events],
+    }
+}
+
+/// Combines the settings of a new token. An empty list is refused, because it would be dangerous to
+/// read it as no limit.
+pub fn choose_scope(is_read_only: bool, scopes: Option<&[Scope]>) -> Result<TokenScope, Refusal> {
+    let refuse = |field, reason| Err(Refusal::Field { field, reason });
+    let Some(scopes) = scopes else {
+        return Ok(if is_read_only { TokenScope::ReadOnly } else { TokenScope::Full });
+    };
+    if is_read_only {
+        return refuse("read_only", FieldError::Unknown);
+    }
+
+    match (scopes.contains(&Scope::Roll), scopes.contains(&Scope::Events)) {
+        (true, true) => Ok(TokenScope::RollAndEvents),
+        (true, false) => Ok(TokenScope::Roll),
+        (false, true) => Ok(TokenScope::Events),
+        (false, false) => refuse("scopes", FieldError::Empty),
+    }
+}
+
+/// Refuses a token that may not open a session, which has all of its account's permissions.
+pub(super) const fn check_may_sign_in(scope: TokenScope) -> Result<(), Refusal> {
+    match scope {
+        TokenScope::SignIn | TokenScope::Full => Ok(()),
+        TokenScope::ReadOnly => Err(Refusal::TokenReadOnly),
+        TokenScope::Roll | TokenScope::Events | TokenScope::RollAndEvents => {
+            Err(Refusal::TokenLimited)
+        }
+    }
+}
+
+/// Whether the request was made with a token that is limited to some [`Scope`].
+pub(crate) fn is_caller_limited(ctx: &mut Context<'_>) -> Result<bool> {
+    let Some(id) = &ctx.api_token else { return Ok(false) };
+    let token = program_token::by_id(ctx.conn, id)?.ok_or(Refusal::TokenRevoked)?;
+    Ok(!list_scopes(token.scope).is_empty())
+}
+
 /// The settings of a new token.
 pub struct NewToken {
     pub name: String,
-    pub is_read_only: bool,
+    pub scope: TokenScope,
     pub expires_at: Option<Timestamp>,
 }
 
@@ -81,7 +134,7 @@ pub fn create(
         created_at: ctx.now,
         used_at: None,
         revoked_at: None,
-        scope: if input.is_read_only { TokenScope::ReadOnly } else { TokenScope::Full },
+        scope: input.scope,
         expires_at: input.expires_at,
     };
     program_token::add(ctx.conn, &row)?;
@@ -92,7 +145,8 @@ pub fn create(
         Action::TokenCreated,
         &row.id,
         &[
-            ("read_only", input.is_read_only.into()),
+            ("read_only", (input.scope == TokenScope::ReadOnly).into()),
+            ("scopes", list_scopes(input.scope).iter().map(|scope| scope.as_str()).collect()),
             ("expires_at", input.expires_at.map(Timestamp::as_millis).into()),
         ],
     )?;
@@ -119,9 +173,8 @@ pub fn open_session(
         return Ok(None);
     }
 
-    // A session has all of its account's permissions.
-    if row.scope == TokenScope::ReadOnly {
-        return Ok(Some(Err(Refusal::TokenReadOnly)));
+    if let Err(refusal) = check_may_sign_in(row.scope) {
+        return Ok(Some(Err(refusal)));
     }
 
     let row = mark_used(ctx, &row.id)?;

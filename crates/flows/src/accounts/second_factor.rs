@@ -247,9 +247,10 @@ pub fn load_readiness(ctx: &mut Context<'_>) -> Result<Readiness> {
     let since = ctx.now - PROGRAM_LOOKBACK;
     let mut without_token = Vec::new();
     for id in accounts::sign_in::list_program_accounts(ctx.conn, since, MAX_NAMED_PROGRAMS)? {
-        // A read-only token cannot take the place of a password.
+        // A read-only or limited token cannot take the place of a password.
         let tokens = program_token::page(ctx.conn, Some(&id), "", MAX_PROGRAM_TOKENS, ctx.now)?;
-        if tokens.iter().all(|token| token.scope == program_token::TokenScope::ReadOnly) {
+        if tokens.iter().all(|token| super::program_tokens::check_may_sign_in(token.scope).is_err())
+        {
             without_token.push(id);
         }
     }

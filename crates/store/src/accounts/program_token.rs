@@ -14,6 +14,11 @@ column_enum! {
         Full,
         /// It is a bearer token for reading, and cannot be exchanged.
         ReadOnly,
+        /// It is a bearer token for syncing the roll, and cannot be exchanged.
+        Roll,
+        /// It is a bearer token for following events, and cannot be exchanged.
+        Events,
+        RollAndEvents,
     }
 }
 

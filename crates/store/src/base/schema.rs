@@ -813,6 +813,17 @@ diesel::table! {
     }
 }
 
+// A second definition of `rolls`, because diesel allows only 16 columns in each.
+diesel::table! {
+    #[sql_name = "rolls"]
+    roll_syncs (id) {
+        id -> Text,
+        community_id -> Text,
+        number -> BigInt,
+        is_synced -> Bool,
+    }
+}
+
 diesel::table! {
     roll_lookups (unit_id, digest) {
         unit_id -> Text,

@@ -3,7 +3,7 @@
 use yepiao_election::roll::Counting;
 
 use crate::base::prelude::*;
-use crate::base::schema::rolls;
+use crate::base::schema::{roll_syncs, rolls};
 use crate::ids::{AccountId, CommunityId, RollId};
 use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum};
 
@@ -69,6 +69,29 @@ pub fn add(conn: &mut Connection, version: &Version) -> Result<()> {
 pub fn publish(conn: &mut Connection, id: &RollId) -> Result<bool> {
     let row = rolls::table.find(id).filter(rolls::complete.eq(false));
     Ok(diesel::update(row).set(rolls::complete.eq(true)).execute(conn)? == 1)
+}
+
+/// Records that a client made this version by putting or deleting a flat.
+pub fn mark_synced(conn: &mut Connection, id: &RollId) -> Result<()> {
+    diesel::update(roll_syncs::table.find(id)).set(roll_syncs::is_synced.eq(true)).execute(conn)?;
+    Ok(())
+}
+
+/// Returns the versions with these numbers, except those marked by [`mark_synced`].
+pub fn list_unsynced(
+    conn: &mut Connection,
+    community: &CommunityId,
+    numbers: &[i64],
+) -> Result<Vec<Version>> {
+    let mut ids: Vec<RollId> = Vec::new();
+    for numbers in numbers.chunks(BATCH_SIZE) {
+        let rows = roll_syncs::table
+            .filter(roll_syncs::community_id.eq(community))
+            .filter(roll_syncs::number.eq_any(numbers))
+            .filter(roll_syncs::is_synced.eq(false));
+        ids.extend(rows.select(roll_syncs::id).load::<RollId>(conn)?);
+    }
+    by_ids(conn, &ids.iter().collect::<Vec<_>>())
 }
 
 /// Records that a version is still being written. Returns false if the version no longer exists.

@@ -20,7 +20,7 @@ async function createToken(page: Page, name: string, choices: readonly string[])
   return token;
 }
 
-/** The statuses of a request that any token may make, and of one that needs full access. */
+/** The statuses of a request that a read-only token may make, and of one that needs full access. */
 async function tryToken(program: Program, token: string): Promise<number[]> {
   const headers = { Authorization: `Bearer ${token}` };
   const account = await program.ask('GET', '/api/v1/me', { headers });
@@ -41,7 +41,11 @@ test('a token is read-only and expires unless its owner chooses otherwise, and c
   await page.getByText(/只能查看 · 到期/).waitFor();
   expect(await tryToken(program, readOnly)).toEqual([200, 403]);
 
-  const full = await createToken(page, '同步名册', ['全部权限', '长期有效']);
+  const limited = await createToken(page, '物业系统', ['名册和事件']);
+  await page.getByText(/名册和事件 · 到期/).waitFor();
+  expect(await tryToken(program, limited)).toEqual([403, 403]);
+
+  const full = await createToken(page, '自动办理', ['全部权限', '长期有效']);
   const row = page.getByRole('listitem').filter({ hasText: '全部权限 · 长期有效' });
   expect(await tryToken(program, full)).toEqual([200, 200]);
 

@@ -19,8 +19,8 @@ fn an_object_is_not_found_through_another_communitys_path(server: &Server) {
         let Route { known, place, .. } = &route;
         let Who::Roles(may) = known.who else { continue };
         let Some((_, behind)) = known.path.split_once("{community}") else { continue };
-        // Only test routes that address an object by its ID.
-        if !behind.contains('{') {
+        // Only test routes that address an object by its ID. A flat's address is not unique.
+        if !behind.contains('{') || known.path == super::rolls::FLAT {
             continue;
         }
 

@@ -1,4 +1,5 @@
-//! Calls every route with a read-only API token, an expired one, and one from another community.
+//! Calls every route with a read-only API token, each kind of limited one, an expired one, and one
+//! from another community.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -50,6 +51,85 @@ fn a_read_only_token_can_call_only_the_routes_that_say_so(server: &Server) {
     assert!(log["next"].is_null() && !log.to_string().contains("api_token"), "{log}");
 }
 
+/// What a token that is limited to the roll may call, below `…/roll/`. Adding a line gives every
+/// property company access to that route.
+const OPEN_TO_ROLL: [&str; 17] = [
+    "DELETE flats/{building}/{stair}/{room}",
+    "DELETE imports/{import}",
+    "GET buildings",
+    "GET flats/{building}/{stair}/{room}",
+    "GET imports",
+    "GET imports/{import}",
+    "GET imports/{import}/causes",
+    "GET imports/{import}/changes",
+    "GET imports/{import}/corrections",
+    "GET imports/{import}/rows",
+    "GET units",
+    "GET versions",
+    "POST import-rows",
+    "POST imports",
+    "POST imports/{import}/causes/decisions",
+    "POST imports/{import}/take",
+    "PUT flats/{building}/{stair}/{room}",
+];
+
+fn is_open_to(route: &Route, scope: &str) -> bool {
+    route.description.contains(&format!("**Limited tokens:** `{scope}`."))
+}
+
+#[test]
+fn only_the_routes_for_syncing_are_open_to_roll_tokens() {
+    let open = routes().into_iter().filter(|route| is_open_to(route, "roll"));
+    let shorten = |route: Route| route.place.replace("/api/v1/communities/{community}/roll/", "");
+
+    assert_eq!(open.map(shorten).collect::<BTreeSet<_>>(), OPEN_TO_ROLL.map(str::to_owned).into());
+}
+
+fn a_limited_token_can_call_only_the_routes_of_its_scopes(server: &Server) {
+    let world = World::new(server);
+    let kinds: [&[&str]; 3] = [&["roll"], &["events"], &["roll", "events"]];
+
+    let mut faults = Vec::new();
+    for scopes in kinds {
+        let clients = create_clients(&world, &json!({ "scopes": scopes }));
+        for route in routes() {
+            let Some(owner) = allowed(&world, route.known) else { continue };
+            let is_open = scopes.iter().any(|scope| is_open_to(&route, scope));
+            if is_open {
+                world.refresh(route.known.path);
+            }
+
+            let (status, name) = code(&call(&world, &clients[&owner.id], &route));
+            let is_expected = if is_open {
+                // The world has a published roll, so the token cannot complete an import.
+                status == route.known.status || name == "roll_in_use"
+            } else {
+                (status, name.as_str()) == (403, "token_limited")
+            };
+            if !is_expected {
+                faults.push(format!("{} with {scopes:?}: {status} {name}", route.place));
+            }
+
+            // A community can have only a few open imports.
+            if status == 201 {
+                discard_open_imports(&world);
+            }
+        }
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+fn discard_open_imports(world: &World<'_>) {
+    let chair = &world.people["chair"];
+    let imports = format!("/api/v1/communities/{}/roll/imports", world.community);
+    let listed = chair.get(&format!("{imports}?limit=200")).ok(200);
+
+    for import in listed["items"].as_array().unwrap().iter().filter(|one| one["state"] == "open") {
+        let path = format!("{imports}/{}", import["id"].as_str().unwrap());
+        chair.request("DELETE", &path).header("If-Match", &chair.get(&path).etag()).send().ok(204);
+    }
+}
+
 fn an_expired_token_is_refused_by_every_staff_route(server: &Server) {
     let world = World::new(server);
     let clients = create_clients(&world, &expiring_in(server, 400));
@@ -90,6 +170,7 @@ fn a_token_makes_no_difference_to_routes_that_need_no_account(server: &Server) {
     let world = World::new(server);
     let clients = [
         create_client(&world.people["chair"], json!({ "read_only": true })),
+        create_client(&world.people["chair"], json!({ "scopes": ["roll", "events"] })),
         create_client(&world.people["chair"], expiring_in(server, 400)),
         create_client(&world.stranger, json!({})),
     ];
@@ -144,8 +225,10 @@ fn list_fields<'d>(document: &'d Value, part: &'d Value) -> BTreeSet<&'d str> {
 fn no_route_for_read_only_tokens_returns_a_secret_or_a_printout() {
     const SECRET_WORDS: [&str; 7] =
         ["link", "url", "secret", "token", "credential", "serial", "password"];
-    /// Fields that link to public pages.
-    const PUBLIC_LINKS: [(&str, &str); 3] = [
+    /// Fields that link to public pages, or to other routes.
+    const PUBLIC_LINKS: [(&str, &str); 5] = [
+        ("units_list", "link"),
+        ("units_show_flat", "link"),
         ("notices_show_entry", "link"),
         ("issues_list_issues", "links"),
         ("issues_show_issue", "links"),
@@ -171,6 +254,7 @@ fn no_route_for_read_only_tokens_returns_a_secret_or_a_printout() {
 
 stories!(
     a_read_only_token_can_call_only_the_routes_that_say_so,
+    a_limited_token_can_call_only_the_routes_of_its_scopes,
     an_expired_token_is_refused_by_every_staff_route,
     a_token_from_another_community_learns_nothing_about_this_one,
     a_token_makes_no_difference_to_routes_that_need_no_account

@@ -24,6 +24,8 @@ fn list_paths(world: &World<'_>, route: &Route) -> Vec<String> {
     } else if template.ends_with("{poll}/sheets/{sheet}") {
         ("{sheet}", ["checklist", "boxes", "proxy_form"])
     } else {
+        // No flat may be removed either.
+        let template = template.replace("{building}/{stair}/{room}", "1/1/1019");
         let path = world.path(&template);
         // The query for creating a posting is not valid for listing them.
         let is_listing = route.known.method == "GET" && route.known.path == POSTINGS;

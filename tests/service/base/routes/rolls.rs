@@ -11,6 +11,9 @@ fn import(world: &World<'_>) -> String {
     format!("/api/v1/communities/{}/roll/imports/{}", world.community, world.import.borrow())
 }
 
+pub(super) const FLAT: &str =
+    "/api/v1/communities/{community}/roll/flats/{building}/{stair}/{room}";
+
 pub(super) const TABLE: &[RouteCase] = &[
     RouteCase {
         method: "GET",
@@ -282,6 +285,29 @@ pub(super) const TABLE: &[RouteCase] = &[
         who: Roles(&["chair", "member", "supervisor", "canvasser"]),
         body: |_| json!({ "purpose": "call" }),
         status: 200,
+    },
+    RouteCase {
+        method: "GET",
+        path: FLAT,
+        who: Roles(&["chair", "member", "supervisor", "teller", "canvasser"]),
+        body: none,
+        status: 200,
+    },
+    // The flat already has this area.
+    RouteCase {
+        method: "PUT",
+        path: FLAT,
+        who: Roles(&["chair", "member"]),
+        body: |_| json!({ "area_centi_m2": 8956 }),
+        status: 200,
+    },
+    // Later routes need every flat, so this one names a flat that does not exist.
+    RouteCase {
+        method: "DELETE",
+        path: FLAT,
+        who: Roles(&["chair", "member"]),
+        body: none,
+        status: 404,
     },
     // This correction changes nothing, so the next route can use the same unit.
     RouteCase {

@@ -197,7 +197,8 @@ pub(super) fn request_as<'s>(
     } else {
         &path
     };
-    let path = at(path.to_owned());
+    let is_flat_removal = known.method == "DELETE" && known.path == rolls::FLAT;
+    let path = at(if is_flat_removal { format!("{path}9") } else { path.to_owned() });
     let request = match person {
         Some(person) => person.request(known.method, &path),
         None => world.server.request(known.method, &path),

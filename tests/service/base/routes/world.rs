@@ -305,6 +305,7 @@ impl<'s> World<'s> {
             .replace("{word}", &self.word.borrow())
             .replace("{version}", &self.version)
             .replace("{unit}", &self.unit)
+            .replace("{building}/{stair}/{room}", "1/1/101")
             .replace("{candidate}", "0")
             .replace("{mandate}", "none")
             .replace("{dealing}", "none")

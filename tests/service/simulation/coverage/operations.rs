@@ -55,7 +55,7 @@ const STATE_CHANGING: &str = "
     terms_invite_member terms_record_event terms_reject_term_proposal terms_update_member
     terms_update_term terms_withdraw_event
     trustees_create_own_link trustees_hand_in trustees_name trustees_relink
-    units_correct
+    units_correct units_delete_flat units_put_flat
     voters_freeze
     voting_ask_challenge voting_ask_for_code voting_attest voting_begin voting_cast_ballot
     voting_collect_check voting_confirm voting_confirm_check voting_confirm_owner

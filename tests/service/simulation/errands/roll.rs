@@ -13,6 +13,7 @@ pub(super) const ERRANDS: &[Errand] = &[
     errand("abandoned-import", ALWAYS, abandon_import),
     errand("explained-word", ALWAYS, explain_word),
     errand("undone-correction", ALWAYS, undo_correction),
+    errand("mistaken-sync", ALWAYS, sync_wrong_flat),
 ];
 
 /// Staff try several ways to deal with a missing ID number, and then give up the import.
@@ -75,6 +76,19 @@ fn undo_correction(scene: &Scene<'_>) -> Option<()> {
 
     let undo = json!({ "base": corrected["id"], "reason": "改错了房号" });
     community.child("/roll/versions", &before["base"]).post("/restore", &undo)?;
+    Some(())
+}
+
+/// A client resends a flat as it read it, adds one from another community, and removes that again.
+fn sync_wrong_flat(scene: &Scene<'_>) -> Option<()> {
+    let community = scene.community_as(Chair);
+    let own = format!("/roll/flats/1/1/{}", scene.bystander.room);
+    community.put(&own, &community.get(&own)?);
+
+    let stranger = json!({ "name": "路人乙", "id_number": id_number(903) });
+    community
+        .put("/roll/flats/9/-/903", &json!({ "area_centi_m2": 8956, "owners": [stranger] }))?;
+    community.delete("/roll/flats/9/-/903")?;
     Some(())
 }
 

@@ -13,6 +13,7 @@ use yepiao_api::{
     add_routes, parse_cursor_key, to_rfc3339,
 };
 use yepiao_assembly::roll_import::{Field, Preview, RowPosition, Topic};
+use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::owners::rolls::decide_batch::{self, NewBatchDecision};
 use yepiao_flows::owners::rolls::import::{self, ImportDraft, RecordedDecision};
 use yepiao_flows::{FieldError, Permission, Refusal};
@@ -206,8 +207,8 @@ struct ActionView {
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, {
-        list_causes: Access::community(Permission::SeeImports).read_only(),
-        decide_cause: Access::community(Permission::ImportRoll),
+        list_causes: Access::community(Permission::SeeImports).read_only().open_to(Scope::Roll),
+        decide_cause: Access::community(Permission::ImportRoll).open_to(Scope::Roll),
         list_decisions: Access::community(Permission::SeeImports).read_only(),
     });
 }

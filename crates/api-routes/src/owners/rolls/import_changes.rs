@@ -9,6 +9,7 @@ use yepiao_api::{
     parse_cursor_key,
 };
 use yepiao_election::roll::Change;
+use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::owners::rolls::import_changes::{compare_with_latest, predict_import};
 use yepiao_flows::{FieldError, Permission, Refusal};
 
@@ -69,7 +70,9 @@ struct ImportChanges {
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, {
-        list_import_changes: Access::community(Permission::SeeImports).read_only(),
+        list_import_changes: Access::community(Permission::SeeImports)
+            .read_only()
+            .open_to(Scope::Roll),
     });
 }
 

@@ -16,6 +16,7 @@ use yepiao_api::{
 use yepiao_assembly::roll_import::{self, Note, Preview, RowPosition as Row};
 use yepiao_election::roll::Finding;
 use yepiao_flows::accounts::idempotency::Reply;
+use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::owners::rolls::Death;
 use yepiao_flows::owners::rolls::complete::{CheckedImport, PreparedImport, ReplaceOptions};
 use yepiao_flows::owners::rolls::create::SavedVersion;
@@ -258,11 +259,11 @@ struct ImportResult {
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, {
-        create_import: Access::community(Permission::ImportRoll),
-        list_imports: Access::community(Permission::SeeImports).read_only(),
-        show_import: Access::community(Permission::SeeImports).read_only(),
-        complete_import: Access::community(Permission::ImportRoll),
-        discard_import: Access::community(Permission::ImportRoll),
+        create_import: Access::community(Permission::ImportRoll).open_to(Scope::Roll),
+        list_imports: Access::community(Permission::SeeImports).read_only().open_to(Scope::Roll),
+        show_import: Access::community(Permission::SeeImports).read_only().open_to(Scope::Roll),
+        complete_import: Access::community(Permission::ImportRoll).open_to(Scope::Roll),
+        discard_import: Access::community(Permission::ImportRoll).open_to(Scope::Roll),
     });
 }
 

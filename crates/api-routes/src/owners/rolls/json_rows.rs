@@ -11,6 +11,7 @@ use yepiao_api::{
 use yepiao_assembly::roll_import::Field;
 use yepiao_election::roll::UnitUse;
 use yepiao_flows::Permission;
+use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::owners::rolls::upload;
 use yepiao_store::TextEnum as _;
 
@@ -18,7 +19,7 @@ use super::imports::{RollImport, start_import};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, {
-        import_rows: Access::community(Permission::ImportRoll),
+        import_rows: Access::community(Permission::ImportRoll).open_to(Scope::Roll),
     });
 }
 

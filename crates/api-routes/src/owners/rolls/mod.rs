@@ -4,6 +4,7 @@ mod card;
 mod causes;
 mod columns;
 mod decisions;
+mod flat;
 mod import_changes;
 mod imports;
 mod json_rows;
@@ -36,6 +37,7 @@ pub(crate) fn routes(router: &mut Router) {
     versions::routes(router);
     namesakes::routes(router);
     units::routes(router);
+    flat::routes(router);
     stairs::routes(router);
     card::routes(router);
     voters::routes(router);

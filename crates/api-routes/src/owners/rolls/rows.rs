@@ -12,6 +12,7 @@ use yepiao_api::{
 };
 use yepiao_assembly::roll_import::{self, Preview, RowPosition as Row};
 use yepiao_flows::accounts::idempotency::Reply;
+use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::owners::rolls::import::{self, ImportDraft};
 use yepiao_flows::{FieldError, Permission, Refusal};
 
@@ -142,8 +143,10 @@ struct CellDetails {
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, {
-        list_rows: Access::community(Permission::SeeImports).read_only(),
-        list_corrections: Access::community(Permission::SeeImports).read_only(),
+        list_rows: Access::community(Permission::SeeImports).read_only().open_to(Scope::Roll),
+        list_corrections: Access::community(Permission::SeeImports)
+            .read_only()
+            .open_to(Scope::Roll),
         show_row: Access::community(Permission::ImportRoll),
     });
 }

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_api::http::paths::build_flat_link;
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::views::rolls::Address;
@@ -12,6 +13,7 @@ use yepiao_api::{
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
 use yepiao_election::roll::{AreaBasis, IdentityKind, UnitUse};
+use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::owners::rolls::correct::{
     CorrectedOwner, Correction, correct, predict_correction,
 };
@@ -47,6 +49,9 @@ struct BuildingQuery {
 pub(super) struct RollUnit {
     /// The unit's id. It changes when anything about the unit changes.
     id: String,
+    /// The unit's stable path in the API, which survives a sale and an import.
+    #[schema(required = false)]
+    pub(super) link: String,
     #[serde(flatten)]
     unit: Address,
     #[serde(rename = "use")]
@@ -62,6 +67,7 @@ impl From<UnitSummary> for RollUnit {
     fn from(summary: UnitSummary) -> Self {
         Self {
             id: summary.id.into(),
+            link: build_flat_link(&summary.community, &summary.unit),
             unit: summary.unit.into(),
             purpose: summary.purpose,
             area_centi_m2: summary.area,
@@ -158,8 +164,8 @@ struct UnitOwner {
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, {
-        list_units: Access::community(Permission::SeeUnits).read_only(),
-        list_buildings: Access::community(Permission::SeeUnits).read_only(),
+        list_units: Access::community(Permission::SeeUnits).read_only().open_to(Scope::Roll),
+        list_buildings: Access::community(Permission::SeeUnits).read_only().open_to(Scope::Roll),
         show_owners: Access::community(Permission::LookAtOwners),
         correct_unit: Access::community(Permission::ImportRoll),
         preview_correction: Access::community(Permission::ImportRoll).changing_nothing(),

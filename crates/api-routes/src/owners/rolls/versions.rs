@@ -11,6 +11,7 @@ use yepiao_api::{
 use yepiao_election::language::Text;
 use yepiao_election::roll::{Change, Finding};
 use yepiao_flows::Permission;
+use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::owners::rolls;
 use yepiao_flows::owners::rolls::create::SavedVersion;
 use yepiao_flows::owners::rolls::version::{self, Version};
@@ -190,7 +191,7 @@ struct OverlapReason {
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, {
-        list_versions: Access::community(Permission::SeeRoll).read_only(),
+        list_versions: Access::community(Permission::SeeRoll).read_only().open_to(Scope::Roll),
         show_version: Access::community(Permission::SeeRoll).read_only(),
         list_changes: Access::community(Permission::SeeRoll).read_only(),
         list_overlaps: Access::community(Permission::SeeImports).read_only(),

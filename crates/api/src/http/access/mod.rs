@@ -11,6 +11,7 @@ pub use roles::Callers;
 use roles::{Exception, OFFICE_STAFF, OPERATOR, PROPERTY_COMPANY};
 use serde::Deserialize;
 use yepiao_flows::accounts::access::{self, Caller, IssueAccess, OfficeAccess};
+use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::voting::paper::recount;
 use yepiao_flows::{CommunityAccess, Context, InternalError, Permission, Result};
 use yepiao_store::ids::{CommunityId, OfficeId, PollId};
@@ -37,6 +38,8 @@ pub struct Policy {
     callers: Callers,
     exception: Option<Exception>,
     pub(super) accepts_read_only_tokens: bool,
+    /// The scope that a limited API token needs. `None` refuses all limited tokens.
+    pub(super) scope: Option<Scope>,
     pub(super) is_dry_run: bool,
 }
 
@@ -154,8 +157,13 @@ impl Access<OfficeAccess> {
 
 impl<G> Access<G> {
     fn new(callers: Callers, check: Check<G>) -> Self {
-        let policy =
-            Policy { callers, exception: None, accepts_read_only_tokens: false, is_dry_run: false };
+        let policy = Policy {
+            callers,
+            exception: None,
+            accepts_read_only_tokens: false,
+            scope: None,
+            is_dry_run: false,
+        };
         Self { policy, permission: Permission::See, check }
     }
 
@@ -164,6 +172,14 @@ impl<G> Access<G> {
     #[must_use]
     pub const fn read_only(mut self) -> Self {
         self.policy.accepts_read_only_tokens = true;
+        self
+    }
+
+    /// Accepts API tokens that are limited to this scope. Their holders are not staff, so do not use
+    /// it for a route that reviews anything or shows unmasked personal data.
+    #[must_use]
+    pub const fn open_to(mut self, scope: Scope) -> Self {
+        self.policy.scope = Some(scope);
         self
     }
 

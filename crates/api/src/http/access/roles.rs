@@ -43,7 +43,11 @@ impl Policy {
     pub(in crate::http) fn describe(&self) -> String {
         let roles = describe_callers(self.callers, self.exception);
         let verdict = if self.accepts_read_only_tokens { "accepted" } else { "not accepted" };
-        format!("**Roles:** {roles}.\n\n**Read-only tokens:** {verdict}.")
+        let limited =
+            self.scope.map(|scope| format!("\n\n**Limited tokens:** `{}`.", scope.as_str()));
+        let limited = limited.unwrap_or_default();
+
+        format!("**Roles:** {roles}.\n\n**Read-only tokens:** {verdict}.{limited}")
     }
 
     /// The hint for a caller who lacks permission. `None` if the route needs no particular role.

@@ -3,7 +3,7 @@
 
 use yepiao_flows::Refusal;
 use yepiao_flows::accounts::access::Credential;
-use yepiao_flows::accounts::program_tokens::{self, ProgramToken, TokenScope};
+use yepiao_flows::accounts::program_tokens::{self, ProgramToken, Scope, TokenScope};
 use zeroize::Zeroizing;
 
 use crate::Result;
@@ -68,7 +68,20 @@ impl Call {
         if token.scope == TokenScope::ReadOnly && (is_write || !self.accepts_read_only_tokens()) {
             return Err(Code::Refused(Refusal::TokenReadOnly));
         }
+
+        let scopes = program_tokens::list_scopes(token.scope);
+        if !scopes.is_empty() && !self.is_open_to(scopes, is_write) {
+            return Err(Code::Refused(Refusal::TokenLimited));
+        }
         Ok(Credential::ApiToken(token.id))
+    }
+
+    /// A `GET` writes only to log an access to personal data, which a limited token may not have.
+    fn is_open_to(&self, scopes: &[Scope], is_write: bool) -> bool {
+        let needed = router::find_policy(&self.request).and_then(|policy| policy.scope);
+        let is_logged_read = is_write && self.request.method().is_safe();
+
+        needed.is_some_and(|scope| scopes.contains(&scope)) && !is_logged_read
     }
 
     fn accepts_read_only_tokens(&self) -> bool {

@@ -38,7 +38,8 @@ pub(super) fn add_schemes(document: &mut OpenApi) {
         "An API token from `POST /api/v1/me/tokens`, or an `access_token` from \
          `POST /api/v1/sessions`. Each operation lists the roles that may call it. `office_staff` \
          are the staff of the community's subdistrict or district office. Tellers and canvassers \
-         may also need to be appointed to the poll.",
+         may also need to be appointed to the poll. A token with `scopes` can call only the \
+         operations that name one of them under “Limited tokens”.",
     );
     let voting_token = bearer(
         "A voter's `access_token` from `POST …/cast-sessions/confirm` or `…/cast-sessions/token`. \

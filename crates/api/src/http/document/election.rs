@@ -71,7 +71,7 @@ const OPERATIONS: &[(&str, &[ErrorCodes], ErrorCodes)] = &[
     ]),
     ("sessions_open", &[CHECK_CODE], &[
         "sign_in_failed", "locked", "sign_in_code_required", "phone_required", "token_revoked",
-        "token_expired", "token_read_only",
+        "token_expired", "token_read_only", "token_limited",
         "authenticator_code_required", "authenticator_code_wrong",
     ]),
     ("communities_found", &[], &[]),
@@ -95,6 +95,7 @@ const OPERATIONS: &[(&str, &[ErrorCodes], ErrorCodes)] = &[
     ]),
     ("imports_accept", &[], &[
         "rows_wait", "import_ended", "roll_empty", "roll_moved", "roll_contradicts", "units_vanish",
+        "roll_in_use", "member_flat",
     ]),
     ("claims_submit", &[], &["claims_full", "owner_pass_ended"]),
     ("claims_attach", &[UPLOAD, STORAGE], &[

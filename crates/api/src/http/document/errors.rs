@@ -50,7 +50,7 @@ const COMMON_ERRORS: [CommonError; 10] = [
         status: 403,
         name: "Forbidden",
         description: "You may not do this, usually because of your role (`forbidden`) or because \
-                      your API token is read-only (`token_read_only`).",
+                      your API token is read-only (`token_read_only`) or limited (`token_limited`).",
         applies_to: |operation| operation.security.is_none(),
     },
     CommonError {

@@ -103,6 +103,14 @@ refusal_table! {
             "A read-only API token cannot sign in, make changes, print, export, or read credentials or personal data. Use a token with full access"
         ]
     ),
+    TokenLimited => (
+        403,
+        "token_limited",
+        [
+            "这个程序令牌只能用于指定的范围，不能做这个操作，也不能用来登录；请换用有全部权限的令牌",
+            "This is outside the API token's scopes, and a limited token cannot sign in. Use a token with full access"
+        ]
+    ),
     TooManyTokens => (
         409,
         "too_many_tokens",

@@ -72,6 +72,14 @@ join_tables! {
     ]
 }
 
+impl Refusal {
+    /// Adds a list of what has to be corrected to the refusal's usual text.
+    pub(crate) fn with_fields(self, fields: Vec<InvalidField>) -> crate::Error {
+        let explanation = Explanation { messages: self.describe().text, latest: None, fields };
+        crate::Error::Explained(self, Box::new(explanation))
+    }
+}
+
 const _: () =
     assert!(STAIR_REMINDER_DAYS == 3, "the text of `StairReminded` spells this number out");
 

@@ -51,6 +51,33 @@ refusal_table! {
             "Some units on the roll are missing from this file and would be removed. Review them first"
         ]
     ),
+    /// A client's data is from before a confirmed registration or a correction by staff.
+    FlatOutdated => (
+        409,
+        "flat_outdated",
+        [
+            "这样改会撤销已经确认的业主登记或工作人员的更正；请核对您的资料，确实有变的，请业主登记，或者请工作人员更正",
+            "This would undo a confirmed owner registration or a correction by staff. Check your data. If it is right, ask the owner to register, or staff to correct the flat"
+        ]
+    ),
+    /// A limited API token tried to change the roll during a poll.
+    RollInUse => (
+        409,
+        "roll_in_use",
+        [
+            "从名册公示到表决生效或取消，这个程序令牌不能修改名册；请业主提交业主登记，由工作人员审核",
+            "This API token cannot change the roll from its publication until the poll is final or cancelled. Ask the owner to submit an owner registration, which staff review"
+        ]
+    ),
+    /// A limited API token tried to change a committee member's flat.
+    MemberFlat => (
+        409,
+        "member_flat",
+        [
+            "这个程序令牌不能修改业主委员会委员的房屋和电话；请业主提交业主登记，由工作人员审核",
+            "This API token cannot change a committee member's flat or phone number. Ask the owner to submit an owner registration, which staff review"
+        ]
+    ),
     /// The workbook contains no answers for this import.
     Answers(fault: AnswersFault) => roll_files::describe_answers(fault),
     /// The row does not exist, or this decision does not apply to it.

@@ -103,6 +103,7 @@ pub fn confirm(
     let cause = Cause::Claim(id);
     let roll_id = match content {
         Some(content) => {
+            let unit = rolls::normalize_address(ctx, access.community(), &unit)?;
             let change = UnitChange { unit, new_content: Some(content) };
             let phones: GivenPhones =
                 given.map(|given| (holder.clone(), given)).into_iter().collect();

@@ -169,6 +169,10 @@ impl<'c> Batch<'c> {
         );
     }
 
+    pub(super) fn is_edited(&self) -> bool {
+        !self.edited.is_empty()
+    }
+
     fn revoke_passes(&mut self, holder: &OwnerId) {
         let record = self.get(holder);
         if record.id.is_some() {

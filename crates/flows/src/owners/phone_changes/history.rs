@@ -74,6 +74,11 @@ impl History {
         }
     }
 
+    /// Whether the number with this digest was ever in use.
+    pub(super) fn contains(&self, number: Option<&str>) -> bool {
+        self.0.iter().any(|period| period.number.as_deref() == number)
+    }
+
     /// Whether the number changed during this time range.
     pub(super) fn changed_during(&self, time: &Range<Timestamp>) -> bool {
         self.0.iter().any(|period| time.contains(&period.until))

@@ -138,6 +138,48 @@ pub(super) fn count_changes(
     Ok(outcome.changed)
 }
 
+/// Whether [`save`] would store anything for this update, even a secondary number.
+pub(super) fn would_write(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    update: &PhoneUpdate,
+) -> Result<bool> {
+    let mut batch = Batch::load(ctx, community, std::slice::from_ref(update))?;
+    batch.apply(ctx, update, &mut Outcome::default());
+    Ok(batch.is_edited())
+}
+
+/// What new numbers would do to a right holder's SMS number.
+pub(super) enum NumberChange {
+    Unchanged,
+    Changed,
+    /// A number that the holder or staff removed would be used again.
+    Reinstated,
+}
+
+pub(super) fn predict(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    holder: &OwnerId,
+    given: &GivenNumbers,
+) -> Result<NumberChange> {
+    let (before, history) = match roll_contact::find(ctx.conn, community, holder)? {
+        Some(contact) => (Phones::open(ctx, &contact)?, History::read(&contact)?),
+        None => Default::default(),
+    };
+    let mut after = before.clone();
+    after.add(given);
+
+    let number = history::digest_number(ctx, community, after.sms_number());
+    Ok(if after.sms_number() == before.sms_number() {
+        NumberChange::Unchanged
+    } else if before.sms_number().is_none() && history.contains(number.as_deref()) {
+        NumberChange::Reinstated
+    } else {
+        NumberChange::Changed
+    })
+}
+
 /// Returns when staff last set or changed this right holder's number.
 pub(crate) fn find_last_change(
     ctx: &mut Context<'_>,

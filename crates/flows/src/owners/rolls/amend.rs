@@ -16,7 +16,7 @@ use crate::owners::rolls::version::{self, Version};
 use crate::{CommunityAccess, Context, FieldError, Refusal, Result};
 
 pub struct UnitChange {
-    /// The unit's address, as typed.
+    /// The unit's address, [normalised](super::normalize_address).
     pub unit: UnitAddress,
     /// The unit's new content; `None` removes the unit.
     pub(crate) new_content: Option<UnitContent>,
@@ -50,7 +50,7 @@ pub(super) fn apply_change(
     base: &Version,
     change: UnitChange,
 ) -> Result<Vec<Unit>> {
-    let address = super::normalize_address(ctx, &base.community_id, &change.unit)?;
+    let address = change.unit;
     let parts = [&address.building, &address.stair, &address.room];
     if parts.into_iter().any(|part| part.chars().count() > 40) || address.room.is_empty() {
         return Err(Refusal::Field { field: "unit", reason: FieldError::Characters }.into());

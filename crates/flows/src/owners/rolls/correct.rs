@@ -104,7 +104,8 @@ fn build_amendment(
         let is_outdated = !roll_unit::addresses(ctx.conn, community, &[id])?.is_empty();
         return Err(if is_outdated { Refusal::Stale.into() } else { Error::NotFound });
     };
-    let Unit { address, content } = Unit::open(ctx.vault, &row)?;
+    let unit = Unit::open(ctx.vault, &row)?;
+    let address = unit.address.clone();
     let Some(correction) = correction else {
         return Ok(Amendment {
             change: UnitChange { unit: address, new_content: None },
@@ -112,6 +113,19 @@ fn build_amendment(
         });
     };
 
+    let (content, phones) = apply_correction(ctx, community, unit, correction, reason)?;
+    Ok(Amendment { change: UnitChange { unit: address, new_content: Some(content) }, phones })
+}
+
+/// Validates a correction, and returns the unit's new content with the given phone numbers. New
+/// owners are in the correction's order.
+pub(super) fn apply_correction(
+    ctx: &Context<'_>,
+    community: &CommunityId,
+    Unit { address, content }: Unit,
+    correction: &Correction,
+    reason: &str,
+) -> Result<(UnitContent, GivenPhones)> {
     let mut new_content = UnitContent {
         purpose: correction.purpose.unwrap_or(content.purpose),
         area: correction.area.unwrap_or(content.area),
@@ -159,7 +173,7 @@ fn build_amendment(
 
     faults.push(fields::line("reason", reason, super::amend::MAX_REASON_LEN).err());
     fields::check_all(&faults)?;
-    Ok(Amendment { change: UnitChange { unit: address, new_content: Some(new_content) }, phones })
+    Ok((new_content, phones))
 }
 
 /// Returns the existing right holder with this name, or a new one. If an ID number is given, it
@@ -181,6 +195,15 @@ fn build_corrected_owner(
     let number =
         typed::number(number).ok_or(field_refusal("owners/id_number", FieldError::Characters))?;
     let owner = Owner::new(ctx.vault, community, name, Some(&number));
+
+    // The stored entry also knows the kind of document, which the number alone may not tell.
+    let digest = |owner: &Owner| owner.identity().map(|identity| identity.number.clone());
+    let is_same =
+        |old: &&Owner| typed::name(&old.name) == owner.name && digest(old) == digest(&owner);
+    if let Some(same) = old_owners.iter().find(is_same) {
+        return Ok(same.clone());
+    }
+
     Ok(match existing {
         Some(existing) => owner.with_documents_from(existing),
         None => owner,

@@ -24,6 +24,7 @@ use crate::owners::phone_changes::{self, Cause, PhoneUpdate};
 use crate::owners::rolls::contact::GivenPhones;
 use crate::owners::rolls::content::{Owner, Unit};
 use crate::owners::rolls::succession::{Successions, normalized_name};
+use crate::owners::rolls::token_limits::check_members_are_untouched;
 use crate::owners::rolls::version::{REASON_COLUMN, SALT_COLUMN, Version};
 use crate::{
     CommunityAccess, Context, Error, Explanation, InvalidField, Refusal, Result, ResultExt as _,
@@ -288,6 +289,9 @@ pub(super) fn prepare_version(
         compare_units(ctx, access.community(), previous.as_ref(), new.units, new.phones)?;
     if !new.removal_limit.allows(removed.len(), old_unit_count) {
         return Err(missing_units_error(removed.iter()));
+    }
+    if let Some(previous) = &previous {
+        check_members_are_untouched(ctx, previous, &ended_row_ids, &added_units, &phones)?;
     }
 
     if let Some(previous) =

@@ -42,6 +42,14 @@ pub(crate) struct Registration {
 }
 
 impl Registration {
+    pub(super) const fn from_correction(
+        before: Option<UnitContent>,
+        owners_after: Vec<Owner>,
+        current: Unit,
+    ) -> Self {
+        Self { claim_number: None, before, owners_after, current }
+    }
+
     fn owners_before(&self) -> &[Owner] {
         self.before.as_ref().map(|before| before.owners.as_slice()).unwrap_or_default()
     }
@@ -60,7 +68,7 @@ impl Registration {
     }
 
     /// Whether these owners are the ones from before the claim, and the roll has moved on.
-    fn supersedes(&self, owners: &[Owner]) -> bool {
+    pub(super) fn supersedes(&self, owners: &[Owner]) -> bool {
         let before = self.owners_before();
         let has_replaced_owner = !includes_all(&self.owners_after, owners);
         let is_old =
@@ -190,12 +198,11 @@ fn load_corrections(ctx: &mut Context<'_>, base: &Version) -> Result<Vec<Registr
         let current = rows.iter().find(|row| row.is_in_version(base.number));
         let Some((before, current)) = before.zip(current) else { continue };
 
-        let correction = Registration {
-            claim_number: None,
-            before: Some(Unit::open(ctx.vault, before)?.content),
-            owners_after: Unit::open(ctx.vault, after)?.content.owners,
-            current: Unit::open(ctx.vault, current)?,
-        };
+        let correction = Registration::from_correction(
+            Some(Unit::open(ctx.vault, before)?.content),
+            Unit::open(ctx.vault, after)?.content.owners,
+            Unit::open(ctx.vault, current)?,
+        );
 
         let corrections = by_place.entry(&after.place).or_default();
         if corrections.last().is_some_and(|last| correction.reverses(last)) {

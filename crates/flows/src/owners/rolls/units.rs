@@ -3,7 +3,7 @@
 
 use yepiao_election::roll::{IdentityKind, UnitAddress, UnitUse, masked_name};
 use yepiao_store::Timestamp;
-use yepiao_store::ids::UnitId;
+use yepiao_store::ids::{CommunityId, UnitId};
 use yepiao_store::owners::roll_unit::{self, UnitRow};
 use zeroize::Zeroizing;
 
@@ -19,6 +19,7 @@ use crate::{CommunityAccess, Context, Error, Permission, Result};
 pub struct UnitSummary {
     /// The id of its row, which changes when the unit changes.
     pub id: UnitId,
+    pub community: CommunityId,
     /// The key by which the list is sorted.
     pub sort_key: String,
     pub unit: UnitAddress,
@@ -94,7 +95,7 @@ pub(crate) fn find_by_address(
     summarize_unit(ctx, access, row.ok_or(Error::NotFound)?)
 }
 
-fn summarize_unit(
+pub(super) fn summarize_unit(
     ctx: &Context<'_>,
     access: &CommunityAccess,
     row: UnitRow,
@@ -108,6 +109,7 @@ fn summarize_unit(
     let may_see_owners = access.has_permission(Permission::LookAtOwners);
     Ok(UnitSummary {
         id: row.id,
+        community: row.community_id,
         sort_key: row.place,
         unit: address,
         purpose: content.purpose,

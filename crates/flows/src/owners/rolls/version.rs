@@ -21,7 +21,7 @@ use crate::base::{column, expiry};
 use crate::owners::masked_lists::{self, MaskedList};
 use crate::owners::rolls::content::{Owner, Unit};
 use crate::owners::rolls::create::VersionTotals;
-use crate::owners::rolls::unknown;
+use crate::owners::rolls::{token_limits, unknown};
 use crate::{
     CommunityAccess, Context, Error, Faults, OptionExt, Result, ResultExt as _, StorageLocation,
     inconsistent,
@@ -62,7 +62,8 @@ pub fn count_owners_and_buildings(
 /// Call this before you read any data for a new version, or if you need the newest version to stay
 /// the newest. On PostgreSQL, each statement sees the latest commits. Without the lock, two
 /// concurrent versions could get the same number, or one could undo the other. Fails with
-/// [`StoreError::Busy`] while a large version is being written in batches.
+/// [`StoreError::Busy`] while a large version is being written in batches, and refuses a limited
+/// API token during a poll.
 pub fn lock_latest_version(
     ctx: &mut Context<'_>,
     community: &CommunityId,
@@ -73,6 +74,8 @@ pub fn lock_latest_version(
     if roll::is_being_written(ctx.conn, community)? {
         return Err(StoreError::Busy.into());
     }
+
+    token_limits::check_no_poll_is_running(ctx, community)?;
     latest(ctx, community)
 }
 

@@ -15,14 +15,20 @@ import type { SecondFactor } from './codes.ts';
 import CredentialFields from './CredentialFields.vue';
 import { TOKEN_WORDS } from './token-words.ts';
 
-const ACCESS_LEVELS = ['readOnly', 'full'] as const;
+const ACCESS_LEVELS = ['readOnly', 'roll', 'events', 'rollAndEvents', 'full'] as const;
+type AccessLevel = (typeof ACCESS_LEVELS)[number];
+const SCOPES: Partial<Record<AccessLevel, ('roll' | 'events')[]>> = {
+  roll: ['roll'],
+  events: ['events'],
+  rollAndEvents: ['roll', 'events'],
+};
 const LIFETIMES = ['month', 'year', 'unlimited'] as const;
 const LIFETIME_DAYS = { month: 30, year: 365 } as const;
 
 const { factor } = defineProps<{ factor: SecondFactor }>();
 const emit = defineEmits<{ close: []; made: [] }>();
 const name = ref('');
-const access = ref<(typeof ACCESS_LEVELS)[number]>('readOnly');
+const access = ref<AccessLevel>('readOnly');
 const lifetime = ref<(typeof LIFETIMES)[number]>('year');
 const password = ref('');
 const code = ref('');
@@ -34,9 +40,11 @@ const openedAt = serviceNow();
 const { sending, problem, wrong, key, send } = useForm();
 const create = (): Promise<void> =>
   send(async () => {
+    const scopes = SCOPES[access.value];
     const settings = {
       name: name.value,
       read_only: access.value === 'readOnly',
+      ...(scopes && { scopes }),
       ...(lifetime.value !== 'unlimited' && {
         expires_at: new Date(openedAt + LIFETIME_DAYS[lifetime.value] * DAY).toISOString(),
       }),
@@ -56,8 +64,8 @@ const TEXTS = {
   name: bilingual('给哪个程序用', 'Application name'),
   access: bilingual('权限', 'Access'),
   accessHint: bilingual(
-    '只能查看的令牌不能修改、打印或导出，也不能代替密码登录。',
-    'A read-only token cannot change, print or export anything, or be used as a password.',
+    '给物业公司的，请选名册或事件。只有全部权限的令牌能打印、导出或代替密码。',
+    'For a property company, choose roll or events. Only full access can print, export or replace a password.',
   ),
   lifetime: bilingual('有效期', 'Expiry'),
   create: bilingual('生成', 'Create'),

@@ -35,6 +35,11 @@ function describeAccess(token: Token): Bilingual {
   if (token.sign_in_only) {
     return TOKEN_WORDS.signInOnly;
   }
+
+  const [scope, secondScope] = token.scopes ?? [];
+  if (scope) {
+    return TOKEN_WORDS[secondScope ? 'rollAndEvents' : scope];
+  }
   return token.read_only ? TOKEN_WORDS.readOnly : TOKEN_WORDS.full;
 }
 

@@ -8,7 +8,7 @@ use super::operations::{Operation, list_measured_reads, list_operations, list_wh
 use crate::base::routes::table::{allowed, request_as};
 use crate::base::routes::world::World;
 use crate::builders::rolls::number;
-use crate::builders::{Browser, OVERLAPPING, claims, leak, nominations, with_code};
+use crate::builders::{Browser, OVERLAPPING, claims, create_client, leak, nominations, with_code};
 use crate::prelude::*;
 use crate::support::database::execute;
 use crate::support::server::Request;
@@ -85,6 +85,22 @@ fn measure_read<'s>(
     }
 }
 
+/// Resends flats as they are. A `PUT` that changes one costs as much as `units_correct`.
+fn measure_repeated_put(world: &World<'_>, meter: &Meter<'_>) {
+    let client = create_client(&world.people["chair"], json!({ "scopes": ["roll"] }));
+    let flats = format!("/api/v1/communities/{}/roll/flats", world.community);
+
+    meter.measure("units_put_flat", "repeated", |flat| {
+        let [building, stair, room] = locate(flat);
+        let id_number = number(u32::try_from(flat).unwrap());
+        let owner = json!({ "name": name(flat), "id_number": id_number, "phone": phone(flat) });
+        let body = json!({ "area_centi_m2": 100 * (80 + flat % 100), "owners": [owner] });
+
+        let path = format!("{flats}/{building}/{stair}/{room}");
+        client.request("PUT", &path).json(&body).send().ok(200);
+    });
+}
+
 pub(super) fn measure_between_polls(server: &Server, meter: &Meter<'_>, flats: usize) {
     let item_count = flats / FLATS_PER_ITEM;
     assert!(FIRST_ON_PAPER + item_count + REQUESTS <= flats, "too few flats");
@@ -143,6 +159,7 @@ pub(super) fn measure_between_polls(server: &Server, meter: &Meter<'_>, flats: u
         });
     }
 
+    measure_repeated_put(&world, meter);
     meter.measure("lists_enter_line", "", enter_line);
     meter.measure("petitions_enter_signature", "", enter_signature);
     let signatures = as_initiator("GET", "").send().ok(200)["signatures"].clone();

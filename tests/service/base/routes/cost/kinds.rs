@@ -23,7 +23,7 @@ pub(super) const MEASURED: &str = "
     rolls_changes rolls_list rolls_list_overlaps rolls_voters slips_list terms_list_terms
     public_show_sms_state staff_show_account_warnings system_list_estate_usage system_list_sign_ins system_show_checks
     system_show_usage
-    units_buildings units_card units_list
+    units_buildings units_card units_list units_put_flat units_show_flat
     voting_ask_challenge voting_attest voting_begin voting_cast_ballot voting_list_requests voting_public voting_renew
     voting_show_check_offer voting_request_check voting_look_up_check voting_confirm_check voting_collect_check
     voting_use_check voting_list_checks
@@ -85,7 +85,7 @@ pub(super) const READS_EVERYTHING: &[Reading] = &[
     // Makes, checks or compares a version of the roll, whose digest covers every unit.
     Reading {
         measured: "units_effects rolls_effects rolls_show polls_preview_step polls_road polls_show_handover rolls_list_namesakes",
-        once: "imports_accept claims_confirm units_correct rolls_restore rolls_decide_overlap communities_rehearse polls_begin
+        once: "imports_accept claims_confirm units_correct units_delete_flat rolls_restore rolls_decide_overlap communities_rehearse polls_begin
             polls_change polls_publish_roll polls_announce polls_begin_next_vote polls_begin_again polls_begin_revote
             polls_create_run_off nominations_record lists_create_list lists_update_list lists_publish_list lists_save_list_shares
             notices_begin notices_freeze terms_create_term terms_update_term terms_add_member terms_update_member

@@ -14,6 +14,7 @@ use crate::outside::gateway::provider::{
     SignatureStatus, Submission, clean_code, format_time, hmac_sha256, list_at, number_at,
     sha256_hex, text_at,
 };
+use crate::state::urls::percent_encode;
 
 const ALGORITHM: &str = "ACS3-HMAC-SHA256";
 const VERSION: &str = "2017-05-25";
@@ -28,23 +29,13 @@ pub(super) struct Aliyun {
     pub(super) is_codes_only: bool,
 }
 
-/// Percent-encodes all but the unreserved characters of RFC 3986.
-fn encode(text: &str) -> String {
-    let is_unreserved = |byte: u8| byte.is_ascii_alphanumeric() || b"-_.~".contains(&byte);
-    text.bytes()
-        .map(|byte| {
-            if is_unreserved(byte) { char::from(byte).to_string() } else { format!("%{byte:02X}") }
-        })
-        .collect()
-}
-
 /// Builds the sorted query string, which is used both for signing and in the request.
 fn canonical_query(fields: &[(&str, &str)]) -> Zeroizing<String> {
     let fields: BTreeMap<&str, &str> = fields.iter().copied().collect();
     Zeroizing::new(
         fields
             .into_iter()
-            .map(|(name, value)| format!("{name}={}", encode(value)))
+            .map(|(name, value)| format!("{name}={}", percent_encode(value)))
             .collect::<Vec<_>>()
             .join("&"),
     )

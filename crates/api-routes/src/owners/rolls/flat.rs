@@ -1,0 +1,159 @@
+//! A flat as a resource with a stable address, for clients that sync the roll.
+
+use serde::Deserialize;
+use utoipa::ToSchema;
+use yepiao_api::http::body::IgnoredField;
+use yepiao_api::http::reply;
+use yepiao_api::{
+    Access, Body, CommunityPath, FlatPath, NO_BODY, PathParams, PendingAnswer, Router, StaffCall,
+    add_routes,
+};
+use yepiao_election::roll::{AreaBasis, UnitUse};
+use yepiao_flows::Permission;
+use yepiao_flows::accounts::program_tokens::Scope;
+use yepiao_flows::owners::rolls::sync::{self, SavedFlat, SyncedFlat, SyncedOwner};
+use zeroize::Zeroizing;
+
+use crate::owners::rolls::units::RollUnit;
+
+/// A flat and its owners. Omitted fields stay as they are.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct FlatContent {
+    /// The default for a new flat is `residential`.
+    #[serde(default, rename = "use")]
+    purpose: Option<UnitUse>,
+    /// The area in 0.01 m². A new flat needs it.
+    #[schema(minimum = 1, maximum = 10000000, example = 8956)]
+    area_centi_m2: Option<u64>,
+    /// The source of the area: `register`, `survey` or `contract`. The default for a new flat is
+    /// `contract`.
+    #[schema(value_type = Option<String>)]
+    area_basis: Option<AreaBasis>,
+    /// All of the flat's owners. A new flat needs at least one.
+    #[schema(min_items = 1, max_items = 50)]
+    owners: Option<Vec<FlatOwner>>,
+
+    #[serde(default, rename = "id")]
+    _id: IgnoredField,
+    #[serde(default, rename = "link")]
+    _link: IgnoredField,
+    #[serde(default, rename = "building")]
+    _building: IgnoredField,
+    #[serde(default, rename = "stair")]
+    _stair: IgnoredField,
+    #[serde(default, rename = "room")]
+    _room: IgnoredField,
+    #[serde(default, rename = "names")]
+    _names: IgnoredField,
+}
+
+/// An owner of a flat.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct FlatOwner {
+    /// The full name. A masked one, such as `王**`, is refused.
+    #[schema(value_type = String, min_length = 1, max_length = 60, example = "王小明")]
+    name: Zeroizing<String>,
+    /// If it is omitted or empty, the owner with this name keeps their ID number. Only a keyed
+    /// digest and the last four characters are stored.
+    #[schema(value_type = Option<String>, max_length = 40)]
+    id_number: Option<Zeroizing<String>>,
+    /// The mobile number, which applies to all of this person's flats. It replaces an imported
+    /// number, but never one that the owner registered or staff entered. If it is omitted or
+    /// empty, the known numbers are kept.
+    #[schema(value_type = Option<String>, max_length = 30)]
+    phone: Option<Zeroizing<String>>,
+}
+
+impl From<FlatContent> for SyncedFlat {
+    fn from(content: FlatContent) -> Self {
+        let to_synced =
+            |FlatOwner { name, id_number, phone }| SyncedOwner { name, id_number, phone };
+
+        Self {
+            purpose: content.purpose,
+            area: content.area_centi_m2,
+            area_basis: content.area_basis,
+            owners: content.owners.map(|owners| owners.into_iter().map(to_synced).collect()),
+        }
+    }
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        show_flat: Access::community(Permission::SeeUnits).read_only().open_to(Scope::Roll),
+        put_flat: Access::community(Permission::ImportRoll).open_to(Scope::Roll),
+        delete_flat: Access::community(Permission::ImportRoll).open_to(Scope::Roll),
+    });
+}
+
+/// Get a flat by its address.
+///
+/// The address survives a sale and an import. You can spell it in any usual way, so `3号楼` and `3`
+/// are the same building. The response's `link` has the roll's spelling, and its names are masked.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/roll/flats/{building}/{stair}/{room}",
+    tag = "units",
+    params(CommunityPath, FlatPath),
+    responses((status = 200, description = "The flat", body = RollUnit))
+)]
+fn show_flat(call: StaffCall, path: PathParams<FlatPath>) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let flat = sync::get(ctx, access, &path.to_address())?;
+        reply::json(200, &RollUnit::from(flat))
+    })
+}
+
+/// Create or update a flat and its owners.
+///
+/// Repeating the request changes nothing. A change works like a correction: it creates a version of
+/// the roll, and an announced poll accepts a new owner only after a second person's approval. Each
+/// change reads the whole roll, so use an import for many changes and for the first roll
+/// (`no_roll`).
+///
+/// You get 409 `flat_outdated` if the request repeats what the flat had before a confirmed
+/// registration or a correction by staff. A token that is limited to `roll` cannot change any flat
+/// during a poll (`roll_in_use`), or a committee member's flat (`member_flat`).
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/roll/flats/{building}/{stair}/{room}",
+    tag = "units",
+    params(CommunityPath, FlatPath),
+    request_body = FlatContent,
+    responses(
+        (status = 200, description = "The flat", body = RollUnit),
+        (status = 201, description = "A new flat", body = RollUnit, headers(("Location" = String)))
+    )
+)]
+fn put_flat(call: StaffCall, path: PathParams<FlatPath>, body: Body<FlatContent>) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        match sync::put(ctx, access, &path.to_address(), &body.read()?.into())? {
+            SavedFlat::Existing(flat) => reply::json(200, &RollUnit::from(flat)),
+            SavedFlat::Created(flat) => {
+                let flat = RollUnit::from(flat);
+                Ok(reply::with_header(reply::json(201, &flat)?, "Location", flat.link))
+            }
+        }
+    })
+}
+
+/// Remove a flat from the roll.
+///
+/// Repeating the request changes nothing, but an address that was never on the roll gives 404. You
+/// get 409 `flat_outdated` if an owner registered for the flat or was entered by staff. A token
+/// that is limited to `roll` may also get `roll_in_use` or `member_flat`.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/roll/flats/{building}/{stair}/{room}",
+    tag = "units",
+    params(CommunityPath, FlatPath),
+    responses((status = 204, description = "Removed"))
+)]
+fn delete_flat(call: StaffCall, path: PathParams<FlatPath>) -> PendingAnswer {
+    call.write(NO_BODY, move |ctx, access| {
+        sync::delete(ctx, access, &path.to_address())?;
+        Ok(reply::no_content())
+    })
+}

@@ -1,0 +1,139 @@
+//! What an API token that is limited to the roll may not change.
+//!
+//! Such a token usually belongs to the property company, which has its own interest in who sits on
+//! the committee and who votes. Staff can still make these changes, and owners can register.
+//!
+//! Every change locks the roll, which runs [`check_no_poll_is_running`], and is computed by
+//! `prepare_version`, which runs [`check_members_are_untouched`].
+
+use std::collections::HashSet;
+
+use yepiao_assembly::course::Phase;
+use yepiao_assembly::english::english_flat;
+use yepiao_assembly::roll_import::typed;
+use yepiao_assembly::term::Member;
+use yepiao_assembly::term::ownership::Holder;
+use yepiao_election::roll::UnitAddress;
+use yepiao_store::ids::{CommunityId, UnitId};
+use yepiao_store::voting::poll;
+
+use crate::accounts::{committee, program_tokens};
+use crate::owners::phone_changes::{self, PhoneUpdate};
+use crate::owners::rolls::content::Unit;
+use crate::owners::rolls::holders::to_owned_unit;
+use crate::owners::rolls::version::Version;
+use crate::{Context, Error, InvalidField, Refusal, Result};
+
+/// The phases from the roll's publication until the result is final. Going back to the draft or
+/// cancelling the poll lifts the limit, and a rehearsal's polls belong to another community.
+const RUNNING: [Phase; 8] = [
+    Phase::RollPublished,
+    Phase::Nominating,
+    Phase::CandidatesPublished,
+    Phase::Announced,
+    Phase::Open,
+    Phase::Closed,
+    Phase::Counted,
+    Phase::Published,
+];
+
+/// Refuses a limited token while one of the community's polls relies on the roll.
+pub(super) fn check_no_poll_is_running(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+) -> Result<()> {
+    if program_tokens::is_caller_limited(ctx)?
+        && !poll::ids_in_phases(ctx.conn, community, &RUNNING)?.is_empty()
+    {
+        return Err(Refusal::RollInUse.into());
+    }
+    Ok(())
+}
+
+/// Refuses a limited token's change to `previous` if it touches a committee member's flat, puts a
+/// member on another flat, or changes a phone number of a member or their co-owners.
+pub(super) fn check_members_are_untouched(
+    ctx: &mut Context<'_>,
+    previous: &Version,
+    ended_row_ids: &[UnitId],
+    added_units: &[Unit],
+    phones: &[PhoneUpdate],
+) -> Result<()> {
+    if !program_tokens::is_caller_limited(ctx)? {
+        return Ok(());
+    }
+    let community = &previous.community_id;
+    let members = list_members(ctx, community)?;
+    if members.is_empty() {
+        return Ok(());
+    }
+
+    let is_protected = |unit: &Unit| members.iter().any(|member| belongs_to(unit, member));
+    let mut protected = Vec::new();
+    Unit::for_each_in_version(ctx, community, previous.number, |id, unit| {
+        if is_protected(&unit) {
+            protected.push((id, unit));
+        }
+    })?;
+
+    let mut touched: Vec<&UnitAddress> =
+        added_units.iter().filter(|unit| is_protected(unit)).map(|unit| &unit.address).collect();
+    for (id, unit) in &protected {
+        if ended_row_ids.contains(id) || changes_phones(ctx, community, unit, phones)? {
+            touched.push(&unit.address);
+        }
+    }
+
+    if touched.is_empty() { Ok(()) } else { Err(refuse(touched)) }
+}
+
+/// The members and alternates of the committee in office. A sale ends an alternate's place too.
+fn list_members(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Vec<Member>> {
+    let Some(stored) = committee::find_current(ctx, community)? else { return Ok(Vec::new()) };
+    let (_, today) = committee::load_law_and_today(ctx, community)?;
+    if stored.term.has_ended(today) {
+        return Ok(Vec::new());
+    }
+
+    Ok(stored.term.members.into_iter().filter(|member| member.left_on.is_none()).collect())
+}
+
+/// Whether the committee's own check for sales could take this unit for the member's.
+fn belongs_to(unit: &Unit, member: &Member) -> bool {
+    let holders = to_owned_unit(unit.clone()).holders;
+    let lists = |wanted: &Holder| holders.iter().any(|holder| holder.resembles(wanted));
+
+    match &member.holding {
+        Some(holding) => holding.unit == unit.address || lists(&holding.holder),
+        None => lists(&Holder { name: typed::name(&member.name), identity: None }),
+    }
+}
+
+/// A phone number belongs to a person, so it can also be changed through another of their flats.
+fn changes_phones(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    unit: &Unit,
+    phones: &[PhoneUpdate],
+) -> Result<bool> {
+    let holders = unit.list_holder_keys(ctx.vault, community);
+    for update in phones.iter().filter(|update| holders.contains(&update.holder)) {
+        if phone_changes::would_write(ctx, community, update)? {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// Lists the flats, so that the client can leave them out of its import.
+fn refuse(mut flats: Vec<&UnitAddress>) -> Error {
+    let mut seen = HashSet::new();
+    flats.retain(|flat| seen.insert(*flat));
+
+    let to_invalid_field = |flat: &UnitAddress| InvalidField {
+        pointer: String::new(),
+        code: "member_flat",
+        messages: [flat.to_string(), english_flat(flat)],
+    };
+    Refusal::MemberFlat.with_fields(flats.into_iter().map(to_invalid_field).collect())
+}
