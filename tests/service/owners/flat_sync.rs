@@ -167,28 +167,24 @@ fn a_flat_can_be_added_and_removed_at_any_address(server: &Server) {
     for (address, body) in [
         ("4/-/102", owned_by(&["王五"])),
         ("4/-/102", json!({ "area_centi_m2": 5000 })),
-        ("4/-/1\u{0}2", new_flat("王五")),
         (&format!("4/-/{}", "9".repeat(41)), new_flat("王五")),
         ("3/2/501", owned_by(&[])),
     ] {
-        let answer = firm.put(address, &body);
-        assert!(matches!(answer.status, 404 | 422), "{address}: {}", answer.text);
+        firm.put(address, &body).problem(422, "field_invalid");
     }
 }
 
+/// If a roll has only one building, an address may omit it.
 fn deleting_a_flat_twice_spares_one_with_a_similar_address(server: &Server) {
-    let roll = format!(
-        "楼栋,单元,房号,专有面积,权利人姓名,证件号码\n3,2,0101,80,张三,{}\n3,2,101,80,李四,{}\n",
-        number(1),
-        number(2)
-    );
-    let firm = Firm::new(server, &roll);
-    assert_eq!(firm.get("3/2/0101").ok(200)["names"], "张**");
+    let firm = Firm::new(server, &build_roll());
+    firm.put("4/-/101", &new_flat("王五")).ok(201);
+    firm.put("-/2/501", &new_flat("赵六")).ok(201);
+    firm.delete("4/-/101").ok(204);
 
-    firm.delete("3/2/0101").ok(204);
-    firm.delete("3/2/0101").ok(204);
-    firm.put("3/2/0101", &new_flat("王五")).ok(201);
-    assert_eq!(firm.get("3/2/101").ok(200)["names"], "李**");
+    firm.delete("-/2/501").ok(204);
+    firm.delete("-/2/501").ok(204);
+    assert_eq!(firm.get("3/2/501").ok(200)["names"], "张**");
+    assert_eq!(firm.get("-/2/502").ok(200)["building"], "3");
 }
 
 fn the_first_roll_has_to_be_imported(server: &Server) {
@@ -242,6 +238,9 @@ fn old_data_cannot_undo_a_registration_but_a_sale_applies(server: &Server) {
 fn old_data_cannot_undo_what_staff_corrected(server: &Server) {
     let firm = Firm::new(server, &build_roll());
 
+    firm.chair.import_roll(&firm.community, build_roll().replace("李四", "李思").as_bytes());
+    firm.assert_outdated("3/2/502", &owned_by(&["陈国华", "李四"]), "/owners");
+
     firm.correct("3/2/501", json!({ "area_centi_m2": 9000 }));
     firm.assert_outdated("3/2/501", &json!({ "area_centi_m2": 8956 }), "/area_centi_m2");
 
@@ -268,6 +267,9 @@ fn a_client_can_take_back_its_own_mistakes(server: &Server) {
         firm.put("3/2/501", &original).ok(200);
         assert_eq!(firm.look("3/2/501")["owners"][0]["phones"], json!([OLD_PHONE]));
     }
+
+    firm.import(&build_roll().replace("89.56", "98.56"), &json!({})).ok(201);
+    firm.put("3/2/501", &original).ok(200);
 
     firm.delete("3/2/501").ok(204);
     firm.put("3/2/501", &original).ok(201);

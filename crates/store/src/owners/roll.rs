@@ -71,7 +71,7 @@ pub fn publish(conn: &mut Connection, id: &RollId) -> Result<bool> {
     Ok(diesel::update(row).set(rolls::complete.eq(true)).execute(conn)? == 1)
 }
 
-/// Records that a client made this version by putting or deleting a flat.
+/// Records that a client made this version by syncing a flat or importing with an API token.
 pub fn mark_synced(conn: &mut Connection, id: &RollId) -> Result<()> {
     diesel::update(roll_syncs::table.find(id)).set(roll_syncs::is_synced.eq(true)).execute(conn)?;
     Ok(())

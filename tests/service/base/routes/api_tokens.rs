@@ -110,16 +110,16 @@ fn a_limited_token_can_call_only_the_routes_of_its_scopes(server: &Server) {
                 faults.push(format!("{} with {scopes:?}: {status} {name}", route.place));
             }
 
-            // A community can have only a few open imports.
-            if status == 201 {
-                discard_open_imports(&world);
+            if is_open && route.known.method != "GET" {
+                reset_imports(&world);
             }
         }
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
 
-fn discard_open_imports(world: &World<'_>) {
+/// Later routes need an open import, and a community can have only a few.
+fn reset_imports(world: &World<'_>) {
     let chair = &world.people["chair"];
     let imports = format!("/api/v1/communities/{}/roll/imports", world.community);
     let listed = chair.get(&format!("{imports}?limit=200")).ok(200);
@@ -128,6 +128,7 @@ fn discard_open_imports(world: &World<'_>) {
         let path = format!("{imports}/{}", import["id"].as_str().unwrap());
         chair.request("DELETE", &path).header("If-Match", &chair.get(&path).etag()).send().ok(204);
     }
+    world.refresh("{import}/decisions/{decision}");
 }
 
 fn an_expired_token_is_refused_by_every_staff_route(server: &Server) {

@@ -114,7 +114,7 @@ fn show_flat(call: StaffCall, path: PathParams<FlatPath>) -> PendingAnswer {
 /// (`no_roll`).
 ///
 /// You get 409 `flat_outdated` if the request repeats what the flat had before a confirmed
-/// registration or a correction by staff. A token that is limited to `roll` cannot change any flat
+/// registration or a change by staff. A token that is limited to `roll` cannot change any flat
 /// during a poll (`roll_in_use`), or a committee member's flat (`member_flat`).
 #[utoipa::path(
     put,

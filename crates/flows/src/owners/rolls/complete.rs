@@ -287,6 +287,11 @@ pub fn complete_import(
         }
     };
 
+    // A client may overwrite its own import flat by flat, but not one that staff made.
+    if let (SavedVersion::Created(created), Some(_)) = (&saved, &ctx.api_token) {
+        roll::mark_synced(ctx.conn, &created.id)?;
+    }
+
     let roll = saved.version();
     if !roll_import::finish(ctx.conn, id, version, Some(&roll.id), ctx.now)? {
         return Err(Refusal::Stale.into());

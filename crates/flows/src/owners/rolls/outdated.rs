@@ -1,8 +1,8 @@
 //! Stops a client from undoing what people entered for a flat.
 //!
 //! Another system usually lags behind the owners' documents, and resends its data every night. If
-//! that data shows a flat as it was before a registration or a correction, it is out of date. Any
-//! other data is news, such as a sale.
+//! that data shows a flat as it was before a registration or a change by staff, it is out of date.
+//! Any other data is news, such as a sale.
 
 use yepiao_store::ids::CommunityId;
 use yepiao_store::owners::roll;
@@ -12,9 +12,10 @@ use crate::owners::rolls::content::{Unit, UnitContent};
 use crate::owners::rolls::registrations::Registration;
 use crate::{Context, Error, InvalidField, Refusal, Result};
 
-/// What a registration, a correction or a restoration did to a flat. `None` means that the flat
-/// was not on the roll.
+/// What a registration or a change by staff did to a flat. `None` means that the flat was not on
+/// the roll.
 struct ManualChange {
+    is_from_file: bool,
     before: Option<UnitContent>,
     after: Option<UnitContent>,
 }
@@ -66,8 +67,8 @@ pub(super) fn check(
 ) -> Result<()> {
     let changes = list_manual_changes(ctx, community, current)?;
     let Some(new) = new else {
-        let has_entered_owner =
-            changes.iter().any(|change| change.to_registration(current).is_in_force());
+        let mut entered = changes.iter().filter(|change| !change.is_from_file);
+        let has_entered_owner = entered.any(|change| change.to_registration(current).is_in_force());
         return if has_entered_owner { Err(Refusal::FlatOutdated.into()) } else { Ok(()) };
     };
 
@@ -106,9 +107,9 @@ fn list_manual_changes(
     };
     versions
         .iter()
-        .filter(|version| version.is_amendment() || version.is_restoration())
         .map(|version| {
             Ok(ManualChange {
+                is_from_file: !version.is_amendment() && !version.is_restoration(),
                 before: open(rows.iter().find(|row| row.until == Some(version.number)))?,
                 after: open(rows.iter().find(|row| row.since == version.number))?,
             })

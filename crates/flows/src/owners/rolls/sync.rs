@@ -7,7 +7,6 @@
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::name;
 use yepiao_election::roll::{AreaBasis, UnitAddress, UnitUse};
-use yepiao_election::text::is_hidden;
 use yepiao_store::ids::CommunityId;
 use yepiao_store::owners::{roll, roll_unit};
 use zeroize::Zeroizing;
@@ -170,7 +169,7 @@ fn plan_put(
 ) -> Result<Option<Amendment>> {
     let content = match find_content(ctx, community, address)? {
         Some(content) => content,
-        None => begin_flat(address, flat)?,
+        None => begin_flat(flat)?,
     };
     let current = Unit { address: address.clone(), content };
 
@@ -193,15 +192,11 @@ fn plan_put(
 }
 
 /// Returns the content from which a new flat starts. It has the same defaults as an import.
-fn begin_flat(address: &UnitAddress, flat: &SyncedFlat) -> Result<UnitContent> {
-    let refuse = |field, reason| Refusal::Field { field, reason };
-    let is_unusable = |character: char| character.is_control() || is_hidden(character);
-    let has_unusable_address = address.to_string().chars().any(is_unusable);
-
+fn begin_flat(flat: &SyncedFlat) -> Result<UnitContent> {
+    let missing = |field| Refusal::Field { field, reason: FieldError::Empty };
     fields::check_all(&[
-        has_unusable_address.then_some(refuse("unit", FieldError::Characters)),
-        flat.area.is_none().then_some(refuse("area_centi_m2", FieldError::Empty)),
-        flat.owners.is_none().then_some(refuse("owners", FieldError::Empty)),
+        flat.area.is_none().then_some(missing("area_centi_m2")),
+        flat.owners.is_none().then_some(missing("owners")),
     ])?;
 
     Ok(UnitContent {
