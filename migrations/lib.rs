@@ -103,6 +103,7 @@ pub const MIGRATIONS: &[(i64, &str, &str)] = &[
     (104, "box-ticks", include_str!("0104-box-ticks.sql")),
     (105, "place-revisions", include_str!("0105-place-revisions.sql")),
     (106, "events", include_str!("0106-events.sql")),
+    (107, "synced-versions", include_str!("0107-synced-versions.sql")),
 ];
 
 #[cfg(test)]

@@ -11,6 +11,7 @@ use yepiao_api::{
 };
 use yepiao_flows::Permission;
 use yepiao_flows::accounts::events;
+use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_store::ids::EventId;
 
 /// A page of the event feed.
@@ -28,7 +29,7 @@ struct FeedPage {
 
 pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, {
-        list_events: Access::community(Permission::ReadEvents).read_only(),
+        list_events: Access::community(Permission::ReadEvents).read_only().open_to(Scope::Events),
     });
 }
 
