@@ -2467,7 +2467,7 @@ paths:
           $ref: "#/components/responses/Unauthorized"
         "403":
           description: |-
-            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
             - [`not_superior`](/problems/not_superior): You cannot grant or remove this role. Ask the chair or the operator
             - [`no_caretaker_needed`](/problems/no_caretaker_needed): Only the supervisor can appoint a caretaker, and only if the term has ended, the next committee is being elected, too few members are left, there is no chair, or the chair's recall is being voted on
             - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
@@ -5852,7 +5852,7 @@ paths:
           $ref: "#/components/responses/Unauthorized"
         "403":
           description: |-
-            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
             - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
           headers:
             Yepiao-Request:
@@ -6207,7 +6207,7 @@ paths:
           $ref: "#/components/responses/Unauthorized"
         "403":
           description: |-
-            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
             - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
           headers:
             Yepiao-Request:
@@ -6332,7 +6332,7 @@ paths:
           $ref: "#/components/responses/Unauthorized"
         "403":
           description: |-
-            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
             - [`not_serving`](/problems/not_serving): You are not assigned to this poll. Ask the chair to add you under “Staff and settings → Tellers and canvassers”, then reload this page. The chair appoints you with `POST …/team` or `PUT …/polls/{poll}/staff/{account}/roles/{role}`.
             - [`other_building`](/problems/other_building): This building is not assigned to you. Pass this to the person who covers it, or ask the chair to assign it to you. The chair assigns buildings with `PUT …/roles/{role}/buildings`.
             - [`same_hand`](/problems/same_hand): You cannot check this voter's identity because you printed slips, or issued or delivered theirs. Ask a colleague
@@ -6467,7 +6467,7 @@ paths:
           $ref: "#/components/responses/Unauthorized"
         "403":
           description: |-
-            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
             - [`not_serving`](/problems/not_serving): You are not assigned to this poll. Ask the chair to add you under “Staff and settings → Tellers and canvassers”, then reload this page. The chair appoints you with `POST …/team` or `PUT …/polls/{poll}/staff/{account}/roles/{role}`.
             - [`other_building`](/problems/other_building): This building is not assigned to you. Pass this to the person who covers it, or ask the chair to assign it to you. The chair assigns buildings with `PUT …/roles/{role}/buildings`.
             - [`same_hand`](/problems/same_hand): You cannot check this voter's identity because you printed slips, or issued or delivered theirs. Ask a colleague
@@ -10859,7 +10859,7 @@ paths:
           $ref: "#/components/responses/Unauthorized"
         "403":
           description: |-
-            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
             - [`not_serving`](/problems/not_serving): You are not assigned to this poll. Ask the chair to add you under “Staff and settings → Tellers and canvassers”, then reload this page. The chair appoints you with `POST …/team` or `PUT …/polls/{poll}/staff/{account}/roles/{role}`.
           headers:
             Yepiao-Request:
@@ -11905,7 +11905,7 @@ paths:
           $ref: "#/components/responses/Unauthorized"
         "403":
           description: |-
-            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
             - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
           headers:
             Yepiao-Request:
@@ -14333,7 +14333,7 @@ paths:
           $ref: "#/components/responses/Unauthorized"
         "403":
           description: |-
-            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
             - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
           headers:
             Yepiao-Request:
@@ -14815,7 +14815,7 @@ paths:
           $ref: "#/components/responses/Unauthorized"
         "403":
           description: |-
-            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
             - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
           headers:
             Yepiao-Request:
@@ -19098,6 +19098,8 @@ paths:
         **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
 
         **Read-only tokens:** accepted.
+
+        **Limited tokens:** `roll`.
       operationId: units_buildings
       parameters:
       - name: community
@@ -19172,6 +19174,202 @@ paths:
           $ref: "#/components/responses/TooManyRequests"
         default:
           $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/roll/flats/{building}/{stair}/{room}":
+    get:
+      tags:
+      - units
+      summary: Get a flat by its address.
+      description: |-
+        The address survives a sale and an import. You can spell it in any usual way, so `3号楼` and `3`
+        are the same building. The response's `link` has the roll's spelling, and its names are masked.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+
+        **Read-only tokens:** accepted.
+
+        **Limited tokens:** `roll`.
+      operationId: units_show_flat
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: building
+        in: path
+        description: The building (楼栋), or `-` if there is none.
+        required: true
+        schema:
+          type: string
+      - name: stair
+        in: path
+        description: The stairwell (单元), or `-` if there is none.
+        required: true
+        schema:
+          type: string
+      - name: room
+        in: path
+        description: The room number (房号). Percent-encode each part, including any `/`.
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          description: The flat
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RollUnit"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+    put:
+      tags:
+      - units
+      summary: Create or update a flat and its owners.
+      description: |-
+        Repeating the request changes nothing. A change works like a correction: it creates a version of
+        the roll, and an announced poll accepts a new owner only after a second person's approval. Each
+        change reads the whole roll, so use an import for many changes and for the first roll
+        (`no_roll`).
+
+        You get 409 `flat_outdated` if the request repeats what the flat had before a confirmed
+        registration or a change by staff. A token that is limited to `roll` cannot change any flat
+        during a poll (`roll_in_use`), or a committee member's flat (`member_flat`).
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
+
+        **Limited tokens:** `roll`.
+      operationId: units_put_flat
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: building
+        in: path
+        description: The building (楼栋), or `-` if there is none.
+        required: true
+        schema:
+          type: string
+      - name: stair
+        in: path
+        description: The stairwell (单元), or `-` if there is none.
+        required: true
+        schema:
+          type: string
+      - name: room
+        in: path
+        description: The room number (房号). Percent-encode each part, including any `/`.
+        required: true
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/FlatContent"
+        required: true
+      responses:
+        "200":
+          description: The flat
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RollUnit"
+        "201":
+          description: A new flat
+          headers:
+            Location:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RollUnit"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+    delete:
+      tags:
+      - units
+      summary: Remove a flat from the roll.
+      description: |-
+        Repeating the request changes nothing, but an address that was never on the roll gives 404. You
+        get 409 `flat_outdated` if an owner registered for the flat or was entered by staff. A token
+        that is limited to `roll` may also get `roll_in_use` or `member_flat`.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
+
+        **Limited tokens:** `roll`.
+      operationId: units_delete_flat
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: building
+        in: path
+        description: The building (楼栋), or `-` if there is none.
+        required: true
+        schema:
+          type: string
+      - name: stair
+        in: path
+        description: The stairwell (单元), or `-` if there is none.
+        required: true
+        schema:
+          type: string
+      - name: room
+        in: path
+        description: The room number (房号). Percent-encode each part, including any `/`.
+        required: true
+        schema:
+          type: string
+      responses:
+        "204":
+          description: Removed
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
   "/api/v1/communities/{community}/roll/import-rows":
     post:
       tags:
@@ -19188,6 +19386,8 @@ paths:
         **Roles:** `chair`, `member`.
 
         **Read-only tokens:** not accepted.
+
+        **Limited tokens:** `roll`.
       operationId: imports_begin_with_rows
       parameters:
       - name: community
@@ -19310,6 +19510,8 @@ paths:
         **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
 
         **Read-only tokens:** accepted.
+
+        **Limited tokens:** `roll`.
       operationId: imports_list
       parameters:
       - name: community
@@ -19410,6 +19612,8 @@ paths:
         **Roles:** `chair`, `member`.
 
         **Read-only tokens:** not accepted.
+
+        **Limited tokens:** `roll`.
       operationId: imports_begin
       parameters:
       - name: community
@@ -19561,6 +19765,8 @@ paths:
         **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
 
         **Read-only tokens:** accepted.
+
+        **Limited tokens:** `roll`.
       operationId: imports_see
       parameters:
       - name: community
@@ -19606,6 +19812,8 @@ paths:
         **Roles:** `chair`, `member`.
 
         **Read-only tokens:** not accepted.
+
+        **Limited tokens:** `roll`.
       operationId: imports_discard
       parameters:
       - name: community
@@ -19737,6 +19945,8 @@ paths:
         **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
 
         **Read-only tokens:** accepted.
+
+        **Limited tokens:** `roll`.
       operationId: imports_causes
       parameters:
       - name: community
@@ -19909,6 +20119,8 @@ paths:
         **Roles:** `chair`, `member`.
 
         **Read-only tokens:** not accepted.
+
+        **Limited tokens:** `roll`.
       operationId: imports_decide_cause
       parameters:
       - name: community
@@ -20088,6 +20300,8 @@ paths:
         **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
 
         **Read-only tokens:** accepted.
+
+        **Limited tokens:** `roll`.
       operationId: imports_changes
       parameters:
       - name: community
@@ -20268,6 +20482,8 @@ paths:
         **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
 
         **Read-only tokens:** accepted.
+
+        **Limited tokens:** `roll`.
       operationId: imports_corrections
       parameters:
       - name: community
@@ -20714,6 +20930,8 @@ paths:
         **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
 
         **Read-only tokens:** accepted.
+
+        **Limited tokens:** `roll`.
       operationId: imports_list_rows
       parameters:
       - name: community
@@ -20912,6 +21130,8 @@ paths:
         **Roles:** `chair`, `member`.
 
         **Read-only tokens:** not accepted.
+
+        **Limited tokens:** `roll`.
       operationId: imports_accept
       parameters:
       - name: community
@@ -21002,6 +21222,8 @@ paths:
             - [`roll_moved`](/problems/roll_moved): The roll has changed since this file was uploaded, perhaps through a correction. Importing the file could undo those changes, so check the latest version first. To overwrite those changes, set `over` to the newest ID in `GET …/roll/versions`.
             - [`roll_contradicts`](/problems/roll_contradicts): This change would give one ID number two names, or give one unit two areas or uses
             - [`units_vanish`](/problems/units_vanish): Some units on the roll are missing from this file and would be removed. Review them first. See `GET …/imports/{import}/changes`. Set `keep_others` to keep these units, or `most_removed` to remove them.
+            - [`roll_in_use`](/problems/roll_in_use): This API token cannot change the roll from its publication until the poll is final or cancelled. Ask the owner to submit an owner registration, which staff review. The owner registers with `POST …/public/communities/{community}/claims`.
+            - [`member_flat`](/problems/member_flat): This API token cannot change a committee member's flat or phone number. Ask the owner to submit an owner registration, which staff review. The owner registers with `POST …/public/communities/{community}/claims`. In an import, leave out the listed flats and set `keep_others`.
           headers:
             Yepiao-Request:
               schema:
@@ -21180,6 +21402,8 @@ paths:
         **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
 
         **Read-only tokens:** accepted.
+
+        **Limited tokens:** `roll`.
       operationId: units_list
       parameters:
       - name: community
@@ -21273,6 +21497,9 @@ paths:
                           id:
                             type: string
                             description: The unit's id. It changes when anything about the unit changes.
+                          link:
+                            type: string
+                            description: The unit's stable path in the API, which survives a sale and an import.
                           names:
                             type: string
                             description: Masked names of the right holders.
@@ -21507,6 +21734,8 @@ paths:
         **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
 
         **Read-only tokens:** accepted.
+
+        **Limited tokens:** `roll`.
       operationId: rolls_list
       parameters:
       - name: community
@@ -24921,6 +25150,14 @@ paths:
                         read_only:
                           type: boolean
                           description: Whether the token is limited to the operations that accept read-only tokens.
+                        scopes:
+                          type: array
+                          items:
+                            type: string
+                            enum:
+                            - roll
+                            - events
+                          description: The parts of the API to which the token is limited. Missing if it has no such limit.
                         sign_in_only:
                           type: boolean
                           description: Whether the token is from before version 0.6.0, and so cannot be used as a bearer token.
@@ -24950,8 +25187,9 @@ paths:
       summary: Create an API token.
       description: |-
         Use the token (API key) as a bearer token. It needs no code and has your account's current
-        roles. Unless it is read-only, it also works as the password in `POST /api/v1/sessions`. It is
-        valid until it expires or is revoked, or until the password is set through a reset link.
+        roles. Unless it is read-only or has `scopes`, it also works as the password in
+        `POST /api/v1/sessions`. It is valid until it expires or is revoked, or until the password is set
+        through a reset link.
 
         The token is shown once. If the response is lost, repeat the request with the same password and
         `Idempotency-Key`.
@@ -34616,6 +34854,7 @@ paths:
             - [`sign_in_code_required`](/problems/sign_in_code_required): Enter the code sent to you by SMS. API clients should use an API token instead, which you can create under “My account”. Call `POST …/sessions/codes`, then sign in with the `code`.
             - [`phone_required`](/problems/phone_required): To receive codes, first add a mainland China mobile number to your account
             - [`token_read_only`](/problems/token_read_only): A read-only API token cannot sign in, make changes, print, export, or read credentials or personal data. Use a token with full access
+            - [`token_limited`](/problems/token_limited): This is outside the API token's scopes, and a limited token cannot sign in. Use a token with full access
             - [`authenticator_code_required`](/problems/authenticator_code_required): Enter the 6-digit code from your authenticator app, or a recovery code
           headers:
             Yepiao-Request:
@@ -35303,6 +35542,14 @@ paths:
                         read_only:
                           type: boolean
                           description: Whether the token is limited to the operations that accept read-only tokens.
+                        scopes:
+                          type: array
+                          items:
+                            type: string
+                            enum:
+                            - roll
+                            - events
+                          description: The parts of the API to which the token is limited. Missing if it has no such limit.
                         sign_in_only:
                           type: boolean
                           description: Whether the token is from before version 0.6.0, and so cannot be used as a bearer token.
@@ -39982,6 +40229,88 @@ components:
           description: |-
             The voter who owns the flat, with all their units, according to the newest roll. Missing if
             the flat has no vote or the caller is a canvasser.
+    FlatContent:
+      type: object
+      description: A flat and its owners. Omitted fields stay as they are.
+      properties:
+        area_basis:
+          type:
+          - string
+          - "null"
+          description: |-
+            The source of the area: `register`, `survey` or `contract`. The default for a new flat is
+            `contract`.
+        area_centi_m2:
+          type:
+          - integer
+          - "null"
+          format: int64
+          description: The area in 0.01 m². A new flat needs it.
+          example: 8956
+          maximum: 10000000
+          minimum: 1
+        building:
+          $ref: "#/components/schemas/IgnoredField"
+        id:
+          $ref: "#/components/schemas/IgnoredField"
+        link:
+          $ref: "#/components/schemas/IgnoredField"
+        names:
+          $ref: "#/components/schemas/IgnoredField"
+        owners:
+          type:
+          - array
+          - "null"
+          items:
+            $ref: "#/components/schemas/FlatOwner"
+          description: All of the flat's owners. A new flat needs at least one.
+          maxItems: 50
+          minItems: 1
+        room:
+          $ref: "#/components/schemas/IgnoredField"
+        stair:
+          $ref: "#/components/schemas/IgnoredField"
+        use:
+          oneOf:
+          - type: string
+            description: The default for a new flat is `residential`.
+            enum:
+            - residential
+            - shop
+            - parking
+            - storage
+          - type: "null"
+      additionalProperties: false
+    FlatOwner:
+      type: object
+      description: An owner of a flat.
+      required:
+      - name
+      properties:
+        id_number:
+          type:
+          - string
+          - "null"
+          description: |-
+            If it is omitted or empty, the owner with this name keeps their ID number. Only a keyed
+            digest and the last four characters are stored.
+          maxLength: 40
+        name:
+          type: string
+          description: The full name. A masked one, such as `王**`, is refused.
+          example: 王小明
+          maxLength: 60
+          minLength: 1
+        phone:
+          type:
+          - string
+          - "null"
+          description: |-
+            The mobile number, which applies to all of this person's flats. It replaces an imported
+            number, but never one that the owner registered or staff entered. If it is omitted or
+            empty, the known numbers are kept.
+          maxLength: 30
+      additionalProperties: false
     FormDismissal:
       type: object
       description: The reason for dismissing a form.
@@ -45239,6 +45568,19 @@ components:
           description: |-
             Whether to limit the token to the operations that accept read-only tokens. The default is
             false.
+        scopes:
+          type:
+          - array
+          - "null"
+          items:
+            type: string
+            enum:
+            - roll
+            - events
+          description: |-
+            Limits the token to syncing the `roll`, to following `events`, or to both. It cannot be
+            combined with `read_only`.
+          minItems: 1
       additionalProperties: false
     NewRecall:
       type: object
@@ -52288,6 +52630,9 @@ components:
           id:
             type: string
             description: The unit's id. It changes when anything about the unit changes.
+          link:
+            type: string
+            description: The unit's stable path in the API, which survives a sale and an import.
           names:
             type: string
             description: Masked names of the right holders.
@@ -56442,7 +56787,7 @@ components:
             title: The upload is too large. Split it up, or choose a smaller file
             type: /problems/too_large
     Forbidden:
-      description: You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+      description: You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
       headers:
         Yepiao-Request:
           schema:
@@ -56602,7 +56947,7 @@ components:
     session:
       type: http
       scheme: bearer
-      description: An API token from `POST /api/v1/me/tokens`, or an `access_token` from `POST /api/v1/sessions`. Each operation lists the roles that may call it. `office_staff` are the staff of the community's subdistrict or district office. Tellers and canvassers may also need to be appointed to the poll.
+      description: An API token from `POST /api/v1/me/tokens`, or an `access_token` from `POST /api/v1/sessions`. Each operation lists the roles that may call it. `office_staff` are the staff of the community's subdistrict or district office. Tellers and canvassers may also need to be appointed to the poll. A token with `scopes` can call only the operations that name one of them under “Limited tokens”.
     signature:
       type: apiKey
       in: header

@@ -5850,6 +5850,8 @@ export interface paths {
          * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
          *
          *     **Read-only tokens:** accepted.
+         *
+         *     **Limited tokens:** `roll`.
          */
         get: operations["units_buildings"];
         put?: never;
@@ -5885,6 +5887,62 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/communities/{community}/roll/flats/{building}/{stair}/{room}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get a flat by its address.
+         * @description The address survives a sale and an import. You can spell it in any usual way, so `3号楼` and `3`
+         *     are the same building. The response's `link` has the roll's spelling, and its names are masked.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
+         *
+         *     **Limited tokens:** `roll`.
+         */
+        get: operations["units_show_flat"];
+        /**
+         * Create or update a flat and its owners.
+         * @description Repeating the request changes nothing. A change works like a correction: it creates a version of
+         *     the roll, and an announced poll accepts a new owner only after a second person's approval. Each
+         *     change reads the whole roll, so use an import for many changes and for the first roll
+         *     (`no_roll`).
+         *
+         *     You get 409 `flat_outdated` if the request repeats what the flat had before a confirmed
+         *     registration or a change by staff. A token that is limited to `roll` cannot change any flat
+         *     during a poll (`roll_in_use`), or a committee member's flat (`member_flat`).
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
+         *
+         *     **Limited tokens:** `roll`.
+         */
+        put: operations["units_put_flat"];
+        post?: never;
+        /**
+         * Remove a flat from the roll.
+         * @description Repeating the request changes nothing, but an address that was never on the roll gives 404. You
+         *     get 409 `flat_outdated` if an owner registered for the flat or was entered by staff. A token
+         *     that is limited to `roll` may also get `roll_in_use` or `member_flat`.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
+         *
+         *     **Limited tokens:** `roll`.
+         */
+        delete: operations["units_delete_flat"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/communities/{community}/roll/import-rows": {
         parameters: {
             query?: never;
@@ -5906,6 +5964,8 @@ export interface paths {
          *     **Roles:** `chair`, `member`.
          *
          *     **Read-only tokens:** not accepted.
+         *
+         *     **Limited tokens:** `roll`.
          */
         post: operations["imports_begin_with_rows"];
         delete?: never;
@@ -5926,6 +5986,8 @@ export interface paths {
          * @description **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
          *
          *     **Read-only tokens:** accepted.
+         *
+         *     **Limited tokens:** `roll`.
          */
         get: operations["imports_list"];
         put?: never;
@@ -5938,6 +6000,8 @@ export interface paths {
          *     **Roles:** `chair`, `member`.
          *
          *     **Read-only tokens:** not accepted.
+         *
+         *     **Limited tokens:** `roll`.
          */
         post: operations["imports_begin"];
         delete?: never;
@@ -5958,6 +6022,8 @@ export interface paths {
          * @description **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
          *
          *     **Read-only tokens:** accepted.
+         *
+         *     **Limited tokens:** `roll`.
          */
         get: operations["imports_see"];
         put?: never;
@@ -5969,6 +6035,8 @@ export interface paths {
          *     **Roles:** `chair`, `member`.
          *
          *     **Read-only tokens:** not accepted.
+         *
+         *     **Limited tokens:** `roll`.
          */
         delete: operations["imports_discard"];
         options?: never;
@@ -6016,6 +6084,8 @@ export interface paths {
          *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
          *
          *     **Read-only tokens:** accepted.
+         *
+         *     **Limited tokens:** `roll`.
          */
         get: operations["imports_causes"];
         put?: never;
@@ -6068,6 +6138,8 @@ export interface paths {
          *     **Roles:** `chair`, `member`.
          *
          *     **Read-only tokens:** not accepted.
+         *
+         *     **Limited tokens:** `roll`.
          */
         post: operations["imports_decide_cause"];
         delete?: never;
@@ -6110,6 +6182,8 @@ export interface paths {
          * @description **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
          *
          *     **Read-only tokens:** accepted.
+         *
+         *     **Limited tokens:** `roll`.
          */
         get: operations["imports_changes"];
         put?: never;
@@ -6163,6 +6237,8 @@ export interface paths {
          * @description **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
          *
          *     **Read-only tokens:** accepted.
+         *
+         *     **Limited tokens:** `roll`.
          */
         get: operations["imports_corrections"];
         put?: never;
@@ -6271,6 +6347,8 @@ export interface paths {
          *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
          *
          *     **Read-only tokens:** accepted.
+         *
+         *     **Limited tokens:** `roll`.
          */
         get: operations["imports_list_rows"];
         put?: never;
@@ -6331,6 +6409,8 @@ export interface paths {
          *     **Roles:** `chair`, `member`.
          *
          *     **Read-only tokens:** not accepted.
+         *
+         *     **Limited tokens:** `roll`.
          */
         post: operations["imports_accept"];
         delete?: never;
@@ -6425,6 +6505,8 @@ export interface paths {
          *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
          *
          *     **Read-only tokens:** accepted.
+         *
+         *     **Limited tokens:** `roll`.
          */
         get: operations["units_list"];
         put?: never;
@@ -6523,6 +6605,8 @@ export interface paths {
          * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
          *
          *     **Read-only tokens:** accepted.
+         *
+         *     **Limited tokens:** `roll`.
          */
         get: operations["rolls_list"];
         put?: never;
@@ -7771,8 +7855,9 @@ export interface paths {
         /**
          * Create an API token.
          * @description Use the token (API key) as a bearer token. It needs no code and has your account's current
-         *     roles. Unless it is read-only, it also works as the password in `POST /api/v1/sessions`. It is
-         *     valid until it expires or is revoked, or until the password is set through a reset link.
+         *     roles. Unless it is read-only or has `scopes`, it also works as the password in
+         *     `POST /api/v1/sessions`. It is valid until it expires or is revoked, or until the password is set
+         *     through a reset link.
          *
          *     The token is shown once. If the response is lost, repeat the request with the same password and
          *     `Idempotency-Key`.
@@ -13744,6 +13829,48 @@ export interface components {
              */
             voter?: components["schemas"]["RollVoter"];
         };
+        /** @description A flat and its owners. Omitted fields stay as they are. */
+        FlatContent: {
+            /**
+             * @description The source of the area: `register`, `survey` or `contract`. The default for a new flat is
+             *     `contract`.
+             */
+            area_basis?: string | null;
+            /**
+             * Format: int64
+             * @description The area in 0.01 m². A new flat needs it.
+             * @example 8956
+             */
+            area_centi_m2?: number | null;
+            building?: components["schemas"]["IgnoredField"];
+            id?: components["schemas"]["IgnoredField"];
+            link?: components["schemas"]["IgnoredField"];
+            names?: components["schemas"]["IgnoredField"];
+            /** @description All of the flat's owners. A new flat needs at least one. */
+            owners?: components["schemas"]["FlatOwner"][] | null;
+            room?: components["schemas"]["IgnoredField"];
+            stair?: components["schemas"]["IgnoredField"];
+            use?: ("residential" | "shop" | "parking" | "storage") | null;
+        };
+        /** @description An owner of a flat. */
+        FlatOwner: {
+            /**
+             * @description If it is omitted or empty, the owner with this name keeps their ID number. Only a keyed
+             *     digest and the last four characters are stored.
+             */
+            id_number?: string | null;
+            /**
+             * @description The full name. A masked one, such as `王**`, is refused.
+             * @example 王小明
+             */
+            name: string;
+            /**
+             * @description The mobile number, which applies to all of this person's flats. It replaces an imported
+             *     number, but never one that the owner registered or staff entered. If it is omitted or
+             *     empty, the known numbers are kept.
+             */
+            phone?: string | null;
+        };
         /** @description The reason for dismissing a form. */
         FormDismissal: {
             /** @description The sender reads this and may be a stranger, so do not say what the roll contains. */
@@ -16570,6 +16697,11 @@ export interface components {
              *     false.
              */
             read_only?: boolean | null;
+            /**
+             * @description Limits the token to syncing the `roll`, to following `events`, or to both. It cannot be
+             *     combined with `read_only`.
+             */
+            scopes?: ("roll" | "events")[] | null;
         };
         NewRecall: {
             /** @description The member's defence, and other documents. */
@@ -20360,6 +20492,8 @@ export interface components {
             area_centi_m2?: number | null;
             /** @description The unit's id. It changes when anything about the unit changes. */
             id: string;
+            /** @description The unit's stable path in the API, which survives a sale and an import. */
+            link?: string;
             /** @description Masked names of the right holders. */
             names: string;
             /** @enum {string} */
@@ -22695,7 +22829,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`). */
+        /** @description You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`). */
         Forbidden: {
             headers: {
                 /** @description The request's ID in the service's log */
@@ -24451,7 +24585,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
             /**
-             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
              *     - [`not_superior`](/problems/not_superior): You cannot grant or remove this role. Ask the chair or the operator
              *     - [`no_caretaker_needed`](/problems/no_caretaker_needed): Only the supervisor can appoint a caretaker, and only if the term has ended, the next committee is being elected, too few members are left, there is no chair, or the chair's recall is being voted on
              *     - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
@@ -26667,7 +26801,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
             /**
-             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
              *     - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
              */
             403: {
@@ -27002,7 +27136,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
             /**
-             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
              *     - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
              */
             403: {
@@ -27111,7 +27245,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
             /**
-             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
              *     - [`not_serving`](/problems/not_serving): You are not assigned to this poll. Ask the chair to add you under “Staff and settings → Tellers and canvassers”, then reload this page. The chair appoints you with `POST …/team` or `PUT …/polls/{poll}/staff/{account}/roles/{role}`.
              *     - [`other_building`](/problems/other_building): This building is not assigned to you. Pass this to the person who covers it, or ask the chair to assign it to you. The chair assigns buildings with `PUT …/roles/{role}/buildings`.
              *     - [`same_hand`](/problems/same_hand): You cannot check this voter's identity because you printed slips, or issued or delivered theirs. Ask a colleague
@@ -27235,7 +27369,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
             /**
-             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
              *     - [`not_serving`](/problems/not_serving): You are not assigned to this poll. Ask the chair to add you under “Staff and settings → Tellers and canvassers”, then reload this page. The chair appoints you with `POST …/team` or `PUT …/polls/{poll}/staff/{account}/roles/{role}`.
              *     - [`other_building`](/problems/other_building): This building is not assigned to you. Pass this to the person who covers it, or ask the chair to assign it to you. The chair assigns buildings with `PUT …/roles/{role}/buildings`.
              *     - [`same_hand`](/problems/same_hand): You cannot check this voter's identity because you printed slips, or issued or delivered theirs. Ask a colleague
@@ -30119,7 +30253,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
             /**
-             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
              *     - [`not_serving`](/problems/not_serving): You are not assigned to this poll. Ask the chair to add you under “Staff and settings → Tellers and canvassers”, then reload this page. The chair appoints you with `POST …/team` or `PUT …/polls/{poll}/staff/{account}/roles/{role}`.
              */
             403: {
@@ -30918,7 +31052,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
             /**
-             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
              *     - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
              */
             403: {
@@ -32552,7 +32686,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
             /**
-             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
              *     - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
              */
             403: {
@@ -33004,7 +33138,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
             /**
-             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
              *     - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
              */
             403: {
@@ -35859,6 +35993,124 @@ export interface operations {
             default: components["responses"]["OtherError"];
         };
     };
+    units_show_flat: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The building (楼栋), or `-` if there is none. */
+                building: string;
+                /** @description The stairwell (单元), or `-` if there is none. */
+                stair: string;
+                /** @description The room number (房号). Percent-encode each part, including any `/`. */
+                room: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The flat */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RollUnit"];
+                };
+            };
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    units_put_flat: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The building (楼栋), or `-` if there is none. */
+                building: string;
+                /** @description The stairwell (单元), or `-` if there is none. */
+                stair: string;
+                /** @description The room number (房号). Percent-encode each part, including any `/`. */
+                room: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["FlatContent"];
+            };
+        };
+        responses: {
+            /** @description The flat */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RollUnit"];
+                };
+            };
+            /** @description A new flat */
+            201: {
+                headers: {
+                    Location?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RollUnit"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    units_delete_flat: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The building (楼栋), or `-` if there is none. */
+                building: string;
+                /** @description The stairwell (单元), or `-` if there is none. */
+                stair: string;
+                /** @description The room number (房号). Percent-encode each part, including any `/`. */
+                room: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Removed */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
     imports_begin_with_rows: {
         parameters: {
             query?: never;
@@ -37092,6 +37344,8 @@ export interface operations {
              *     - [`roll_moved`](/problems/roll_moved): The roll has changed since this file was uploaded, perhaps through a correction. Importing the file could undo those changes, so check the latest version first. To overwrite those changes, set `over` to the newest ID in `GET …/roll/versions`.
              *     - [`roll_contradicts`](/problems/roll_contradicts): This change would give one ID number two names, or give one unit two areas or uses
              *     - [`units_vanish`](/problems/units_vanish): Some units on the roll are missing from this file and would be removed. Review them first. See `GET …/imports/{import}/changes`. Set `keep_others` to keep these units, or `most_removed` to remove them.
+             *     - [`roll_in_use`](/problems/roll_in_use): This API token cannot change the roll from its publication until the poll is final or cancelled. Ask the owner to submit an owner registration, which staff review. The owner registers with `POST …/public/communities/{community}/claims`.
+             *     - [`member_flat`](/problems/member_flat): This API token cannot change a committee member's flat or phone number. Ask the owner to submit an owner registration, which staff review. The owner registers with `POST …/public/communities/{community}/claims`. In an import, leave out the listed flats and set `keep_others`.
              */
             409: {
                 headers: {
@@ -37260,6 +37514,8 @@ export interface operations {
                             area_centi_m2?: number | null;
                             /** @description The unit's id. It changes when anything about the unit changes. */
                             id: string;
+                            /** @description The unit's stable path in the API, which survives a sale and an import. */
+                            link?: string;
                             /** @description Masked names of the right holders. */
                             names: string;
                             /** @enum {string} */
@@ -39659,6 +39915,8 @@ export interface operations {
                             name: string;
                             /** @description Whether the token is limited to the operations that accept read-only tokens. */
                             read_only?: boolean;
+                            /** @description The parts of the API to which the token is limited. Missing if it has no such limit. */
+                            scopes?: ("roll" | "events")[];
                             /** @description Whether the token is from before version 0.6.0, and so cannot be used as a bearer token. */
                             sign_in_only?: boolean;
                             /**
@@ -47338,6 +47596,7 @@ export interface operations {
              * @description - [`sign_in_code_required`](/problems/sign_in_code_required): Enter the code sent to you by SMS. API clients should use an API token instead, which you can create under “My account”. Call `POST …/sessions/codes`, then sign in with the `code`.
              *     - [`phone_required`](/problems/phone_required): To receive codes, first add a mainland China mobile number to your account
              *     - [`token_read_only`](/problems/token_read_only): A read-only API token cannot sign in, make changes, print, export, or read credentials or personal data. Use a token with full access
+             *     - [`token_limited`](/problems/token_limited): This is outside the API token's scopes, and a limited token cannot sign in. Use a token with full access
              *     - [`authenticator_code_required`](/problems/authenticator_code_required): Enter the 6-digit code from your authenticator app, or a recovery code
              */
             403: {
@@ -47836,6 +48095,8 @@ export interface operations {
                             name: string;
                             /** @description Whether the token is limited to the operations that accept read-only tokens. */
                             read_only?: boolean;
+                            /** @description The parts of the API to which the token is limited. Missing if it has no such limit. */
+                            scopes?: ("roll" | "events")[];
                             /** @description Whether the token is from before version 0.6.0, and so cannot be used as a bearer token. */
                             sign_in_only?: boolean;
                             /**
