@@ -69,9 +69,11 @@ fn filing_waits_for_the_objection_period_in_a_year_without_holidays(server: &Ser
     .map(|(key, value)| json!({ "key": key, "value": value, "basis": "A", "source": "试用" }));
 
     // The result is published in the second half of December.
+    let login = server.operator().login;
     (0..6).for_each(|_| server.wait(43 * DAY));
+    let operator = server.sign_in(&login, PASSWORD);
     let items = json!([matter("是否修水泵")]);
-    let poll = Announced::by(server, &server.operator(), 6 * 43 * DAY, &roll(3), &items, &changes);
+    let poll = Announced::by(server, &operator, 6 * 43 * DAY, &roll(3), &items, &changes);
     let mut open = Open::of(server, poll);
     let teller = open.poll.appoints("teller");
     open.vote_in_favour(&teller, 3);
