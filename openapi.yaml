@@ -2142,6 +2142,8 @@ paths:
         **Roles:** `chair`, `member`, `supervisor`, `office_staff`, `operator`.
 
         **Read-only tokens:** accepted.
+
+        **Limited tokens:** `events`.
       operationId: events_list_events
       parameters:
       - name: community
@@ -15571,7 +15573,7 @@ paths:
           $ref: "#/components/responses/Unauthorized"
         "403":
           description: |-
-            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
             - [`not_serving`](/problems/not_serving): You are not assigned to this poll. Ask the chair to add you under “Staff and settings → Tellers and canvassers”, then reload this page. The chair appoints you with `POST …/team` or `PUT …/polls/{poll}/staff/{account}/roles/{role}`.
           headers:
             Yepiao-Request:
@@ -15698,7 +15700,7 @@ paths:
           $ref: "#/components/responses/Unauthorized"
         "403":
           description: |-
-            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
             - [`not_serving`](/problems/not_serving): You are not assigned to this poll. Ask the chair to add you under “Staff and settings → Tellers and canvassers”, then reload this page. The chair appoints you with `POST …/team` or `PUT …/polls/{poll}/staff/{account}/roles/{role}`.
           headers:
             Yepiao-Request:
@@ -26029,7 +26031,7 @@ paths:
                 $ref: "#/components/schemas/Problem"
         "403":
           description: |-
-            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
             - [`sign_in_code_required`](/problems/sign_in_code_required): Enter the code sent to you by SMS. API clients should use an API token instead, which you can create under “My account”. Call `POST …/sessions/codes`, then sign in with the `code`.
             - [`authenticator_code_required`](/problems/authenticator_code_required): Enter the 6-digit code from your authenticator app, or a recovery code
           headers:

@@ -662,6 +662,8 @@ export interface paths {
          *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`, `operator`.
          *
          *     **Read-only tokens:** accepted.
+         *
+         *     **Limited tokens:** `events`.
          */
         get: operations["events_list_events"];
         put?: never;
@@ -34009,7 +34011,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
             /**
-             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
              *     - [`not_serving`](/problems/not_serving): You are not assigned to this poll. Ask the chair to add you under “Staff and settings → Tellers and canvassers”, then reload this page. The chair appoints you with `POST …/team` or `PUT …/polls/{poll}/staff/{account}/roles/{role}`.
              */
             403: {
@@ -34116,7 +34118,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
             /**
-             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
              *     - [`not_serving`](/problems/not_serving): You are not assigned to this poll. Ask the chair to add you under “Staff and settings → Tellers and canvassers”, then reload this page. The chair appoints you with `POST …/team` or `PUT …/polls/{poll}/staff/{account}/roles/{role}`.
              */
             403: {
@@ -41009,7 +41011,7 @@ export interface operations {
                 };
             };
             /**
-             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
              *     - [`sign_in_code_required`](/problems/sign_in_code_required): Enter the code sent to you by SMS. API clients should use an API token instead, which you can create under “My account”. Call `POST …/sessions/codes`, then sign in with the `code`.
              *     - [`authenticator_code_required`](/problems/authenticator_code_required): Enter the 6-digit code from your authenticator app, or a recovery code
              */
