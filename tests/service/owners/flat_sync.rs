@@ -255,6 +255,57 @@ fn old_data_cannot_undo_what_staff_corrected(server: &Server) {
     firm.assert_outdated("3/2/501", &new_flat("张三"), "/owners");
 }
 
+fn an_import_with_a_roll_token_cannot_undo_what_staff_corrected(server: &Server) {
+    let whole = build_roll();
+    let without_501: String = whole
+        .lines()
+        .filter(|line| !line.contains("501,"))
+        .map(|line| format!("{line}\n"))
+        .collect();
+
+    for (correction, file) in [
+        (json!({ "area_centi_m2": 9000 }), &whole),
+        (json!({ "leave_out": true }), &whole),
+        (owned_by(&["王五"]), &whole),
+        (owned_by(&["王五"]), &without_501),
+    ] {
+        let firm = Firm::new(server, &whole);
+        firm.correct("3/2/501", correction);
+
+        let problem =
+            firm.import(file, &json!({ "most_removed": 1 })).problem(409, "flat_outdated");
+        assert!(text(&problem["errors"][0]["detail"]).contains("501"), "{problem}");
+
+        firm.import(&without_501.replace("70.10", "70.20"), &json!({ "keep_others": true }))
+            .ok(201);
+    }
+}
+
+fn a_flat_takes_the_phone_numbers_that_an_import_takes(server: &Server) {
+    let firm = Firm::new(server, &build_roll());
+
+    for (name, given, stored) in [
+        ("王五", "0431-85550017", json!(["043185550017"])),
+        ("赵六", "13904310002，13904310003", json!(["13904310002", "13904310003"])),
+        ("孙七", "无", json!([])),
+    ] {
+        firm.put("3/2/501", &with_phone(name, given)).ok(200);
+        assert_eq!(firm.look("3/2/501")["owners"][0]["phones"], stored);
+
+        let writes = firm.count_writes();
+        firm.put("3/2/501", &with_phone(name, given)).ok(200);
+        assert_eq!(firm.count_writes(), writes);
+    }
+}
+
+fn two_names_are_not_stored_as_one_owner(server: &Server) {
+    let firm = Firm::new(server, &build_roll());
+
+    let problem = firm.put("3/2/501", &owned_by(&["张三、王芳"])).problem(422, "field_invalid");
+
+    assert_eq!(problem["errors"][0]["pointer"], "/owners/0/name");
+}
+
 fn a_client_can_take_back_its_own_mistakes(server: &Server) {
     let firm = Firm::new(server, &build_roll());
     let original = json!({
@@ -392,6 +443,9 @@ stories!(
     resending_a_flat_writes_nothing_and_keeps_what_others_added,
     old_data_cannot_undo_a_registration_but_a_sale_applies,
     old_data_cannot_undo_what_staff_corrected,
+    an_import_with_a_roll_token_cannot_undo_what_staff_corrected,
+    a_flat_takes_the_phone_numbers_that_an_import_takes,
+    two_names_are_not_stored_as_one_owner,
     a_client_can_take_back_its_own_mistakes,
     a_roll_token_changes_nothing_while_a_roll_is_published,
     a_roll_token_waits_until_the_result_is_final,

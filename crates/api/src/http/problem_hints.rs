@@ -112,7 +112,12 @@ const HINTS: &[(&[&str], Text)] = &[
         "See `GET …/imports/{import}/changes`. Set `keep_others` to keep these units, or \
          `most_removed` to remove them.",
     ]),
-    (&["flat_outdated", "roll_in_use"], [
+    (&["flat_outdated"], [
+        "如果别的改动是对的，请去掉 `errors` 里的字段再提交。导入时请去掉列出的房屋，并设置 `keep_others`。",
+        "To make your other changes, omit the fields in `errors`. In an import, leave out the \
+         listed flats and set `keep_others`.",
+    ]),
+    (&["roll_in_use"], [
         "业主用 `POST …/public/communities/{community}/claims` 登记。",
         "The owner registers with `POST …/public/communities/{community}/claims`.",
     ]),

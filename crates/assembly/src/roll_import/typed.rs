@@ -39,6 +39,12 @@ pub fn number(typed: &str) -> Option<Identity> {
     }
 }
 
+/// Finds the phone numbers in a text as an import does, which leaves out what it cannot read.
+#[doc(hidden)]
+pub fn phones(typed: &str) -> Vec<String> {
+    crate::spelling::phone::phones(typed).0
+}
+
 /// Converts digits and punctuation to half-width.
 pub fn half_width(typed: &str) -> String {
     width::plain(typed)

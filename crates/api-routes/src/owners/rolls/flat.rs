@@ -59,10 +59,10 @@ struct FlatOwner {
     /// digest and the last four characters are stored.
     #[schema(value_type = Option<String>, max_length = 40)]
     id_number: Option<Zeroizing<String>>,
-    /// The mobile number, which applies to all of this person's flats. It replaces an imported
-    /// number, but never one that the owner registered or staff entered. If it is omitted or
-    /// empty, the known numbers are kept.
-    #[schema(value_type = Option<String>, max_length = 30)]
+    /// One or more phone numbers, read as in an import. They replace imported numbers, but never
+    /// one that the owner registered or staff entered. If there is no readable number, the known
+    /// ones are kept.
+    #[schema(value_type = Option<String>, max_length = 100)]
     phone: Option<Zeroizing<String>>,
 }
 

@@ -101,7 +101,7 @@ const OPERATIONS: &[(&str, &[ErrorCodes], ErrorCodes)] = &[
     ]),
     ("imports_accept", &[], &[
         "rows_wait", "import_ended", "roll_empty", "roll_moved", "roll_contradicts", "units_vanish",
-        "roll_in_use", "member_flat",
+        "roll_in_use", "member_flat", "flat_outdated",
     ]),
     ("claims_submit", &[], &["claims_full", "owner_pass_ended"]),
     ("claims_attach", &[UPLOAD, STORAGE], &[

@@ -25,7 +25,7 @@ use crate::owners::phone_changes::{self, Cause, PhoneUpdate};
 use crate::owners::rolls::contact::GivenPhones;
 use crate::owners::rolls::content::{Owner, Unit};
 use crate::owners::rolls::succession::{Successions, normalized_name};
-use crate::owners::rolls::token_limits::check_members_are_untouched;
+use crate::owners::rolls::token_limits::{check_import_is_current, check_members_are_untouched};
 use crate::owners::rolls::version::{REASON_COLUMN, SALT_COLUMN, Version};
 use crate::{
     CommunityAccess, Context, Error, Explanation, InvalidField, Refusal, Result, ResultExt as _,
@@ -293,6 +293,9 @@ pub(super) fn prepare_version(
     }
     if let Some(previous) = &previous {
         check_members_are_untouched(ctx, previous, &ended_row_ids, &added_units, &phones)?;
+        if new.origin != roll::RollOrigin::Amendment {
+            check_import_is_current(ctx, access.community(), &added_units, &removed)?;
+        }
     }
 
     if let Some(previous) =

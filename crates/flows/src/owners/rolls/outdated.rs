@@ -57,27 +57,41 @@ impl ManualChange {
     }
 }
 
-/// Refuses outdated content for a flat. If `new` is `None`, refuses to remove a flat with an owner
-/// whom staff entered. `current` has no owners if the flat is not on the roll.
+/// Refuses outdated content for a flat, or its removal if `new` is `None`.
 pub(super) fn check(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     current: &Unit,
     new: Option<&UnitContent>,
 ) -> Result<()> {
+    let fields = list_outdated_fields(ctx, community, current, new)?;
+    match new {
+        _ if fields.is_empty() => Ok(()),
+        Some(_) => Err(refuse(&fields)),
+        None => Err(Refusal::FlatOutdated.into()),
+    }
+}
+
+/// Lists the fields in which `new` would undo a change. A removal (`None`) does that if staff
+/// entered one of the owners. `current` has no owners if the flat is not on the roll.
+pub(super) fn list_outdated_fields(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    current: &Unit,
+    new: Option<&UnitContent>,
+) -> Result<Vec<&'static str>> {
     let changes = list_manual_changes(ctx, community, current)?;
     let Some(new) = new else {
         let mut entered = changes.iter().filter(|change| !change.is_from_file);
         let has_entered_owner = entered.any(|change| change.to_registration(current).is_in_force());
-        return if has_entered_owner { Err(Refusal::FlatOutdated.into()) } else { Ok(()) };
+        return Ok(Vec::from_iter(has_entered_owner.then_some("owners")));
     };
 
     let mut fields: Vec<&str> =
         changes.iter().flat_map(|change| change.list_undoing_fields(current, new)).collect();
     fields.sort_unstable();
     fields.dedup();
-
-    if fields.is_empty() { Ok(()) } else { Err(refuse(&fields)) }
+    Ok(fields)
 }
 
 /// The error for a request in which these fields are out of date.

@@ -151,7 +151,7 @@ fn resolve_address(
     Ok(address)
 }
 
-fn find_content(
+pub(super) fn find_content(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     address: &UnitAddress,
@@ -179,7 +179,7 @@ fn plan_put(
 
     // The corrected owners are still in the order of the request.
     let given = flat.owners.as_deref().unwrap_or_default();
-    let phones = plan_phones(ctx, community, address, given, &content.owners)?;
+    let phones = plan_phones(ctx, community, &current, given, &content.owners)?;
 
     content.owners.sort();
     if content == current.content && phones.is_empty() {
@@ -231,7 +231,7 @@ fn to_correction(flat: &SyncedFlat, listed: &[Owner]) -> Result<Correction> {
 }
 
 /// Returns the roll's spelling for a listed owner, so that 陳國華 does not replace 陈国华 and erase
-/// what the roll knows about him. Refuses a new name that is masked.
+/// what the roll knows about him. Refuses a new name that is masked or is really several.
 fn spell_name(index: usize, given: &str, listed: &[Owner]) -> Result<Zeroizing<String>> {
     let name = typed::name(given);
     let key = name::to_key(&name);
@@ -241,37 +241,42 @@ fn spell_name(index: usize, given: &str, listed: &[Owner]) -> Result<Zeroizing<S
         return Ok(Zeroizing::new(owner.name.clone()));
     }
 
+    let field = format!("owners/{index}/name");
+    if name.contains('、') {
+        let messages = ["每位业主请单独写一项", "Send each owner as a separate item"];
+        return Err(fields::invalid_field(&field, "unusable_characters", messages));
+    }
     if given.contains(['*', '＊']) || [unknown::LABEL, unknown::DECEASED_LABEL].contains(&given) {
         let messages = [
             "请填业主的全名。业主没有变的，不用传 owners",
             "Send the owner's full name, or omit “owners” to keep the current ones",
         ];
-        let field = format!("owners/{index}/name");
         return Err(fields::invalid_field(&field, "unusable_characters", messages));
     }
     Ok(Zeroizing::new(given.to_owned()))
 }
 
-/// Returns the numbers that would change where an owner's SMS go. They rank like those in a file,
-/// so a number that the owner registered stays in use.
+/// Returns a new owner's numbers, and those that would change where an owner's SMS go. They are read
+/// and ranked like those in a file, so a number that the owner registered stays in use.
 fn plan_phones(
     ctx: &mut Context<'_>,
     community: &CommunityId,
-    address: &UnitAddress,
+    current: &Unit,
     given: &[SyncedOwner],
     owners: &[Owner],
 ) -> Result<GivenPhones> {
     let mut phones = GivenPhones::new();
     for (index, (given, owner)) in given.iter().zip(owners).enumerate() {
-        let Some(phone) = given.phone.as_ref().filter(|phone| !fields::is_blank(phone)) else {
+        let found = given.phone.as_ref().map(|text| typed::phones(text)).unwrap_or_default();
+        if found.is_empty() {
             continue;
-        };
-        let numbers = GivenNumbers::Imported(vec![fields::phone(phone)?]);
-        let holder = owner.key(ctx.vault, community, address);
+        }
+        let numbers = GivenNumbers::Imported(found);
+        let holder = owner.key(ctx.vault, community, &current.address);
 
         match phone_changes::predict(ctx, community, &holder, &numbers)? {
-            NumberChange::Unchanged => {}
-            NumberChange::Changed => drop(phones.insert(holder, numbers)),
+            NumberChange::Unchanged if current.content.owners.contains(owner) => {}
+            NumberChange::Unchanged | NumberChange::Changed => drop(phones.insert(holder, numbers)),
             NumberChange::Reinstated => {
                 return Err(outdated::refuse(&[&format!("owners/{index}/phone")]));
             }

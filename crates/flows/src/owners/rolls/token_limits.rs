@@ -4,7 +4,7 @@
 //! the committee and who votes. Staff can still make these changes, and owners can register.
 //!
 //! Every change locks the roll, which runs [`check_no_poll_is_running`], and is computed by
-//! `prepare_version`, which runs [`check_members_are_untouched`].
+//! `prepare_version`, which runs the other two checks.
 
 use std::collections::HashSet;
 
@@ -19,9 +19,10 @@ use yepiao_store::voting::poll;
 
 use crate::accounts::{committee, program_tokens};
 use crate::owners::phone_changes::{self, PhoneUpdate};
-use crate::owners::rolls::content::Unit;
+use crate::owners::rolls::content::{Unit, UnitContent};
 use crate::owners::rolls::holders::to_owned_unit;
 use crate::owners::rolls::version::Version;
+use crate::owners::rolls::{outdated, sync};
 use crate::{Context, Error, InvalidField, Refusal, Result};
 
 /// The phases from the roll's publication until the result is final. Going back to the draft or
@@ -84,7 +85,38 @@ pub(super) fn check_members_are_untouched(
         }
     }
 
-    if touched.is_empty() { Ok(()) } else { Err(refuse(touched)) }
+    if touched.is_empty() { Ok(()) } else { Err(refuse(Refusal::MemberFlat, touched)) }
+}
+
+/// Refuses a limited token's import if it would undo what people entered for a flat. A single flat
+/// is checked for every caller, when it is [synced](sync).
+pub(super) fn check_import_is_current(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    added_units: &[Unit],
+    removed: &[UnitAddress],
+) -> Result<()> {
+    if !program_tokens::is_caller_limited(ctx)? {
+        return Ok(());
+    }
+
+    let saves = added_units.iter().map(|unit| (&unit.address, Some(&unit.content)));
+    let removals = removed.iter().map(|address| (address, None));
+
+    let mut stale = Vec::new();
+    for (address, new) in saves.chain(removals) {
+        let absent = new.map(|new| UnitContent { owners: Vec::new(), ..new.clone() });
+        let Some(content) = sync::find_content(ctx, community, address)?.or(absent) else {
+            continue;
+        };
+
+        let current = Unit { address: address.clone(), content };
+        if !outdated::list_outdated_fields(ctx, community, &current, new)?.is_empty() {
+            stale.push(address);
+        }
+    }
+
+    if stale.is_empty() { Ok(()) } else { Err(refuse(Refusal::FlatOutdated, stale)) }
 }
 
 /// The members and alternates of the committee in office. A sale ends an alternate's place too.
@@ -126,14 +158,14 @@ fn changes_phones(
 }
 
 /// Lists the flats, so that the client can leave them out of its import.
-fn refuse(mut flats: Vec<&UnitAddress>) -> Error {
+fn refuse(refusal: Refusal, mut flats: Vec<&UnitAddress>) -> Error {
     let mut seen = HashSet::new();
     flats.retain(|flat| seen.insert(*flat));
 
     let to_invalid_field = |flat: &UnitAddress| InvalidField {
         pointer: String::new(),
-        code: "member_flat",
+        code: refusal.describe().code,
         messages: [flat.to_string(), english_flat(flat)],
     };
-    Refusal::MemberFlat.with_fields(flats.into_iter().map(to_invalid_field).collect())
+    refusal.with_fields(flats.into_iter().map(to_invalid_field).collect())
 }
