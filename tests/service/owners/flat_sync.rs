@@ -298,6 +298,22 @@ fn a_flat_takes_the_phone_numbers_that_an_import_takes(server: &Server) {
     }
 }
 
+fn a_landline_does_not_replace_a_mobile_number(server: &Server) {
+    let firm = Firm::new(server, &build_roll());
+
+    firm.put("3/2/501", &with_phone("张三", "0431-85550017")).ok(200);
+
+    assert_eq!(firm.look("3/2/501")["owners"][0]["phones"], json!([OLD_PHONE]));
+}
+
+fn removing_a_flat_first_does_not_undo_its_corrected_area(server: &Server) {
+    let firm = Firm::new(server, &build_roll());
+    firm.correct("3/2/501", json!({ "area_centi_m2": 9000 }));
+    firm.delete("3/2/501").ok(204);
+
+    firm.import(&build_roll(), &json!({})).problem(409, "flat_outdated");
+}
+
 fn two_names_are_not_stored_as_one_owner(server: &Server) {
     let firm = Firm::new(server, &build_roll());
 
@@ -445,6 +461,8 @@ stories!(
     old_data_cannot_undo_what_staff_corrected,
     an_import_with_a_roll_token_cannot_undo_what_staff_corrected,
     a_flat_takes_the_phone_numbers_that_an_import_takes,
+    a_landline_does_not_replace_a_mobile_number,
+    removing_a_flat_first_does_not_undo_its_corrected_area,
     two_names_are_not_stored_as_one_owner,
     a_client_can_take_back_its_own_mistakes,
     a_roll_token_changes_nothing_while_a_roll_is_published,

@@ -14025,9 +14025,9 @@ export interface components {
              */
             name: string;
             /**
-             * @description The mobile number, which applies to all of this person's flats. It replaces an imported
-             *     number, but never one that the owner registered or staff entered. If it is omitted or
-             *     empty, the known numbers are kept.
+             * @description One or more phone numbers, read as in an import. They replace imported numbers, but never
+             *     one that the owner registered or staff entered. A listed owner keeps their numbers unless
+             *     this gives them another mobile number for SMS.
              */
             phone?: string | null;
         };
@@ -38144,6 +38144,7 @@ export interface operations {
              *     - [`units_vanish`](/problems/units_vanish): Some units on the roll are missing from this file and would be removed. Review them first. See `GET …/imports/{import}/changes`. Set `keep_others` to keep these units, or `most_removed` to remove them.
              *     - [`roll_in_use`](/problems/roll_in_use): This API token cannot change the roll from its publication until the poll is final or cancelled. Ask the owner to submit an owner registration, which staff review. The owner registers with `POST …/public/communities/{community}/claims`.
              *     - [`member_flat`](/problems/member_flat): This API token cannot change a committee member's flat or phone number. Ask the owner to submit an owner registration, which staff review. The owner registers with `POST …/public/communities/{community}/claims`. In an import, leave out the listed flats and set `keep_others`.
+             *     - [`flat_outdated`](/problems/flat_outdated): This would undo a confirmed owner registration or a correction by staff. Check your data. If it is right, ask the owner to register, or staff to correct the flat. To make your other changes, omit the fields in `errors`. In an import, set `keep_corrections`, or else leave out the listed flats and set `keep_others`.
              */
             409: {
                 headers: {

@@ -60,8 +60,8 @@ struct FlatOwner {
     #[schema(value_type = Option<String>, max_length = 40)]
     id_number: Option<Zeroizing<String>>,
     /// One or more phone numbers, read as in an import. They replace imported numbers, but never
-    /// one that the owner registered or staff entered. If there is no readable number, the known
-    /// ones are kept.
+    /// one that the owner registered or staff entered. A listed owner keeps their numbers unless
+    /// this gives them another mobile number for SMS.
     #[schema(value_type = Option<String>, max_length = 100)]
     phone: Option<Zeroizing<String>>,
 }

@@ -155,6 +155,8 @@ pub(super) fn would_write(
 pub(super) enum NumberChange {
     Unchanged,
     Changed,
+    /// The holder would be left without an SMS number.
+    Lost,
     /// A number that the holder or staff removed would be used again.
     Reinstated,
 }
@@ -175,6 +177,8 @@ pub(super) fn predict(
     let number = history::digest_number(ctx, community, after.sms_number());
     Ok(if after.sms_number() == before.sms_number() {
         NumberChange::Unchanged
+    } else if after.sms_number().is_none() {
+        NumberChange::Lost
     } else if before.sms_number().is_none() && history.contains(number.as_deref()) {
         NumberChange::Reinstated
     } else {

@@ -293,7 +293,7 @@ pub(super) fn prepare_version(
     }
     if let Some(previous) = &previous {
         check_members_are_untouched(ctx, previous, &ended_row_ids, &added_units, &phones)?;
-        if new.origin != roll::RollOrigin::Amendment {
+        if new.origin != RollOrigin::Amendment {
             check_import_is_current(ctx, access.community(), &added_units, &removed)?;
         }
     }

@@ -39,8 +39,10 @@ impl ManualChange {
     ) -> bool {
         let (Some(before), Some(after)) = (&self.before, &self.after) else { return false };
         let wanted = value(new);
+        // A flat that has left the roll has no current value.
+        let is_new = current.owners.is_empty() || wanted != value(current);
 
-        wanted == value(before) && wanted != value(after) && wanted != value(current)
+        is_new && wanted == value(before) && wanted != value(after)
     }
 
     /// The fields of the request that would undo this change.

@@ -275,6 +275,8 @@ fn plan_phones(
         let holder = owner.key(ctx.vault, community, &current.address);
 
         match phone_changes::predict(ctx, community, &holder, &numbers)? {
+            // The client may have the mobile number on another of this person's flats.
+            NumberChange::Lost => {}
             NumberChange::Unchanged if current.content.owners.contains(owner) => {}
             NumberChange::Unchanged | NumberChange::Changed => drop(phones.insert(holder, numbers)),
             NumberChange::Reinstated => {
