@@ -1,6 +1,6 @@
 //! Tests of what follows a final result: the filing deadline and posting the adopted rules.
 
-use crate::builders::{find_task, read_first_row, read_list, roll, supervise};
+use crate::builders::{find_task, read_first_row, read_list, supervise};
 use crate::prelude::*;
 use crate::support::pictures::PAPER;
 
@@ -58,34 +58,6 @@ fn list_filing_tasks(list: &Value) -> Vec<String> {
             format!("{} {}", task["kind"].as_str().unwrap(), task["urgency"].as_str().unwrap())
         })
         .collect()
-}
-
-fn filing_waits_for_the_objection_period_in_a_year_without_holidays(server: &Server) {
-    let calendar = json!({ "utc_offset_minutes": 480, "years": [2026], "holidays": [], "working_weekends": [] });
-    let changes = [
-        ("calendar", calendar),
-        ("result_comment_days", json!({ "count": 20, "unit": "days" })),
-    ]
-    .map(|(key, value)| json!({ "key": key, "value": value, "basis": "A", "source": "试用" }));
-
-    // The result is published in the second half of December.
-    let login = server.operator().login;
-    (0..6).for_each(|_| server.wait(43 * DAY));
-    let operator = server.sign_in(&login, PASSWORD);
-    let items = json!([matter("是否修水泵")]);
-    let poll = Announced::by(server, &operator, 6 * 43 * DAY, &roll(3), &items, &changes);
-    let mut open = Open::of(server, poll);
-    let teller = open.poll.appoints("teller");
-    open.vote_in_favour(&teller, 3);
-    open.count_and_publish();
-    assert_eq!(server.get(&open.path("result")).ok(200).get("comments_until"), None);
-
-    // The period ends in 6 days, well before filing is due in 16.
-    open.poll.wait(server, 14 * DAY);
-
-    let list = read_list(&open.poll.chair, &open.poll.community);
-    let task = find_task(&list, "report_decision");
-    assert!(task.to_string().contains("结果生效以后再交"), "{task}");
 }
 
 fn a_filing_that_was_handed_in_on_time_is_never_late(server: &Server) {
@@ -190,7 +162,6 @@ fn the_checklist_leaves_out_rules_that_were_voted_down(server: &Server) {
 }
 
 stories!(
-    filing_waits_for_the_objection_period_in_a_year_without_holidays,
     the_checklist_leaves_out_rules_that_were_voted_down,
     a_filing_that_was_handed_in_on_time_is_never_late,
     a_refused_filing_is_late_if_resubmitted_after_the_deadline,

@@ -462,10 +462,7 @@ pub(super) fn find_filing_task(poll: &Poll, duties: &[OpenDuty], today: Date) ->
     let final_on = match polls::objection_deadline(poll) {
         Some(at) => polls::local_day(poll, at).ok(),
         // The period starts when the notice is posted, which is today at the earliest.
-        None if poll.lacks_photos(LegalPeriod::ResultComment) => {
-            Planner::new(rules).last_day(today, rules.result_comment_days.value).ok()
-        }
-        None => polls::estimate_last_objection_day(poll).ok().flatten(),
+        None => Planner::new(rules).last_day(today, rules.result_comment_days.value).ok(),
     };
     let can_wait = has_time && final_on.is_none_or(|day| day <= open_duty.due.value);
     if poll.phase() == Phase::Final || task.tickable_duty.is_some() || !can_wait {

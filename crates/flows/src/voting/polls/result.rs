@@ -1,6 +1,5 @@
 //! Publishes the result (公示), makes it final (生效) and records its filing (备案).
 
-use jiff::civil::Date;
 use yepiao_assembly::course::{
     Act, Actor, CourseRefusal, LegalPeriod, NoticeRecord, NoticeRecords, Objections, Phase,
 };
@@ -182,11 +181,11 @@ fn finalize(
     Ok(timer::delete_pending_timers(ctx.conn, &poll.row.id)?)
 }
 
-/// Returns the last day for objections to a published result, even if the year's holidays are
-/// unknown. It counts from the notice's posting, or else from the publication.
-pub(crate) fn estimate_last_objection_day(poll: &Poll) -> Result<Option<Date>> {
+/// Whether a result has been public for its whole period with every objection answered, but is not
+/// final. That happens if the year's holidays are unknown or a corrected notice was not posted.
+pub(crate) fn is_finality_overdue(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
     let Some(result) = poll.course.result().filter(|_| poll.phase() == Phase::Published) else {
-        return Ok(None);
+        return Ok(false);
     };
     let since = match poll.notices().get(&LegalPeriod::ResultComment) {
         Some(NoticeRecord::HangsSince(posted)) => result.at.max(*posted),
@@ -194,15 +193,9 @@ pub(crate) fn estimate_last_objection_day(poll: &Poll) -> Result<Option<Date>> {
     };
 
     let rules = poll.rules.rules();
-    let first_day = local_day(poll, Timestamp::from_millis(since))?;
-    let last_day = Planner::new(rules).last_day(first_day, rules.result_comment_days.value);
-    Ok(Some(last_day.or_internal("a day beyond the calendar")?))
-}
-
-/// Whether a result has been public for its whole period with every objection answered, but is not
-/// final. That happens if the year's holidays are unknown or a corrected notice was not posted.
-pub(crate) fn is_finality_overdue(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
-    let Some(last_day) = estimate_last_objection_day(poll)? else { return Ok(false) };
+    let last_day = Planner::new(rules)
+        .last_day(local_day(poll, Timestamp::from_millis(since))?, rules.result_comment_days.value)
+        .or_internal("a day beyond the calendar")?;
     Ok(last_day < local_day(poll, ctx.now)? && steps::count_open_objections(ctx, poll)? == 0)
 }
 
