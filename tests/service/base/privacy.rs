@@ -157,12 +157,12 @@ fn assert_no_owner_data_leaks(server: Server) {
     }
 
     let flat = format!("/api/v1/communities/{}/roll/flats/9/1/101", election.community);
-    let put_flat = |phone: &str| {
+    let put_flat = |name: &str| {
         let body = json!({ "area_centi_m2": 5000, "owners": [{ "name": name, "phone": phone }] });
         election.chair.request("PUT", &flat).json(&body).send()
     };
-    put_flat(phone).ok(201);
-    errors.push(put_flat(&format!("{phone}1")));
+    put_flat(name).ok(201);
+    errors.push(put_flat(&format!("{name}、王芳")));
 
     let issue = json!({ "name": name, "room": "1-1-108", "contact": phone, "text": note });
     Raised::new(&server, &election.community, &issue).add_photo(&server, 60).ok(204);
