@@ -151,7 +151,7 @@ where
 /// Writes what follows from a flow's changes. Events come last, because they lock their feeds.
 fn follow_changes(ctx: &mut Context<'_>) -> Result<(), Error> {
     disclosure::follow_changes(ctx)?;
-    quorum::check_raised_turnouts(ctx)?;
+    quorum::check_changed_turnouts(ctx)?;
     events::store_emitted(ctx)
 }
 

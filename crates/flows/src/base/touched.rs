@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use yepiao_election::disclosure::Facts;
 use yepiao_store::accounts::feed::EventType;
 use yepiao_store::ids::{CommunityId, PollId};
+use yepiao_store::voting::log::TurnoutRow;
 
 /// Locking a poll, appending to its log and writing an audit entry fill this in. Every change does
 /// one of those, so no flow has to know what depends on its data.
@@ -13,10 +14,16 @@ pub struct Touched {
     /// The polls whose voting has ended. A final poll comes with its facts from before the change.
     pub(crate) polls: BTreeMap<PollId, Option<Facts>>,
     pub(crate) communities: BTreeSet<CommunityId>,
-    /// The polls in which somebody has taken part for the first time.
-    pub(crate) raised_turnouts: BTreeSet<PollId>,
+    /// The latest totals of the polls whose turnout was written.
+    pub(crate) turnouts: BTreeMap<PollId, TurnoutRow>,
     /// What the flows have emitted for each community's feed, in order.
     pub(crate) events: BTreeMap<CommunityId, Vec<EmittedEvent>>,
+}
+
+impl Touched {
+    pub(crate) fn note_turnout(&mut self, row: TurnoutRow) {
+        self.turnouts.insert(row.poll_id.clone(), row);
+    }
 }
 
 /// An event that has no position in its feed yet.

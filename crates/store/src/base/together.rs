@@ -2,7 +2,8 @@
 //! costs more than the work.
 
 use diesel::QueryResult;
-use diesel::query_builder::{AstPass, QueryFragment};
+use diesel::query_builder::{AstPass, Query, QueryFragment};
+use diesel::query_dsl::methods::LoadQuery;
 
 use crate::base::connection::MultiBackend;
 use crate::base::prelude::*;
@@ -11,30 +12,50 @@ use crate::{Connection, Result};
 /// An `INSERT`, `UPDATE` or `DELETE` without `RETURNING`.
 pub(crate) type Change<'q> = &'q dyn QueryFragment<MultiBackend>;
 
-struct CombinedStatement<'q>(&'q [Change<'q>]);
+/// The changes as common table expressions of the last statement.
+struct CombinedStatement<'q, Last> {
+    changes: &'q [Change<'q>],
+    last: Last,
+}
 
-impl QueryFragment<MultiBackend> for CombinedStatement<'_> {
+impl<Last: QueryFragment<MultiBackend>> QueryFragment<MultiBackend>
+    for CombinedStatement<'_, Last>
+{
     fn walk_ast<'b>(&'b self, mut pass: AstPass<'_, 'b, MultiBackend>) -> QueryResult<()> {
-        let Some((last, others)) = self.0.split_last() else { return Ok(()) };
-        for (index, change) in others.iter().enumerate() {
+        for (index, change) in self.changes.iter().enumerate() {
             pass.push_sql(if index == 0 { "WITH" } else { "," });
             pass.push_sql(&format!(" change_{index} AS ("));
             change.walk_ast(pass.reborrow())?;
             pass.push_sql(") ");
         }
-        last.walk_ast(pass)
+        self.last.walk_ast(pass)
     }
 }
 
-impl diesel::RunQueryDsl<Connection> for CombinedStatement<'_> {}
+impl<Last: Query> Query for CombinedStatement<'_, Last> {
+    type SqlType = Last::SqlType;
+}
 
-/// Runs changes to different tables. No change may read what another one writes. Foreign keys
-/// between them work, provided that the referenced row comes first.
-pub(crate) fn execute_together(conn: &mut Connection, changes: &[Change<'_>]) -> Result<()> {
-    let per_statement =
-        if matches!(conn, Connection::Postgres(_)) { changes.len().max(1) } else { 1 };
-    for changes in changes.chunks(per_statement) {
-        CombinedStatement(changes).execute(conn)?;
+impl<Last> diesel::RunQueryDsl<Connection> for CombinedStatement<'_, Last> {}
+
+/// Runs changes to different tables, and returns the row that `last` returns. No statement may read
+/// what another one writes. Foreign keys between them work, provided that the referenced row comes
+/// first.
+pub(crate) fn execute_together<'q, Last, Row>(
+    conn: &mut Connection,
+    changes: &'q [Change<'q>],
+    last: Last,
+) -> Result<Row>
+where
+    Last: Query + QueryFragment<MultiBackend> + 'q,
+    BoxedStatement<'q, Last::SqlType>: LoadQuery<'q, Connection, Row>,
+{
+    if matches!(conn, Connection::Postgres(_)) {
+        return Ok(CombinedStatement { changes, last }.get_result(conn)?);
     }
-    Ok(())
+
+    for change in changes {
+        CombinedStatement { changes: &[], last: change }.execute(conn)?;
+    }
+    Ok(CombinedStatement { changes: &[], last }.get_result(conn)?)
 }

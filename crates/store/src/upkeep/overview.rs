@@ -215,8 +215,9 @@ pub fn poll_turnouts(conn: &mut Connection, polls: &[&PollId]) -> Result<Vec<Tur
             turnouts::poll_id,
             turnouts::people,
             turnouts::area,
-            voter_lists::people,
-            voter_lists::area,
+            turnouts::has_reached_quorum,
+            voter_lists::people.nullable(),
+            voter_lists::area.nullable(),
         ))
         .load(conn)?)
 }

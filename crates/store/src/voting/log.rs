@@ -4,20 +4,18 @@
 use std::ops::Range;
 
 use diesel::dsl::exists;
-use diesel::query_builder::QueryFragment;
-use diesel::sql_types::{Array, BigInt, Text};
+use diesel::sql_types::{Array, BigInt, Bool, Nullable, Text};
 use yepiao_election::log::leaf::State as LogState;
 use yepiao_election::log::rules::{ConflictRule, RevoteRule};
 
 use crate::StoreError;
 use crate::base::clock::Watch;
-use crate::base::connection::MultiBackend;
 use crate::base::prelude::*;
 use crate::base::schema::{
     ballots, clock, log_leaves, log_tiles, logs, participation, restored_logs, turnouts,
     voter_lists,
 };
-use crate::base::together::execute_together;
+use crate::base::together::{Change, execute_together};
 use crate::ids::PollId;
 use crate::voting::ballot::{self, Ballot};
 use crate::{
@@ -121,26 +119,33 @@ pub struct Growth {
 }
 
 impl Growth {
-    fn build_changes(
-        &self,
-    ) -> (impl QueryFragment<MultiBackend>, impl QueryFragment<MultiBackend>) {
+    /// Stores this growth, in the same statement as `others` if the database allows it.
+    fn save(&self, conn: &mut Connection, others: &[Change<'_>]) -> Result<TurnoutRow> {
         let head =
             (logs::size.eq(self.size), logs::parts.eq(&self.parts), logs::last_at.eq(self.last_at));
-        (
-            diesel::update(logs::table.find(&self.poll_id)).set(head),
-            build_turnout_change(&self.poll_id, self.people, self.area),
-        )
+        let move_head = diesel::update(logs::table.find(&self.poll_id)).set(head);
+
+        let changes = [others, &[&move_head]].concat();
+        change_turnout(conn, &changes, &self.poll_id, self.people, self.area)
     }
 }
 
-/// The stored totals of a poll that has opened. Areas are in 0.01 m².
-#[derive(Queryable)]
+/// A poll's stored totals. Areas are in 0.01 m².
+#[derive(Queryable, QueryableByName)]
 pub struct TurnoutRow {
+    #[diesel(sql_type = Text)]
     pub poll_id: PollId,
+    #[diesel(sql_type = BigInt)]
     pub people: i64,
+    #[diesel(sql_type = BigInt)]
     pub area: i64,
-    pub entitled_people: i64,
-    pub entitled_area: i64,
+    #[diesel(sql_type = Bool)]
+    pub has_reached_quorum: bool,
+    /// The totals of the voter list, or `None` if the poll has no list.
+    #[diesel(sql_type = Nullable<BigInt>)]
+    pub entitled_people: Option<i64>,
+    #[diesel(sql_type = Nullable<BigInt>)]
+    pub entitled_area: Option<i64>,
 }
 
 /// Inserts a new log.
@@ -162,21 +167,6 @@ pub fn turnout(conn: &mut Connection, poll: &PollId) -> Result<Option<(i64, i64)
         .optional()?)
 }
 
-/// Returns the turnouts of those polls that are not marked as having reached their quorum.
-pub fn list_short_of_quorum(conn: &mut Connection, polls: &[&PollId]) -> Result<Vec<TurnoutRow>> {
-    let rows = turnouts::table
-        .inner_join(voter_lists::table.on(voter_lists::poll_id.eq(turnouts::poll_id)))
-        .filter(turnouts::has_reached_quorum.eq(false))
-        .select((
-            turnouts::poll_id,
-            turnouts::people,
-            turnouts::area,
-            voter_lists::people,
-            voter_lists::area,
-        ));
-    Ok(load_where_in!(conn, rows, turnouts::poll_id, polls))
-}
-
 /// The caller must have locked the log.
 pub fn mark_quorum_reached(conn: &mut Connection, poll: &PollId) -> Result<()> {
     let row = turnouts::table.find(poll);
@@ -185,20 +175,45 @@ pub fn mark_quorum_reached(conn: &mut Connection, poll: &PollId) -> Result<()> {
 }
 
 /// Adds to the turnout; negative numbers reduce it. The caller must have locked the log.
-pub fn add_turnout(conn: &mut Connection, poll: &PollId, people: i64, area: i64) -> Result<()> {
-    execute_together(conn, &[&build_turnout_change(poll, people, area)])
+pub fn add_turnout(
+    conn: &mut Connection,
+    poll: &PollId,
+    people: i64,
+    area: i64,
+) -> Result<TurnoutRow> {
+    change_turnout(conn, &[], poll, people, area)
 }
 
-fn build_turnout_change(poll: &PollId, people: i64, area: i64) -> impl QueryFragment<MultiBackend> {
+/// Returns the new totals from the same statement, because every ballot needs them to check the
+/// quorum.
+fn change_turnout(
+    conn: &mut Connection,
+    others: &[Change<'_>],
+    poll: &PollId,
+    people: i64,
+    area: i64,
+) -> Result<TurnoutRow> {
     let change = (
         turnouts::people.eq(column_plus(turnouts::people, people)),
         turnouts::area.eq(column_plus(turnouts::area, area)),
     );
-    diesel::update(turnouts::table.find(poll)).set(change)
+    let list = voter_lists::table.find(poll);
+    let totals = (
+        turnouts::poll_id,
+        turnouts::people,
+        turnouts::area,
+        turnouts::has_reached_quorum,
+        list.select(voter_lists::people).single_value(),
+        list.select(voter_lists::area).single_value(),
+    );
+
+    let update = diesel::update(turnouts::table.find(poll)).set(change).returning(totals);
+    execute_together(conn, others, update)
 }
 
-/// Stores a batch of ballots. The caller must have locked their logs.
-pub fn add_ballots(conn: &mut Connection, rows: &BallotRows) -> Result<()> {
+/// Stores a batch of ballots, and returns the new turnouts of their polls. The caller must have
+/// locked their logs.
+pub fn add_ballots(conn: &mut Connection, rows: &BallotRows) -> Result<Vec<TurnoutRow>> {
     // On a quiet service, most batches are one voter's first ballot.
     if let ([leaf], [ballot], [voter], [growth]) =
         (&*rows.leaves, &*rows.ballots, &*rows.participations, &*rows.growths)
@@ -206,8 +221,7 @@ pub fn add_ballots(conn: &mut Connection, rows: &BallotRows) -> Result<()> {
         let add_leaf = diesel::insert_into(log_leaves::table).values(leaf);
         let add_ballot = diesel::insert_into(ballots::table).values(ballot);
         let add_voter = diesel::insert_into(participation::table).values(voter);
-        let (head, turnout) = growth.build_changes();
-        return execute_together(conn, &[&add_leaf, &add_ballot, &add_voter, &head, &turnout]);
+        return Ok(vec![growth.save(conn, &[&add_leaf, &add_ballot, &add_voter])?]);
     }
 
     add_leaves(conn, &rows.leaves)?;
@@ -224,9 +238,12 @@ const GROWTHS_SQL: &str = "
         FROM growth WHERE logs.poll_id = growth.poll_id AND logs.poll_id = ANY ($1)
     )
     UPDATE turnouts SET people = turnouts.people + growth.people, area = turnouts.area + growth.area
-    FROM growth WHERE turnouts.poll_id = growth.poll_id AND turnouts.poll_id = ANY ($1)";
+    FROM growth WHERE turnouts.poll_id = growth.poll_id AND turnouts.poll_id = ANY ($1)
+    RETURNING turnouts.poll_id, turnouts.people, turnouts.area, turnouts.has_reached_quorum,
+        (SELECT people FROM voter_lists WHERE poll_id = growth.poll_id) AS entitled_people,
+        (SELECT area FROM voter_lists WHERE poll_id = growth.poll_id) AS entitled_area";
 
-fn save_growths(conn: &mut Connection, growths: &[Growth]) -> Result<()> {
+fn save_growths(conn: &mut Connection, growths: &[Growth]) -> Result<Vec<TurnoutRow>> {
     if let (Connection::Postgres(inner), [_, _, ..]) = (&mut *conn, growths) {
         let texts = |field: fn(&Growth) -> &str| growths.iter().map(field).collect::<Vec<_>>();
         let numbers = |field: fn(&Growth) -> i64| growths.iter().map(field).collect::<Vec<_>>();
@@ -237,14 +254,10 @@ fn save_growths(conn: &mut Connection, growths: &[Growth]) -> Result<()> {
             .bind::<Array<BigInt>, _>(numbers(|growth| growth.last_at.as_millis()))
             .bind::<Array<BigInt>, _>(numbers(|growth| growth.people))
             .bind::<Array<BigInt>, _>(numbers(|growth| growth.area));
-        diesel::RunQueryDsl::execute(query, inner)?;
-        return Ok(());
+        return Ok(diesel::RunQueryDsl::load(query, inner)?);
     }
 
-    growths
-        .iter()
-        .map(Growth::build_changes)
-        .try_for_each(|(head, turnout)| execute_together(conn, &[&head, &turnout]))
+    growths.iter().map(|growth| growth.save(conn, &[])).collect()
 }
 
 pub fn by_poll(conn: &mut Connection, poll: &PollId) -> Result<Option<Log>> {

@@ -1,7 +1,6 @@
 //! Tells the event feed when the public turnout first reaches the quorum.
 
 use yepiao_election::outcome::least_participation;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::log;
 
 use crate::accounts::events::EventType;
@@ -9,13 +8,12 @@ use crate::voting::casting::turnout::{self, Turnout};
 use crate::voting::polls;
 use crate::{Context, Result};
 
-/// Checks the polls whose turnout this transaction has raised, and whose logs it therefore holds.
-/// Unless one of them reaches its quorum, this is one query and takes no lock.
-pub fn check_raised_turnouts(ctx: &mut Context<'_>) -> Result<()> {
-    let raised = std::mem::take(&mut ctx.touched.raised_turnouts);
-    let ids: Vec<&PollId> = raised.iter().collect();
+/// Checks the polls whose turnout this transaction has written, and whose logs it therefore holds.
+/// Unless one of them reaches its quorum, this needs no query.
+pub fn check_changed_turnouts(ctx: &mut Context<'_>) -> Result<()> {
+    let changed = std::mem::take(&mut ctx.touched.turnouts);
 
-    for row in log::list_short_of_quorum(ctx.conn, &ids)? {
+    for row in changed.into_values().filter(|row| !row.has_reached_quorum) {
         let Turnout { took_part, entitled } = Turnout::from_row(&row)?;
         if !least_participation(entitled).within(took_part) {
             continue;

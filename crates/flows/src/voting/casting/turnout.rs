@@ -44,10 +44,10 @@ pub struct StairTurnout {
 
 impl Turnout {
     pub(crate) fn from_row(row: &TurnoutRow) -> Result<Self> {
-        Ok(Self {
-            took_part: to_weight(row.people, row.area)?,
-            entitled: to_weight(row.entitled_people, row.entitled_area)?,
-        })
+        let entitled = row.entitled_people.zip(row.entitled_area);
+        let (people, area) = entitled.or_inconsistent(&row.poll_id, "has no voter list")?;
+
+        Ok(Self { took_part: to_weight(row.people, row.area)?, entitled: to_weight(people, area)? })
     }
 
     fn add(&mut self, area: u64, voted: bool) -> Result<()> {

@@ -149,7 +149,10 @@ impl Writer {
             .zip(batches)
             .map(|((writer, casts), batch)| writer.cast(ctx, casts, batch, &mut rows));
         let results = results.collect::<Result<_>>()?;
-        log::add_ballots(ctx.conn, &rows)?;
+
+        for turnout in log::add_ballots(ctx.conn, &rows)? {
+            ctx.touched.note_turnout(turnout);
+        }
         Ok(results)
     }
 
@@ -196,10 +199,6 @@ impl Writer {
                 self.save_tile(ctx)?;
             }
             results.push(Ok(appended.leaf));
-        }
-
-        if people > 0 {
-            ctx.touched.raised_turnouts.insert(poll.clone());
         }
 
         rows.participations.extend(batch.save_known_voters(ctx.conn, first)?);
@@ -339,13 +338,11 @@ impl Writer {
             return Ok(());
         }
 
-        if !took_part_before {
-            ctx.touched.raised_turnouts.insert(poll_id.clone());
-        }
-
         let area = voter::area(ctx.conn, poll_id, &row.credential)?.unwrap_or(0);
         let (people, area) = if took_part_before { (-1, area.saturating_neg()) } else { (1, area) };
-        Ok(log::add_turnout(ctx.conn, poll_id, people, area)?)
+        let turnout = log::add_turnout(ctx.conn, poll_id, people, area)?;
+        ctx.touched.note_turnout(turnout);
+        Ok(())
     }
 }
 
