@@ -106,6 +106,8 @@ impl Run<'_> {
     /// Everybody looks at the envelopes whose missing signature was overlooked.
     fn dispute_envelopes(&self) {
         for envelope in self.round().envelopes.iter().filter(|one| self.hides_fault(one)) {
+            self.post_as_any(&SCANNERS, "/papers/look-up", &json!({ "serial": envelope.serial }));
+
             let body = json!({ "serial": envelope.serial, "envelope": "unsigned" });
             for actor in SCANNERS.into_iter().chain([Actor::ThirdTeller]) {
                 self.post_as_any(&[actor], "/papers/reversals", &body);

@@ -17,6 +17,15 @@ impl Run<'_> {
         Some(())
     }
 
+    /// Goes back a step after every published candidate has dropped out.
+    pub(super) fn reopen_nominations(&self) -> Option<()> {
+        if self.read_public("")["state"] != "candidates_published" {
+            return None;
+        }
+
+        self.conduct("/go-back", &json!({ "to": "nominating", "reason": "没有候选人了" })).done()
+    }
+
     fn list_nominations(&self) -> Vec<Value> {
         items(&self.read(Actor::Chair, "/nominations?names=true")["items"]).to_vec()
     }

@@ -171,6 +171,21 @@ fn the_published_list_marks_a_death_and_a_withdrawal_immediately(server: &Server
     assert!(has_candidates_notice_task(&read_list(&election.chair, &election.community)));
 }
 
+fn nominations_are_reopened_if_every_published_candidate_has_gone(server: &Server) {
+    let (election, [zhao]) = start(server, ROLL);
+    election.publish().ok(200);
+    zhao.asks(server, "POST", "/withdraw").send().ok(204);
+
+    assert_task_replaces_notice(&election, "find_candidates");
+    let tasks = read_list(&election.chair, &election.community);
+    assert!(!list_kinds(&tasks).contains(&"publish_candidates"), "{tasks}");
+
+    election.step("go-back", &json!({ "to": "nominating", "reason": "没有候选人了" })).ok(200);
+    election.identify_and_accept(&Nominee::of(&election.enter_form("402", "钱春兰").ok(201)));
+    election.publish().ok(200);
+    assert_eq!(election.names(), ["钱春兰"]);
+}
+
 fn the_nominee_or_a_reviewer_can_undo_a_false_report_of_death(server: &Server) {
     let (election, [zhao]) = start(server, ROLL);
 
@@ -254,6 +269,7 @@ stories!(
     a_merged_nominee_can_be_matched_after_a_correction_and_a_new_merge,
     adding_an_id_number_does_not_allow_a_second_nomination,
     the_published_list_marks_a_death_and_a_withdrawal_immediately,
+    nominations_are_reopened_if_every_published_candidate_has_gone,
     the_nominee_or_a_reviewer_can_undo_a_false_report_of_death,
     a_candidate_who_was_struck_off_is_not_carried_into_a_new_poll,
     a_candidates_seat_is_flagged_if_they_sell_after_the_announcement,

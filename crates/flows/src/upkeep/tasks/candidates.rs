@@ -57,6 +57,53 @@ const TOO_FEW_CANDIDATES: Template = Template {
     },
 };
 
+const NO_CANDIDATES_LEFT: Template = Template {
+    kind: TaskKind::Todo(Todo::FindCandidates),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::Vote,
+    wording: Wording {
+        title: [
+            "公布的候选人都不参选了，请重新接受报名",
+            "No candidates remain, so reopen nominations",
+        ],
+        hint: [
+            "点“退回或取消”，退回到“候选人报名”。不用重新公示名册",
+            "Under “Go back or cancel”, go back to nominations. The roll does not need to be displayed again",
+        ],
+        button: ["去退回", "Go back"],
+        screen: Screen::Poll(""),
+    },
+};
+
+const NO_TIED_CANDIDATES_LEFT: Template = Template {
+    wording: Wording {
+        title: [
+            "同票的候选人都不参选了，请取消这次表决",
+            "None of the tied candidates remains, so cancel this poll",
+        ],
+        hint: [
+            "再次投票不接受新的报名。请在“退回或取消”里取消",
+            "A run-off does not accept new nominations. Cancel it under “Go back or cancel”",
+        ],
+        button: ["去取消", "Cancel it"],
+        screen: Screen::Poll(""),
+    },
+    ..NO_CANDIDATES_LEFT
+};
+
+/// Says what to do if there is nobody to publish and nominations are closed.
+pub(super) fn find_empty_list_task(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Task>> {
+    let template = match poll.phase() {
+        _ if poll.revote_of.is_some() => NO_TIED_CANDIDATES_LEFT,
+        Phase::CandidatesPublished => NO_CANDIDATES_LEFT,
+        _ => return Ok(None),
+    };
+
+    let (candidates, undecided) = nominations::preview_candidates(ctx, poll)?;
+    Ok((candidates.is_empty() && undecided == 0).then(|| template.build()))
+}
+
 /// Warns when candidates drop out after the announcement, and nobody can be added any more.
 pub(super) fn find_shortage_task(poll: &Poll) -> Option<Task> {
     let is_running = matches!(poll.phase(), Phase::Announced | Phase::Open);

@@ -18,6 +18,7 @@ use crate::accounts::roles::Role;
 use crate::governance::duties::OpenDuty;
 use crate::owners::rolls::{self, overlaps};
 use crate::upkeep::tasks::backlogs::BacklogKind;
+use crate::upkeep::tasks::candidates::find_empty_list_task;
 use crate::upkeep::tasks::papers::warn_about_unrecorded_envelopes;
 use crate::upkeep::tasks::polls::{
     PollFacts, find_duty, find_preparation_deadline, find_question_task, find_readiness_day,
@@ -136,6 +137,10 @@ fn find_task_after_period(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Resul
     let now = ctx.now;
     let has_candidates = poll.phase() == Phase::CandidatesPublished;
     if has_candidates && nominations::differs_from_published(ctx, poll)? {
+        if let Some(task) = find_empty_list_task(ctx, poll)? {
+            return Ok(Some(task));
+        }
+
         let hint = [
             "名单公布以后有了变化，要重新公布",
             "The candidate list has changed since it was published",
@@ -169,6 +174,9 @@ fn find_task_after_period(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Resul
 }
 
 fn find_nomination_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
+    if let Some(task) = find_empty_list_task(ctx, facts.poll)? {
+        return Ok(Some(task));
+    }
     if facts.is_nomination_running()
         || facts.is_step_blocked()
         || facts.has_backlog(BacklogKind::Nominations)
