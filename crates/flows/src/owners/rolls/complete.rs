@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use yepiao_assembly::roll_import::ImportedHolder;
+use yepiao_assembly::roll_import::{ImportedHolder, Preview};
 use yepiao_election::roll::Counting;
 use yepiao_store::StoreError;
 use yepiao_store::ids::{CommunityId, ImportId, OwnerId, RollId};
@@ -20,7 +20,7 @@ use crate::owners::rolls::create::{
 };
 use crate::owners::rolls::identities::carry_identities;
 use crate::owners::rolls::import::ImportDraft;
-use crate::owners::rolls::omitted::{self, StatedFields};
+use crate::owners::rolls::omitted;
 use crate::owners::rolls::registrations::{KeptChanges, KeptRegistration, carry_registrations};
 use crate::owners::rolls::version::{Version, latest, lock_latest_version};
 use crate::{CommunityAccess, Context, Refusal, Result};
@@ -29,10 +29,7 @@ use crate::{CommunityAccess, Context, Refusal, Result};
 pub struct CheckedImport {
     version: i64,
     counting: Counting,
-    holders: Vec<ImportedHolder>,
-    /// The positions of the holders who have died.
-    deceased: BTreeSet<usize>,
-    stated: StatedFields,
+    preview: Preview,
 }
 
 /// How an import replaces the roll.
@@ -70,9 +67,7 @@ pub fn check_import(
         return Err(Refusal::RollEmpty);
     }
 
-    let deceased = preview.list_deceased();
-    let stated = StatedFields::from_preview(&preview);
-    Ok(CheckedImport { version: draft.version, counting, holders: preview.taken, deceased, stated })
+    Ok(CheckedImport { version: draft.version, counting, preview })
 }
 
 /// An import whose rows are computed but not yet written to the database.
@@ -129,12 +124,12 @@ pub(super) fn carry_decisions(
     base: &Version,
     units: &mut Vec<Unit>,
     phones: &mut GivenPhones,
-    stated: &StatedFields,
+    preview: &Preview,
     kept_changes: KeptChanges,
 ) -> Result<Vec<KeptRegistration>> {
     if program_tokens::is_caller_limited(ctx)? {
         carry_identities(ctx, base, units, phones, |owner| owner.identity().is_some())?;
-        omitted::fill_gaps(ctx, base, units, stated)?;
+        omitted::fill_gaps(ctx, base, units, preview)?;
         phone_changes::drop_stale_numbers(ctx, &base.community_id, phones)?;
     } else {
         carry_identities(ctx, base, units, phones, Owner::is_merged)?;
@@ -164,16 +159,18 @@ pub fn prepare_import(
         return Err(Refusal::RollMoved.into());
     }
 
-    let mut phones = collect_phones(ctx, community, &checked.holders);
-    let rows = checked.holders.iter().map(|holder| holder.row.clone());
-    let mut units = Unit::from_rows(ctx.vault, community, rows, &checked.deceased, options.death);
+    let preview = &checked.preview;
+    let mut phones = collect_phones(ctx, community, &preview.taken);
+    let rows = preview.taken.iter().map(|holder| holder.row.clone());
+    let deceased = preview.list_deceased();
+    let mut units = Unit::from_rows(ctx.vault, community, rows, &deceased, options.death);
     if let Some(previous) = previous.as_ref().filter(|_| options.keep_other_units) {
         add_other_units(ctx, previous, &mut units, |_| true)?;
     }
     let kept_registrations = match &previous {
         Some(previous) => {
             let kept_changes = options.kept_changes;
-            carry_decisions(ctx, previous, &mut units, &mut phones, &checked.stated, kept_changes)?
+            carry_decisions(ctx, previous, &mut units, &mut phones, preview, kept_changes)?
         }
         None => Vec::new(),
     };

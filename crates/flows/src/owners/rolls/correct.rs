@@ -1,7 +1,7 @@
 //! Corrects one unit of the newest roll version directly, without importing a file.
 
 use yepiao_assembly::roll_import::typed;
-use yepiao_election::roll::{AreaBasis, UnitUse};
+use yepiao_election::roll::{AreaBasis, Identity, UnitUse};
 use yepiao_store::ids::{CommunityId, UnitId};
 use yepiao_store::owners::roll_unit;
 use zeroize::Zeroizing;
@@ -48,6 +48,15 @@ pub struct CorrectedOwner {
 }
 
 impl CorrectedOwner {
+    /// Returns the name and the ID number in their usual spelling.
+    pub(super) fn read_identity(&self) -> Result<(String, Option<Identity>), Refusal> {
+        let name = typed::name(&fields::line("owners/name", &self.name, 60)?);
+        let Some(number) = &self.id_number else { return Ok((name, None)) };
+
+        let invalid = field_refusal("owners/id_number", FieldError::Characters);
+        Ok((name, Some(typed::number(number).ok_or(invalid)?)))
+    }
+
     fn read_phone(&self) -> Result<Option<GivenNumbers>, Refusal> {
         Ok(match &self.phone {
             None => None,
@@ -178,22 +187,20 @@ pub(super) fn apply_correction(
 
 /// Returns the existing right holder with this name, or a new one. If an ID number is given, it
 /// replaces the old one.
-pub(super) fn build_corrected_owner(
+fn build_corrected_owner(
     ctx: &Context<'_>,
     community: &CommunityId,
     old_owners: &[Owner],
     corrected: &CorrectedOwner,
 ) -> Result<Owner, Refusal> {
-    let name = typed::name(&fields::line("owners/name", &corrected.name, 60)?);
+    let (name, number) = corrected.read_identity()?;
     let existing = old_owners.iter().find(|owner| typed::name(&owner.name) == name);
-    let Some(number) = &corrected.id_number else {
+    let Some(number) = number else {
         return Ok(existing
             .cloned()
             .unwrap_or_else(|| Owner::new(ctx.vault, community, name, None)));
     };
 
-    let number =
-        typed::number(number).ok_or(field_refusal("owners/id_number", FieldError::Characters))?;
     let owner = Owner::new(ctx.vault, community, name, Some(&number));
 
     // The stored entry also knows the kind of document, which the number alone may not tell.

@@ -9,7 +9,6 @@ use crate::owners::rolls::complete::{add_other_units, carry_decisions, collect_p
 use crate::owners::rolls::contact::GivenPhones;
 use crate::owners::rolls::content::{Death, Unit};
 use crate::owners::rolls::effects::{self, Effects};
-use crate::owners::rolls::omitted::StatedFields;
 use crate::owners::rolls::registrations::{KeptChanges, KeptRegistration};
 use crate::owners::rolls::unknown;
 use crate::owners::rolls::version::{Version, latest, load_roll};
@@ -50,9 +49,8 @@ pub fn compare_with_latest(
         &preview.list_deceased(),
         Death::default(),
     );
-    let stated = StatedFields::from_preview(preview);
     let kept_registrations =
-        carry_decisions(ctx, &base, &mut units, &mut GivenPhones::new(), &stated, kept_changes)?;
+        carry_decisions(ctx, &base, &mut units, &mut GivenPhones::new(), preview, kept_changes)?;
     let new = Unit::build_roll(&units, counting).map_err(|_| Refusal::RollContradicts)?;
     let old = load_roll(ctx, community, &base.id)?.1;
 
@@ -100,8 +98,7 @@ pub fn predict_import(
     }
 
     let mut phones = collect_phones(ctx, community, &preview.taken);
-    let stated = StatedFields::from_preview(preview);
-    carry_decisions(ctx, base, &mut units, &mut phones, &stated, kept_changes)?;
+    carry_decisions(ctx, base, &mut units, &mut phones, preview, kept_changes)?;
     match effects::predict(ctx, base, counting, units, phones) {
         Err(Error::Refused(Refusal::RollContradicts)) => Ok(None),
         predicted => predicted.map(Some),

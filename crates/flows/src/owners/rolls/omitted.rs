@@ -18,10 +18,10 @@ use crate::{Context, Result};
 const OPTIONAL_FIELDS: [Field; 3] = [Field::Use, Field::AreaBasis, Field::Developer];
 
 /// The optional fields that each unit's rows state. The importer guessed the others.
-pub(super) struct StatedFields(HashSet<(UnitAddress, Field)>);
+struct StatedFields(HashSet<(UnitAddress, Field)>);
 
 impl StatedFields {
-    pub(super) fn from_preview(preview: &Preview) -> Self {
+    fn from_preview(preview: &Preview) -> Self {
         let guessed: HashSet<_> = preview
             .corrected
             .iter()
@@ -53,8 +53,9 @@ pub(super) fn fill_gaps(
     ctx: &mut Context<'_>,
     base: &Version,
     units: &mut [Unit],
-    stated: &StatedFields,
+    preview: &Preview,
 ) -> Result<()> {
+    let stated = StatedFields::from_preview(preview);
     let mut imported: HashMap<&UnitAddress, &mut UnitContent> =
         units.iter_mut().map(|Unit { address, content }| (&*address, content)).collect();
 

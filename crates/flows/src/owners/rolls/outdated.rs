@@ -91,13 +91,13 @@ pub(super) fn check(
         histories.manual_versions.retain(is_registration);
     }
 
-    let fields = histories.list_outdated_fields(ctx.vault, address, new)?;
+    let Some(new) = new else {
+        let is_protected = histories.is_protected(ctx.vault, address)?;
+        return if is_protected { Err(Refusal::FlatOutdated.into()) } else { Ok(()) };
+    };
 
-    match new {
-        _ if fields.is_empty() => Ok(()),
-        Some(_) => Err(refuse(&fields)),
-        None => Err(Refusal::FlatOutdated.into()),
-    }
+    let fields = histories.list_outdated_fields(ctx.vault, address, new)?;
+    if fields.is_empty() { Ok(()) } else { Err(refuse(&fields)) }
 }
 
 /// The error for a request in which these fields are out of date.
@@ -141,27 +141,30 @@ impl Histories {
         Ok(Self { rows, manual_versions: roll::list_unsynced(ctx.conn, community, &numbers)? })
     }
 
-    /// Lists the fields in which `new` would undo a change. A removal (`None`) does that if a
-    /// change is still in force, which gives one empty field.
+    /// Whether removing the flat would undo a change that is still in force.
+    pub(super) fn is_protected(&self, vault: &Vault, address: &UnitAddress) -> Result<bool> {
+        let Some(rows) = self.rows.get(&address.sort_key()) else { return Ok(false) };
+        let Some(content) = open_current(vault, rows)? else { return Ok(false) };
+        let current = Unit { address: address.clone(), content };
+
+        let changes = self.list_manual_changes(vault, rows)?;
+        Ok(changes.iter().any(|change| change.is_in_force(&current)))
+    }
+
+    /// Lists the fields in which `new` would undo a change.
     pub(super) fn list_outdated_fields(
         &self,
         vault: &Vault,
         address: &UnitAddress,
-        new: Option<&UnitContent>,
+        new: &UnitContent,
     ) -> Result<Vec<&'static str>> {
         let Some(rows) = self.rows.get(&address.sort_key()) else { return Ok(Vec::new()) };
         let changes = self.list_manual_changes(vault, rows)?;
 
         // A flat that has left the roll is represented by one without owners.
-        let stored = open(vault, rows.iter().find(|row| row.until.is_none()))?;
-        let absent = new.map(|new| UnitContent { owners: Vec::new(), ..new.clone() });
-        let Some(content) = stored.or(absent) else { return Ok(Vec::new()) };
+        let content = open_current(vault, rows)?
+            .unwrap_or_else(|| UnitContent { owners: Vec::new(), ..new.clone() });
         let current = Unit { address: address.clone(), content };
-
-        let Some(new) = new else {
-            let is_protected = changes.iter().any(|change| change.is_in_force(&current));
-            return Ok(Vec::from_iter(is_protected.then_some("")));
-        };
 
         let mut fields: Vec<&str> =
             changes.iter().flat_map(|change| change.list_undoing_fields(&current, new)).collect();
@@ -185,6 +188,10 @@ impl Histories {
         }
         Ok(changes)
     }
+}
+
+fn open_current(vault: &Vault, rows: &[UnitRow]) -> Result<Option<UnitContent>> {
+    open(vault, rows.iter().find(|row| row.until.is_none()))
 }
 
 fn open(vault: &Vault, row: Option<&UnitRow>) -> Result<Option<UnitContent>> {

@@ -192,7 +192,7 @@ fn plan_put(
     };
     let current = Unit { address: address.clone(), content };
 
-    let correction = to_correction(ctx, community, flat, &current.content.owners)?;
+    let correction = to_correction(flat, &current.content.owners)?;
     let (mut content, _) =
         correct::apply_correction(ctx, community, current.clone(), &correction, REASON)?;
 
@@ -231,12 +231,7 @@ fn begin_flat(flat: &SyncedFlat) -> Result<UnitContent> {
     })
 }
 
-fn to_correction(
-    ctx: &Context<'_>,
-    community: &CommunityId,
-    flat: &SyncedFlat,
-    listed: &[Owner],
-) -> Result<Correction> {
+fn to_correction(flat: &SyncedFlat, listed: &[Owner]) -> Result<Correction> {
     let to_corrected = |(index, owner): (usize, &SyncedOwner)| -> Result<CorrectedOwner> {
         let corrected = CorrectedOwner {
             name: spell_name(index, &owner.name, listed)?,
@@ -246,8 +241,7 @@ fn to_correction(
             is_deceased: None,
         };
 
-        correct::build_corrected_owner(ctx, community, listed, &corrected)
-            .map_err(|refusal| point_to_owner(index, refusal))?;
+        corrected.read_identity().map_err(|refusal| point_to_owner(index, refusal))?;
         Ok(corrected)
     };
     let owners = flat.owners.as_ref();

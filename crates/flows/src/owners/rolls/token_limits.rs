@@ -107,7 +107,7 @@ fn check_members_are_untouched(
 
     let mut seen = HashSet::new();
     touched.retain(|flat| seen.insert(*flat));
-    refuse_any(Refusal::MemberFlat, touched.into_iter().map(|flat| (flat, "")))
+    refuse_any(Refusal::MemberFlat, touched.into_iter().map(|flat| (flat, None)))
 }
 
 /// Refuses an import that would undo what people entered for a flat.
@@ -126,8 +126,12 @@ fn check_import_is_current(
         let histories = Histories::load(ctx, community, &flats)?;
 
         for (flat, new) in batch {
-            let fields = histories.list_outdated_fields(ctx.vault, flat, *new)?;
-            outdated.extend(fields.into_iter().map(|field| (*flat, field)));
+            if let Some(new) = new {
+                let fields = histories.list_outdated_fields(ctx.vault, flat, new)?;
+                outdated.extend(fields.into_iter().map(|field| (*flat, Some(field))));
+            } else if histories.is_protected(ctx.vault, flat)? {
+                outdated.push((*flat, None));
+            }
         }
     }
     refuse_any(Refusal::FlatOutdated, outdated.into_iter())
@@ -175,10 +179,10 @@ fn changes_phones(
 /// one, so that the client can leave them out of its import.
 fn refuse_any<'f>(
     refusal: Refusal,
-    flats: impl Iterator<Item = (&'f UnitAddress, &'static str)>,
+    flats: impl Iterator<Item = (&'f UnitAddress, Option<&'static str>)>,
 ) -> Result<()> {
-    let to_invalid_field = |(flat, field): (&UnitAddress, &str)| {
-        let suffix = if field.is_empty() { String::new() } else { format!(" ({field})") };
+    let to_invalid_field = |(flat, field): (&UnitAddress, Option<&str>)| {
+        let suffix = field.map(|field| format!(" ({field})")).unwrap_or_default();
         InvalidField {
             pointer: String::new(),
             code: refusal.describe().code,
