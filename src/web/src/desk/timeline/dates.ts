@@ -18,6 +18,14 @@ export const dayOfMonth = (day: number): number => new Date(day * DAY).getUTCDat
 export const weekdayOf = (day: number): number => (day + 3) % 7;
 export const nameDay = (day: number): Bilingual => dayNamed(new Date(day * DAY).toISOString().slice(0, 10));
 
+/** Formats a day for a calendar's cell, as in `1 Jan`. */
+export function nameDayBriefly(day: number): Bilingual {
+  const date = new Date(day * DAY);
+  const month = date.toLocaleDateString('en-US', { month: 'short', timeZone: 'UTC' });
+
+  return bilingual(`${date.getUTCMonth() + 1}月${date.getUTCDate()}日`, `${date.getUTCDate()} ${month}`);
+}
+
 /** Rewrites the ISO dates in a message from the service in the web app's date format. */
 export function withShortDays({ zh, en }: Bilingual): Bilingual {
   const DATE = /\d{4}-\d\d-\d\d/g;

@@ -6,8 +6,7 @@ import { short } from '../../base/figures.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import '../../base/styles/figures.css';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
-import { omitYear } from '../calendar.ts';
-import { dayOfMonth, nameDay, weekdayOf, type Dates, type Milestone } from '../timeline/dates.ts';
+import { dayOfMonth, nameDay, nameDayBriefly, weekdayOf, type Dates, type Milestone } from '../timeline/dates.ts';
 import { formatApproximateDay, TEXTS as TIMELINE } from '../timeline/words.ts';
 import { DESK_TEXTS } from '../words.ts';
 import { TEXTS, WEEKDAYS } from './words.ts';
@@ -21,11 +20,6 @@ const { dates, today } = defineProps<{
 
 const DAYS_SHOWN = 28;
 
-/** A cell has no room for a whole English month. */
-function nameFirstDay(day: number): Bilingual {
-  const { zh, en } = omitYear(nameDay(day));
-  return bilingual(zh, en.slice(0, '1 Jan'.length));
-}
 const firstDay = computed(() => today - weekdayOf(today) - 7);
 const range = computed(() => {
   const from = short(nameDay(firstDay.value));
@@ -79,7 +73,7 @@ const KINDS = [
         :class="[kind, spanEdges, { today: day === today, due: milestone }]"
         :title="milestone && t(milestone.name)"
       >
-        {{ dayOfMonth(day) === 1 ? t(nameFirstDay(day)) : dayOfMonth(day) }}<small v-if="note">{{ t(note) }}</small>
+        {{ dayOfMonth(day) === 1 ? t(nameDayBriefly(day)) : dayOfMonth(day) }}<small v-if="note">{{ t(note) }}</small>
       </span>
     </div>
     <p aria-hidden="true">
