@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use yepiao::api::Rates;
 
 use crate::builders::claims::{of, sign_in, submit};
 use crate::builders::{Held, polls};
@@ -632,7 +631,8 @@ stories!(
 
 #[test]
 fn guessing_a_claim_secret_is_rate_limited() {
-    let server = Server::with(None, Rates { address: 100_000, attempts: 40, account: 1000 });
+    // The clock stands still, so the quota does not refill on a slow machine.
+    let server = Server::simulated(&["--rate-attempts", "40"]);
     let community = server.operator().create_community("湖光小区");
     let claimant = submit(&server, &community, &of("3-2-501", "王小明", "13904310001"));
 

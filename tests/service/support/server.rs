@@ -817,7 +817,9 @@ fn run(database: &str, secrets: &Path, extra_args: &[String], skipped: u32) -> (
         .args(["--public-url", "https://vote.example.cn", "--database", database, "--secrets-file"])
         .arg(secrets);
     for rate in ["--rate-address", "--rate-attempts", "--rate-account"] {
-        command.args([rate, "1000000"]);
+        if !extra_args.iter().any(|argument| argument == rate) {
+            command.args([rate, "1000000"]);
+        }
     }
     command.args(extra_args);
 
