@@ -64,6 +64,21 @@ async function makeLink(page: Page, name: string): Promise<string> {
 
 test.use({ serveOptions: SPRING });
 
+test("a committee's poll starts as paper-only if phones cannot reach the service", async ({
+  browser,
+  startProgram,
+}) => {
+  const program = await startProgram({ options: [...SPRING, '--test-without', 'sms,public-url'] });
+  const estate = await Estate.create(program, { rules: 'national' });
+  const { page } = await sitDown(browser, program, estate.chair);
+  await enterCommittee(page);
+
+  await chooseInMenu(page, '发起换届');
+  await submit(page, '建好草稿');
+
+  await expect(page.locator('.card', { hasText: '业主怎么投票' })).toContainText('这次只用纸质选票：');
+});
+
 for (const engine of ENGINES) {
   test(`an alternate replaces a committee member who sells their flat (${engine})`, async ({
     browser,
