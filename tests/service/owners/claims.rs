@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-
 use crate::builders::claims::{of, sign_in, submit};
 use crate::builders::{Held, polls};
 use crate::prelude::*;

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::TEAM;
-use crate::simulation::client::{Actor, items};
+use crate::simulation::client::{Actor, fragment, items};
 use crate::simulation::disturbances::Quirk;
 use crate::simulation::run::Run;
 use crate::simulation::step::Step;
@@ -70,11 +70,25 @@ impl Run<'_> {
             return Some(());
         }
 
+        self.invite_supervisor_if_advised();
         self.act_on_ruling(&TEAM, number, "withdraw")?;
         if self.focus == 0 && self.ledger.order == Some(number) {
             self.record_order()?;
         }
         Some(())
+    }
+
+    fn invite_supervisor_if_advised(&mut self) {
+        let is_advised = |task: &Value| task["details"].to_string().contains("admin invite");
+        if self.client.account(Actor::Supervisor).is_some()
+            || !self.list_tasks().iter().any(is_advised)
+        {
+            return;
+        }
+
+        let command = ["invite", "--role", "supervisor", "--community", &self.community];
+        let link = self.machine.administer(&command, self.world.now);
+        self.join(Actor::Supervisor, fragment(link.trim()), None);
     }
 
     pub(super) fn record_order(&mut self) -> Option<()> {

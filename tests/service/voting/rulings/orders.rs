@@ -118,7 +118,8 @@ fn an_order_whose_author_has_left_warns_until_a_colleague_records_it(server: &Se
 
     open.confirm_ruling(&operator, number).problem(409, "ruling_not_possible");
     assert_eq!(list_public_warnings(open), [number]);
-    assert!(open.read_advice(&open.poll.chair, "confirm_ruling").contains("再登记一次"));
+    let advice = open.read_advice(&open.poll.chair, "confirm_ruling");
+    assert!(advice.contains("再登记一次") && !advice.contains("凑不齐"), "{advice}");
 
     open.rule([&open.poll.chair, &operator], &order(0));
     assert!(list_public_warnings(open).is_empty());

@@ -10,10 +10,11 @@ use crate::voting::rulings::panel::{Panel, Requirement};
 use crate::voting::rulings::{Ruling, RulingKind};
 use crate::{Result, ResultExt as _};
 
-/// An invitation from the laptop's menu links the account to nobody, so it always adds a person.
+/// An invitation from the laptop's menu or the command line links the account to nobody, so it
+/// always adds a person.
 pub(crate) const INVITE_SUPERVISOR: Text = [
-    "请系统管理员邀请一位街道或社区的人当监督人（业票装在自己电脑上的，到黑色窗口里输入 6）。",
-    "Ask the operator to invite somebody from the subdistrict or residents' committee as a supervisor. On a laptop, choose 6 in Yepiao's own window.",
+    "请系统管理员邀请一位街道或社区的人当监督人（业票装在自己电脑上的，到黑色窗口里输入 6；装在服务器上的，用 admin invite 命令）。",
+    "Ask the operator to invite somebody from the subdistrict or residents' committee as a supervisor. On a laptop, choose 6 in Yepiao's own window. On a server, use the “admin invite” command.",
 ];
 
 const NO_PAIR: Text =
@@ -64,6 +65,9 @@ pub(super) fn advise_on_proposal(
     let mut advice = Vec::new();
     if !panel.qualifies(proposer, requirement) {
         advice.push(RECORD_AGAIN.map(str::to_owned));
+        if !panel.has_pair(requirement) {
+            advice.push(suggest_invitation(NO_PAIR));
+        }
     } else if panel.list_confirmers(proposer, requirement).is_empty() {
         advice.push(suggest_invitation(NO_PAIR));
     } else if panel.needs_overseer(proposer, requirement)
