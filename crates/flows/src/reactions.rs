@@ -125,6 +125,11 @@ pub(super) fn after_poll_finalized(ctx: &mut Context<'_>, community: &CommunityI
     terms::apply_final_polls(ctx, community)
 }
 
+/// Frees the tied seats if the re-vote had no candidates left.
+pub(super) fn after_revote_cancelled(ctx: &mut Context<'_>, community: &CommunityId) -> Result<()> {
+    terms::release_abandoned_seats(ctx, community)
+}
+
 /// Gives seats to the winners of a tie that was resolved by drawing lots.
 pub(super) fn after_lot_drawn(ctx: &mut Context<'_>, poll: &PollId) -> Result<()> {
     terms::apply_tie_draw(ctx, poll)
@@ -142,7 +147,8 @@ pub(super) fn after_annulment_changed(
     items: &[usize],
     people: &TwoPeople,
 ) -> Result<()> {
-    terms::follow_annulment(ctx, poll, items, people)
+    terms::follow_annulment(ctx, poll, items, people)?;
+    terms::release_abandoned_seats(ctx, &poll.row.community_id)
 }
 
 /// Stops `actor` from removing a role or resetting a password if a ruling may need that account.

@@ -21,6 +21,8 @@ pub(super) struct Ledger {
 
 #[derive(Clone, Default)]
 pub(super) struct PollLedger {
+    /// Whether staff cancelled this re-vote because no candidate was left.
+    pub(super) is_abandoned: bool,
     pub(super) id: String,
     /// The id of the published version of the roll.
     pub(super) roll: String,

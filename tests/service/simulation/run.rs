@@ -228,6 +228,7 @@ impl<'p> Run<'p> {
             "final" | "filed" => Stage::Final,
             // A ruling on the first poll can take away the reason for a later one.
             "cancelled" if self.focus > 0 && self.ledger.order.is_some() => Stage::Final,
+            "cancelled" if self.entered().is_abandoned => Stage::Final,
             _ => Invariant::StaffCanFinish.fail("a lawful vote was cancelled", &poll["cancelled"]),
         }
     }

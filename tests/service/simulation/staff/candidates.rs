@@ -17,13 +17,19 @@ impl Run<'_> {
         Some(())
     }
 
-    /// Goes back a step after every published candidate has dropped out.
-    pub(super) fn reopen_nominations(&self) -> Option<()> {
-        if self.read_public("")["state"] != "candidates_published" {
-            return None;
-        }
+    /// Goes back a step, or cancels a re-vote, after every candidate has dropped out.
+    pub(super) fn give_up_empty_list(&mut self) -> Option<()> {
+        let poll = self.read_public("");
+        let reason = "没有候选人了";
 
-        self.conduct("/go-back", &json!({ "to": "nominating", "reason": "没有候选人了" })).done()
+        if poll["revote_of"].is_string() {
+            self.entered_mut().is_abandoned = true;
+            self.conduct("/cancel", &json!({ "reason": reason })).done()
+        } else if poll["state"] == "candidates_published" {
+            self.conduct("/go-back", &json!({ "to": "nominating", "reason": reason })).done()
+        } else {
+            None
+        }
     }
 
     fn list_nominations(&self) -> Vec<Value> {

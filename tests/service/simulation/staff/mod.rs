@@ -77,7 +77,7 @@ impl Run<'_> {
             "write_notice" => self.write_notice(text(&task["subject"])),
             "post_notice" => self.post_notices(),
             "open_nomination" => self.open_nomination(),
-            "find_candidates" => self.reopen_nominations().or_else(|| self.enter_nominations()),
+            "find_candidates" => self.give_up_empty_list().or_else(|| self.enter_nominations()),
             "nominations" => self.review_nominations().or_else(|| self.settle_doubted_candidate()),
             "candidate_in_doubt" => self.settle_doubted_candidate(),
             "publish_candidates" => self.enter_nominations().or_else(|| self.publish_candidates()),

@@ -286,6 +286,38 @@ fn a_committee_of_four_has_too_few_members_before_and_after_a_failed_revote(serv
     verify_record(&revote);
 }
 
+fn tied_seats_become_vacancies_if_no_tied_candidate_remains(server: &Server) {
+    let (tied, version) = elect_four(server);
+    let chair = &tied.poll.chair;
+    let begin_revote = || {
+        let draft = chair.request("POST", &format!("{}/revote", tied.poll.path)).send().created();
+        format!("/api/v1/communities/{}/polls/{draft}", tied.poll.community)
+    };
+    let reason = json!({ "reason": "不办了" });
+
+    // A cancellation alone leaves the tie open.
+    step(chair, &begin_revote(), "cancel", &reason).ok(200);
+    assert!(tied.has_own_task(chair, "settle_tie"));
+
+    let revote = begin_revote();
+    step(chair, &revote, "publish-roll", &json!({ "roll_version": version })).ok(200);
+    step(chair, &revote, "open-nomination", &json!({ "override_reason": "名册没有变化" })).ok(200);
+    let listed = chair.get(&format!("{revote}/nominations")).ok(200);
+    for nomination in listed["items"].as_array().unwrap() {
+        let path = format!("{revote}/nominations/{}", nomination["id"].as_str().unwrap());
+        let seen = chair.request("POST", &format!("{path}/look")).send();
+        let removal = chair.request("POST", &format!("{path}/remove"));
+        removal.header("If-Match", &seen.etag()).json(&json!({ "cause": "died" })).send().ok(200);
+    }
+    let tasks = read_list(chair, &tied.poll.community);
+    assert!(find_task(&tasks, "find_candidates").to_string().contains("按空缺处理"), "{tasks}");
+
+    step(chair, &revote, "cancel", &reason).ok(200);
+    assert_eq!(current(chair, &tied.poll.community)["outlook"]["vacancies"], 1);
+    assert!(tied.has_own_task(chair, "fill_seat"));
+    assert!(!tied.has_own_task(chair, "settle_tie"));
+}
+
 fn a_revote_that_became_final_during_an_annulment_counts_after_its_revocation(server: &Server) {
     let (tied, version) = elect_four(server);
     let revote = elect(server, announce_revote(server, &tied.poll, &version), &["钱八"]);
@@ -373,5 +405,6 @@ stories!(
     an_order_on_a_filed_poll_does_not_bring_back_its_old_tasks,
     a_by_election_enlarges_the_committee_within_the_legal_range,
     a_committee_of_four_has_too_few_members_before_and_after_a_failed_revote,
+    tied_seats_become_vacancies_if_no_tied_candidate_remains,
     a_revote_that_became_final_during_an_annulment_counts_after_its_revocation,
 );

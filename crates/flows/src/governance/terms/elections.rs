@@ -53,7 +53,9 @@ pub fn apply_final_polls(ctx: &mut Context<'_>, community: &CommunityId) -> Resu
         apply_poll(ctx, &poll)?;
         term::mark_applied(ctx.conn, &id)?;
     }
-    Ok(())
+
+    // A re-vote can also be cancelled before the tied election is final.
+    release_abandoned_seats(ctx, community)
 }
 
 /// Adds the winners of a draw by lot to the term, if the election was applied before the draw.
@@ -85,6 +87,21 @@ pub(crate) fn apply_tie_draw(ctx: &mut Context<'_>, poll: &PollId) -> Result<()>
         if !awaits_tie_draw {
             stored_term.term.tied_seats = tied_seats;
         }
+        stored_term.save(ctx)?;
+    }
+    Ok(())
+}
+
+/// Turns tied seats into ordinary vacancies if none of the tied candidates will stand again.
+pub(crate) fn release_abandoned_seats(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+) -> Result<()> {
+    let Some(mut stored_term) = lock_current(ctx, community)? else { return Ok(()) };
+    let Some(tied) = &stored_term.term.tied_seats else { return Ok(()) };
+
+    if ties::is_tie_abandoned(ctx, &PollId::new(&tied.poll))? {
+        stored_term.term.tied_seats = None;
         stored_term.save(ctx)?;
     }
     Ok(())

@@ -64,7 +64,7 @@ const NO_CANDIDATES_LEFT: Template = Template {
     stakes: Stakes::Vote,
     wording: Wording {
         title: [
-            "公布的候选人都不参选了，请重新接受报名",
+            "候选人都已退出或不能参选，请重新接受报名",
             "No candidates remain, so reopen nominations",
         ],
         hint: [
@@ -79,12 +79,12 @@ const NO_CANDIDATES_LEFT: Template = Template {
 const NO_TIED_CANDIDATES_LEFT: Template = Template {
     wording: Wording {
         title: [
-            "同票的候选人都不参选了，请取消这次表决",
-            "None of the tied candidates remains, so cancel this poll",
+            "同票的候选人都已退出或不能参选，请取消这次表决",
+            "No tied candidates remain, so cancel this poll",
         ],
         hint: [
-            "再次投票不接受新的报名。请在“退回或取消”里取消",
-            "A run-off does not accept new nominations. Cancel it under “Go back or cancel”",
+            "再次表决不接受新的报名。在“退回或取消”里取消以后，剩余的席位按空缺处理",
+            "A revote does not accept new nominations. Cancel it under “Go back or cancel”, and its seats become vacancies",
         ],
         button: ["去取消", "Cancel it"],
         screen: Screen::Poll(""),

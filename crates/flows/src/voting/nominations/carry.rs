@@ -33,22 +33,28 @@ pub(crate) fn copy_tied_candidates(
     Ok(())
 }
 
-/// Copies the nominations that were not rejected, withdrawn or struck off, and returns how many.
-/// Waiting forms are copied too.
+/// Lists the nominations that were not rejected, withdrawn or struck off, including waiting forms.
+fn list_active(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<StoredNomination>> {
+    let inactive_states = [NominationStatus::Rejected, NominationStatus::Withdrawn];
+    let struck_ids = list_struck_ids(ctx, poll)?;
+    let is_active = |stored: &StoredNomination| {
+        !inactive_states.contains(&stored.row.standing) && !struck_ids.contains(&stored.row.id)
+    };
+    Ok(load_all(ctx, poll)?.into_iter().filter(is_active).collect())
+}
+
+pub(crate) fn has_active_nominations(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    Ok(!list_active(ctx, poll)?.is_empty())
+}
+
+/// Copies the active nominations that have not been erased, and returns how many.
 pub(crate) fn copy_active_nominations(
     ctx: &mut Context<'_>,
     source: &Poll,
     target: &Poll,
 ) -> Result<usize> {
-    let inactive_states = [NominationStatus::Rejected, NominationStatus::Withdrawn];
-    let struck_ids = list_struck_ids(ctx, source)?;
-    let is_active = |stored: &StoredNomination| {
-        stored.content.is_some()
-            && !inactive_states.contains(&stored.row.standing)
-            && !struck_ids.contains(&stored.row.id)
-    };
-    let nominations: Vec<StoredNomination> =
-        load_all(ctx, source)?.into_iter().filter(is_active).collect();
+    let mut nominations = list_active(ctx, source)?;
+    nominations.retain(|stored| stored.content.is_some());
 
     let count = nominations.len();
     for stored in nominations {

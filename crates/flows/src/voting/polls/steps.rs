@@ -15,7 +15,7 @@ use crate::voting::polls::{
     Action, CommunityAccess, Context, LockedPoll, Poll, Refusal, WaiverReasons, apply,
     apply_by_ruling,
 };
-use crate::{Result, ResultExt as _};
+use crate::{Result, ResultExt as _, reactions};
 
 /// Opens the nomination period (报名).
 pub fn open_nomination(
@@ -93,7 +93,7 @@ pub fn cancel(
         Action::Cancel { reason: clean_text(reason) },
         WaiverReasons::default(),
     )?;
-    nominations::delete_form_photos(ctx, poll)
+    follow_cancellation(ctx, poll)
 }
 
 /// Whether the chair could know the totals, and so must not cancel the poll alone.
@@ -110,7 +110,16 @@ pub(crate) fn cancel_by_ruling(
 ) -> Result<()> {
     let reason = format!("{reason}（{}共同决定）", people.names().join("、"));
     apply_by_ruling(ctx, poll, people, Action::Cancel { reason }, None)?;
-    nominations::delete_form_photos(ctx, poll)
+    follow_cancellation(ctx, poll)
+}
+
+fn follow_cancellation(ctx: &mut Context<'_>, poll: &LockedPoll) -> Result<()> {
+    nominations::delete_form_photos(ctx, poll)?;
+
+    if poll.revote_of.is_some() {
+        reactions::after_revote_cancelled(ctx, &poll.row.community_id)?;
+    }
+    Ok(())
 }
 
 /// Returns a page of the poll's steps whose number is greater than `after`.

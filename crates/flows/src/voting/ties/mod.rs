@@ -12,6 +12,6 @@ pub use lot::{
     set_tie_draw_seed,
 };
 pub use revote::create_revote;
-pub(crate) use revote::is_outdated_revote;
+pub(crate) use revote::{is_outdated_revote, is_tie_abandoned};
 pub(crate) use run_off::awaits_run_off;
 pub use run_off::create_run_off;

@@ -9,6 +9,7 @@ use yepiao_assembly::meaning::ItemMeaning;
 use yepiao_election::package::{AgendaItem, CommitteeItem, Scope};
 use yepiao_election::rules::TieRule;
 use yepiao_election::ruling::Remedy;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::revote as revotes;
 
 use crate::voting::counting::Edition;
@@ -42,6 +43,20 @@ pub(crate) fn is_outdated_revote(ctx: &mut Context<'_>, poll: &Poll) -> Result<b
 
     let original = counting::load_result(ctx, first_round, Edition::Original)?.result;
     Ok(find_seat_tie(original) != Some(tie))
+}
+
+/// Whether a re-vote on this poll's tie was cancelled with none of its candidates left.
+pub(crate) fn is_tie_abandoned(ctx: &mut Context<'_>, tied_poll: &PollId) -> Result<bool> {
+    for id in revotes::list(ctx.conn, tied_poll)? {
+        let revote = polls::load_as_system(ctx, &id)?;
+        if revote.phase() == Phase::Cancelled
+            && !nominations::has_active_nominations(ctx, &revote)?
+            && !is_outdated_revote(ctx, &revote)?
+        {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// Creates a re-vote between the tied candidates, with a fixed question. The result of `tied_poll`
