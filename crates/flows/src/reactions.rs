@@ -130,6 +130,11 @@ pub(super) fn after_revote_cancelled(ctx: &mut Context<'_>, community: &Communit
     terms::release_abandoned_seats(ctx, community)
 }
 
+/// Reserves the seats that [`after_revote_cancelled`] freed, or fails if they have been filled.
+pub(super) fn before_tie_reopened(ctx: &mut Context<'_>, tied_poll: &polls::Poll) -> Result<()> {
+    terms::reserve_tied_seats(ctx, tied_poll)
+}
+
 /// Gives seats to the winners of a tie that was resolved by drawing lots.
 pub(super) fn after_lot_drawn(ctx: &mut Context<'_>, poll: &PollId) -> Result<()> {
     terms::apply_tie_draw(ctx, poll)

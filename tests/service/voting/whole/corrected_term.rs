@@ -316,6 +316,13 @@ fn tied_seats_become_vacancies_if_no_tied_candidate_remains(server: &Server) {
     assert_eq!(current(chair, &tied.poll.community)["outlook"]["vacancies"], 1);
     assert!(tied.has_own_task(chair, "fill_seat"));
     assert!(!tied.has_own_task(chair, "settle_tie"));
+    let board = server.get(&format!("/api/v1/public/communities/{}/board", tied.poll.community));
+    assert!(board.text.contains("席位空缺"), "{}", board.text);
+
+    // Starting again corrects a mistake, and the earlier cancellation then no longer counts.
+    step(chair, &begin_revote(), "cancel", &reason).ok(200);
+    assert_eq!(current(chair, &tied.poll.community)["outlook"]["vacancies"], 0);
+    assert!(tied.has_own_task(chair, "settle_tie"));
 }
 
 fn a_revote_that_became_final_during_an_annulment_counts_after_its_revocation(server: &Server) {

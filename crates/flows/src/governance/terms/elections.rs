@@ -21,6 +21,7 @@ use crate::accounts::committee::{
 };
 use crate::governance::duties;
 use crate::governance::terms::events::{apply_event, new_event};
+use crate::governance::terms::release_abandoned_seats;
 use crate::voting::polls::signed_result::{ItemOutcome, Tie, Verdict};
 use crate::voting::polls::{self, Poll};
 use crate::voting::{counting, nominations, ties};
@@ -87,21 +88,6 @@ pub(crate) fn apply_tie_draw(ctx: &mut Context<'_>, poll: &PollId) -> Result<()>
         if !awaits_tie_draw {
             stored_term.term.tied_seats = tied_seats;
         }
-        stored_term.save(ctx)?;
-    }
-    Ok(())
-}
-
-/// Turns tied seats into ordinary vacancies if none of the tied candidates will stand again.
-pub(crate) fn release_abandoned_seats(
-    ctx: &mut Context<'_>,
-    community: &CommunityId,
-) -> Result<()> {
-    let Some(mut stored_term) = lock_current(ctx, community)? else { return Ok(()) };
-    let Some(tied) = &stored_term.term.tied_seats else { return Ok(()) };
-
-    if ties::is_tie_abandoned(ctx, &PollId::new(&tied.poll))? {
-        stored_term.term.tied_seats = None;
         stored_term.save(ctx)?;
     }
     Ok(())

@@ -11,12 +11,13 @@ mod hand_over;
 mod next_polls;
 mod proposals;
 mod sales;
+mod tied_seats;
 
 pub(crate) use annulments::follow_annulment;
 pub use catch_up::{catch_up, list_communities_behind};
 pub use elected::{ElectedPerson, load_elected_people};
 pub use elections::apply_final_polls;
-pub(crate) use elections::{apply_tie_draw, release_abandoned_seats};
+pub(crate) use elections::apply_tie_draw;
 pub use entry::{NewMember, NewTerm, add_member, create_term, update_member, update_term};
 pub use events::{record_event, withdraw_event};
 pub use hand_over::{
@@ -29,6 +30,7 @@ pub use proposals::{
     reject_proposal,
 };
 pub(crate) use sales::compare_with_roll;
+pub(crate) use tied_seats::{release_abandoned_seats, reserve_tied_seats};
 use yepiao_assembly::board::{EntryKind, Origin};
 use yepiao_assembly::notice::Window;
 use yepiao_assembly::plan::Planner;

@@ -43,8 +43,10 @@ fn list_active(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<StoredNominatio
     Ok(load_all(ctx, poll)?.into_iter().filter(is_active).collect())
 }
 
-pub(crate) fn has_active_nominations(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
-    Ok(!list_active(ctx, poll)?.is_empty())
+/// Whether the poll has nominations, but no active one. An erased poll has none at all.
+pub(crate) fn have_all_dropped_out(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    let has_any = !nomination::all(ctx.conn, &poll.row.id)?.is_empty();
+    Ok(has_any && list_active(ctx, poll)?.is_empty())
 }
 
 /// Copies the active nominations that have not been erased, and returns how many.

@@ -26,7 +26,7 @@ mod rulings;
 
 pub use admission::{FormState, ListedForm, dismiss_form, list_forms};
 pub(crate) use carry::{
-    copy_active_nominations, copy_tied_candidates, has_active_nominations, has_copied_nominations,
+    copy_active_nominations, copy_tied_candidates, has_copied_nominations, have_all_dropped_out,
 };
 pub use eligibility::{DoubtedCandidate, RollDoubt};
 pub(crate) use eligibility::{check_candidates, follow_roll, list_doubts, trace_candidate};

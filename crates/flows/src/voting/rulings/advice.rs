@@ -13,8 +13,8 @@ use crate::{Result, ResultExt as _};
 /// An invitation from the laptop's menu or the command line links the account to nobody, so it
 /// always adds a person.
 pub(crate) const INVITE_SUPERVISOR: Text = [
-    "请系统管理员邀请一位街道或社区的人当监督人（业票装在自己电脑上的，到黑色窗口里输入 6；装在服务器上的，用命令 admin invite --role supervisor）。",
-    "Ask the operator to invite somebody from the subdistrict or residents' committee as a supervisor. On a laptop, choose 6 in Yepiao's own window. On a server, use the command “admin invite --role supervisor”.",
+    "请系统管理员邀请一位街道或社区的人当监督人（业票装在自己电脑上的，到黑色窗口里输入 6；装在服务器上的，用命令 admin invite --role supervisor --community 小区编号）。",
+    "Ask the operator to invite somebody from the subdistrict or residents' committee as a supervisor. On a laptop, choose 6 in Yepiao's own window. On a server, use the command “admin invite --role supervisor --community ID”.",
 ];
 
 const NO_PAIR: Text =

@@ -17,7 +17,7 @@ use crate::voting::polls::signed_result::{SignedResult, Tie};
 use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::voting::ties::second_round::{SecondRound, check_result_published};
 use crate::voting::{counting, nominations};
-use crate::{CommunityAccess, Context, Refusal, Result};
+use crate::{CommunityAccess, Context, Refusal, Result, reactions};
 
 /// Finds the tie that leaves seats unfilled. A tie that affects only the order of alternates does
 /// not need a re-vote.
@@ -45,18 +45,30 @@ pub(crate) fn is_outdated_revote(ctx: &mut Context<'_>, poll: &Poll) -> Result<b
     Ok(find_seat_tie(original) != Some(tie))
 }
 
-/// Whether a re-vote on this poll's tie was cancelled with none of its candidates left.
-pub(crate) fn is_tie_abandoned(ctx: &mut Context<'_>, tied_poll: &PollId) -> Result<bool> {
+/// Lists the re-votes on the poll's current tie.
+fn list_revotes(ctx: &mut Context<'_>, tied_poll: &PollId) -> Result<Vec<Poll>> {
+    let mut current = Vec::new();
     for id in revotes::list(ctx.conn, tied_poll)? {
         let revote = polls::load_as_system(ctx, &id)?;
-        if revote.phase() == Phase::Cancelled
-            && !nominations::has_active_nominations(ctx, &revote)?
-            && !is_outdated_revote(ctx, &revote)?
-        {
-            return Ok(true);
+        if !is_outdated_revote(ctx, &revote)? {
+            current.push(revote);
         }
     }
-    Ok(false)
+    Ok(current)
+}
+
+fn are_all_cancelled(revotes: &[Poll]) -> bool {
+    revotes.iter().all(|revote| revote.phase() == Phase::Cancelled)
+}
+
+/// Whether the last re-vote on this poll's tie was cancelled with none of its candidates left.
+pub(crate) fn is_tie_abandoned(ctx: &mut Context<'_>, tied_poll: &PollId) -> Result<bool> {
+    let revotes = list_revotes(ctx, tied_poll)?;
+
+    match revotes.iter().max_by_key(|revote| revote.row.created_at) {
+        Some(last) if are_all_cancelled(&revotes) => nominations::have_all_dropped_out(ctx, last),
+        _ => Ok(false),
+    }
 }
 
 /// Creates a re-vote between the tied candidates, with a fixed question. The result of `tied_poll`
@@ -73,11 +85,11 @@ pub fn create_revote(
     if tied_poll.rules.rules().tie.value == TieRule::Lot {
         return Err(Refusal::TieByLot.into());
     }
-    for revote_id in revotes::list(ctx.conn, &tied_poll.row.id)? {
-        let revote = polls::load_as_system(ctx, &revote_id)?;
-        if revote.phase() != Phase::Cancelled && !is_outdated_revote(ctx, &revote)? {
-            return Err(Refusal::RevoteBegun.into());
-        }
+    if !are_all_cancelled(&list_revotes(ctx, &tied_poll.row.id)?) {
+        return Err(Refusal::RevoteBegun.into());
+    }
+    if is_tie_abandoned(ctx, &tied_poll.row.id)? {
+        reactions::before_tie_reopened(ctx, tied_poll)?;
     }
 
     let item = AgendaItem::Committee(CommitteeItem {
