@@ -130,8 +130,8 @@ pub(super) fn after_revote_cancelled(ctx: &mut Context<'_>, community: &Communit
     terms::release_abandoned_seats(ctx, community)
 }
 
-/// Reserves the seats that [`after_revote_cancelled`] freed, or fails if they have been filled.
-pub(super) fn before_tie_reopened(ctx: &mut Context<'_>, tied_poll: &polls::Poll) -> Result<()> {
+/// Reserves any seats that [`after_revote_cancelled`] freed, or fails if they are taken.
+pub(super) fn before_revote_created(ctx: &mut Context<'_>, tied_poll: &polls::Poll) -> Result<()> {
     terms::reserve_tied_seats(ctx, tied_poll)
 }
 

@@ -275,6 +275,10 @@ pub struct Term {
     /// The id of the notice that announced an election's annulment, by the id of its poll.
     #[serde(default)]
     pub annulment_notices: BTreeMap<String, String>,
+    /// The polls whose tied seats became vacancies without a re-vote, each with the id of the
+    /// notice that said so.
+    #[serde(default)]
+    pub released_ties: BTreeMap<String, String>,
     /// How many members the election's rules require to form a committee. `None` if the term was
     /// entered manually or by an earlier version.
     #[serde(default)]
@@ -315,6 +319,7 @@ impl Term {
             suspended_roles: None,
             spared_roles: Vec::new(),
             annulment_notices: BTreeMap::new(),
+            released_ties: BTreeMap::new(),
             min_members: None,
             added_seats: Vec::new(),
         }

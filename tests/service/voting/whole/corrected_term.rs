@@ -316,13 +316,22 @@ fn tied_seats_become_vacancies_if_no_tied_candidate_remains(server: &Server) {
     assert_eq!(current(chair, &tied.poll.community)["outlook"]["vacancies"], 1);
     assert!(tied.has_own_task(chair, "fill_seat"));
     assert!(!tied.has_own_task(chair, "settle_tie"));
-    let board = server.get(&format!("/api/v1/public/communities/{}/board", tied.poll.community));
-    assert!(board.text.contains("席位空缺"), "{}", board.text);
+    let board = format!("/api/v1/public/communities/{}/board", tied.poll.community);
+    assert!(server.get(&board).text.contains("席位空缺"));
+
+    // The seat cannot go to a by-election and a re-vote at once.
+    let community = format!("/api/v1/communities/{}", tied.poll.community);
+    let term = current(chair, &tied.poll.community);
+    let polls = format!("{community}/terms/{}/polls", term["id"].as_str().unwrap());
+    let by_election = chair.post(&polls, &json!({ "purpose": "by_election" })).created();
+    chair.request("POST", &format!("{}/revote", tied.poll.path)).send().problem(409, "no_tie");
+    step(chair, &format!("{community}/polls/{by_election}"), "cancel", &reason).ok(200);
 
     // Starting again corrects a mistake, and the earlier cancellation then no longer counts.
     step(chair, &begin_revote(), "cancel", &reason).ok(200);
     assert_eq!(current(chair, &tied.poll.community)["outlook"]["vacancies"], 0);
     assert!(tied.has_own_task(chair, "settle_tie"));
+    assert!(server.get(&board).text.contains("恢复再次表决"));
 }
 
 fn a_revote_that_became_final_during_an_annulment_counts_after_its_revocation(server: &Server) {

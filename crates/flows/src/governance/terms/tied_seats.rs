@@ -1,16 +1,15 @@
 //! Frees the seats that are reserved for a re-vote if none of the tied candidates stands again.
 
-use yepiao_store::governance::term;
-use yepiao_store::ids::{CommunityId, PollId};
+use yepiao_store::ids::{BoardEntryId, CommunityId, PollId};
 
-use crate::accounts::committee::{load_law_and_today, lock_current};
+use crate::accounts::committee::{
+    PollPurpose, StoredTerm, list_running_polls, load_law_and_today, lock_current,
+};
 use crate::governance::terms::elections::find_tied_seats;
 use crate::governance::terms::{Announcement, post_announcement};
 use crate::voting::polls::Poll;
 use crate::voting::ties;
 use crate::{Context, Refusal, Result};
-
-const TITLE: &str = "关于再次表决取消、席位空缺的公告";
 
 /// Turns the tied seats into ordinary vacancies. The owners are told, because the chair alone can
 /// record that a candidate has dropped out.
@@ -18,40 +17,73 @@ pub(crate) fn release_abandoned_seats(
     ctx: &mut Context<'_>,
     community: &CommunityId,
 ) -> Result<()> {
-    let Some(mut stored_term) = lock_current(ctx, community)? else { return Ok(()) };
+    let Some(mut stored_term) = lock_running_term(ctx, community)? else { return Ok(()) };
     let Some(tied) = stored_term.term.tied_seats.take() else { return Ok(()) };
-    if !ties::is_tie_abandoned(ctx, &PollId::new(tied.poll))? {
+
+    // Revoking an annulment reserves the seats again, even if they were released before.
+    if stored_term.term.released_ties.contains_key(&tied.poll) {
+        return stored_term.save(ctx);
+    }
+    if !ties::is_tie_abandoned(ctx, &PollId::new(&tied.poll))? {
         return Ok(());
     }
-    stored_term.save(ctx)?;
 
     let text = format!(
-        "据工作人员登记，得票相同的候选人都已退出或不能参选，再次表决已经取消。\
+        "据登记，得票相同的候选人都已退出或不能参选，再次表决已经取消。\
          剩余的 {} 个席位按空缺处理。登记有误的，请向街道或社区反映。",
         tied.count
     );
-    let (law, _) = load_law_and_today(ctx, community)?;
-    let announcement = Announcement {
-        title_and_text: (TITLE.to_owned(), text),
-        days: law.members_notice_days.value,
-        corrects: None,
-    };
-    post_announcement(ctx, community, None, announcement).map(drop)
+    let notice = announce(ctx, community, "关于再次表决取消、席位空缺的公告", text, None)?;
+
+    stored_term.term.released_ties.insert(tied.poll, notice.into());
+    stored_term.save(ctx)
 }
 
-/// Takes the release back, so that the winner of a new re-vote has a seat.
+/// Takes back the release of this poll's tied seats, so that the winner of a new re-vote has one.
 pub(crate) fn reserve_tied_seats(ctx: &mut Context<'_>, tied_poll: &Poll) -> Result<()> {
-    let stored_term = lock_current(ctx, &tied_poll.row.community_id)?;
-    let Some(mut stored_term) = stored_term else { return Ok(()) };
-    if stored_term.term.tied_seats.is_some() || !term::is_applied(ctx.conn, &tied_poll.row.id)? {
+    let community = &tied_poll.row.community_id;
+    let Some(mut stored_term) = lock_running_term(ctx, community)? else { return Ok(()) };
+    let Some(notice) = stored_term.term.released_ties.remove(tied_poll.row.id.as_str()) else {
         return Ok(());
+    };
+
+    let tied = find_tied_seats(ctx, tied_poll)?.ok_or(Refusal::NoTie)?;
+    let running_polls = list_running_polls(ctx, &stored_term)?;
+    let are_taken = stored_term.term.count_vacancies() < usize::from(tied.count)
+        || stored_term.term.tied_seats.is_some()
+        || running_polls.iter().any(|poll| poll.purpose == PollPurpose::ByElection);
+    if are_taken {
+        return Err(Refusal::NoTie.into());
     }
 
-    let Some(tied) = find_tied_seats(ctx, tied_poll)? else { return Ok(()) };
-    if stored_term.term.count_vacancies() < usize::from(tied.count) {
-        return Err(Refusal::NoVacancy.into());
-    }
+    let text =
+        format!("剩余的 {} 个席位不再按空缺处理，仍由得票相同的候选人再次表决决定。", tied.count);
+    announce(ctx, community, "关于恢复再次表决的公告", text, Some(BoardEntryId::new(notice)))?;
 
     stored_term.term.tied_seats = Some(tied);
     stored_term.save(ctx)
+}
+
+fn lock_running_term(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Option<StoredTerm>> {
+    let Some(stored_term) = lock_current(ctx, community)? else { return Ok(None) };
+    let (_, today) = load_law_and_today(ctx, community)?;
+
+    Ok((!stored_term.term.has_ended(today)).then_some(stored_term))
+}
+
+fn announce(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    title: &str,
+    text: String,
+    corrects: Option<BoardEntryId>,
+) -> Result<BoardEntryId> {
+    let (law, _) = load_law_and_today(ctx, community)?;
+    let announcement = Announcement {
+        title_and_text: (title.to_owned(), text),
+        days: law.members_notice_days.value,
+        corrects,
+    };
+
+    post_announcement(ctx, community, None, announcement)
 }

@@ -88,9 +88,7 @@ pub fn create_revote(
     if !are_all_cancelled(&list_revotes(ctx, &tied_poll.row.id)?) {
         return Err(Refusal::RevoteBegun.into());
     }
-    if is_tie_abandoned(ctx, &tied_poll.row.id)? {
-        reactions::before_tie_reopened(ctx, tied_poll)?;
-    }
+    reactions::before_revote_created(ctx, tied_poll)?;
 
     let item = AgendaItem::Committee(CommitteeItem {
         title: SecondRound::Revote.mark_title(&election.title),
