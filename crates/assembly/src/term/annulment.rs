@@ -35,10 +35,11 @@ impl Term {
         self.is_annulled() && self.suspended_roles.is_none()
     }
 
-    /// Whether this poll's election began the term or added anybody to it.
+    /// Whether this poll's election began the term, added anybody to it, or left it a released seat.
     pub fn includes_election(&self, poll: &str) -> bool {
         let mut wins = self.events.iter().filter(|event| !event.kind.is_departure());
         self.poll.as_deref() == Some(poll)
+            || self.released_ties.contains_key(poll)
             || self.members.iter().any(|member| stood_in(member, poll))
             || wins.any(|event| event.poll.as_deref() == Some(poll))
     }

@@ -324,7 +324,10 @@ fn tied_seats_become_vacancies_if_no_tied_candidate_remains(server: &Server) {
     let term = current(chair, &tied.poll.community);
     let polls = format!("{community}/terms/{}/polls", term["id"].as_str().unwrap());
     let by_election = chair.post(&polls, &json!({ "purpose": "by_election" })).created();
-    chair.request("POST", &format!("{}/revote", tied.poll.path)).send().problem(409, "no_tie");
+    chair
+        .request("POST", &format!("{}/revote", tied.poll.path))
+        .send()
+        .problem(409, "term_poll_runs");
     step(chair, &format!("{community}/polls/{by_election}"), "cancel", &reason).ok(200);
 
     // Starting again corrects a mistake, and the earlier cancellation then no longer counts.

@@ -202,12 +202,8 @@ fn is_unapplied(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
     let (_, final_on) = load_law_and_day(ctx, community, final_at)?;
 
     let terms = list_terms(ctx, community, i64::MAX, i64::MAX)?;
-    let has_applied = |StoredTerm { term, .. }: &StoredTerm| {
-        term.includes_election(&poll.row.id)
-            || term.released_ties.contains_key(poll.row.id.as_str())
-    };
     Ok(terms.first().is_none_or(|newest| newest.term.starts_on <= final_on)
-        && !terms.iter().any(has_applied))
+        && !terms.iter().any(|stored| stored.term.includes_election(&poll.row.id)))
 }
 
 /// Applies the re-votes, by-elections and recalls that had no effect because they became final

@@ -49,15 +49,17 @@ pub(crate) fn reserve_tied_seats(ctx: &mut Context<'_>, tied_poll: &Poll) -> Res
 
     let tied = find_tied_seats(ctx, tied_poll)?.ok_or(Refusal::NoTie)?;
     let running_polls = list_running_polls(ctx, &stored_term)?;
-    let are_taken = stored_term.term.count_vacancies() < usize::from(tied.count)
-        || stored_term.term.tied_seats.is_some()
-        || running_polls.iter().any(|poll| poll.purpose == PollPurpose::ByElection);
-    if are_taken {
-        return Err(Refusal::NoTie.into());
+    if running_polls.iter().any(|poll| poll.purpose == PollPurpose::ByElection) {
+        return Err(Refusal::TermPollRuns.into());
+    }
+
+    let term = &stored_term.term;
+    if term.count_vacancies() < usize::from(tied.count) || term.tied_seats.is_some() {
+        return Err(Refusal::NoVacancy.into());
     }
 
     let text =
-        format!("剩余的 {} 个席位不再按空缺处理，仍由得票相同的候选人再次表决决定。", tied.count);
+        format!("剩余的 {} 个席位不再按空缺处理，仍由业主对得票相同的候选人再次表决。", tied.count);
     announce(ctx, community, "关于恢复再次表决的公告", text, Some(BoardEntryId::new(notice)))?;
 
     stored_term.term.tied_seats = Some(tied);
