@@ -41,7 +41,7 @@ pub fn restart(
         return Err(Refusal::RepeatNeedless.into());
     }
 
-    let mut row = polls::copy_poll_row(ctx, last)?;
+    let mut row = polls::copy_poll_row(ctx, last, &last.items)?;
     if wants_new_title {
         let (title, title_number) =
             polls::find_free_title(ctx, access.community(), &row.title, last.meaning.title_number)?;

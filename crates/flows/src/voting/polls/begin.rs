@@ -9,6 +9,7 @@ use yepiao_election::package::{
     AgendaFault, AgendaItem, AgendaMatter, Annex, ChoiceItem, CommitteeItem, CommitteeVote, Offer,
     Part, Scope,
 };
+use yepiao_election::rules::fit_rules;
 use yepiao_store::ids::{CommunityId, NamedListId, PollId};
 use yepiao_store::voting::poll::Poll as Row;
 
@@ -136,14 +137,18 @@ fn new_poll_row(ctx: &mut Context<'_>, community_id: CommunityId, rules: String)
     })
 }
 
-/// Builds the row for a new poll with the texts, questions and rules of `source`. Holidays that
-/// were announced since are added.
-pub(crate) fn copy_poll_row(ctx: &mut Context<'_>, source: &Poll) -> Result<Row> {
-    let rules = super::add_missing_holidays(ctx, &source.row.rules)?;
+/// Builds the row for a new poll with these items, and the texts and rules of `source`. Holidays
+/// that were announced since are added. The rules get the oldest schema that suits the items.
+pub(crate) fn copy_poll_row(
+    ctx: &mut Context<'_>,
+    source: &Poll,
+    items: &[AgendaItem],
+) -> Result<Row> {
+    let rules = fit_rules(&super::add_missing_holidays(ctx, &source.row.rules)?, items);
     Ok(Row {
         title: source.row.title.clone(),
         text: source.row.text.clone(),
-        items: source.row.items.clone(),
+        items: column::to_json("polls.items", &items)?,
         meaning: source.row.meaning.clone(),
         ..new_poll_row(ctx, source.row.community_id.clone(), rules)?
     })

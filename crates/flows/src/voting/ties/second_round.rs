@@ -58,9 +58,8 @@ impl SecondRound {
         let first_id = &first_round.row.id;
         let row = Row {
             title: self.mark_title(&first_round.row.title),
-            items: column::to_json("polls.items", &items)?,
             meaning: column::to_json("polls.meaning", &meaning)?,
-            ..polls::copy_poll_row(ctx, first_round)?
+            ..polls::copy_poll_row(ctx, first_round, &items)?
         };
         poll::add(ctx.conn, &row)?;
 
