@@ -1,5 +1,6 @@
 //! The legal limits on the size of a committee.
 
+use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
 use crate::duties::Law;
@@ -23,8 +24,24 @@ impl Term {
     }
 
     /// Adds the seats that a by-election needs beyond the vacant ones, up to a total of `max`.
-    pub fn make_room(&mut self, poll: &str, newcomers: u16, max: u16) {
-        self.grow_to(poll, self.size_with(newcomers).min(max));
+    pub fn make_room(&mut self, poll: &str, newcomers: u16, max: u16, announced_on: Date) {
+        let size = self.size_with(newcomers);
+
+        // If a member left during the vote, the winners alone would leave the enlarged committee
+        // with an even number of seats, which the owners did not vote for.
+        let is_one_short = size > self.seats
+            && size.is_multiple_of(2)
+            && self.count_vacancies() > 0
+            && self.has_lost_member_since(announced_on, poll);
+
+        self.grow_to(poll, size.saturating_add(u16::from(is_one_short)).min(max));
+    }
+
+    /// A recall in the same poll does not count, because it was planned.
+    fn has_lost_member_since(&self, day: Date, poll: &str) -> bool {
+        self.events.iter().any(|event| {
+            event.kind.is_departure() && event.day >= day && event.poll.as_deref() != Some(poll)
+        })
     }
 
     fn grow_to(&mut self, poll: &str, seats: u16) {

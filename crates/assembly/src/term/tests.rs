@@ -187,6 +187,21 @@ fn annulments_never_seat_more_members_than_there_are_seats() {
 #[test]
 fn a_by_election_adds_seats_only_up_to_the_maximum() {
     let mut term = term();
-    term.make_room("by-election", 6, 11);
+    term.make_room("by-election", 6, 11, START);
     assert_eq!(term.seats, 11);
+}
+
+#[test]
+fn an_enlargement_keeps_the_seat_of_a_member_who_left_after_its_announcement() {
+    let left_on = date(2028, 3, 1);
+    let count_seats = |newcomers, announced_on| {
+        let mut term = term();
+        apply(&mut term, EventKind::Resigned, "m1", left_on).unwrap();
+        term.make_room("by-election", newcomers, 11, announced_on);
+        term.seats
+    };
+
+    assert_eq!(count_seats(2, START), 9);
+    assert_eq!(count_seats(1, START), 7);
+    assert_eq!(count_seats(2, date(2028, 3, 2)), 8);
 }

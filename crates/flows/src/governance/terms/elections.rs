@@ -152,7 +152,8 @@ pub(super) fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
         // If a re-vote fails, the tied seats become ordinary vacancies.
         stored_term.term.tied_seats.take_if(|tied| poll.revote_of.as_deref() == Some(&tied.poll));
         if has_winners {
-            stored_term.term.make_room(id, election.seats, poll.find_max_seats()?);
+            let announced_on = polls::local_day(poll, poll.meeting().notice_at.min(final_at))?;
+            stored_term.term.make_room(id, election.seats, poll.find_max_seats()?, announced_on);
             seat_winners(ctx, stored_term, poll, &ranking, &names, Some(day))?;
         }
         stored_term.save(ctx)?;
