@@ -46,8 +46,15 @@ impl Run<'_> {
 
         let unit = self.find_unit(room)?;
         let path = self.community_path(&format!("/roll/units/{}/correct", text(&unit["id"])));
-        let body = json!({ "owners": [owner], "reason": "核对产权证" });
-        self.client.post(Actor::Chair, &path, &body).done()
+        let mut body = json!({ "owners": [owner], "reason": "核对产权证" });
+        let reply = self.client.post(Actor::Chair, &path, &body);
+
+        // The owner's other flats still have the old spelling.
+        if reply.code() == "roll_contradicts" {
+            body["owners"][0]["id_number"].take();
+            return self.client.post(Actor::Chair, &path, &body).done();
+        }
+        reply.done()
     }
 
     pub(super) fn submit_registration(&self, room: Room) -> Option<()> {
