@@ -128,8 +128,16 @@ impl Run<'_> {
                 "envelope": self.judge(&envelope),
                 "box": name
             });
-            self.post_as_any(&SCANNERS, "/papers/return", &body)?;
-            self.entered_mut().scanned.insert(envelope.serial);
+            if self.post_as_any(&SCANNERS, "/papers/return", &body).is_some() {
+                self.entered_mut().scanned.insert(envelope.serial);
+            } else if self.post(SCANNERS[0], "/papers/return", &body).code()
+                == "earlier_ballot_stands"
+            {
+                // The tellers set the envelope aside, and then correct the box's number.
+                self.round_mut().envelopes.retain(|one| one.serial != envelope.serial);
+            } else {
+                return None;
+            }
         }
         Some(())
     }
