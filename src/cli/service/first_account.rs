@@ -45,8 +45,8 @@ pub(super) fn announce(
         serve::tell_operator(&format!("{advice}\n  {}", invite_command(matches)), matches);
     } else if let Some(link) = service.invite_first_operator()? {
         let advice = lang.pick(
-            "请用浏览器打开下面的链接，建立第一个账号。它只能用一次，7 天内有效，不要给别人：",
-            "Open this link to create the first account. It works once, within 7 days:",
+            "请用浏览器打开下面的链接，建立第一个账号。它只能用一次，7 天内有效，重新启动就会换新的。不要给别人：",
+            "Open this link to create the first account. It works once, within 7 days, and a restart replaces it:",
         );
         print_error(&format!("\n{advice}\n\n  {}\n", *link));
     }
