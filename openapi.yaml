@@ -1614,7 +1614,7 @@ paths:
         "409":
           description: |-
             - [`claim_decided`](/problems/claim_decided): This registration has already been reviewed or withdrawn. If something is still wrong, register again
-            - [`roll_contradicts`](/problems/roll_contradicts): This change would give one ID number two names, or give one unit two areas or uses. To rename an owner of several flats, omit the ID number and add it once all are corrected
+            - [`roll_contradicts`](/problems/roll_contradicts): This change would give one ID number two names, or give one unit two areas or uses. To rename an owner of several units, correct them all without the ID number, and then add it back to each
             - [`title_document_missing`](/problems/title_document_missing): This flat's owner is unknown, so a title document is required. Ask for a photo, or see the original and enter its number. Set `certificate`, or have the claimant upload the document with `POST …/public/claims/{number}/files`.
           headers:
             Yepiao-Request:
@@ -21715,7 +21715,7 @@ paths:
             - [`import_ended`](/problems/import_ended): This import has already been completed or discarded. Upload the file again
             - [`roll_empty`](/problems/roll_empty): None of the rows can be imported. Fix the problems shown, then upload the file again
             - [`roll_moved`](/problems/roll_moved): The roll has changed since this file was uploaded, perhaps through a correction. Importing the file could undo those changes, so check the latest version first. To overwrite those changes, set `over` to the newest ID in `GET …/roll/versions`.
-            - [`roll_contradicts`](/problems/roll_contradicts): This change would give one ID number two names, or give one unit two areas or uses. To rename an owner of several flats, omit the ID number and add it once all are corrected
+            - [`roll_contradicts`](/problems/roll_contradicts): This change would give one ID number two names, or give one unit two areas or uses. To rename an owner of several units, correct them all without the ID number, and then add it back to each
             - [`units_vanish`](/problems/units_vanish): Some units on the roll are missing from this file and would be removed. Review them first. See `GET …/imports/{import}/changes`. Set `keep_others` to keep these units, or `most_removed` to remove them.
             - [`roll_in_use`](/problems/roll_in_use): This API token cannot change the roll from its publication until the poll is final or cancelled. Ask the owner to submit an owner registration, which staff review. The owner registers with `POST …/public/communities/{community}/claims`.
             - [`member_flat`](/problems/member_flat): This API token cannot change a committee member's flat or phone number. Ask the owner to submit an owner registration, which staff review. The owner registers with `POST …/public/communities/{community}/claims`. In an import, leave out the listed flats and set `keep_others`.
@@ -22123,7 +22123,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: "- [`roll_contradicts`](/problems/roll_contradicts): This change would give one ID number two names, or give one unit two areas or uses. To rename an owner of several flats, omit the ID number and add it once all are corrected"
+          description: "- [`roll_contradicts`](/problems/roll_contradicts): This change would give one ID number two names, or give one unit two areas or uses. To rename an owner of several units, correct them all without the ID number, and then add it back to each"
           headers:
             Yepiao-Request:
               schema:

@@ -31,7 +31,7 @@ impl Term {
         // with an even number of seats, which the owners did not vote for.
         let is_one_short = size > self.seats
             && size.is_multiple_of(2)
-            && self.count_vacancies() > 0
+            && self.sitting().count() < self.sitting_on(announced_on).len()
             && self.has_lost_member_since(announced_on, poll);
 
         self.grow_to(poll, size.saturating_add(u16::from(is_one_short)).min(max));
@@ -40,7 +40,7 @@ impl Term {
     /// A recall in the same poll does not count, because it was planned.
     fn has_lost_member_since(&self, day: Date, poll: &str) -> bool {
         self.events.iter().any(|event| {
-            event.kind.is_departure() && event.day >= day && event.poll.as_deref() != Some(poll)
+            self.ends_seat(event) && event.day >= day && event.poll.as_deref() != Some(poll)
         })
     }
 

@@ -204,4 +204,9 @@ fn an_enlargement_keeps_the_seat_of_a_member_who_left_after_its_announcement() {
     assert_eq!(count_seats(2, START), 9);
     assert_eq!(count_seats(1, START), 7);
     assert_eq!(count_seats(2, date(2028, 3, 2)), 8);
+
+    let mut term = term();
+    apply(&mut term, EventKind::Resigned, "m7", left_on).unwrap();
+    term.make_room("by-election", 1, 11, START);
+    assert_eq!(term.seats, 8, "an alternate has no seat to keep");
 }

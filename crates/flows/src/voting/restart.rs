@@ -8,6 +8,7 @@
 
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_assembly::meaning::PollMeaning;
+use yepiao_election::package::AgendaItem;
 use yepiao_store::voting::poll;
 
 use crate::accounts::audit::{self, Action as Entry};
@@ -41,7 +42,9 @@ pub fn restart(
         return Err(Refusal::RepeatNeedless.into());
     }
 
-    let mut row = polls::copy_poll_row(ctx, last, &last.items)?;
+    // Unlike the loaded items, the stored ones lack the candidates, whose data must stay erasable.
+    let items: Vec<AgendaItem> = column::from_json("polls.items", &last.row.items)?;
+    let mut row = polls::copy_poll_row(ctx, last, &items)?;
     if wants_new_title {
         let (title, title_number) =
             polls::find_free_title(ctx, access.community(), &row.title, last.meaning.title_number)?;

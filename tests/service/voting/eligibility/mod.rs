@@ -10,6 +10,7 @@ use crate::builders::nominations::{field_values, form, id_number};
 use crate::builders::notices::begun;
 use crate::builders::{Nominee, find_task, list_kinds, read_list, rng, terms};
 use crate::prelude::*;
+use crate::support::database::count_rows;
 
 const ROLL: &str = include_str!("nominees.csv");
 const QIAN_ID: &str = "990104196102021011";
@@ -215,6 +216,7 @@ fn a_candidate_who_was_struck_off_is_not_carried_into_a_new_poll(server: &Server
         election.chair.request("POST", &format!("{}/begin-again", election.path())).send();
     let path = format!("{}/nominations?names=true", created.header("location").unwrap());
     assert_eq!(field_values(&election.chair.get(&path).ok(200)["items"], "name"), ["钱春兰"]);
+    assert_eq!(count_rows(server, "polls WHERE items LIKE '%春兰%'"), 0, "items are never erased");
 }
 
 /// Seven of the nine owners vote for all five candidates.

@@ -113,8 +113,8 @@ refusal_table! {
         409,
         "roll_contradicts",
         [
-            "这样改，名册会前后不一致：同一证件号码有两个姓名，或同一户的面积、用途不一样。给有几套房的业主改姓名，请先不填证件号码，每套都改好以后再补上",
-            "This change would give one ID number two names, or give one unit two areas or uses. To rename an owner of several flats, omit the ID number and add it once all are corrected"
+            "这样改，名册会前后不一致：同一证件号码有两个姓名，或同一户的面积、用途不一样。业主还有别的房屋或车位的，改姓名时请先不填证件号码，全部改好以后再逐户补上",
+            "This change would give one ID number two names, or give one unit two areas or uses. To rename an owner of several units, correct them all without the ID number, and then add it back to each"
         ]
     ),
     NoPhone => (
