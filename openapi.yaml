@@ -41397,7 +41397,6 @@ components:
             All of the owner's phone numbers, read as in an import. They replace the imported numbers if
             the owner is new to the flat or gets another mobile number, and are otherwise ignored. A
             number that the owner registered or staff entered always stays.
-          maxLength: 100
       additionalProperties: false
     FormDismissal:
       type: object

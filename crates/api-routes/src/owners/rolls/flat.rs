@@ -64,7 +64,7 @@ struct FlatOwner {
     /// All of the owner's phone numbers, read as in an import. They replace the imported numbers if
     /// the owner is new to the flat or gets another mobile number, and are otherwise ignored. A
     /// number that the owner registered or staff entered always stays.
-    #[schema(value_type = Option<String>, max_length = 100)]
+    #[schema(value_type = Option<String>)]
     phone: Option<Zeroizing<String>>,
 }
 
