@@ -6605,7 +6605,7 @@ paths:
       description: |-
         Creates a draft with the same texts, questions, rules and contact, and all nominations that were
         neither rejected nor withdrawn. The community's roll is published again, and all periods
-        restart. Only the chair may do this.
+        restart. A re-vote starts again with all of the tied candidates. Only the chair may do this.
 
         If the result has been published, the draft contains only the undecided questions. It always
         gets a new title, and inherits the same settings as a poll created with `…/next`. The timeline's

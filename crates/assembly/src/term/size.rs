@@ -4,7 +4,7 @@ use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
 use crate::duties::Law;
-use crate::term::Term;
+use crate::term::{Event, Term};
 
 /// The usual minimum size of a committee (业主大会和业主委员会指导规则 31).
 const DEFAULT_MIN_MEMBERS: usize = 5;
@@ -27,11 +27,15 @@ impl Term {
     pub fn make_room(&mut self, poll: &str, newcomers: u16, max: u16, announced_on: Date) {
         let size = self.size_with(newcomers);
 
+        // Somebody who left on the day of the announcement may have left after it.
+        let eve = announced_on.yesterday().unwrap_or(announced_on);
+        let size_before = self.sitting_on(eve).len().max(self.sitting_on(announced_on).len());
+
         // If a member left during the vote, the winners alone would leave the enlarged committee
         // with an even number of seats, which the owners did not vote for.
         let is_one_short = size > self.seats
             && size.is_multiple_of(2)
-            && self.sitting().count() < self.sitting_on(announced_on).len()
+            && self.sitting().count() < size_before
             && self.has_lost_member_since(announced_on, poll);
 
         self.grow_to(poll, size.saturating_add(u16::from(is_one_short)).min(max));
@@ -75,7 +79,7 @@ impl Term {
     /// who leave later merely cause vacancies.
     pub fn is_below_minimum(&self) -> bool {
         let minimum = self.min_members.unwrap_or(DEFAULT_MIN_MEMBERS).min(self.seats.into());
-        self.poll.is_some() && self.count_most_members() < minimum
+        self.poll.is_some() && self.count_most_members(Date::MIN) < minimum
     }
 
     /// Whether the committee never had enough members, or has lost too many.
@@ -83,12 +87,19 @@ impl Term {
         self.is_below_minimum() || self.has_too_few(law)
     }
 
-    /// The largest number of members at any time, without those whose election is annulled.
-    fn count_most_members(&self) -> usize {
+    /// Whether this many seats have been empty ever since the end of `day`.
+    pub fn has_kept_empty(&self, seats: u16, day: Date) -> bool {
+        self.count_most_members(day) <= usize::from(self.seats.saturating_sub(seats))
+    }
+
+    /// The largest number of members since the end of `day`, without those whose election is
+    /// annulled.
+    fn count_most_members(&self, day: Date) -> usize {
+        let counts = |event: &&Event| event.day > day && !self.unseated.contains(&event.member);
+
         let mut count = self.sitting().count();
         let mut most = count;
-        for event in self.events.iter().rev().filter(|event| !self.unseated.contains(&event.member))
-        {
+        for event in self.events.iter().rev().filter(counts) {
             if self.ends_seat(event) {
                 count = count.saturating_add(1);
             } else if !event.kind.is_departure() {

@@ -202,6 +202,7 @@ fn an_enlargement_keeps_the_seat_of_a_member_who_left_after_its_announcement() {
     };
 
     assert_eq!(count_seats(2, START), 9);
+    assert_eq!(count_seats(2, left_on), 9);
     assert_eq!(count_seats(1, START), 7);
     assert_eq!(count_seats(2, date(2028, 3, 2)), 8);
 
@@ -209,4 +210,18 @@ fn an_enlargement_keeps_the_seat_of_a_member_who_left_after_its_announcement() {
     apply(&mut term, EventKind::Resigned, "m7", left_on).unwrap();
     term.make_room("by-election", 1, 11, START);
     assert_eq!(term.seats, 8, "an alternate has no seat to keep");
+}
+
+#[test]
+fn a_seat_that_was_filled_has_not_stayed_empty_although_another_is_vacant() {
+    let mut term = term();
+    let vacant_on = date(2028, 3, 1);
+    apply(&mut term, EventKind::Resigned, "m1", vacant_on).unwrap();
+    assert!(term.has_kept_empty(1, vacant_on));
+    assert!(!term.has_kept_empty(2, vacant_on));
+    assert!(!term.has_kept_empty(1, START));
+
+    apply(&mut term, EventKind::SteppedIn, "m7", date(2028, 4, 1)).unwrap();
+    apply(&mut term, EventKind::Resigned, "m2", date(2028, 5, 1)).unwrap();
+    assert!(!term.has_kept_empty(1, vacant_on));
 }

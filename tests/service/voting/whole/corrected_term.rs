@@ -286,20 +286,19 @@ fn a_committee_of_four_has_too_few_members_before_and_after_a_failed_revote(serv
     verify_record(&revote);
 }
 
-fn tied_seats_become_vacancies_if_no_tied_candidate_remains(server: &Server) {
-    let (tied, version) = elect_four(server);
+fn request_revote(tied: &Open<'_>) -> Answer {
+    tied.poll.chair.request("POST", &format!("{}/revote", tied.poll.path)).send()
+}
+
+/// Returns the path of the new draft.
+fn begin_revote(tied: &Open<'_>) -> String {
+    format!("/api/v1/communities/{}/polls/{}", tied.poll.community, request_revote(tied).created())
+}
+
+/// Returns the path of a re-vote whose candidates have all died.
+fn begin_revote_without_candidates(tied: &Open<'_>, version: &Value) -> String {
     let chair = &tied.poll.chair;
-    let begin_revote = || {
-        let draft = chair.request("POST", &format!("{}/revote", tied.poll.path)).send().created();
-        format!("/api/v1/communities/{}/polls/{draft}", tied.poll.community)
-    };
-    let reason = json!({ "reason": "不办了" });
-
-    // A cancellation alone leaves the tie open.
-    step(chair, &begin_revote(), "cancel", &reason).ok(200);
-    assert!(tied.has_own_task(chair, "settle_tie"));
-
-    let revote = begin_revote();
+    let revote = begin_revote(tied);
     step(chair, &revote, "publish-roll", &json!({ "roll_version": version })).ok(200);
     step(chair, &revote, "open-nomination", &json!({ "override_reason": "名册没有变化" })).ok(200);
     let listed = chair.get(&format!("{revote}/nominations")).ok(200);
@@ -309,6 +308,19 @@ fn tied_seats_become_vacancies_if_no_tied_candidate_remains(server: &Server) {
         let removal = chair.request("POST", &format!("{path}/remove"));
         removal.header("If-Match", &seen.etag()).json(&json!({ "cause": "died" })).send().ok(200);
     }
+    revote
+}
+
+fn tied_seats_become_vacancies_if_no_tied_candidate_remains(server: &Server) {
+    let (tied, version) = elect_four(server);
+    let chair = &tied.poll.chair;
+    let reason = json!({ "reason": "不办了" });
+
+    // A cancellation alone leaves the tie open.
+    step(chair, &begin_revote(&tied), "cancel", &reason).ok(200);
+    assert!(tied.has_own_task(chair, "settle_tie"));
+
+    let revote = begin_revote_without_candidates(&tied, &version);
     let tasks = read_list(chair, &tied.poll.community);
     assert!(find_task(&tasks, "find_candidates").to_string().contains("按空缺处理"), "{tasks}");
 
@@ -324,17 +336,72 @@ fn tied_seats_become_vacancies_if_no_tied_candidate_remains(server: &Server) {
     let term = current(chair, &tied.poll.community);
     let polls = format!("{community}/terms/{}/polls", term["id"].as_str().unwrap());
     let by_election = chair.post(&polls, &json!({ "purpose": "by_election" })).created();
-    chair
-        .request("POST", &format!("{}/revote", tied.poll.path))
-        .send()
-        .problem(409, "term_poll_runs");
-    step(chair, &format!("{community}/polls/{by_election}"), "cancel", &reason).ok(200);
+    let by_election = format!("{community}/polls/{by_election}");
+    request_revote(&tied).problem(409, "term_poll_runs");
+    step(chair, &by_election, "cancel", &reason).ok(200);
 
     // Starting again corrects a mistake, and the earlier cancellation then no longer counts.
-    step(chair, &begin_revote(), "cancel", &reason).ok(200);
+    step(chair, &begin_revote(&tied), "cancel", &reason).ok(200);
     assert_eq!(current(chair, &tied.poll.community)["outlook"]["vacancies"], 0);
     assert!(tied.has_own_task(chair, "settle_tie"));
     assert!(server.get(&board).text.contains("恢复再次表决"));
+
+    // With the tied seat reserved again, the by-election would add a sixth member.
+    let restarted = chair.request("POST", &format!("{by_election}/begin-again")).send().created();
+    let road = chair.get(&format!("{community}/polls/{restarted}/road"));
+    assert!(road.text.contains("committee_size"), "{}", road.text);
+}
+
+/// Holds another election in the community of `earlier`, and makes it final.
+fn elect_next<'s>(earlier: &Open<'s>, version: &Value, scope: &str, winners: &[&str]) -> Open<'s> {
+    let Announced { chair, community: id, waited, .. } = &earlier.poll;
+    let server = earlier.server;
+    let item = json!({
+        "type": "committee",
+        "title": "选举委员",
+        "scope": scope,
+        "seats": winners.len(),
+        "alternates": 0
+    });
+    let body = json!({ "title": "下一次选举", "items": [item] });
+    let draft = chair.post(&format!("/api/v1/communities/{id}/polls"), &body).created();
+    let community = MessyCommunity {
+        id: id.clone(),
+        chair: server.sign_in(&chair.login, PASSWORD),
+        members: ["member"; 2].map(|role| chair.add_staff(id, role)),
+        version: version.as_str().unwrap().to_owned(),
+    };
+
+    let open = elect(server, announce_draft(server, &community, draft, winners, *waited), winners);
+    open.try_finalize().ok(200);
+    open
+}
+
+fn a_tie_has_no_claim_to_a_later_vacancy_once_its_seat_was_filled(server: &Server) {
+    let (mut tied, version) = elect_four(server);
+    let revote = begin_revote_without_candidates(&tied, &version);
+    step(&tied.poll.chair, &revote, "cancel", &json!({ "reason": "不办了" })).ok(200);
+
+    tied.poll.chair = elect_next(&tied, &version, "vacancies", &["冯十"]).poll.chair;
+    assert_eq!(count_seats_and_members(&tied), (5, 5));
+
+    let Announced { chair, community, .. } = &tied.poll;
+    let term = current(chair, community);
+    let events =
+        format!("/api/v1/communities/{community}/terms/{}/events", term["id"].as_str().unwrap());
+    let resignation = json!({ "kind": "resigned", "member": term["members"][0]["id"] });
+    chair.post(&events, &resignation).ok(201);
+    assert_eq!(count_seats_and_members(&tied), (5, 4));
+
+    request_revote(&tied).problem(409, "no_tie");
+}
+
+fn a_tie_has_no_claim_to_a_seat_on_the_next_committee(server: &Server) {
+    let (mut tied, version) = elect_four(server);
+    tied.poll.chair = elect_next(&tied, &version, "whole", &NOMINEES[..5]).poll.chair;
+    assert_eq!(count_seats_and_members(&tied), (5, 5));
+
+    request_revote(&tied).problem(409, "no_tie");
 }
 
 fn a_revote_that_became_final_during_an_annulment_counts_after_its_revocation(server: &Server) {
@@ -425,5 +492,7 @@ stories!(
     a_by_election_enlarges_the_committee_within_the_legal_range,
     a_committee_of_four_has_too_few_members_before_and_after_a_failed_revote,
     tied_seats_become_vacancies_if_no_tied_candidate_remains,
+    a_tie_has_no_claim_to_a_later_vacancy_once_its_seat_was_filled,
+    a_tie_has_no_claim_to_a_seat_on_the_next_committee,
     a_revote_that_became_final_during_an_annulment_counts_after_its_revocation,
 );

@@ -1,13 +1,14 @@
 //! Frees the seats that are reserved for a re-vote if none of the tied candidates stands again.
 
 use yepiao_store::ids::{BoardEntryId, CommunityId, PollId};
+use yepiao_store::voting::poll_step;
 
 use crate::accounts::committee::{
-    PollPurpose, StoredTerm, list_running_polls, load_law_and_today, lock_current,
+    PollPurpose, StoredTerm, list_running_polls, load_law_and_day, load_law_and_today, lock_current,
 };
-use crate::governance::terms::elections::find_tied_seats;
+use crate::governance::terms::elections::{find_final_time, find_tied_seats};
 use crate::governance::terms::{Announcement, post_announcement};
-use crate::voting::polls::Poll;
+use crate::voting::polls::{self, Poll};
 use crate::voting::ties;
 use crate::{Context, Refusal, Result};
 
@@ -39,10 +40,13 @@ pub(crate) fn release_abandoned_seats(
     stored_term.save(ctx)
 }
 
-/// Takes back the release of this poll's tied seats, so that the winner of a new re-vote has one.
+/// Makes sure that the winner of a new re-vote has a seat, by taking back a release if necessary.
 pub(crate) fn reserve_tied_seats(ctx: &mut Context<'_>, tied_poll: &Poll) -> Result<()> {
     let community = &tied_poll.row.community_id;
     let Some(mut stored_term) = lock_running_term(ctx, community)? else { return Ok(()) };
+    if precedes_term(ctx, tied_poll, &stored_term)? {
+        return Err(Refusal::NoTie.into());
+    }
     let Some(notice) = stored_term.term.released_ties.remove(tied_poll.row.id.as_str()) else {
         return Ok(());
     };
@@ -53,9 +57,12 @@ pub(crate) fn reserve_tied_seats(ctx: &mut Context<'_>, tied_poll: &Poll) -> Res
         return Err(Refusal::TermPollRuns.into());
     }
 
+    // Once the seats have been filled, the tied candidates have no claim to a later vacancy.
+    let final_at = find_final_time(ctx, tied_poll)?;
+    let (_, tied_on) = load_law_and_day(ctx, community, final_at)?;
     let term = &stored_term.term;
-    if term.count_vacancies() < usize::from(tied.count) || term.tied_seats.is_some() {
-        return Err(Refusal::NoVacancy.into());
+    if !term.has_kept_empty(tied.count, tied_on) || term.tied_seats.is_some() {
+        return Err(Refusal::NoTie.into());
     }
 
     let text =
@@ -64,6 +71,15 @@ pub(crate) fn reserve_tied_seats(ctx: &mut Context<'_>, tied_poll: &Poll) -> Res
 
     stored_term.term.tied_seats = Some(tied);
     stored_term.save(ctx)
+}
+
+/// Whether the poll was already final when the election of this committee was drafted.
+fn precedes_term(ctx: &mut Context<'_>, poll: &Poll, stored_term: &StoredTerm) -> Result<bool> {
+    let Some(election) = &stored_term.term.poll else { return Ok(false) };
+    let Some(final_at) = poll_step::ended_at(ctx.conn, &poll.row.id)? else { return Ok(false) };
+
+    let election = polls::load_as_system(ctx, &PollId::new(election))?;
+    Ok(final_at < election.row.created_at)
 }
 
 fn lock_running_term(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Option<StoredTerm>> {
