@@ -18,9 +18,12 @@ pub(super) struct AddedSeats {
 }
 
 impl Term {
-    /// The number of members if this many more were elected.
+    /// The number of members if this many more were elected, and any tie for a seat were settled.
     pub fn size_with(&self, newcomers: u16) -> u16 {
-        u16::try_from(self.sitting().count()).unwrap_or(u16::MAX).saturating_add(newcomers)
+        let sitting = u16::try_from(self.sitting().count()).unwrap_or(u16::MAX);
+        let tied = self.tied_seats.as_ref().map_or(0, |tied| tied.count);
+
+        sitting.saturating_add(tied).saturating_add(newcomers)
     }
 
     /// Adds the seats that a by-election needs beyond the vacant ones, up to a total of `max`.

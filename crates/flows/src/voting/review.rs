@@ -243,9 +243,7 @@ fn find_size_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Concer
     };
 
     let recalls = u16::try_from(committee::list_recalls(&poll.items, &poll.meaning).len())?;
-    let tied = stored_term.term.tied_seats.as_ref().map_or(0, |tied| tied.count);
-    let newcomers = election.seats.saturating_add(tied);
-    let size = stored_term.term.size_with(newcomers).saturating_sub(recalls);
+    let size = stored_term.term.size_with(election.seats).saturating_sub(recalls);
     let max = poll.find_max_seats()?;
     let finding = match size {
         _ if size <= stored_term.term.seats => return Ok(None),

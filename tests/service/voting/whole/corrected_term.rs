@@ -12,6 +12,7 @@ use crate::builders::whole::votes::{Choice, Voting};
 use crate::builders::{find_task, list_kinds, read_list, verify_record};
 use crate::prelude::*;
 use crate::support::server::secret;
+use crate::support::wait::{Job, wait_for_round};
 
 /// Keeps the periods of a re-vote clear of weekends and the May holidays.
 const PAUSE_BEFORE_REVOTE: u32 = 23 * DAY;
@@ -35,8 +36,8 @@ fn elect<'s>(server: &'s Server, (poll, candidates): Election<'s>, winners: &[&s
     publish(voting.open)
 }
 
-/// Returns a final election with a tie for the fifth seat, and the version of its roll.
-fn elect_four(server: &Server) -> (Open<'_>, Value) {
+/// Returns a published election with a tie for the fifth seat, and the version of its roll.
+fn publish_tie(server: &Server) -> (Open<'_>, Value) {
     let community = MessyCommunity::new(server);
     let version = json!(community.version);
     let (poll, candidates) = announce_election(server, community, &[]);
@@ -49,7 +50,12 @@ fn elect_four(server: &Server) -> (Open<'_>, Value) {
         voting.cast_and_verify(server, &voting.token_by_witness(&teller, voter), voter, *marks);
     }
 
-    let mut open = publish(voting.open);
+    (publish(voting.open), version)
+}
+
+/// Like [`publish_tie`], but also makes the election final.
+fn elect_four(server: &Server) -> (Open<'_>, Value) {
+    let (mut open, version) = publish_tie(server);
     open.try_finalize().ok(200);
     open.poll.wait(server, PAUSE_BEFORE_REVOTE);
     (open, version)
@@ -377,6 +383,13 @@ fn elect_next<'s>(earlier: &Open<'s>, version: &Value, scope: &str, winners: &[&
     open
 }
 
+fn record_resignation(chair: &Person<'_>, community: &str) {
+    let term = current(chair, community);
+    let path = format!("/api/v1/communities/{community}/terms/{}", term["id"].as_str().unwrap());
+    let resignation = json!({ "kind": "resigned", "member": term["members"][0]["id"] });
+    chair.post(&format!("{path}/events"), &resignation).ok(201);
+}
+
 fn a_tie_has_no_claim_to_a_later_vacancy_once_its_seat_was_filled(server: &Server) {
     let (mut tied, version) = elect_four(server);
     let revote = begin_revote_without_candidates(&tied, &version);
@@ -385,15 +398,43 @@ fn a_tie_has_no_claim_to_a_later_vacancy_once_its_seat_was_filled(server: &Serve
     tied.poll.chair = elect_next(&tied, &version, "vacancies", &["冯十"]).poll.chair;
     assert_eq!(count_seats_and_members(&tied), (5, 5));
 
-    let Announced { chair, community, .. } = &tied.poll;
-    let term = current(chair, community);
-    let events =
-        format!("/api/v1/communities/{community}/terms/{}/events", term["id"].as_str().unwrap());
-    let resignation = json!({ "kind": "resigned", "member": term["members"][0]["id"] });
-    chair.post(&events, &resignation).ok(201);
+    record_resignation(&tied.poll.chair, &tied.poll.community);
     assert_eq!(count_seats_and_members(&tied), (5, 4));
 
-    request_revote(&tied).problem(409, "no_tie");
+    request_revote(&tied).problem(409, "tied_seats_taken");
+}
+
+fn a_by_election_leaves_a_tied_seat_reserved(server: &Server) {
+    let (mut tied, version) = elect_four(server);
+    record_resignation(&tied.poll.chair, &tied.poll.community);
+
+    tied.poll.chair = elect_next(&tied, &version, "vacancies", &["冯十"]).poll.chair;
+    assert_eq!(count_seats_and_members(&tied), (5, 4));
+    assert_eq!(current(&tied.poll.chair, &tied.poll.community)["outlook"]["vacancies"], 0);
+    assert!(tied.has_own_task(&tied.poll.chair, "settle_tie"));
+}
+
+fn an_enlargement_adds_its_seats_to_a_tied_one(server: &Server) {
+    let (mut tied, version) = elect_four(server);
+
+    tied.poll.chair = elect_next(&tied, &version, "vacancies", &["钱八", "冯十"]).poll.chair;
+    assert_eq!(count_seats_and_members(&tied), (7, 6));
+    assert!(tied.has_own_task(&tied.poll.chair, "settle_tie"));
+}
+
+fn a_revote_counts_if_it_became_final_days_before_the_tied_election(server: &Server) {
+    let (mut tied, version) = publish_tie(server);
+    let objection = tied.raise_objection("result");
+    tied.poll.wait(server, PAUSE_BEFORE_REVOTE);
+    let mut revote = elect(server, announce_revote(server, &tied.poll, &version), &["钱八"]);
+    revote.try_finalize().ok(200);
+    revote.poll.wait(server, 2 * DAY);
+
+    tied.poll.chair = revote.poll.chair;
+    tied.answer_with(objection, &json!({ "decision": "rejected" })).ok(200);
+    wait_for_round(&[server], &[Job::Scheduler]);
+    assert_eq!(tied.poll.state(), "final");
+    assert_eq!(count_seats_and_members(&tied), (5, 5));
 }
 
 fn a_tie_has_no_claim_to_a_seat_on_the_next_committee(server: &Server) {
@@ -416,11 +457,7 @@ fn a_revote_that_became_final_during_an_annulment_counts_after_its_revocation(se
     assert_eq!(count_seats_and_members(&tied), (5, 5));
 
     // Once the committee has been complete, a resignation is an ordinary vacancy.
-    let community = &tied.poll.community;
-    let term = current(&chair, community);
-    let path = format!("/api/v1/communities/{community}/terms/{}", term["id"].as_str().unwrap());
-    let resignation = json!({ "kind": "resigned", "member": term["members"][0]["id"] });
-    chair.post(&format!("{path}/events"), &resignation).ok(201);
+    record_resignation(&chair, &tied.poll.community);
     assert_eq!(read_public_term(&tied)["has_too_few"], false);
 
     revote.rule(panel, &order(0));
@@ -493,6 +530,9 @@ stories!(
     a_committee_of_four_has_too_few_members_before_and_after_a_failed_revote,
     tied_seats_become_vacancies_if_no_tied_candidate_remains,
     a_tie_has_no_claim_to_a_later_vacancy_once_its_seat_was_filled,
+    a_by_election_leaves_a_tied_seat_reserved,
+    an_enlargement_adds_its_seats_to_a_tied_one,
+    a_revote_counts_if_it_became_final_days_before_the_tied_election,
     a_tie_has_no_claim_to_a_seat_on_the_next_committee,
     a_revote_that_became_final_during_an_annulment_counts_after_its_revocation,
 );

@@ -93,9 +93,15 @@ pub(crate) fn apply_tie_draw(ctx: &mut Context<'_>, poll: &PollId) -> Result<()>
     Ok(())
 }
 
+/// When an applied poll took effect. A re-vote that became final first had to wait for the tied
+/// election.
 pub(super) fn find_final_time(ctx: &mut Context<'_>, poll: &Poll) -> Result<Timestamp> {
     let final_at = poll_step::ended_at(ctx.conn, &poll.row.id)?;
-    final_at.or_inconsistent(poll, "is final but has no final step")
+    let final_at = final_at.or_inconsistent(poll, "is final but has no final step")?;
+    let Some(tied_poll) = &poll.revote_of else { return Ok(final_at) };
+
+    let tied_poll = polls::load_as_system(ctx, tied_poll)?;
+    Ok(final_at.max(find_final_time(ctx, &tied_poll)?))
 }
 
 pub(super) fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
@@ -257,7 +263,10 @@ fn seat_winners(
     names: &[String],
     day: Option<Date>,
 ) -> Result<()> {
-    stored_term.term.tied_seats = ranking.to_tied_seats(poll);
+    // The seats of an earlier poll's tie stay reserved after an ordinary by-election.
+    if let Some(tied_seats) = ranking.to_tied_seats(poll) {
+        stored_term.term.tied_seats = Some(tied_seats);
+    }
 
     let mut ranked_members = Vec::new();
     for position in ranking.elected.iter().chain(&ranking.alternates) {

@@ -1,7 +1,7 @@
 //! Frees the seats that are reserved for a re-vote if none of the tied candidates stands again.
 
+use yepiao_store::governance::term;
 use yepiao_store::ids::{BoardEntryId, CommunityId, PollId};
-use yepiao_store::voting::poll_step;
 
 use crate::accounts::committee::{
     PollPurpose, StoredTerm, list_running_polls, load_law_and_day, load_law_and_today, lock_current,
@@ -44,25 +44,22 @@ pub(crate) fn release_abandoned_seats(
 pub(crate) fn reserve_tied_seats(ctx: &mut Context<'_>, tied_poll: &Poll) -> Result<()> {
     let community = &tied_poll.row.community_id;
     let Some(mut stored_term) = lock_running_term(ctx, community)? else { return Ok(()) };
-    if precedes_term(ctx, tied_poll, &stored_term)? {
-        return Err(Refusal::NoTie.into());
-    }
     let Some(notice) = stored_term.term.released_ties.remove(tied_poll.row.id.as_str()) else {
-        return Ok(());
+        return refuse_tie_of_earlier_term(ctx, tied_poll, &stored_term);
     };
 
-    let tied = find_tied_seats(ctx, tied_poll)?.ok_or(Refusal::NoTie)?;
-    let running_polls = list_running_polls(ctx, &stored_term)?;
-    if running_polls.iter().any(|poll| poll.purpose == PollPurpose::ByElection) {
-        return Err(Refusal::TermPollRuns.into());
-    }
-
     // Once the seats have been filled, the tied candidates have no claim to a later vacancy.
+    let tied = find_tied_seats(ctx, tied_poll)?.ok_or(Refusal::NoTie)?;
     let final_at = find_final_time(ctx, tied_poll)?;
     let (_, tied_on) = load_law_and_day(ctx, community, final_at)?;
     let term = &stored_term.term;
     if !term.has_kept_empty(tied.count, tied_on) || term.tied_seats.is_some() {
-        return Err(Refusal::NoTie.into());
+        return Err(Refusal::TiedSeatsTaken.into());
+    }
+
+    let running_polls = list_running_polls(ctx, &stored_term)?;
+    if running_polls.iter().any(|poll| poll.purpose == PollPurpose::ByElection) {
+        return Err(Refusal::TermPollRuns.into());
     }
 
     let text =
@@ -73,13 +70,21 @@ pub(crate) fn reserve_tied_seats(ctx: &mut Context<'_>, tied_poll: &Poll) -> Res
     stored_term.save(ctx)
 }
 
-/// Whether the poll was already final when the election of this committee was drafted.
-fn precedes_term(ctx: &mut Context<'_>, poll: &Poll, stored_term: &StoredTerm) -> Result<bool> {
-    let Some(election) = &stored_term.term.poll else { return Ok(false) };
-    let Some(final_at) = poll_step::ended_at(ctx.conn, &poll.row.id)? else { return Ok(false) };
+fn refuse_tie_of_earlier_term(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    stored_term: &StoredTerm,
+) -> Result<()> {
+    let Some(election) = &stored_term.term.poll else { return Ok(()) };
+    if !term::is_applied(ctx.conn, &poll.row.id)? {
+        return Ok(());
+    }
 
     let election = polls::load_as_system(ctx, &PollId::new(election))?;
-    Ok(final_at < election.row.created_at)
+    if find_final_time(ctx, poll)? < find_final_time(ctx, &election)? {
+        return Err(Refusal::NoTie.into());
+    }
+    Ok(())
 }
 
 fn lock_running_term(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Option<StoredTerm>> {
