@@ -420,6 +420,37 @@ fn an_enlargement_adds_its_seats_to_a_tied_one(server: &Server) {
     tied.poll.chair = elect_next(&tied, &version, "vacancies", &["钱八", "冯十"]).poll.chair;
     assert_eq!(count_seats_and_members(&tied), (7, 6));
     assert!(tied.has_own_task(&tied.poll.chair, "settle_tie"));
+
+    // One of the winners was tied, and cannot take a second seat.
+    let chair = &tied.poll.chair;
+    let revote = begin_revote(&tied);
+    step(chair, &revote, "publish-roll", &json!({ "roll_version": version })).ok(200);
+    step(chair, &revote, "open-nomination", &json!({ "override_reason": "名册没有变化" })).ok(200);
+    let publish_list = || step(chair, &revote, "publish-candidates", &json!({ "rule": "strokes" }));
+    publish_list().problem(409, "sitting_member");
+
+    let reviewers = ["member"; 2].map(|role| chair.add_staff(&tied.poll.community, role));
+    for nomination in
+        chair.get(&format!("{revote}/nominations")).ok(200)["items"].as_array().unwrap()
+    {
+        let path = format!("{revote}/nominations/{}", nomination["id"].as_str().unwrap());
+        let look = || chair.request("POST", &format!("{path}/look")).send();
+        if look().ok(200)["seat"] != "sitting" {
+            continue;
+        }
+
+        let act = |person: &Person<'_>, action: &str, body: &Value| {
+            let request = person.request("POST", &format!("{path}/{action}"));
+            request.header("If-Match", &look().etag()).json(body).send().ok(200);
+        };
+        act(chair, "reopen", &json!({}));
+        let rejection =
+            json!({ "verdict": "reject", "reasons": ["local_rule"], "note": "已经当选" });
+        for reviewer in &reviewers {
+            act(reviewer, "reviews", &rejection);
+        }
+    }
+    publish_list().ok(200);
 }
 
 fn a_revote_counts_if_it_became_final_days_before_the_tied_election(server: &Server) {

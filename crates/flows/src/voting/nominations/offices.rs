@@ -160,7 +160,8 @@ pub(crate) fn is_nominee(ctx: &mut Context<'_>, poll: &Poll, account: &AccountId
             .any(|linked| linked == account))
 }
 
-/// Looks up the nominee in the current term. Holding a seat is only reported in a by-election.
+/// Looks up the nominee in the current term. Holding a seat is only reported in a poll that fills
+/// that term's empty seats.
 pub(super) fn find_seat_remark(
     ctx: &mut Context<'_>,
     poll: &Poll,
@@ -177,7 +178,12 @@ pub(super) fn find_seat_remark(
     if matching_members.iter().any(|member| member.standing() == Standing::Sitting) {
         let fills_vacancies =
             poll.election().is_some_and(|election| election.scope == Scope::Vacancies);
-        return Ok((fills_vacancies && poll.revote_of.is_none() && !poll.has_ended())
+
+        // Until a renewal is final, its re-vote is open to members of the outgoing committee.
+        let is_for_this_term = poll.revote_of.as_ref().is_none_or(|tied_poll| {
+            term.tied_seats.as_ref().is_some_and(|tied| tied.poll == tied_poll.as_str())
+        });
+        return Ok((fills_vacancies && is_for_this_term && !poll.has_ended())
             .then_some(SeatRemark::Sitting));
     }
 

@@ -25,13 +25,13 @@ refusal_table! {
             "Under the rules, ties are settled by another vote rather than by drawing lots"
         ]
     ),
-    /// The tied seats became vacancies, and have been filled.
+    /// The tied seats became vacancies, and have been filled or reserved again.
     TiedSeatsTaken => (
         409,
         "tied_seats_taken",
         [
             "得票相同的席位已经另作安排，不能再次表决。如果是错让候补委员递补了，请先撤销递补",
-            "The tied seats have since been filled in another way. If an alternate was appointed by mistake, undo that first"
+            "The tied seats have since been filled, or reserved for another tie. If an alternate was appointed by mistake, undo that first"
         ]
     ),
     /// The re-vote exists already.
