@@ -34044,7 +34044,7 @@ export interface operations {
             404: components["responses"]["NotFound"];
             /**
              * @description - [`ruling_not_possible`](/problems/ruling_not_possible): This ruling is not possible now. Reload the page to see which rulings are
-             *     - [`ruling_conflict`](/problems/ruling_conflict): Candidates, members facing recall, property staff and accounts that they could be using cannot take part. Ask another colleague
+             *     - [`ruling_conflict`](/problems/ruling_conflict): Candidates, members facing recall, property staff and accounts that they could be using cannot take part. Ask another colleague. If nobody is left, ask the operator to invite a supervisor
              *     - [`own_doubt`](/problems/own_doubt): You voided a ballot or upheld the objection, so two other people must decide whether to annul the result
              */
             409: {
@@ -34155,7 +34155,7 @@ export interface operations {
              *     - [`same_person`](/problems/same_person): A different person must do this. An account counts as the person who reset its password, or who invited it after the meeting was announced
              *     - [`accounts_linked`](/problems/accounts_linked): Two accounts count as one person after a password reset. Ask another colleague to do this step, or to open Today and confirm the reset under Colleague confirmations. A confirmation does not apply to earlier acts. Another colleague reads `GET …/staff-questions` and calls `POST …/staff-questions/confirm`.
              *     - [`ruling_not_possible`](/problems/ruling_not_possible): This ruling is not possible now. Reload the page to see which rulings are
-             *     - [`ruling_conflict`](/problems/ruling_conflict): Candidates, members facing recall, property staff and accounts that they could be using cannot take part. Ask another colleague
+             *     - [`ruling_conflict`](/problems/ruling_conflict): Candidates, members facing recall, property staff and accounts that they could be using cannot take part. Ask another colleague. If nobody is left, ask the operator to invite a supervisor
              *     - [`own_doubt`](/problems/own_doubt): You voided a ballot or upheld the objection, so two other people must decide whether to annul the result
              */
             409: {

@@ -17,13 +17,16 @@ pub(super) const ERRANDS: &[Errand] = &[
     errand("mistyped-term", STAGES, correct_end_date),
 ];
 
-/// Returns the current term and an ordinary member.
+/// Returns the current term and an ordinary member. A director who resigned could not undo it.
 fn find_term<'a>(scene: &'a Scene<'_>) -> Option<(Resource<'a>, Value)> {
     let community = scene.community_as(Chair);
     let terms = community.get("/terms")?;
     let term = terms["items"].get(0)?;
 
-    Some((community.child("/terms", &term["id"]), term["members"].get(2)?.clone()))
+    let mut members = term["members"].as_array()?.iter().skip(2);
+    let member = members.find(|member| member["office"] != "director")?;
+
+    Some((community.child("/terms", &term["id"]), member.clone()))
 }
 
 fn confirm_member_details(scene: &Scene<'_>) -> Option<()> {

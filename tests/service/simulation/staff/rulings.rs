@@ -80,12 +80,14 @@ impl Run<'_> {
 
     fn invite_supervisor_if_advised(&mut self) {
         let is_advised = |task: &Value| task["details"].to_string().contains("admin invite");
-        if self.client.account(Actor::Supervisor).is_some()
-            || !self.list_tasks().iter().any(is_advised)
+        if self.client.account(Actor::Supervisor).is_none()
+            && self.list_tasks().iter().any(is_advised)
         {
-            return;
+            self.invite_supervisor();
         }
+    }
 
+    fn invite_supervisor(&mut self) {
         let command = ["invite", "--role", "supervisor", "--community", &self.community];
         let link = self.machine.administer(&command, self.world.now);
         self.join(Actor::Supervisor, fragment(link.trim()), None);
@@ -94,8 +96,16 @@ impl Run<'_> {
     pub(super) fn record_order(&mut self) -> Option<()> {
         let document = json!({ "issuer": "朝阳区人民法院", "number": "民初 12 号" });
         let body = json!({ "kind": "order", "items": [0], "order": document });
-        let (proposer, number) = self.propose(&TEAM, body)?;
+        let mut proposal = self.propose(&TEAM, body.clone());
 
+        // The refusal says whom to ask if the whole team has a conflict of interest.
+        let is_barred = self.client.last_refusal.borrow()["code"] == "ruling_conflict";
+        if proposal.is_none() && is_barred && self.client.account(Actor::Supervisor).is_none() {
+            self.invite_supervisor();
+            proposal = self.propose(&TEAM, body);
+        }
+
+        let (proposer, number) = proposal?;
         let path = self.poll_path(&format!("/rulings/{number}/scan"));
         self.client.request(proposer, "PUT", &path).photo().send().done()?;
         self.ledger.order = Some(number);

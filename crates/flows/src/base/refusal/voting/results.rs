@@ -180,9 +180,10 @@ refusal_table! {
         409,
         "ruling_conflict",
         [
-            "候选人、被提议罢免的委员、物业人员，以及他们可能使用的账号，都要回避。请别的同事来办",
+            "候选人、被提议罢免的委员、物业人员，以及他们可能使用的账号，都要回避。请别的同事来办；没有别人了，就请系统管理员另请一位监督人",
             "Candidates, members facing recall, property staff and accounts that they could \
-             be using cannot take part. Ask another colleague"
+             be using cannot take part. Ask another colleague. If nobody is left, ask the \
+             operator to invite a supervisor"
         ]
     ),
     OwnDoubt => (
