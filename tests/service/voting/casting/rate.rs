@@ -37,7 +37,9 @@ fn connections() -> usize {
 
 /// Announces a poll with the reference ballot. Its nine candidates are nominated on paper.
 fn announce_reference_poll(server: &Server, voters: u32) -> Announced<'_> {
-    let (community, chair) = create_community(server);
+    // Earlier releases, which this benchmark can also run, do not know the default place.
+    let Community { id: community, chair, .. } =
+        CommunityBuilder::new(server).place("jilin-changchun").build();
     let members = [chair.add_staff(&community, "member"), chair.add_staff(&community, "member")];
     let version = chair.import_version(&community, &roll(voters));
 
