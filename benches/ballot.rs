@@ -9,7 +9,7 @@ use criterion::{BenchmarkId, Criterion, Throughput, criterion_group, criterion_m
 use yepiao::crypto::group::{Point, Scalar};
 use yepiao::crypto::seed::Seed;
 use yepiao::election::ballot::check::check_listed;
-use yepiao::election::ballot::hints::{Hinted, Hints, check_batch};
+use yepiao::election::ballot::hints::{HintedBallot, Hints, check_batch};
 use yepiao::election::ballot::make::{Sealer, Selection};
 use yepiao::election::credential::CredentialList;
 use yepiao::election::json;
@@ -55,11 +55,11 @@ fn ballot_speed(c: &mut Criterion) {
         .map(|ballot| Hints::of_ballot(&election, ballot).unwrap().to_text())
         .collect();
     for size in [1, 8, 32] {
-        let batch: Vec<Hinted<'_>> = ballots
+        let batch: Vec<HintedBallot<'_>> = ballots
             .iter()
             .zip(&hints)
             .take(size)
-            .map(|(ballot, hints)| Hinted { ballot, hints })
+            .map(|(ballot, hints)| HintedBallot { ballot, hints })
             .collect();
         let mut rng = ChaCha20Rng::from_seed([2; 32]);
         group.throughput(Throughput::Elements(u64::try_from(size).unwrap()));

@@ -5,8 +5,7 @@
 //! network or the environment, and both take randomness as a parameter. `tests/project/layers.rs`
 //! enforces this. The protocol is specified in `docs/spec/protocol.md`.
 //!
-//! The items documented here are the stable API, and `src/stable-api.txt` lists them. The
-//! `yepiao-*` crates that implement them are internal, and so are items marked `#[doc(hidden)]`.
+//! This library serves the program, its tests and its benchmarks, and may change with any version.
 
 // Clippy has settings that exempt tests from the panic lints, but not from these two.
 #![cfg_attr(test, allow(clippy::arithmetic_side_effects, clippy::as_conversions))]

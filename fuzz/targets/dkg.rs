@@ -10,7 +10,9 @@ use chacha20::ChaCha20Rng;
 use libfuzzer_sys::fuzz_target;
 use rand_core::SeedableRng as _;
 use serde_json::Value;
-use yepiao::election::ceremony::{Certificates, Member, MemberSeed, Polynomials, Shape, SingleKey};
+use yepiao::election::participants::ceremony::{
+    Certificates, Member, MemberSeed, Polynomials, Shape, SingleKey,
+};
 use yepiao::election::trustees::Pedersen;
 use yepiao_fuzz::{Spoil, vector};
 

@@ -10,7 +10,7 @@ use rand_core::SeedableRng as _;
 use sha2::{Digest as _, Sha256};
 use yepiao::crypto::group::{Encoding, Point, Scalar};
 use yepiao::election::ballot::check::check;
-use yepiao::election::ballot::hints::{Hinted, Hints, check_batch};
+use yepiao::election::ballot::hints::{HintedBallot, Hints, check_batch};
 use yepiao::election::credential::CredentialList;
 use yepiao_fuzz::{Spoiled, parts};
 
@@ -168,8 +168,8 @@ fuzz_target!(|case: Case| {
             (ballot, hints)
         })
         .collect();
-    let batch: Vec<Hinted<'_>> =
-        submissions.iter().map(|(ballot, hints)| Hinted { ballot, hints }).collect();
+    let batch: Vec<HintedBallot<'_>> =
+        submissions.iter().map(|(ballot, hints)| HintedBallot { ballot, hints }).collect();
 
     // Derive the batch weights from the whole input. As in production, the hints cannot be chosen
     // to suit the weights.

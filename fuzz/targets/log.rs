@@ -10,7 +10,7 @@ use std::sync::OnceLock;
 use arbitrary::Arbitrary;
 use libfuzzer_sys::fuzz_target;
 use serde_json::Value;
-use yepiao::election::annex::{check, line};
+use yepiao::election::channels::{check, line};
 use yepiao::election::log::checkpoint::Checkpoint;
 use yepiao::election::log::closing::{Closing, Statement};
 use yepiao::election::log::leaf::Leaf;

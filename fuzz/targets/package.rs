@@ -10,9 +10,9 @@ use libfuzzer_sys::fuzz_target;
 use serde_json::Value;
 use yepiao::election::jcs::to_jcs;
 use yepiao::election::package::Agenda;
+use yepiao::election::package::Package;
 use yepiao::election::parameters::MAX_BALLOT;
-use yepiao::election::poll::package::Package;
-use yepiao::election::poll::serial::Serial;
+use yepiao::election::serial::Serial;
 use yepiao_fuzz::{Edit, Splice, edit, splice};
 
 #[derive(Debug, Arbitrary)]

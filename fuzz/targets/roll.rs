@@ -9,7 +9,7 @@ use std::sync::OnceLock;
 
 use arbitrary::Arbitrary;
 use libfuzzer_sys::fuzz_target;
-use yepiao::election::intake::{Mapping, preview, read};
+use yepiao::assembly::roll_import::{Mapping, preview, read};
 use yepiao::election::roll::Counting;
 use yepiao_fuzz::{Splice, splice};
 
@@ -117,9 +117,14 @@ fuzz_target!(|case: Case| {
 
     let Ok(book) = read(&bytes) else { return };
     let today = jiff::civil::date(2026, 6, 1);
-    let Ok(preview) =
-        preview(&book, &Mapping::default(), &[], Counting { parking_as_area: false }, today)
-    else {
+    let Ok(preview) = preview(
+        &book,
+        &Mapping::default(),
+        &[],
+        Counting { parking_as_area: false },
+        today,
+        &Default::default(),
+    ) else {
         return;
     };
 

@@ -9,10 +9,10 @@ use std::process::{Command, Output};
 use chacha20::ChaCha20Rng;
 use rand_core::SeedableRng as _;
 use yepiao::crypto::group::Point;
-use yepiao::election::authority::Points;
 use yepiao::election::credential::PrivateCredential;
 use yepiao::election::jcs::from_jcs;
-use yepiao::election::poll::serial::Serial;
+use yepiao::election::participants::registrar::Points;
+use yepiao::election::serial::Serial;
 
 const UUID: &str = "2u7ms3ENMoqM4QLuhWD1Ac";
 /// The arguments copied from the posted notice.

@@ -686,7 +686,8 @@ fn imported_belenios_key_decrypts_a_single_trustee_poll() {
     let workspace = Workspace::new();
     workspace.write("id.privkey", "\"4711\"\n");
     let custody =
-        yepiao::election::custody::Custody::of_private_key("网格员", b"\"4711\"").unwrap();
+        yepiao::election::participants::custody::Custody::of_private_key("网格员", b"\"4711\"")
+            .unwrap();
     let item = custody.single_item(&mut ChaCha20Rng::from_seed([7; 32])).unwrap();
     let list = yepiao::election::json::to_canonical(&[item]).unwrap();
     fs::write(workspace.at("trustees.json"), list).unwrap();

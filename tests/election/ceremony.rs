@@ -8,11 +8,11 @@ use rand_core::SeedableRng as _;
 use yepiao::crypto::elgamal::Ciphertext;
 use yepiao::crypto::group::{Encoding, Point, Scalar, SecretBase};
 use yepiao::crypto::hash::Digest;
-use yepiao::election::ceremony::{
-    Assembled, CeremonyFault, Certificates, Member, MemberSeed, MessageFault, OpenFault,
+use yepiao::election::json;
+use yepiao::election::participants::ceremony::{
+    AssembledKey, CeremonyFault, Certificates, Member, MemberSeed, MessageFault, OpenFault,
     Participant, Polynomials, Shape, SingleKey,
 };
-use yepiao::election::json;
 use yepiao::election::tally::{Shares, check_share, combine, make_share, solve};
 use yepiao::election::trustees::{Item, Trustees};
 
@@ -28,7 +28,7 @@ struct Honest {
     polynomials: Vec<String>,
     received: Vec<String>,
     finished: Vec<String>,
-    assembled: Assembled,
+    assembled: AssembledKey,
 }
 
 impl Honest {

@@ -64,7 +64,7 @@ fn read_vectors() -> Vectors {
 
 /// Decides an election in which everybody votes for the first `winners` candidates.
 fn decide(case: &Election, winners: usize) -> CommitteeVerdict {
-    let set = RuleSet::parse_any(&case.rules.apply()).unwrap();
+    let set = RuleSet::parse(&case.rules.apply()).unwrap();
     let item = CommitteeItem {
         title: "选举委员".into(),
         text: String::new(),
@@ -80,7 +80,7 @@ fn decide(case: &Election, winners: usize) -> CommitteeVerdict {
     let turnout = Turnout { total: all, valid: all, blank: nobody, invalid: nobody };
     let favour = (0..25).map(|candidate| if candidate < winners { all } else { nobody }).collect();
 
-    let committee = item.committee_under(set.rules(), set.formation());
+    let committee = item.committee(set.rules(), set.formation());
     committee.decide(&CommitteeVotes { turnout, favour }).unwrap().by_rule.verdict
 }
 
@@ -99,7 +99,7 @@ fn a_committee_needs_exactly_the_expected_number_of_winners() {
 #[test]
 fn invalid_rule_sets_are_rejected_with_the_expected_error() {
     for case in read_vectors().refused {
-        let faults = RuleSet::parse_any(&case.rules.apply()).unwrap_err();
+        let faults = RuleSet::parse(&case.rules.apply()).unwrap_err();
 
         assert_eq!(faults.len(), 1, "{}: {faults:?}", case.name);
         assert!(faults[0].to_string().contains(&case.fault), "{}: {faults:?}", case.name);

@@ -8,18 +8,18 @@
 use std::sync::OnceLock;
 
 use proptest::prelude::*;
+use yepiao::assembly::course::{
+    Act, Action, Actor, CheckedPackage, Course, Objections, OpeningSummary, Phase,
+};
+use yepiao::assembly::role::Role;
 use yepiao::crypto::ed25519::SigningKey;
 use yepiao::crypto::hash::Digest;
 use yepiao::election::log::opening::{Credentials, Keys, Maker, Opening};
 use yepiao::election::log::rules::Schedule;
 use yepiao::election::outcome::Subject;
-use yepiao::election::poll::course::{
-    Act, Action, Actor, Course, Objections, OpeningShown, PackageShown, Phase,
-};
-use yepiao::election::poll::package::{
+use yepiao::election::package::{
     Candidate, CommitteeItem, CommitteeVote, Item, MatterItem, Package, Scope,
 };
-use yepiao::election::poll::role::Role;
 use yepiao::election::rules::{BuiltIn, RuleSet};
 
 const HOUR: i64 = 3_600_000;
@@ -80,8 +80,8 @@ fn candidates(list: u8) -> Digest {
     package(0, Some(list)).candidates_digest().unwrap().unwrap()
 }
 
-fn shown(roll: u8, list: Option<u8>) -> PackageShown {
-    PackageShown::of(&package(roll, list), rules()).unwrap()
+fn shown(roll: u8, list: Option<u8>) -> CheckedPackage {
+    CheckedPackage::of(&package(roll, list), rules()).unwrap()
 }
 
 fn opening(roll_number: u8, list: Option<u8>, at: i64, extend_until: Option<i64>) -> Opening {
@@ -236,7 +236,7 @@ fn act(course: &Course, now: i64, attempt: &Attempt, last_announced: LastAnnounc
             let roll = if attempt.good { roll } else { attempt.roll };
             let until = ends + attempt.extend * HOUR;
             let shown =
-                OpeningShown::of(&opening(roll, list, ends.max(0), Some(until.max(0)))).unwrap();
+                OpeningSummary::of(&opening(roll, list, ends.max(0), Some(until.max(0)))).unwrap();
             let since = course
                 .announced()
                 .map(|announced| announced.at + attempt.extend.max(0) / 40 * HOUR);

@@ -28,8 +28,10 @@ use yepiao::crypto::hash::{Digest, Transcript};
 use yepiao::crypto::proof::Proof;
 use yepiao::crypto::{signature, threshold};
 use yepiao::election::archive::{Payload, Reader};
-use yepiao::election::ceremony::{Certificates, Member, MemberSeed, Polynomials, Shape, SingleKey};
 use yepiao::election::json::{from_canonical, to_canonical};
+use yepiao::election::participants::ceremony::{
+    Certificates, Member, MemberSeed, Polynomials, Shape, SingleKey,
+};
 use yepiao::election::strong::{Decryption, Side, StrongProof};
 use yepiao::election::tally::PartialDecryption;
 use yepiao::election::trustees::{Item, Pedersen, SignedMessage, TrusteeKey, Trustees};

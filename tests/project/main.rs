@@ -19,6 +19,5 @@ mod layers;
 mod places;
 mod scratch;
 mod sources;
-mod stable_api;
 mod test_imports;
 mod words;

@@ -18,7 +18,7 @@ fn has_own_rules(place: &Place) -> bool {
 
 /// Parses a place's rule set with its full range of seats.
 fn parse_rules(place: &Place) -> RuleSet {
-    RuleSet::parse_any(widen_rules(find_place(&place.id).unwrap()).as_bytes()).unwrap()
+    RuleSet::parse(widen_rules(find_place(&place.id).unwrap()).as_bytes()).unwrap()
 }
 
 fn write_table(headings: &[&str], describe: fn(&Place) -> Vec<String>) -> String {

@@ -21,25 +21,20 @@ mod cluster;
 mod community;
 mod content;
 mod counts;
-mod documents;
 mod envelopes;
 mod erasure;
 mod exports;
 mod failed_jobs;
-mod interface;
 mod json_output;
 mod misdated;
-mod old_client;
 mod output;
 #[path = "../vectors/pack.rs"]
 mod pack;
 mod paper_counts;
 mod paper_only;
-mod paths;
 mod poll;
 mod releases;
 mod restore;
-mod round_trips;
 mod service;
 mod spreadsheets;
 mod staff;
@@ -50,7 +45,6 @@ mod team;
 #[path = "../service/support/totp.rs"]
 mod totp;
 mod upgrade;
-mod verifier;
 mod wrong_clocks;
 
 use std::io::{Cursor, Read as _};

@@ -10,7 +10,6 @@ use yepiao::crypto::group::Point;
 use yepiao::election::credential::PrivateCredential;
 
 use super::service::{Person, Service, program, waits, yepiao};
-use super::verifier::assert_released_verifier_accepts;
 
 /// Used as the photo of both the notice board and the signed tally sheet.
 pub(crate) const PHOTO: &[u8] = include_bytes!("../../src/cli/demo/board.png");
@@ -310,7 +309,6 @@ impl<'s> Poll<'s> {
     #[track_caller]
     pub(crate) fn verify_record(&self) -> Value {
         self.downloads_record("result.zip");
-        assert_released_verifier_accepts(&self.folder.join("result.zip"));
 
         serde_json::from_str(&yepiao(self.folder, &["verify", "result.zip", "--json"])).unwrap()
     }

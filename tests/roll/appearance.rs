@@ -1,7 +1,7 @@
 //! A table is read as it looks, and anything visible that was not read is pointed out.
 
 use rust_xlsxwriter::{Format, FormatScript, Shape, Workbook};
-use yepiao::election::intake::{Book, Code, read};
+use yepiao::assembly::roll_import::{Book, RowCode, read};
 
 use super::world::*;
 
@@ -211,8 +211,8 @@ fn a_workbook_reports_text_boxes_and_hidden_rows_and_asks_about_struck_owners() 
         ["objects_unread", "rows_hidden", "cells_struck", "superscript_unread"]
     );
 
-    let asked = preview_confirming(&read_asking(&file), &[Code::IdMissing]);
-    assert_eq!(waiting(&asked), [(3, Code::OwnerPlaceholder)]);
+    let asked = preview_confirming(&read_asking(&file), &[RowCode::IdMissing]);
+    assert_eq!(waiting(&asked), [(3, RowCode::OwnerPlaceholder)]);
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Checks each file in `tests/data/rolls` against its row in `cases.tsv`.
 
 use calamine::Reader as _;
-use yepiao::election::intake::Field;
+use yepiao::assembly::roll_import::Field;
 use yepiao::election::roll::UnitUse;
 
 use super::world::*;

@@ -1,6 +1,6 @@
 //! Tests manual decisions about rows that need review.
 
-use yepiao::election::intake::{Action, Code, Decision, Field, Mapping, Preview};
+use yepiao::assembly::roll_import::{Action, Decision, Field, Mapping, Preview, RowCode};
 
 use super::world::*;
 
@@ -16,7 +16,7 @@ fn fix(line: u32, column: Field, text: &str) -> Decision {
     Decision { at: at(line), action: Action::Fix { column, text: text.into() } }
 }
 
-fn confirm(line: u32, code: Code) -> Decision {
+fn confirm(line: u32, code: RowCode) -> Decision {
     Decision { at: at(line), action: Action::Confirm { code } }
 }
 
@@ -33,7 +33,7 @@ fn fixing_or_excluding_rows_resolves_their_review() {
     let before = preview_with_decisions(&rows(), &[]);
     assert_eq!(
         waiting(&before),
-        [(2, Code::IdMissing), (3, Code::AreaMissing), (4, Code::AreaImplausible)]
+        [(2, RowCode::IdMissing), (3, RowCode::AreaMissing), (4, RowCode::AreaImplausible)]
     );
 
     let decisions = [
@@ -53,12 +53,13 @@ fn fixing_or_excluding_rows_resolves_their_review() {
 fn a_manual_fix_is_validated_like_an_imported_row() {
     let after = preview_with_decisions(
         &rows(),
-        &[fix(2, Field::IdNumber, "990104194702218135"), confirm(4, Code::AreaImplausible)],
+        &[fix(2, Field::IdNumber, "990104194702218135"), confirm(4, RowCode::AreaImplausible)],
     );
-    assert_eq!(waiting(&after), [(2, Code::IdCheckDigit), (3, Code::AreaMissing)]);
+    assert_eq!(waiting(&after), [(2, RowCode::IdCheckDigit), (3, RowCode::AreaMissing)]);
     assert_eq!(total(&after), (1, 500_000));
 
-    let confirmed = [fix(2, Field::IdNumber, "990104194702218135"), confirm(2, Code::IdCheckDigit)];
+    let confirmed =
+        [fix(2, Field::IdNumber, "990104194702218135"), confirm(2, RowCode::IdCheckDigit)];
     let after = preview_with_decisions(&rows()[..1], &confirmed);
     assert_eq!((waiting(&after), total(&after)), (vec![], (1, 5000)));
 }
@@ -66,9 +67,9 @@ fn a_manual_fix_is_validated_like_an_imported_row() {
 #[test]
 fn inapplicable_decisions_are_reported_as_unused() {
     let decisions = [
-        confirm(3, Code::AreaMissing),
-        confirm(2, Code::UnitTwice),
-        confirm(99, Code::IdMissing),
+        confirm(3, RowCode::AreaMissing),
+        confirm(2, RowCode::UnitTwice),
+        confirm(99, RowCode::IdMissing),
         fix(98, Field::Area, "1"),
     ];
     let after = preview_with_decisions(&rows(), &decisions);
@@ -79,7 +80,7 @@ fn inapplicable_decisions_are_reported_as_unused() {
 #[test]
 fn an_owner_confirmed_without_an_id_is_not_merged_with_a_namesake() {
     let rows = [row("1", "1", "101", "50", "张三", ""), row("1", "1", "102", "60", "张三", ZHANG)];
-    let after = preview_with_decisions(&rows, &[confirm(2, Code::IdMissing)]);
+    let after = preview_with_decisions(&rows, &[confirm(2, RowCode::IdMissing)]);
     assert_eq!((waiting(&after), total(&after)), (vec![], (2, 11_000)));
 }
 
@@ -88,7 +89,7 @@ fn co_owners_may_be_confirmed() {
     let rows = [row("1", "1", "101", "50", "张三", ZHANG), row("1", "1", "101", "50", "李四", LI)];
     assert_eq!(waiting(&preview_with_decisions(&rows, &[])).len(), 2);
 
-    let after = preview_with_decisions(&rows, &[confirm(3, Code::UnitTwice)]);
+    let after = preview_with_decisions(&rows, &[confirm(3, RowCode::UnitTwice)]);
     assert_eq!((waiting(&after), total(&after)), (vec![], (1, 5000)));
 
     let after = preview_with_decisions(&rows, &[Decision { at: at(2), action: Action::LeaveOut }]);
@@ -101,7 +102,7 @@ fn deceased_owners_and_placeholder_names_can_be_confirmed() {
         [row("1", "1", "101", "50", "张三（已故）", ZHANG), row("1", "1", "102", "50", "业主", LI)];
     let after = preview_with_decisions(
         &rows,
-        &[confirm(2, Code::OwnerDeceased), confirm(3, Code::OwnerPlaceholder)],
+        &[confirm(2, RowCode::OwnerDeceased), confirm(3, RowCode::OwnerPlaceholder)],
     );
     assert_eq!((waiting(&after), total(&after)), (vec![], (2, 10_000)));
     assert_eq!(after.taken[0].row.name, "张三");

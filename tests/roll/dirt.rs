@@ -1,6 +1,6 @@
 //! Tests the kinds of messy data found in real rolls, using synthetic rows.
 
-use yepiao::election::intake::{Code, Field, Mapping, Refusal, Repair};
+use yepiao::assembly::roll_import::{Field, ImportRefusal, Mapping, Repair, RowCode};
 use yepiao::election::roll::{DeveloperHolding, UnitUse};
 
 use super::world::*;
@@ -22,13 +22,13 @@ fn assert_accepted(row: Vec<String>, area: u64, repairs: &[Repair]) {
 #[test]
 fn id_numbers_are_normalised_or_flagged() {
     let id = |text: &str| with(zhang("102"), "证件号码", text);
-    assert_flagged(id("9.90104E+17"), Code::IdLostDigits);
-    assert_flagged(id("990104194702218000"), Code::IdLostDigits);
-    assert_flagged(id("990104********8134"), Code::IdLostDigits);
-    assert_flagged(id("990104194702218135"), Code::IdCheckDigit);
-    assert_flagged(id("99010419470221813"), Code::IdCheckDigit);
-    assert_flagged(id(""), Code::IdMissing);
-    assert_flagged(id("无"), Code::IdMissing);
+    assert_flagged(id("9.90104E+17"), RowCode::IdLostDigits);
+    assert_flagged(id("990104194702218000"), RowCode::IdLostDigits);
+    assert_flagged(id("990104********8134"), RowCode::IdLostDigits);
+    assert_flagged(id("990104194702218135"), RowCode::IdCheckDigit);
+    assert_flagged(id("99010419470221813"), RowCode::IdCheckDigit);
+    assert_flagged(id(""), RowCode::IdMissing);
+    assert_flagged(id("无"), RowCode::IdMissing);
 
     assert_accepted(
         with(id("99010419781216883x"), "权利人姓名", "王五"),
@@ -47,16 +47,16 @@ fn id_numbers_are_normalised_or_flagged() {
         "统一社会信用代码",
     );
     assert_accepted(company.clone(), 8956, &[]);
-    assert_flagged(with(company, "证件号码", "91990104MAX500N1YK"), Code::IdCheckDigit);
+    assert_flagged(with(company, "证件号码", "91990104MAX500N1YK"), RowCode::IdCheckDigit);
     // A person with a company's ID would have their full name published.
-    assert_flagged(id(COMPANY), Code::IdCheckDigit);
+    assert_flagged(id(COMPANY), RowCode::IdCheckDigit);
 }
 
 #[test]
 fn an_id_in_a_numeric_cell_is_flagged_for_lost_digits() {
     let cell = with(zhang("102"), "证件号码", &format!("#{ZHANG}"));
     let preview = preview_file(&xlsx(&lines(&[li("101"), cell]))).unwrap();
-    assert_eq!(waiting(&preview), [(3, Code::IdLostDigits)]);
+    assert_eq!(waiting(&preview), [(3, RowCode::IdLostDigits)]);
 }
 
 #[test]
@@ -70,14 +70,14 @@ fn areas_are_normalised_or_flagged() {
     assert_accepted(with(area("1,286.40"), "用途", "商铺"), 128_640, &[Repair::AreaWritten]);
     assert_accepted(area("89.56"), 8956, &[]);
 
-    assert_flagged(area(""), Code::AreaMissing);
-    assert_flagged(area("待测"), Code::AreaMissing);
-    assert_flagged(area("89,56"), Code::AreaMissing);
-    assert_flagged(area("0"), Code::AreaNotPositive);
-    assert_flagged(area("-89.56"), Code::AreaNotPositive);
-    assert_flagged(area("8956"), Code::AreaImplausible);
-    assert_flagged(area("0.9"), Code::AreaImplausible);
-    assert_flagged(area("99999999999999"), Code::AreaImplausible);
+    assert_flagged(area(""), RowCode::AreaMissing);
+    assert_flagged(area("待测"), RowCode::AreaMissing);
+    assert_flagged(area("89,56"), RowCode::AreaMissing);
+    assert_flagged(area("0"), RowCode::AreaNotPositive);
+    assert_flagged(area("-89.56"), RowCode::AreaNotPositive);
+    assert_flagged(area("8956"), RowCode::AreaImplausible);
+    assert_flagged(area("0.9"), RowCode::AreaImplausible);
+    assert_flagged(area("99999999999999"), RowCode::AreaImplausible);
 }
 
 #[test]
@@ -89,9 +89,9 @@ fn addresses_are_normalised_or_flagged() {
         assert_eq!((waiting(&preview), total(&preview)), (vec![], (1, 13_956)));
     }
 
-    assert_flagged(with(zhang("102"), "房号", ""), Code::UnitMissing);
-    assert_flagged(with(zhang("102"), "房号", "－"), Code::UnitMissing);
-    assert_flagged(with(zhang("102"), "用途", "某某"), Code::ColumnUnknown);
+    assert_flagged(with(zhang("102"), "房号", ""), RowCode::UnitMissing);
+    assert_flagged(with(zhang("102"), "房号", "－"), RowCode::UnitMissing);
+    assert_flagged(with(zhang("102"), "用途", "某某"), RowCode::ColumnUnknown);
 }
 
 #[test]
@@ -107,20 +107,20 @@ fn restores_leading_zeros_in_room_numbers() {
 
     // With or without its leading zero, it is the same flat.
     let preview = preview_rows(&[zhang("0101"), li("101")]);
-    assert_eq!(waiting(&preview), [(2, Code::UnitTwice), (3, Code::UnitTwice)]);
+    assert_eq!(waiting(&preview), [(2, RowCode::UnitTwice), (3, RowCode::UnitTwice)]);
 }
 
 #[test]
 fn owner_names_are_normalised_or_flagged() {
     let owner = |text: &str| with(zhang("102"), "权利人姓名", text);
     for text in ["空置", "空 置", "业主", "王先生", "不详", "开发商"] {
-        assert_flagged(owner(text), Code::OwnerPlaceholder);
+        assert_flagged(owner(text), RowCode::OwnerPlaceholder);
     }
     for text in ["", "/", "——"] {
-        assert_flagged(owner(text), Code::OwnerMissing);
+        assert_flagged(owner(text), RowCode::OwnerMissing);
     }
-    assert_flagged(owner("张三（已故）"), Code::OwnerDeceased);
-    assert_flagged(with(zhang("102"), "备注", "业主已去世，子女办理中"), Code::OwnerDeceased);
+    assert_flagged(owner("张三（已故）"), RowCode::OwnerDeceased);
+    assert_flagged(with(zhang("102"), "备注", "业主已去世，子女办理中"), RowCode::OwnerDeceased);
     assert_accepted(owner("　张　三 "), 8956, &[Repair::Spacing]);
     assert_accepted(owner("张三（户主）"), 8956, &[Repair::Spacing]);
 }
@@ -129,7 +129,7 @@ fn owner_names_are_normalised_or_flagged() {
 fn a_minor_without_a_guardian_needs_review() {
     // Born on 8 October 2013.
     let minor = with(with(zhang("102"), "权利人姓名", "黄敏志"), "证件号码", "990104201310088927");
-    assert_flagged(minor.clone(), Code::MinorWithoutGuardian);
+    assert_flagged(minor.clone(), RowCode::MinorWithoutGuardian);
     assert_accepted(with(minor, "监护人", "周玉雅"), 8956, &[]);
 }
 
@@ -153,12 +153,15 @@ fn two_owners_in_one_cell_are_split_if_each_has_an_id() {
         assert!(corrected(&preview).contains(&(3, Repair::OwnersDivided)), "{names}");
     }
 
-    assert_flagged(cell("张三、王五", ZHANG), Code::TwoOwnersUnclear);
-    assert_flagged(cell("张三丰 王五德", ZHANG), Code::TwoOwnersUnclear);
-    assert_flagged(cell("张三", &format!("{ZHANG}、{WANG}")), Code::TwoOwnersUnclear);
-    assert_flagged(cell("张三、王五", &format!("{ZHANG}、990104194702218135")), Code::IdCheckDigit);
+    assert_flagged(cell("张三、王五", ZHANG), RowCode::TwoOwnersUnclear);
+    assert_flagged(cell("张三丰 王五德", ZHANG), RowCode::TwoOwnersUnclear);
+    assert_flagged(cell("张三", &format!("{ZHANG}、{WANG}")), RowCode::TwoOwnersUnclear);
+    assert_flagged(
+        cell("张三、王五", &format!("{ZHANG}、990104194702218135")),
+        RowCode::IdCheckDigit,
+    );
     let preview = preview_rows(&[li("101"), cell("张三、王五", "")]);
-    assert_eq!(waiting(&preview), [(3, Code::IdMissing), (3, Code::TwoOwnersUnclear)]);
+    assert_eq!(waiting(&preview), [(3, RowCode::IdMissing), (3, RowCode::TwoOwnersUnclear)]);
 
     // Phones and shares follow their owners where there is one for each.
     let both = cell("张三、王五", &format!("{ZHANG}、{WANG}"));
@@ -176,7 +179,7 @@ fn two_owners_in_one_cell_are_split_if_each_has_an_id() {
 fn one_id_under_two_names_needs_review() {
     let preview =
         preview_rows(&[zhang("101"), with(zhang("102"), "权利人姓名", "张山"), li("103")]);
-    assert_eq!(waiting(&preview), [(2, Code::TwoOwnersUnclear), (3, Code::TwoOwnersUnclear)]);
+    assert_eq!(waiting(&preview), [(2, RowCode::TwoOwnersUnclear), (3, RowCode::TwoOwnersUnclear)]);
     assert_eq!(preview.waiting[0].others, [at(3)]);
     assert_eq!(total(&preview), (1, 7000));
 }
@@ -203,13 +206,13 @@ fn several_rows_of_a_unit_are_co_owners_only_if_the_roll_says_so() {
         [&|row| row, &|row| with(row, "份额", "100%"), &|row| with(row, "表决代表", "赵六")];
     for change in doubtful {
         let preview = preview_rows(&pair(change));
-        assert_eq!(waiting(&preview), [(2, Code::UnitTwice), (3, Code::UnitTwice)]);
+        assert_eq!(waiting(&preview), [(2, RowCode::UnitTwice), (3, RowCode::UnitTwice)]);
         assert_eq!(total(&preview), (1, 7000));
     }
 
     let mut areas = pair(&|row| with(row, "份额", "50%"));
     areas[1] = with(areas[1].clone(), "专有面积", "89.65");
-    assert_eq!(waiting(&preview_rows(&areas)), [(2, Code::UnitTwice), (3, Code::UnitTwice)]);
+    assert_eq!(waiting(&preview_rows(&areas)), [(2, RowCode::UnitTwice), (3, RowCode::UnitTwice)]);
 
     areas[1] = with(areas[1].clone(), "专有面积", "");
     let preview = preview_rows(&areas);
@@ -225,7 +228,7 @@ fn a_duplicate_row_counts_once() {
 
     // The same owner with a different area is not a duplicate.
     let preview = preview_rows(&[zhang("101"), with(zhang("101"), "专有面积", "90"), li("102")]);
-    assert_eq!(waiting(&preview), [(2, Code::UnitTwice), (3, Code::UnitTwice)]);
+    assert_eq!(waiting(&preview), [(2, RowCode::UnitTwice), (3, RowCode::UnitTwice)]);
 }
 
 #[test]
@@ -233,7 +236,7 @@ fn a_flat_is_held_back_while_one_co_owner_lacks_an_id() {
     let share = |row: Vec<String>| with(row, "份额", "50%");
     let wang = with(with(zhang("101"), "权利人姓名", "王五"), "证件号码", "");
     let preview = preview_rows(&[share(zhang("101")), share(wang), li("102")]);
-    assert_eq!(waiting(&preview), [(3, Code::IdMissing)]);
+    assert_eq!(waiting(&preview), [(3, RowCode::IdMissing)]);
     assert_eq!((preview.held.clone(), total(&preview)), (vec![at(2)], (1, 7000)));
 }
 
@@ -252,10 +255,10 @@ fn a_developer_placeholder_resolves_only_if_the_roll_has_one_developer() {
     // "Vacant" never resolves to the developer, and the placeholder is ambiguous with two
     // developers.
     let preview = preview_rows(&[developer("101"), unsold("102", "空置", ""), li("103")]);
-    assert_eq!(waiting(&preview), [(3, Code::OwnerPlaceholder)]);
+    assert_eq!(waiting(&preview), [(3, RowCode::OwnerPlaceholder)]);
     let other = unsold("104", "另一房地产开发有限公司", COMPANY);
     let preview = preview_rows(&[developer("101"), other, unsold("102", "开发商", ""), li("103")]);
-    assert_eq!(waiting(&preview), [(4, Code::OwnerPlaceholder)]);
+    assert_eq!(waiting(&preview), [(4, RowCode::OwnerPlaceholder)]);
 
     let undelivered = with(zhang("105"), "建设单位持有", "未交付");
     let preview = preview_rows(&[undelivered, li("103")]);
@@ -292,11 +295,11 @@ fn line_numbers_match_the_spreadsheet() {
         "\r\n湖光小区业主名册\r\n\r\n{}",
         text.replacen("\"3\",\"2\",\"102\"", "\r\n\r\n\"3\",\"2\",\"102\"", 1)
     );
-    assert_eq!(waiting(&preview_file(text.as_bytes()).unwrap()), [(9, Code::AreaMissing)]);
+    assert_eq!(waiting(&preview_file(text.as_bytes()).unwrap()), [(9, RowCode::AreaMissing)]);
 
     let mut sheet = vec![vec!["湖光小区业主名册".to_owned()], vec![]];
     sheet.extend(lines(&rows));
-    assert_eq!(waiting(&preview_file(&xlsx(&sheet)).unwrap()), [(6, Code::AreaMissing)]);
+    assert_eq!(waiting(&preview_file(&xlsx(&sheet)).unwrap()), [(6, RowCode::AreaMissing)]);
 }
 
 #[test]
@@ -348,7 +351,7 @@ fn an_unknown_column_needs_review_until_it_is_mapped() {
     let rows = [[zhang("101"), vec!["王五".into(), "1".into()]].concat()];
     let text = csv(&headings, &rows);
     let preview = preview_file(text.as_bytes()).unwrap();
-    assert_eq!(waiting(&preview), [(1, Code::ColumnUnknown)]);
+    assert_eq!(waiting(&preview), [(1, RowCode::ColumnUnknown)]);
     assert_eq!(preview.waiting[0].found, "Q 共有人姓名");
     assert_eq!(total(&preview), (1, 8956), "the rows are in");
 
@@ -381,7 +384,7 @@ fn infers_columns_from_content_when_there_are_no_headings() {
     assert_eq!(units(&preview)[0], "3-2-101");
 
     let text = "一,二\n三,四\n";
-    assert_eq!(preview_file(text.as_bytes()).err(), Some(Refusal::NoColumns));
+    assert_eq!(preview_file(text.as_bytes()).err(), Some(ImportRefusal::NoColumns));
 }
 
 #[test]
@@ -433,7 +436,7 @@ fn an_outlier_area_needs_review() {
         rows
     };
     for odd in ["895.6", "17.9"] {
-        assert_eq!(waiting(&preview_rows(&flats(odd))), [(31, Code::AreaImplausible)], "{odd}");
+        assert_eq!(waiting(&preview_rows(&flats(odd))), [(31, RowCode::AreaImplausible)], "{odd}");
     }
     for usual in ["300", "20"] {
         assert_eq!(waiting(&preview_rows(&flats(usual))), [], "{usual}");
@@ -476,7 +479,7 @@ fn merged_cells_apply_to_every_row_they_cover() {
 
     // An area merged across two flats belongs to neither.
     let preview = preview_file(&merged(&lines(&[zhang("101"), li("102")]), &[(4, 1, 2)])).unwrap();
-    assert_eq!(waiting(&preview), [(2, Code::AreaMissing), (3, Code::AreaMissing)]);
+    assert_eq!(waiting(&preview), [(2, RowCode::AreaMissing), (3, RowCode::AreaMissing)]);
 }
 
 #[test]

@@ -3,8 +3,8 @@
 //! wrong reason.
 
 use rust_xlsxwriter::{ExcelDateTime, Format, Workbook};
-use yepiao::election::intake::{
-    Action, Code, Decision, Field, Mapping, Preview, Refusal, Repair, read,
+use yepiao::assembly::roll_import::{
+    Action, Decision, Field, ImportRefusal, Mapping, Preview, Repair, RowCode, read,
 };
 
 use super::world::*;
@@ -43,14 +43,14 @@ fn an_address_converted_to_a_date_needs_review() {
         let preview = dated(&[li("101"), with(zhang("102"), heading, "3-2")], heading);
         assert_eq!(
             (waiting(&preview), total(&preview)),
-            (vec![(3, Code::UnitMissing)], (1, 7000)),
+            (vec![(3, RowCode::UnitMissing)], (1, 7000)),
             "{heading}"
         );
     }
 
     for heading in ["楼栋", "单元"] {
         for text in ["3月2日", "2026/3/2", "2-Mar"] {
-            assert_flagged(cell(heading, text), Code::UnitMissing);
+            assert_flagged(cell(heading, text), RowCode::UnitMissing);
         }
     }
 }
@@ -58,7 +58,7 @@ fn an_address_converted_to_a_date_needs_review() {
 #[test]
 fn a_room_converted_to_a_date_serial_needs_review() {
     let preview = preview_rows(&[li("101"), zhang("46083"), li("103")]);
-    assert_eq!(waiting(&preview), [(3, Code::UnitMissing)]);
+    assert_eq!(waiting(&preview), [(3, RowCode::UnitMissing)]);
     assert_eq!(preview.waiting[0].found, "46083");
 
     // The value is accepted if other rooms have five digits or if it was entered manually.
@@ -83,14 +83,14 @@ fn restores_a_share_that_was_converted_to_a_date() {
     let preview = dated(&both[1..], "份额");
     assert_eq!(
         (waiting(&preview), total(&preview)),
-        (vec![(2, Code::TwoOwnersUnclear)], (1, 7000))
+        (vec![(2, RowCode::TwoOwnersUnclear)], (1, 7000))
     );
     for text in ["1月2日", "2026/1/2", "2-Jan"] {
-        assert_flagged(cell("份额", text), Code::TwoOwnersUnclear);
+        assert_flagged(cell("份额", text), RowCode::TwoOwnersUnclear);
     }
 
     // A share of 3/2 is impossible, so the original value is unknown.
-    assert_flagged(cell("份额", "3月2日"), Code::TwoOwnersUnclear);
+    assert_flagged(cell("份额", "3月2日"), RowCode::TwoOwnersUnclear);
 }
 
 #[test]
@@ -107,13 +107,13 @@ fn ditto_marks_repeat_the_row_above() {
             [(3, Repair::FilledDown), (3, Repair::FilledDown)],
             "{sign}"
         );
-        assert_flagged(cell("房号", sign), Code::UnitMissing);
+        assert_flagged(cell("房号", sign), RowCode::UnitMissing);
 
         // Nothing is above the first line.
         let preview = preview_rows(&[row(sign, "2", "102", "70", "李四", LI), zhang("101")]);
         assert_eq!(
             (waiting(&preview), total(&preview).0),
-            (vec![(2, Code::UnitMissing)], 1),
+            (vec![(2, RowCode::UnitMissing)], 1),
             "{sign}"
         );
     }
@@ -131,7 +131,7 @@ fn extracts_the_stairwell_from_the_room_cell() {
         assert!(corrected(&preview).contains(&(3, Repair::AddressDivided)), "{room}");
     }
     // The room cell contradicts the stairwell column.
-    assert_flagged(cell("房号", "3单元102"), Code::UnitMissing);
+    assert_flagged(cell("房号", "3单元102"), RowCode::UnitMissing);
 }
 
 #[test]
@@ -145,7 +145,7 @@ fn a_name_that_describes_a_transfer_needs_review() {
         "法拍房",
         "王明→李四",
     ] {
-        assert_flagged(cell("权利人姓名", text), Code::OwnerPlaceholder);
+        assert_flagged(cell("权利人姓名", text), RowCode::OwnerPlaceholder);
     }
 }
 
@@ -169,14 +169,14 @@ fn skips_unlabelled_totals_and_signature_lines() {
 
     // A row with a partial address is not skipped, even without a room or a name.
     let preview = preview_rows(&[zhang("101"), line(&["3", "2", "", "住宅", "70"])]);
-    assert_eq!(waiting(&preview), [(3, Code::UnitMissing), (3, Code::OwnerMissing)]);
+    assert_eq!(waiting(&preview), [(3, RowCode::UnitMissing), (3, RowCode::OwnerMissing)]);
 }
 
 #[test]
 fn a_disputed_id_is_shown_masked() {
     let preview =
         preview_rows(&[zhang("101"), with(zhang("102"), "权利人姓名", "张山"), li("103")]);
-    assert_eq!(waiting(&preview), [(2, Code::TwoOwnersUnclear), (3, Code::TwoOwnersUnclear)]);
+    assert_eq!(waiting(&preview), [(2, RowCode::TwoOwnersUnclear), (3, RowCode::TwoOwnersUnclear)]);
     for wait in &preview.waiting {
         assert_eq!(wait.found, "990104********8134", "enough to find it on paper");
     }
@@ -190,6 +190,6 @@ fn markup_without_an_html_table_is_refused() {
         "MIME-Version: 1.0\n\n<table><tr><td>=E6=88=BF</td></tr></table>",
         "<?xml version=\"1.0\"?><Workbook xmlns=\"urn:schemas-microsoft-com:office:spreadsheet\"/>",
     ] {
-        assert_eq!(read(text.as_bytes()).err(), Some(Refusal::OtherWorkbook), "{text}");
+        assert_eq!(read(text.as_bytes()).err(), Some(ImportRefusal::OtherWorkbook), "{text}");
     }
 }

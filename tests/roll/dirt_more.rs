@@ -1,6 +1,6 @@
 //! Regression tests for more variants of messy data, each once misread or silently changed.
 
-use yepiao::election::intake::{Code, Repair};
+use yepiao::assembly::roll_import::{Repair, RowCode};
 use yepiao::election::roll::{DeveloperHolding, IdentityKind};
 
 use super::world::*;
@@ -66,9 +66,9 @@ fn normalises_unusual_stairwell_and_room_spellings() {
 
     // Spreadsheets convert 3-2 into these dates.
     for room in ["3月2日", "2026/3/2", "2026-03-02", "2-Mar", "Mar-02"] {
-        assert_flagged(cell("房号", room), Code::UnitMissing);
+        assert_flagged(cell("房号", room), RowCode::UnitMissing);
     }
-    assert_flagged(cell("房号", &"很长".repeat(30)), Code::UnitMissing);
+    assert_flagged(cell("房号", &"很长".repeat(30)), RowCode::UnitMissing);
 }
 
 #[test]
@@ -95,7 +95,7 @@ fn parses_areas_with_units_and_thousands_separators() {
         assert_eq!((waiting(&preview), total(&preview)), (vec![], (2, 135_640)), "{area}");
         assert_eq!(corrected(&preview), [(3, Repair::AreaWritten)], "{area} is changed silently");
     }
-    assert_flagged(cell("专有面积", "89.5 6"), Code::AreaMissing);
+    assert_flagged(cell("专有面积", "89.5 6"), RowCode::AreaMissing);
 }
 
 #[test]
@@ -125,7 +125,7 @@ fn placeholder_names_need_review_but_real_names_do_not() {
         "开发商自持",
         "物业用房",
     ] {
-        assert_flagged(cell("权利人姓名", text), Code::OwnerPlaceholder);
+        assert_flagged(cell("权利人姓名", text), RowCode::OwnerPlaceholder);
     }
 
     for (text, name) in [
@@ -151,11 +151,11 @@ fn recognises_other_wordings_for_a_deceased_owner() {
         ["张三(殁)", "张三（亡）", "张三继承人", "张三（遗产）", "张三的继承人", "张三（已死亡）"]
     {
         let preview = preview_rows(&[li("101"), cell("权利人姓名", text)]);
-        assert_eq!(waiting(&preview), [(3, Code::OwnerDeceased)], "{text}");
+        assert_eq!(waiting(&preview), [(3, RowCode::OwnerDeceased)], "{text}");
         assert_eq!(preview.rows[0].names, ["张三"], "{text}");
     }
     for remark in ["户主病逝", "已去逝，办理继承中", "业主辞世"] {
-        assert_flagged(cell("备注", remark), Code::OwnerDeceased);
+        assert_flagged(cell("备注", remark), RowCode::OwnerDeceased);
     }
     // This remark says that the living owner inherited the flat.
     assert_eq!(waiting(&preview_rows(&[li("101"), cell("备注", "2019年继承取得")])), []);
@@ -187,10 +187,10 @@ fn recognises_other_ways_of_listing_co_owners() {
     }
 
     for names in ["张三等2人", "张三等", "张三夫妇", "张三（王五）"] {
-        assert_flagged(both(names, a), Code::TwoOwnersUnclear);
+        assert_flagged(both(names, a), RowCode::TwoOwnersUnclear);
     }
     // The same owner listed twice is not a pair of co-owners.
-    assert_flagged(both("张三、张三", &format!("{a}、{a}")), Code::TwoOwnersUnclear);
+    assert_flagged(both("张三、张三", &format!("{a}、{a}")), RowCode::TwoOwnersUnclear);
 }
 
 #[test]
@@ -208,9 +208,9 @@ fn extracts_id_numbers_from_surrounding_text() {
     }
 
     for text in ["未提供", "待补充", "没有", "N/A", "？"] {
-        assert_flagged(cell("证件号码", text), Code::IdMissing);
+        assert_flagged(cell("证件号码", text), RowCode::IdMissing);
     }
-    assert_flagged(cell("证件号码", "身份证990104194702218135"), Code::IdCheckDigit);
+    assert_flagged(cell("证件号码", "身份证990104194702218135"), RowCode::IdCheckDigit);
 
     let passport = preview_rows(&[li("101"), cell("证件号码", "护照E12345678")]);
     assert_eq!(
@@ -237,7 +237,7 @@ fn a_company_needs_an_organisation_id() {
     // Using the representative's ID would merge the company and that person into one voter.
     assert_flagged(
         with(company("长春示范商贸有限公司", ZHANG), "证件类型", "居民身份证"),
-        Code::IdCheckDigit,
+        RowCode::IdCheckDigit,
     );
 }
 
@@ -289,7 +289,7 @@ fn splits_joined_phone_numbers_and_drops_masked_ones() {
 #[test]
 fn shares_that_do_not_cover_the_unit_need_review() {
     for share in ["50%", "1/2", "二分之一".replace("二分之一", "0.5").as_str()] {
-        assert_flagged(cell("份额", share), Code::TwoOwnersUnclear);
+        assert_flagged(cell("份额", share), RowCode::TwoOwnersUnclear);
     }
     for share in ["100%", "1/1", "1", "共同共有", "单独所有", ""] {
         let preview = preview_rows(&[li("101"), cell("份额", share)]);
@@ -326,9 +326,12 @@ fn a_shared_flat_reads_the_same_with_or_without_merged_cells() {
 
     // Values are not filled down across a subtotal or into a row without an ID number.
     let gap = [rows[0].clone(), vec!["小计".into()], rows[1].clone(), rows[2].clone()];
-    assert_eq!(waiting(&preview_rows(&gap)), [(4, Code::AreaMissing), (4, Code::UnitMissing)]);
+    assert_eq!(
+        waiting(&preview_rows(&gap)),
+        [(4, RowCode::AreaMissing), (4, RowCode::UnitMissing)]
+    );
     let bare = [rows[0].clone(), with(rows[1].clone(), "证件号码", ""), rows[2].clone()];
-    assert!(waiting(&preview_rows(&bare)).contains(&(3, Code::UnitMissing)));
+    assert!(waiting(&preview_rows(&bare)).contains(&(3, RowCode::UnitMissing)));
 }
 
 #[test]

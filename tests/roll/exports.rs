@@ -1,6 +1,6 @@
 //! Rolls that were not saved by a spreadsheet program: exports, web pages and Word documents.
 
-use yepiao::election::intake::{Refusal, read};
+use yepiao::assembly::roll_import::{ImportRefusal, read};
 
 use super::world::*;
 
@@ -70,10 +70,10 @@ fn a_merged_cell_ends_with_its_table() {
 #[test]
 fn a_web_page_is_refused_if_rows_could_be_lost_or_mixed_up() {
     let whole = data_file("rolls/web-page.xls");
-    assert_eq!(read(&whole[..whole.len() - 20]).err(), Some(Refusal::Damaged));
+    assert_eq!(read(&whole[..whole.len() - 20]).err(), Some(ImportRefusal::Damaged));
 
     let nested = "<table><td>101<td><table><tr><td>张三<tr><td>李四</table></table>";
-    assert_eq!(read(nested.as_bytes()).err(), Some(Refusal::OtherWorkbook));
+    assert_eq!(read(nested.as_bytes()).err(), Some(ImportRefusal::OtherWorkbook));
 }
 
 #[test]
@@ -99,6 +99,6 @@ fn a_word_table_keeps_its_title_and_merged_cells_but_not_deleted_text() {
 fn a_pdf_and_a_word_document_without_a_table_are_refused() {
     let letter = word_document("<w:p><w:r><w:t>101 张三</w:t></w:r></w:p>");
 
-    assert_eq!(read(&letter).err(), Some(Refusal::Unknown));
-    assert_eq!(read(b"%PDF-1.4\n1 0 obj\n").err(), Some(Refusal::Unknown));
+    assert_eq!(read(&letter).err(), Some(ImportRefusal::Unknown));
+    assert_eq!(read(b"%PDF-1.4\n1 0 obj\n").err(), Some(ImportRefusal::Unknown));
 }

@@ -1,34 +1,40 @@
 //! Tests invalid files, oversized files and workbook features.
 
 use rust_xlsxwriter::Workbook;
-use yepiao::election::intake::{Bound, Refusal, read, template};
+use yepiao::assembly::roll_import::{Bound, ImportRefusal, read, template};
 
 use super::world::*;
 
 #[test]
 fn each_unreadable_format_gets_its_own_error() {
-    assert_eq!(read(b"").err(), Some(Refusal::Empty));
+    assert_eq!(read(b"").err(), Some(ImportRefusal::Empty));
     let compound = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1";
     let name: Vec<u8> = "EncryptedPackage".encode_utf16().flat_map(u16::to_le_bytes).collect();
     let encrypted = [compound.as_slice(), &[0; 504], &name, &[0; 64]].concat();
-    assert_eq!(read(&encrypted).err(), Some(Refusal::Password));
-    assert_eq!(read(&[compound.as_slice(), &[0; 2048]].concat()).err(), Some(Refusal::OldWorkbook));
-    assert_eq!(read(b"\x09\x08\x10\0\0\x06\x05\0").err(), Some(Refusal::OldWorkbook));
-    assert_eq!(read(b"PK\x03\x04garbage").err(), Some(Refusal::Damaged));
-    assert_eq!(read(b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR").err(), Some(Refusal::Unknown));
-    assert_eq!(read(b"\xff\xff\xff\xff").err(), Some(Refusal::Unknown));
+    assert_eq!(read(&encrypted).err(), Some(ImportRefusal::Password));
+    assert_eq!(
+        read(&[compound.as_slice(), &[0; 2048]].concat()).err(),
+        Some(ImportRefusal::OldWorkbook)
+    );
+    assert_eq!(read(b"\x09\x08\x10\0\0\x06\x05\0").err(), Some(ImportRefusal::OldWorkbook));
+    assert_eq!(read(b"PK\x03\x04garbage").err(), Some(ImportRefusal::Damaged));
+    assert_eq!(read(b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR").err(), Some(ImportRefusal::Unknown));
+    assert_eq!(read(b"\xff\xff\xff\xff").err(), Some(ImportRefusal::Unknown));
     let whole = xlsx(&lines(&[row("1", "1", "101", "50", "张三", ZHANG)]));
-    assert_eq!(read(&whole[..whole.len() / 2]).err(), Some(Refusal::Damaged));
+    assert_eq!(read(&whole[..whole.len() / 2]).err(), Some(ImportRefusal::Damaged));
 }
 
 #[test]
 fn other_archives_are_not_workbooks() {
-    assert_eq!(read(&zip(&[("a.txt", b"a".to_vec())])).err(), Some(Refusal::Unknown));
+    assert_eq!(read(&zip(&[("a.txt", b"a".to_vec())])).err(), Some(ImportRefusal::Unknown));
     assert_eq!(
         read(&zip(&[("mimetype", b"application/vnd.oasis".to_vec())])).err(),
-        Some(Refusal::OtherWorkbook)
+        Some(ImportRefusal::OtherWorkbook)
     );
-    assert_eq!(read(&zip(&[("xl/workbook.bin", vec![1])])).err(), Some(Refusal::OtherWorkbook));
+    assert_eq!(
+        read(&zip(&[("xl/workbook.bin", vec![1])])).err(),
+        Some(ImportRefusal::OtherWorkbook)
+    );
 }
 
 #[test]
@@ -38,7 +44,7 @@ fn rejects_a_zip_bomb() {
         ("xl/sharedStrings.xml", vec![b' '; 300 << 20]),
     ]);
     assert!(bomb.len() < 2 << 20, "a bomb is small");
-    assert!(matches!(read(&bomb).err(), Some(Refusal::TooLarge(Bound::Unpacked))));
+    assert!(matches!(read(&bomb).err(), Some(ImportRefusal::TooLarge(Bound::Unpacked))));
 }
 
 #[test]

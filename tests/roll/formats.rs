@@ -4,7 +4,7 @@
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use rust_xlsxwriter::{Format, FormatScript, Workbook};
-use yepiao::election::intake::Code;
+use yepiao::assembly::roll_import::RowCode;
 
 use super::world::*;
 
@@ -202,13 +202,13 @@ proptest! {
             ("Word", write_word(&rows, offset)),
             ("HTML", write_page(&rows)),
         ] {
-            let preview = preview_confirming(&read_asking(&file), &[Code::IdMissing]);
+            let preview = preview_confirming(&read_asking(&file), &[RowCode::IdMissing]);
 
             let mut expected = Vec::new();
             for (flat, room) in flats.iter().zip(101..) {
                 // Only an ambiguous name justifies a question.
                 let may_ask = flat.line_break.is_some() || flat.name == "Lee, David";
-                let is_asked = waiting(&preview).contains(&(room - 99, Code::TwoOwnersUnclear));
+                let is_asked = waiting(&preview).contains(&(room - 99, RowCode::TwoOwnersUnclear));
                 if !(may_ask && is_asked) {
                     expected.push(format!("1-{room}|{}|{}|19900020{room}", flat.name, flat.area));
                 }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
-use yepiao::election::intake::{Preview, preview, read};
+use yepiao::assembly::roll_import::{Preview, preview, read};
 use yepiao::election::roll::{Counting, Finding, UnitUse};
 
 use super::world::{NO_PARKING, corrected, preview_file, roll, today, total};
@@ -134,10 +134,17 @@ fn rows_accepted_from_the_messy_roll_match_the_clean_roll() {
 #[test]
 fn parking_adds_to_the_total_area_when_the_rules_count_it() {
     let book = read(&file("roll-clean.csv")).unwrap();
-    let with =
-        preview(&book, &Default::default(), &[], Counting { parking_as_area: true }, today())
-            .unwrap();
+    let with = preview(
+        &book,
+        &Default::default(),
+        &[],
+        Counting { parking_as_area: true },
+        today(),
+        &Default::default(),
+    )
+    .unwrap();
     assert_eq!(Some(total(&with).1), expected()["total_area_centi_m2_with_parking"].as_u64());
-    let without = preview(&book, &Default::default(), &[], NO_PARKING, today()).unwrap();
+    let without =
+        preview(&book, &Default::default(), &[], NO_PARKING, today(), &Default::default()).unwrap();
     assert_eq!(roll(&without).totals().with_parking, roll(&with).total());
 }

@@ -1,6 +1,6 @@
 //! Tests finding the right sheets, columns and rows in real-world table layouts.
 
-use yepiao::election::intake::{Action, Code, Decision, Field, Mapping, Preview};
+use yepiao::assembly::roll_import::{Action, Decision, Field, Mapping, Preview, RowCode};
 
 use super::world::*;
 
@@ -65,7 +65,7 @@ fn prefers_the_area_on_the_title_deed() {
 #[test]
 fn an_attic_area_column_can_be_ignored_or_added() {
     let file = sketch("房号,面积,阁楼面积,业主,身份证; 101,80,9.5,@张; 102,70,/,@李");
-    assert_eq!(waiting(&preview_file(&file).unwrap()), [(1, Code::ColumnUnknown)]);
+    assert_eq!(waiting(&preview_file(&file).unwrap()), [(1, RowCode::ColumnUnknown)]);
     for (field, area) in [(Field::Ignored, 15_000), (Field::Area, 15_950)] {
         let preview =
             preview_with(&file, &Mapping([("阁楼面积".to_owned(), field)].into()), &[]).unwrap();
@@ -111,10 +111,10 @@ fn excludes_contacts_relatives_tenants_and_example_rows() {
     let tenant =
         preview_file(&sketch("房号,面积,姓名,身份证,身份; 101,80,@张,业主; 102,70,@李,租户"))
             .unwrap();
-    assert_eq!(waiting(&tenant), [(3, Code::OwnerPlaceholder)], "a let flat must not vanish");
+    assert_eq!(waiting(&tenant), [(3, RowCode::OwnerPlaceholder)], "a let flat must not vanish");
 
     let unknown = preview_file(&sketch("房号,面积,业主,身份证,乙方; 101,80,@张,李四")).unwrap();
-    assert_eq!(waiting(&unknown), [(1, Code::ColumnUnknown)], "these may be owners");
+    assert_eq!(waiting(&unknown), [(1, RowCode::ColumnUnknown)], "these may be owners");
 }
 
 #[test]
@@ -172,14 +172,14 @@ fn reads_co_owners_from_extra_columns_or_rows() {
         "房号,面积,业主,身份证,房产证号; 101,80,@张,第0071号; 101,80,@李,第0099号",
     ))
     .unwrap();
-    assert_eq!(waiting(&sold), [(2, Code::UnitTwice), (3, Code::UnitTwice)]);
+    assert_eq!(waiting(&sold), [(2, RowCode::UnitTwice), (3, RowCode::UnitTwice)]);
 
     let file = sketch("房号,面积,业主1,身份证1,业主2,身份证2; 101,80,张三,,@李");
-    assert_eq!(waiting(&preview_file(&file).unwrap()), [(2, Code::IdMissing)]);
+    assert_eq!(waiting(&preview_file(&file).unwrap()), [(2, RowCode::IdMissing)]);
     let taken = preview_with(
         &file,
         &Mapping::default(),
-        &[Decision { at: at(2), action: Action::Confirm { code: Code::IdMissing } }],
+        &[Decision { at: at(2), action: Action::Confirm { code: RowCode::IdMissing } }],
     )
     .unwrap()
     .taken;
@@ -256,7 +256,10 @@ fn only_changed_rows_in_a_copied_sheet_need_review() {
         "[名册]房号,面积,业主,身份证; 101,80,@张; 102,70,@李; 103,60,@王 [名册 (2)]房号,面积,业主,身份证; 101,80,@张; 102,70,@李; 103,60,@张",
     );
     let preview = preview_file(&file).unwrap();
-    assert_eq!((waiting(&preview), total(&preview)), (vec![(4, Code::UnitTwice); 2], (2, 15_000)));
+    assert_eq!(
+        (waiting(&preview), total(&preview)),
+        (vec![(4, RowCode::UnitTwice); 2], (2, 15_000))
+    );
 
     let left_out = [2, 4].map(|line| Decision { at: at(line), action: Action::LeaveOut });
     assert_eq!(
@@ -316,7 +319,7 @@ fn a_villa_needs_no_room_number() {
     );
     assert_eq!(
         waiting(&preview_file(&sketch("楼栋,房号,面积,业主,身份证; 1,,80,@张")).unwrap()),
-        [(2, Code::UnitMissing)]
+        [(2, RowCode::UnitMissing)]
     );
 }
 
@@ -332,7 +335,7 @@ fn parking_is_recognised_under_any_heading_or_flagged_for_review() {
     }
 
     let beside_use = "楼栋,房号,用途,专有部分类型,面积,业主,身份证; 1,101,住宅,住宅,80,@张; 1,D21,住宅,车位,30,@李";
-    assert_eq!(waiting(&preview_file(&sketch(beside_use)).unwrap()), [(1, Code::ColumnUnknown)]);
+    assert_eq!(waiting(&preview_file(&sketch(beside_use)).unwrap()), [(1, RowCode::ColumnUnknown)]);
 
     let in_remark =
         preview_file(&sketch("楼栋,房号,面积,业主,身份证,备注; 1,101,80,@张; 1,D21,30,@李,车位"))

@@ -1,6 +1,6 @@
 //! An oversized file is refused with the limit that it exceeds.
 
-use yepiao::election::intake::{Bound, Refusal, read};
+use yepiao::assembly::roll_import::{Bound, ImportRefusal, read};
 
 use super::world::word_document;
 
@@ -13,7 +13,7 @@ fn each_refusal_names_the_limit_that_was_exceeded() {
         (wide_line.repeat(15_626).into_bytes(), Bound::Cells),
         (word_document(&"<w:tr/>".repeat(100_001)), Bound::Lines),
     ] {
-        assert_eq!(read(&file).err(), Some(Refusal::TooLarge(bound)));
+        assert_eq!(read(&file).err(), Some(ImportRefusal::TooLarge(bound)));
     }
 }
 
@@ -22,5 +22,5 @@ fn an_oversized_word_document_is_refused_before_it_is_parsed() {
     // Parsing would reach the limit on paragraphs first.
     let file = word_document(&"<w:p/>".repeat(45_000_000));
 
-    assert_eq!(read(&file).err(), Some(Refusal::TooLarge(Bound::Unpacked)));
+    assert_eq!(read(&file).err(), Some(ImportRefusal::TooLarge(Bound::Unpacked)));
 }

@@ -1,6 +1,6 @@
 //! A name stays whole, and a doubtful one raises a warning or a question.
 
-use yepiao::election::intake::{Code, Preview, read};
+use yepiao::assembly::roll_import::{Preview, RowCode, read};
 
 use super::world::*;
 
@@ -26,7 +26,7 @@ fn each_sample_has_one_owner_for_each_flat() {
         assert!(warned.taken.iter().all(|holder| holder.phones.len() == 1), "{name}");
         assert_eq!(warnings(&warned), warning.as_slice(), "{name}");
 
-        let asked = preview_confirming(&read_asking(&sample(name)), &[Code::IdMissing]);
+        let asked = preview_confirming(&read_asking(&sample(name)), &[RowCode::IdMissing]);
         let flats: Vec<String> = asked.rows.iter().map(|row| row.unit.to_string()).collect();
         assert_eq!(flats, warning.map(|_| "1-1-101").as_slice(), "{name}");
         assert!(warnings(&asked).is_empty(), "{name}");
@@ -116,7 +116,7 @@ fn only_an_owner_who_clearly_has_died_is_marked_as_deceased() {
         ("张三（继承人）", "", None),
     ] {
         let book = read(&file_with_owner(cell, "", remark)).unwrap();
-        let preview = preview_confirming(&book, &[Code::IdMissing, Code::OwnerDeceased]);
+        let preview = preview_confirming(&book, &[RowCode::IdMissing, RowCode::OwnerDeceased]);
         let names = list_names(&preview);
         let deceased: Vec<&str> = preview.list_deceased().into_iter().map(|at| names[at]).collect();
 

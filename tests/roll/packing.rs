@@ -3,7 +3,7 @@
 use std::io::{Cursor, Read as _};
 use std::process::Command;
 
-use yepiao::election::intake::{Book, Bound, Code, Refusal, read};
+use yepiao::assembly::roll_import::{Book, Bound, ImportRefusal, RowCode, read};
 
 use super::world::*;
 
@@ -15,7 +15,10 @@ fn xls_and_xlsx_give_the_same_cells() {
 
     let small = preview_file(&data_file("rolls/small.xls")).unwrap();
     assert_eq!((units(&small), total(&small)), (vec!["3-101".into(), "3-102".into()], (2, 15_969)));
-    assert_eq!((waiting(&small), notes(&small)[0]), (vec![(4, Code::UnitMissing)], "sheet_hidden"));
+    assert_eq!(
+        (waiting(&small), notes(&small)[0]),
+        (vec![(4, RowCode::UnitMissing)], "sheet_hidden")
+    );
 }
 
 #[test]
@@ -27,7 +30,7 @@ fn a_damaged_xls_file_never_panics() {
         read(&bytes).is_err()
     };
     assert!((0..whole.len()).filter(is_refused).count() > 100);
-    assert_eq!(read(&whole[..1500]).err(), Some(Refusal::OldWorkbook));
+    assert_eq!(read(&whole[..1500]).err(), Some(ImportRefusal::OldWorkbook));
 }
 
 /// Builds a small workbook and replaces `from` with `to` in its XML parts.
@@ -46,7 +49,7 @@ fn replace(from: &str, to: &str) -> Vec<u8> {
 }
 
 /// Returns the error from reading the modified workbook.
-fn error_after_replacing(from: &str, to: &str) -> Option<Refusal> {
+fn error_after_replacing(from: &str, to: &str) -> Option<ImportRefusal> {
     read(&replace(from, to)).err()
 }
 
@@ -88,7 +91,7 @@ fn rejects_small_files_that_would_exhaust_memory() {
         let workbook = replace(from, &to);
         assert_eq!(
             read(&workbook).err(),
-            Some(Refusal::TooLarge(Bound::Unpacked)),
+            Some(ImportRefusal::TooLarge(Bound::Unpacked)),
             "{}",
             &to[..20]
         );
@@ -107,7 +110,7 @@ fn rejects_small_files_that_would_exhaust_memory() {
     );
     assert_eq!(
         error_after_replacing("</sheets>", "<sheet name=\"again\" r:id=\"rId1\"/></sheets>"),
-        Some(Refusal::Damaged)
+        Some(ImportRefusal::Damaged)
     );
 }
 
@@ -120,7 +123,7 @@ fn overflowing_references_are_reported_as_damage() {
         ("A1:D2", "D2:A1"),
         ("uniqueCount=\"", "uniqueCount=\"9999999999999"),
     ] {
-        assert_eq!(error_after_replacing(from, to), Some(Refusal::Damaged), "{to}");
+        assert_eq!(error_after_replacing(from, to), Some(ImportRefusal::Damaged), "{to}");
     }
 }
 
@@ -135,7 +138,7 @@ fn a_stray_byte_harms_only_its_cell() {
         .unwrap();
         assert_eq!(
             (waiting(&preview), total(&preview)),
-            (vec![(3, Code::OwnerPlaceholder)], (1, 8000))
+            (vec![(3, RowCode::OwnerPlaceholder)], (1, 8000))
         );
         assert!(notes(&preview).contains(&"characters_broken"));
     }
@@ -149,7 +152,7 @@ fn reports_formulas_that_cannot_be_computed() {
             .unwrap();
     assert_eq!(
         (waiting(&preview), notes(&preview)[0]),
-        (vec![(2, Code::AreaMissing), (3, Code::AreaMissing)], "formulas_unread")
+        (vec![(2, RowCode::AreaMissing), (3, RowCode::AreaMissing)], "formulas_unread")
     );
 }
 

@@ -4,7 +4,7 @@ use std::time::{Duration, Instant};
 
 use encoding_rs::GB18030;
 use proptest::prelude::*;
-use yepiao::election::intake::read;
+use yepiao::assembly::roll_import::read;
 
 use super::world::*;
 

@@ -1,7 +1,7 @@
 //! Tests files that could be silently misread, and ordinary files that must raise no questions.
 
 use encoding_rs::GB18030;
-use yepiao::election::intake::{Action, Code, Decision, Field, Mapping, Preview};
+use yepiao::assembly::roll_import::{Action, Decision, Field, Mapping, Preview, RowCode};
 
 use super::world::*;
 
@@ -18,7 +18,7 @@ fn preview_sketch(text: &str) -> Preview {
 /// Returns the lines flagged as outdated, and asserts that no others need review.
 fn outdated(preview: &Preview) -> Vec<u32> {
     let is_outdated =
-        |code, column| code == Code::OwnerPlaceholder && column == Some(Field::Remark);
+        |code, column| code == RowCode::OwnerPlaceholder && column == Some(Field::Remark);
     assert!(
         preview.waiting.iter().all(|wait| is_outdated(wait.code, wait.column)),
         "{:?}",
@@ -128,7 +128,11 @@ fn implausible_addresses_are_grouped_into_one_question() {
         let preview = preview_sketch(&format!(
             "{heading},面积,业主,身份证; {first},80,@张; {second},70,@李; {third},60,@王"
         ));
-        assert_eq!(waiting(&preview), [2, 3, 4].map(|line| (line, Code::UnitMissing)), "{first}");
+        assert_eq!(
+            waiting(&preview),
+            [2, 3, 4].map(|line| (line, RowCode::UnitMissing)),
+            "{first}"
+        );
         assert_eq!(preview.causes().len(), 1);
     }
 
@@ -204,7 +208,7 @@ fn rows_marked_as_outdated_need_review() {
     );
     assert_eq!(
         waiting(&preview_sketch(&with_column("业主状态", "正常", "已故"))),
-        [(3, Code::OwnerDeceased)]
+        [(3, RowCode::OwnerDeceased)]
     );
 }
 
@@ -260,7 +264,7 @@ fn a_buyer_does_not_inherit_the_sellers_id_or_phone() {
         action: Action::Fix { column, text: text.into() },
     };
     let named = preview_with(&book, &Mapping::default(), &[fix(Field::Name, "李四")]).unwrap();
-    assert_eq!(waiting(&named), [(2, Code::IdMissing)]);
+    assert_eq!(waiting(&named), [(2, RowCode::IdMissing)]);
 
     let done = preview_with(
         &book,
@@ -276,7 +280,7 @@ fn a_seller_is_not_treated_as_a_co_owner_of_joint_buyers() {
     let preview = preview_sketch(
         "楼栋,房号,面积,业主,身份证,备注; 1,101,80,@张; 1,101,80,@李,2025年过户 夫妻共有",
     );
-    assert_eq!(waiting(&preview), [(2, Code::UnitTwice), (3, Code::UnitTwice)]);
+    assert_eq!(waiting(&preview), [(2, RowCode::UnitTwice), (3, RowCode::UnitTwice)]);
 }
 
 #[test]
@@ -284,7 +288,7 @@ fn remarks_about_a_couple_and_a_buyer_are_not_mistaken_for_a_tenancy() {
     let preview = preview_sketch(
         "楼栋,房号,面积,业主,身份证,备注; 1,101,80,@张; 1,101,80,@李,新业主; 1,102,70,@王,夫妻",
     );
-    assert_eq!(waiting(&preview), [(2, Code::UnitTwice), (3, Code::UnitTwice)]);
+    assert_eq!(waiting(&preview), [(2, RowCode::UnitTwice), (3, RowCode::UnitTwice)]);
 }
 
 #[test]

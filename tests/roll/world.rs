@@ -3,8 +3,9 @@
 use std::io::Write as _;
 
 use rust_xlsxwriter::{Format, Workbook};
-use yepiao::election::intake::{
-    Action, At, Book, Code, Decision, Mapping, Preview, Refusal, Repair, preview, read,
+use yepiao::assembly::roll_import::{
+    Action, Book, Decision, ImportRefusal, Mapping, Preview, Repair, RowCode, RowPosition, preview,
+    read,
 };
 use yepiao::election::roll::{Counting, Roll};
 
@@ -71,7 +72,7 @@ pub(crate) fn cell(heading: &str, text: &str) -> Vec<String> {
 
 /// Asserts that a row needs review with exactly this code, while a valid row is accepted.
 #[track_caller]
-pub(crate) fn assert_flagged(row: Vec<String>, code: Code) {
+pub(crate) fn assert_flagged(row: Vec<String>, code: RowCode) {
     let preview = preview_rows(&[li("101"), row]);
     assert_eq!(waiting(&preview), [(3, code)]);
     assert_eq!(total(&preview), (1, 7000), "a waiting row is left out");
@@ -131,7 +132,7 @@ pub(crate) fn today() -> jiff::civil::Date {
     jiff::civil::date(2026, 6, 1)
 }
 
-pub(crate) fn preview_file(bytes: &[u8]) -> Result<Preview, Refusal> {
+pub(crate) fn preview_file(bytes: &[u8]) -> Result<Preview, ImportRefusal> {
     preview_with(bytes, &Mapping::default(), &[])
 }
 
@@ -139,8 +140,8 @@ pub(crate) fn preview_with(
     bytes: &[u8],
     mapping: &Mapping,
     decisions: &[Decision],
-) -> Result<Preview, Refusal> {
-    preview(&read(bytes)?, mapping, decisions, NO_PARKING, today())
+) -> Result<Preview, ImportRefusal> {
+    preview(&read(bytes)?, mapping, decisions, NO_PARKING, today(), &Default::default())
 }
 
 /// Previews these rows as a CSV file with the standard headings.
@@ -152,7 +153,7 @@ pub(crate) fn roll(preview: &Preview) -> &Roll {
     preview.roll.as_ref().unwrap()
 }
 
-pub(crate) fn waiting(preview: &Preview) -> Vec<(u32, Code)> {
+pub(crate) fn waiting(preview: &Preview) -> Vec<(u32, RowCode)> {
     preview.waiting.iter().map(|wait| (wait.at.line, wait.code)).collect()
 }
 
@@ -169,8 +170,8 @@ pub(crate) fn units(preview: &Preview) -> Vec<String> {
     roll(preview).units().iter().map(|unit| unit.address.to_string()).collect()
 }
 
-pub(crate) const fn at(line: u32) -> At {
-    At { table: 0, line }
+pub(crate) const fn at(line: u32) -> RowPosition {
+    RowPosition { table: 0, line }
 }
 
 /// A workbook of several sheets.
@@ -232,9 +233,10 @@ pub(crate) fn read_asking(bytes: &[u8]) -> Book {
 }
 
 /// Previews a workbook after confirming every problem with one of these codes.
-pub(crate) fn preview_confirming(book: &Book, codes: &[Code]) -> Preview {
+pub(crate) fn preview_confirming(book: &Book, codes: &[RowCode]) -> Preview {
     let run = |decisions: &[Decision]| {
-        preview(book, &Mapping::default(), decisions, NO_PARKING, today()).unwrap()
+        preview(book, &Mapping::default(), decisions, NO_PARKING, today(), &Default::default())
+            .unwrap()
     };
 
     let problems = run(&[]).waiting.into_iter().filter(|wait| codes.contains(&wait.code));
@@ -245,7 +247,7 @@ pub(crate) fn preview_confirming(book: &Book, codes: &[Code]) -> Preview {
 }
 
 pub(crate) fn preview_without_ids(bytes: &[u8]) -> Preview {
-    preview_confirming(&read(bytes).unwrap(), &[Code::IdMissing])
+    preview_confirming(&read(bytes).unwrap(), &[RowCode::IdMissing])
 }
 
 /// Lists each accepted owner as `flat|name|area|phones`.

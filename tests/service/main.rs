@@ -29,8 +29,6 @@ mod support;
 #[expect(dead_code, reason = "other tests ask more of it")]
 mod tool;
 mod upkeep;
-#[path = "../released/verifier.rs"]
-mod verifier;
 mod voting;
 
 // As in the program.

@@ -153,13 +153,11 @@ impl Running {
     }
 
     /// The service that is running.
-    #[doc(hidden)]
     pub fn service(&self) -> &Service {
         self.service.get_ref()
     }
 
     /// Whether a signal has stopped the service.
-    #[doc(hidden)]
     pub fn has_stopped(&self) -> bool {
         self.thread.is_finished()
     }

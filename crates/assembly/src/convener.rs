@@ -37,7 +37,6 @@ impl Convener {
 
     /// Whether a poll that this body convenes is the community's first meeting (首次业主大会会议). If
     /// the poll does not say, its title decides.
-    #[doc(hidden)]
     pub fn holds_first_meeting(self, stated: Option<bool>, title: &str) -> bool {
         let has_committee = matches!(self, Self::OwnersCommittee | Self::RenewalGroup);
         stated.map_or_else(

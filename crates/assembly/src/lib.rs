@@ -42,77 +42,54 @@
 #![warn(missing_docs)]
 
 #[cfg(feature = "service")]
-#[doc(hidden)]
 pub mod agreed_shares;
-#[doc(hidden)]
 pub mod ballot_kind;
 #[cfg(feature = "service")]
-#[doc(hidden)]
 pub mod board;
 #[cfg(feature = "service")]
-#[doc(hidden)]
 pub mod caveat;
-#[doc(hidden)]
 pub mod convener;
 pub mod course;
 #[cfg(feature = "service")]
-#[doc(hidden)]
 pub mod duties;
-#[doc(hidden)]
 pub mod english;
 #[cfg(feature = "service")]
 mod enums;
 #[cfg(feature = "service")]
-#[doc(hidden)]
 pub mod filing;
 #[cfg(feature = "service")]
-#[doc(hidden)]
 pub mod finding;
 #[cfg(feature = "service")]
-#[doc(hidden)]
 pub mod fund;
 #[cfg(feature = "service")]
-#[doc(hidden)]
 pub mod list;
 #[cfg(feature = "service")]
-#[doc(hidden)]
 pub mod meaning;
 #[cfg(feature = "service")]
-#[doc(hidden)]
 pub mod meeting;
 pub mod message;
 pub mod nomination;
 pub mod notice;
-#[doc(hidden)]
 pub mod pasted;
 #[cfg(feature = "service")]
-#[doc(hidden)]
 pub mod petition;
 #[cfg(feature = "service")]
-#[doc(hidden)]
 pub mod place;
 #[cfg(feature = "service")]
-#[doc(hidden)]
 pub mod plan;
 #[cfg(feature = "service")]
-#[doc(hidden)]
 pub mod relay;
 pub mod role;
 pub mod roll_import;
 #[cfg(feature = "service")]
-#[doc(hidden)]
 pub mod scope;
 pub mod search;
 #[cfg(feature = "service")]
-#[doc(hidden)]
 pub mod short_code;
-#[doc(hidden)]
 pub mod spelling;
 #[cfg(feature = "service")]
-#[doc(hidden)]
 pub mod term;
 #[cfg(feature = "service")]
-#[doc(hidden)]
 pub mod unsupported_place;
 #[cfg(test)]
 #[cfg(feature = "service")]

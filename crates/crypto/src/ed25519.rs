@@ -51,7 +51,6 @@ impl VerifyingKey {
     /// Restores a key from the output of [`Self::as_bytes`]. This skips validation, which costs as
     /// much as a signature.
     #[cfg(feature = "service")]
-    #[doc(hidden)]
     pub const fn from_checked_bytes(bytes: [u8; 32]) -> Self {
         Self(bytes)
     }

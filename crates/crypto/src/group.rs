@@ -90,7 +90,6 @@ impl Scalar {
     }
 
     /// Returns `yes` if `choice` is set and `no` otherwise, in constant time.
-    #[doc(hidden)]
     pub fn select(no: Self, yes: Self, choice: Choice) -> Self {
         Self(DalekScalar::conditional_select(&no.0, &yes.0, choice))
     }
@@ -327,7 +326,6 @@ pub struct NotAnEncoding;
 
 impl Encoding {
     /// The canonical encoding of the identity element: y is 1.
-    #[doc(hidden)]
     pub const IDENTITY: Self = {
         let mut bytes = [0; 32];
         bytes[0] = 1;
@@ -397,7 +395,6 @@ impl Encoding {
     }
 
     /// The text: 64 lower-case hexadecimal digits.
-    #[doc(hidden)]
     pub fn hex(&self) -> [u8; 64] {
         let mut reversed = self.0;
         reversed.reverse();
@@ -441,7 +438,6 @@ impl<'de> Deserialize<'de> for Encoding {
 }
 
 /// A batch of decoded points. They are looked up by encoding, so a caller cannot mix them up.
-#[doc(hidden)]
 pub struct DecodedPoints {
     indices: HashMap<Encoding, usize>,
     points: Vec<Result<Point, NotAPoint>>,

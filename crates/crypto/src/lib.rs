@@ -30,7 +30,6 @@
 #![warn(missing_docs)]
 
 pub mod age;
-#[doc(hidden)]
 pub mod arithmetic;
 #[cfg(target_arch = "x86_64")]
 mod avx512;

@@ -87,7 +87,6 @@ impl fmt::Debug for PrivateCredential {
 }
 
 /// Returns a uniformly random Base58 character, using rejection sampling on six bits.
-#[doc(hidden)]
 pub fn base58_character<R: CryptoRng + ?Sized>(rng: &mut R) -> u8 {
     loop {
         let mut byte = [0];
@@ -259,7 +258,6 @@ impl CredentialList {
 
     /// About how much memory the list occupies.
     #[cfg(feature = "service")]
-    #[doc(hidden)]
     pub fn size_in_bytes(&self) -> usize {
         let positions = self.positions.capacity().saturating_mul(size_of::<(Encoding, usize)>());
         self.entries.capacity().saturating_mul(size_of::<Credential>()).saturating_add(positions)

@@ -37,7 +37,6 @@ pub struct EnvelopeNote {
 /// cannot gain fields.
 #[derive(Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[doc(hidden)]
 pub struct Note {
     pub index: u64,
     #[serde(skip_serializing_if = "Option::is_none")]

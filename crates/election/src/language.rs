@@ -16,7 +16,6 @@ pub enum Language {
 
 impl Language {
     /// Returns the version of a text in this language.
-    #[doc(hidden)]
     pub fn select<S>(self, [chinese, english]: Text<S>) -> S {
         match self {
             Self::Chinese => chinese,
@@ -25,7 +24,6 @@ impl Language {
     }
 
     /// Like [`Self::select`], for two literals.
-    #[doc(hidden)]
     pub const fn pick(self, chinese: &'static str, english: &'static str) -> &'static str {
         match self {
             Self::Chinese => chinese,
@@ -35,7 +33,6 @@ impl Language {
 
     /// The language tag (BCP 47), as HTTP and HTML use it.
     #[cfg(feature = "service")]
-    #[doc(hidden)]
     pub const fn tag(self) -> &'static str {
         self.pick("zh-CN", "en")
     }

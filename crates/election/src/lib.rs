@@ -35,25 +35,19 @@ pub mod certificate;
 pub mod channels;
 pub mod count;
 pub mod credential;
-#[doc(hidden)]
 pub mod der;
-#[doc(hidden)]
 pub mod disclosure;
 #[cfg(feature = "service")]
 mod enums;
 pub mod envelope;
 // Only the service signs and packs evidence.
 #[cfg_attr(not(feature = "service"), allow(dead_code))]
-#[doc(hidden)]
 pub mod evidence;
-#[doc(hidden)]
 pub mod exposure;
-#[doc(hidden)]
 pub mod extract;
 pub mod jcs;
 pub mod json;
 pub mod jws;
-#[doc(hidden)]
 pub mod language;
 pub mod log;
 pub mod outcome;
@@ -66,17 +60,14 @@ pub mod possession;
 pub mod record;
 pub mod roll;
 pub mod rules;
-#[doc(hidden)]
 pub mod ruling;
 pub mod serial;
 pub mod shape;
-#[doc(hidden)]
 pub mod stamp;
 pub mod strike;
 pub mod strong;
 pub mod tally;
 pub mod text;
-#[doc(hidden)]
 pub mod time;
 pub mod trustees;
 pub mod weight;

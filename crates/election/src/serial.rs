@@ -20,7 +20,6 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use crate::text::is_hidden;
 
 /// Crockford's base 32.
-#[doc(hidden)]
 pub const ALPHABET: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 
 /// The length of a serial number, including the check character.
@@ -125,7 +124,6 @@ const fn times_x(value: u8) -> u8 {
     if doubled & 32 == 0 { doubled } else { doubled ^ 0b10_0101 }
 }
 
-#[doc(hidden)]
 pub fn value(c: char) -> Option<u8> {
     let c = match c.to_ascii_uppercase() {
         'I' | 'L' => '1',
@@ -138,7 +136,6 @@ pub fn value(c: char) -> Option<u8> {
 
 /// Normalises a typed code to half-width characters, dropping spaces, hyphens and the invisible
 /// characters that chat apps insert.
-#[doc(hidden)]
 pub fn typed_characters(text: &str) -> impl Iterator<Item = char> {
     text.chars().map(half_width).filter(|c| !c.is_whitespace() && !is_hyphen(*c) && !is_hidden(*c))
 }

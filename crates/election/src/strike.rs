@@ -60,7 +60,6 @@ pub enum StrikeCause {
 
 impl StrikeCause {
     /// The cause in a few words. Certificates contain them, so they must not change.
-    #[doc(hidden)]
     pub const fn describe(self, language: Language) -> &'static str {
         match (language, self) {
             (Chinese, Self::Withdrew) => "本人已退出",

@@ -71,7 +71,6 @@ fn check_characters(
 
 /// Whether `c` is a control or format character that does not belong in Chinese or English text.
 /// Variation selectors are allowed, because names use them for rare character forms.
-#[doc(hidden)]
 pub fn is_hidden(c: char) -> bool {
     c.is_control()
         || matches!(

@@ -13,20 +13,17 @@ use serde::{Deserialize, Serialize};
 pub const MAX: u64 = (1 << 53) - 1;
 
 /// Adds up votes, areas or amounts exactly. A `u128` has room for 2⁶⁴ terms.
-#[doc(hidden)]
 pub fn exact_sum(terms: impl IntoIterator<Item = u64>) -> u128 {
     terms.into_iter().map(u128::from).sum()
 }
 
 /// Like [`exact_sum`], but fails if the sum does not fit in a `u64`.
-#[doc(hidden)]
 pub fn checked_sum(terms: impl IntoIterator<Item = u64>) -> Result<u64, TryFromIntError> {
     exact_sum(terms).try_into()
 }
 
 /// Adds up parts of a total that is known to fit, such as areas of a roll that was built, or shares
 /// of one amount. For any other sum, use [`checked_sum`].
-#[doc(hidden)]
 pub fn sum_parts(parts: impl IntoIterator<Item = u64>) -> u64 {
     parts.into_iter().fold(0, u64::saturating_add)
 }
@@ -43,7 +40,6 @@ pub struct Weight {
 
 impl Weight {
     /// Raises the people and the area separately to those of `limit`.
-    #[doc(hidden)]
     #[must_use]
     pub fn at_least(self, limit: Self) -> Self {
         Self { people: self.people.max(limit.people), area: self.area.max(limit.area) }
@@ -59,7 +55,6 @@ impl Weight {
     }
 
     /// The difference, never below 0.
-    #[doc(hidden)]
     pub fn less(self, other: Self) -> Self {
         Self {
             people: self.people.saturating_sub(other.people),
@@ -82,7 +77,6 @@ impl Weight {
     }
 
     /// The sum of all; `None` above [`MAX`].
-    #[doc(hidden)]
     pub fn sum(weights: impl IntoIterator<Item = Self>) -> Option<Self> {
         weights.into_iter().try_fold(Self::ZERO, Self::plus)
     }

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 use yepiao_assembly::roll_import::{
     Decision, Estate, Field, HIDDEN_NUMBER, ImportRefusal, Mapping, WordMeaning,
-    describe_missing_columns, preview_for_estate, read,
+    describe_missing_columns, preview, read,
 };
 use yepiao_election::language::Language;
 use yepiao_election::roll::Counting;
@@ -136,9 +136,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     let today = today(lang)?;
 
     let bytes = zeroize::Zeroizing::new(files::read(path, lang)?);
-    let found = read(&bytes).and_then(|book| {
-        preview_for_estate(&book, &Mapping(mapping), &decisions, counting, today, &estate)
-    });
+    let found = read(&bytes)
+        .and_then(|book| preview(&book, &Mapping(mapping), &decisions, counting, today, &estate));
     let preview = match found {
         Ok(preview) => preview,
         Err(refusal) => {
@@ -181,7 +180,7 @@ fn load_rules(matches: &ArgMatches, lang: Language) -> Result<Counting, CommandE
         Some(rules) => rules,
         None => {
             let path = Path::new(named);
-            RuleSet::parse_any(&files::read(path, lang)?).map_err(|faults| {
+            RuleSet::parse(&files::read(path, lang)?).map_err(|faults| {
                 let fault = faults.first().map(ToString::to_string).unwrap_or_default();
                 CommandError(format!("{}: {}", shown(path), printable(&fault, 300)))
             })?

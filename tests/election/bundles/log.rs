@@ -1,7 +1,7 @@
 //! Faults in the log and its related files, and mismatches between the log and the archives.
 
 use yepiao::crypto::hash::Digest;
-use yepiao::election::annex::line::Line;
+use yepiao::election::channels::line::Line;
 use yepiao::election::log::checkpoint::{Checkpoint, CheckpointFault};
 use yepiao::election::log::leaf::{Entry, Leaf, State};
 use yepiao::election::log::note::Note;
@@ -315,7 +315,7 @@ fn rejects_missing_or_moved_annex_file_entry() {
 fn rejects_inflated_turnout() {
     let world = World::new();
     let bundle = Scenario::honest(&world).build().with(files::TURNOUT, |bytes| {
-        let mut turnout = yepiao::election::annex::turnout::Participation::parse(bytes).unwrap();
+        let mut turnout = yepiao::election::channels::turnout::Participation::parse(bytes).unwrap();
         turnout.took_part.people += 1;
         turnout.electronic.people += 1;
         *bytes = turnout.to_bytes().unwrap();

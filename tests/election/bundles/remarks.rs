@@ -1,6 +1,6 @@
 //! The notes that accompany a valid result.
 
-use yepiao::election::annex::line::Channel;
+use yepiao::election::channels::line::Channel;
 use yepiao::election::record::{Apart, ChosenBy, Exposed};
 use yepiao::election::rules::Identification;
 use yepiao::election::weight::Weight;

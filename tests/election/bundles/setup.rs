@@ -3,9 +3,7 @@
 use yepiao::crypto::hash::Digest;
 use yepiao::election::log::leaf::Entry;
 use yepiao::election::log::opening::Opening;
-use yepiao::election::poll::package::{
-    Candidate, CommitteeItem, CommitteeVote, Item, Package, Scope,
-};
+use yepiao::election::package::{Candidate, CommitteeItem, CommitteeVote, Item, Package, Scope};
 use yepiao::election::record::files;
 use yepiao::election::rules::BuiltIn;
 

@@ -4,9 +4,7 @@ use yepiao::crypto::hash::Digest;
 use yepiao::election::certificate::{CommitteeResult, ItemResult};
 use yepiao::election::log::leaf::Entry;
 use yepiao::election::outcome::CommitteeVerdict;
-use yepiao::election::poll::package::{
-    Candidate, CommitteeItem, CommitteeVote, Item, Package, Scope,
-};
+use yepiao::election::package::{Candidate, CommitteeItem, CommitteeVote, Item, Package, Scope};
 use yepiao::election::record::files;
 use yepiao::election::strike::{Strike, StrikeCause};
 

@@ -8,7 +8,6 @@ use yepiao::crypto::group::{Encoding, Point, Scalar};
 use yepiao::crypto::hash::Digest;
 use yepiao::crypto::seed::Seed;
 use yepiao::election::ballot::make::{Sealer, Selection};
-use yepiao::election::ceremony::{Certificates, Member, MemberSeed, Polynomials, Shape, SingleKey};
 use yepiao::election::credential::CredentialList;
 use yepiao::election::jcs::to_jcs;
 use yepiao::election::json::to_canonical;
@@ -17,8 +16,11 @@ use yepiao::election::log::opening::{Cosigner, Credentials, Keys, Maker, Opening
 use yepiao::election::log::rules::{Rules, Schedule};
 use yepiao::election::outcome::Subject;
 use yepiao::election::package::Agenda;
+use yepiao::election::package::{Item, MatterItem, Package};
 use yepiao::election::parameters::{Election, Parameters};
-use yepiao::election::poll::package::{Item, MatterItem, Package};
+use yepiao::election::participants::ceremony::{
+    Certificates, Member, MemberSeed, Polynomials, Shape, SingleKey,
+};
 use yepiao::election::roll::{
     AreaBasis, Counting, HolderRow, Identity, IdentityKind, MaskedRoll, Roll, UnitAddress, UnitUse,
 };

@@ -13,11 +13,13 @@ use yepiao::crypto::seed::Seed;
 use yepiao::election::archive::{Payload, Reader, Timestamp};
 use yepiao::election::ballot::check::check;
 use yepiao::election::ballot::make::{Sealer, Selection};
-use yepiao::election::ceremony::{Certificates, Member, MemberSeed, Shape, SingleKey};
 use yepiao::election::credential::{CredentialList, PrivateCredential};
 use yepiao::election::json::{from_canonical, to_canonical};
 use yepiao::election::pair::{Pair, PairFiles};
 use yepiao::election::parameters::{Election, Parameters, Question};
+use yepiao::election::participants::ceremony::{
+    Certificates, Member, MemberSeed, Shape, SingleKey,
+};
 use yepiao::election::tally::{PartialDecryption, make_share};
 use yepiao::election::trustees::{Item, Trustees};
 

@@ -7,8 +7,10 @@ use std::process::Stdio;
 use chacha20::ChaCha20Rng;
 use rand_core::SeedableRng as _;
 use yepiao::crypto::hash::Digest;
-use yepiao::election::ceremony::{Assembled, Certificates, Member, MemberSeed, Polynomials, Shape};
 use yepiao::election::json::{from_canonical, to_canonical};
+use yepiao::election::participants::ceremony::{
+    AssembledKey, Certificates, Member, MemberSeed, Polynomials, Shape,
+};
 use yepiao::election::trustees::{Item, Pedersen, SignedMessage, Trustees};
 
 use crate::interop::tool::{Release, Tool};
@@ -166,7 +168,7 @@ pub(crate) fn ceremony(
     let theirs =
         step(tool, folder, &["6", "--certs", "certs", "--polynomials", "polynomials"], &input)
             .unwrap();
-    let Assembled { joint, shares } = sorted.assemble(&finished).unwrap();
+    let AssembledKey { joint, shares } = sorted.assemble(&finished).unwrap();
     assert_eq!(strip_newline(&theirs).as_bytes(), to_canonical(&joint).unwrap());
     for (id, share) in ids.iter().zip(&shares) {
         assert_eq!(read(format!("{id}.dkey")), *share);

@@ -6,7 +6,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
 use chacha20::ChaCha20Rng;
 use rand_core::SeedableRng as _;
-use yepiao::election::poll::serial::Serial;
+use yepiao::election::serial::Serial;
 
 use crate::builders::nominations::{OWNERS, unit};
 use crate::builders::{ORIGIN, Voter, agenda};

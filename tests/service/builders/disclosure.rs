@@ -5,7 +5,6 @@ use serde_json::{Value, json};
 use super::Open;
 use crate::support::assertions::assert_contains;
 use crate::support::server::program;
-use crate::verifier::assert_released_verifier_accepts;
 
 pub(crate) fn weight(people: u64) -> Value {
     json!({ "people": people, "area": people * 8000 })
@@ -25,7 +24,6 @@ pub(crate) fn read_sheet(open: &Open<'_>, name: &str) -> String {
 pub(crate) fn verify_record(open: &Open<'_>) -> Value {
     let file = open.server.folder().join("record.zip");
     std::fs::write(&file, open.server.get(&open.path("record")).bytes).unwrap();
-    assert_released_verifier_accepts(&file);
 
     let report = program(&["verify", "--json", file.to_str().unwrap()]).ok();
     serde_json::from_str::<Value>(&report).unwrap()["disclosure"].clone()

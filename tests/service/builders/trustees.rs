@@ -3,10 +3,10 @@
 use chacha20::ChaCha20Rng;
 use rand_core::SeedableRng as _;
 use serde_json::{Value, json};
-use yepiao::election::ceremony::Shape;
-use yepiao::election::custody::{Custody, Step, Table};
 use yepiao::election::json::to_canonical;
 use yepiao::election::log::closing::Closing;
+use yepiao::election::participants::ceremony::Shape;
+use yepiao::election::participants::custody::{Custody, Step, Table};
 use yepiao::election::record::ToDecrypt;
 use yepiao::election::trustees::Trustees;
 

@@ -3,7 +3,6 @@
 use std::path::Path;
 
 use crate::support::server::Answer;
-use crate::verifier::run_released_verifier;
 
 #[track_caller]
 pub(crate) fn assert_contains(text: &str, sentences: &[&str]) {
@@ -42,16 +41,6 @@ pub(crate) fn has_code(text: &str, code: &str) -> bool {
 pub(crate) fn assert_order(text: &str, parts: &[&str]) {
     assert_contains(text, parts);
     assert!(parts.iter().map(|part| text.find(part)).is_sorted(), "{parts:?} in {text}");
-}
-
-/// Checks that a record with rules of schema 2 is refused, so that no wrong winners are named.
-#[track_caller]
-pub(crate) fn assert_released_verifier_refuses(record: &Path) {
-    let report = run_released_verifier(record);
-
-    assert_eq!(report["verdict"], "invalid");
-    assert!(report["checks"].to_string().contains("unknown field `formation`"), "{report}");
-    assert!(report["items"].as_array().is_none_or(Vec::is_empty), "{}", report["items"]);
 }
 
 /// Asserts that only its owner can use a file.

@@ -6,8 +6,6 @@ use crate::builders::nominations::{form, id_number};
 use crate::builders::terms::day;
 use crate::builders::{Nominee, later, next_code};
 use crate::prelude::*;
-use crate::support::assertions::assert_released_verifier_refuses;
-use crate::verifier::run_released_verifier;
 
 /// The candidates in stroke order, followed by the other owners.
 const OWNERS: [&str; 12] = [
@@ -111,21 +109,18 @@ fn eight_of_nine_form_a_committee_by_default(server: &Server) {
     let record = hold_election(server, "national", 9, &[]);
 
     assert_committee(&verify(&record), 5, "seats_empty");
-    assert_committee(&run_released_verifier(&record), 5, "seats_empty");
 }
 
 fn over_half_of_nine_needs_no_new_schema(server: &Server) {
     let record = hold_election(server, "zhejiang-hangzhou", 9, &[]);
 
     assert_committee(&verify(&record), 5, "seats_empty");
-    assert_committee(&run_released_verifier(&record), 5, "seats_empty");
 }
 
 fn over_half_of_eleven_is_six(server: &Server) {
     let record = hold_election(server, "zhejiang-hangzhou", 11, &[]);
 
     assert_committee(&verify(&record), 6, "seats_empty");
-    assert_released_verifier_refuses(&record);
 }
 
 fn eight_of_nine_form_no_committee_if_all_seats_are_needed(server: &Server) {
@@ -137,7 +132,6 @@ fn eight_of_nine_form_no_committee_if_all_seats_are_needed(server: &Server) {
     assert_committee(&report, 9, "too_few_elected");
     let assumed = report["remarks"]["rules"]["assumed"].as_array().unwrap();
     assert!(assumed.contains(&json!("formation")), "{assumed:?}");
-    assert_released_verifier_refuses(&record);
 
     // The browser's verifier must give the same report.
     let stored = Path::new(VECTORS).join("record-formation.zip");

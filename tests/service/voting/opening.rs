@@ -7,11 +7,11 @@ use chacha20::ChaCha20Rng;
 use rand_core::SeedableRng as _;
 use yepiao::crypto::group::Point;
 use yepiao::crypto::hash::Digest;
-use yepiao::election::authority::{PrivateList, Voters};
 use yepiao::election::credential::{CredentialList, PrivateCredential};
 use yepiao::election::log::opening::Opening;
 use yepiao::election::parameters::Election;
-use yepiao::election::poll::serial::Serial;
+use yepiao::election::participants::registrar::{PrivateList, Voters};
+use yepiao::election::serial::Serial;
 
 use crate::builders::nominations::id_number;
 use crate::builders::notices::seen;

@@ -15,7 +15,6 @@ pub enum Keys {
 }
 
 impl Keys {
-    #[doc(hidden)]
     pub fn parse(&self) -> Result<Secrets, SecretsError> {
         match self {
             Self::Text(text) => Secrets::read(text),

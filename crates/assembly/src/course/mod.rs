@@ -208,7 +208,6 @@ impl Course {
     }
 
     /// Replaces the digest of published rules after they were rewritten in another schema.
-    #[doc(hidden)]
     pub fn replace_rules(&mut self, digest: Digest) {
         self.rules = self.rules.map(|_| digest);
     }
@@ -246,7 +245,6 @@ impl Course {
 
     /// When voting starts, in UTC milliseconds. This is the announced time unless the chair opened
     /// it late.
-    #[doc(hidden)]
     pub fn begins(&self) -> Option<i64> {
         self.began
             .get(&LegalPeriod::VoteWindow)
@@ -285,7 +283,6 @@ impl Course {
     /// Recomputes whether the filing was late, using the time of submission instead of the time
     /// when the office's reply was recorded.
     #[cfg(feature = "service")]
-    #[doc(hidden)]
     pub fn date_filing(&mut self, handed_in: i64) {
         self.late.retain(|late| late.period != LegalPeriod::Filing || handed_in >= late.due);
         for late in self.late.iter_mut().filter(|late| late.period == LegalPeriod::Filing) {
@@ -295,7 +292,6 @@ impl Course {
 
     /// Returns `now`, or the time of the last step if that is later.
     #[cfg(feature = "service")]
-    #[doc(hidden)]
     pub fn clamp_time(&self, now: i64) -> i64 {
         now.max(self.last)
     }
@@ -303,7 +299,6 @@ impl Course {
     /// Replaces the certificate after a ruling. If owners can still object to the result, their
     /// period starts again at `at`.
     #[cfg(feature = "service")]
-    #[doc(hidden)]
     pub fn supersede_result(&mut self, certificate: Digest, at: i64) {
         for publication in self.counted.iter_mut().chain(&mut self.result) {
             publication.digest = certificate;

@@ -150,7 +150,6 @@ impl Delivery {
     /// Returns a one-time code's state after a failed attempt. The user is waiting, so it is
     /// retried without backoff until it `expires`.
     #[cfg(feature = "service")]
-    #[doc(hidden)]
     pub const fn retry_code(self, now: i64, expires: i64) -> Self {
         let at = now.saturating_add(FIRST_RETRY_DELAY);
         match self {

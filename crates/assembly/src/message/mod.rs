@@ -9,10 +9,8 @@ pub mod kind;
 pub mod phone;
 pub mod quiet;
 #[cfg(feature = "service")]
-#[doc(hidden)]
 pub mod set;
 #[cfg(feature = "service")]
-#[doc(hidden)]
 pub mod signature;
 pub mod template;
 pub mod text;

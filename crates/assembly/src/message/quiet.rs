@@ -7,7 +7,6 @@
 use yepiao_election::time::{DAY_MS, HOUR_MS};
 
 /// The local hour at which the quiet hours end.
-#[doc(hidden)]
 pub const MORNING_HOUR: i64 = 8;
 /// The local hours during which messages are sent. The end is exclusive.
 const SENDING_HOURS: [i64; 2] = [MORNING_HOUR, 21];

@@ -19,7 +19,6 @@ use super::template::{Template, TemplateFault};
 pub type Values = BTreeMap<String, Zeroizing<String>>;
 
 /// The purpose shown in codes for actions on the community's page.
-#[doc(hidden)]
 pub const COMMUNITY_PURPOSE: &str = "业主签名、表决或提意见";
 
 /// The category under which a template is registered.
@@ -103,11 +102,9 @@ impl Text {
     };
 
     /// The code for downloading a record. It was added after [`Self::ALL`], whose length is fixed.
-    #[doc(hidden)]
     pub const RECORD_CODE: Self = code("code_record", "下载选举档案");
 
     /// The code of an owner who signs, answers or raises a matter.
-    #[doc(hidden)]
     pub const COMMUNITY_CODE: Self = code("code_estate", COMMUNITY_PURPOSE);
 
     /// The texts for every [`Kind`].

@@ -242,7 +242,6 @@ impl Form {
     }
 
     /// The building to publish. Packages require one, even if the roll has none.
-    #[doc(hidden)]
     pub fn building(&self) -> &str {
         if self.unit.building.is_empty() { NO_BUILDING } else { &self.unit.building }
     }

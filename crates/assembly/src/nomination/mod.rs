@@ -8,7 +8,6 @@
 pub mod conflict;
 mod form;
 #[cfg(feature = "service")]
-#[doc(hidden)]
 pub mod namesakes;
 pub mod order;
 pub mod review;
@@ -16,7 +15,6 @@ pub mod review;
 #[cfg(test)]
 mod tests;
 
-#[doc(hidden)]
 pub use form::shown_building;
 pub use form::{Birth, Form, Lack, Sex, Statements};
 use jiff::civil::Date;
@@ -192,14 +190,12 @@ impl Nomination {
     }
 
     /// Removes the reference to a photo that has been deleted.
-    #[doc(hidden)]
     pub fn remove_photo(&mut self) {
         self.form.photo = None;
     }
 
     /// Updates the name and flat after a change to the roll. The reviews stay valid, because the
     /// nominee is the same person.
-    #[doc(hidden)]
     pub fn correct_nominee(&mut self, name: String, unit: UnitAddress) {
         self.form.name = name;
         self.form.unit = unit;
@@ -289,7 +285,6 @@ impl Nomination {
     }
 
     /// Whether this person is the nominee or recommended them, and therefore may not review.
-    #[doc(hidden)]
     pub fn involves(&self, person: &Person) -> bool {
         self.parties.contains(person)
     }

@@ -9,9 +9,7 @@
 use jiff::civil::Date;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::outcome::{Language, Subject};
-use yepiao_election::package::{
-    Agenda, AgendaItem, AgendaMatter, Candidate, CommitteeItem, Package, Scope,
-};
+use yepiao_election::package::{Agenda, AgendaItem, AgendaMatter, Candidate, CommitteeItem, Scope};
 use yepiao_election::rules::{Calendar, Rules};
 
 use super::choice::{describe_run_off, has_choice, introduce_run_off};
@@ -34,15 +32,13 @@ const CONDITIONS: &str = "报名条件：本小区业主，年满 18 周岁，�
     报名时须如实说明：是否在本小区的物业企业任职，是否欠缴物业费或维修资金，有无违法搭建、失信或刑事记录。";
 
 /// The facts that a draft is made from.
-///
-/// `P` is the type of the package: [`Package`], or [`Agenda`] for either version.
-#[derive(Debug)]
-pub struct Facts<'f, P = Package> {
+#[derive(Debug, Clone, Copy)]
+pub struct Facts<'f> {
     /// The poll's id.
     pub poll: &'f str,
     /// The package, as announced or as it would be announced now, with the community's name and the
     /// published candidates.
-    pub package: &'f P,
+    pub package: &'f Agenda,
     /// The state of the poll.
     pub course: &'f Course,
     /// The poll's rules.
@@ -57,31 +53,8 @@ pub struct Facts<'f, P = Package> {
     pub corrected: Option<(Digest, &'f str, Date)>,
 }
 
-// A derive would demand that the package is `Copy`, although only a reference to it is copied.
-impl<P> Clone for Facts<'_, P> {
-    fn clone(&self) -> Self {
-        *self
-    }
-}
-
-impl<P> Copy for Facts<'_, P> {}
-
-impl<'f> Facts<'f> {
-    /// The same facts with the package in its general form.
-    pub(super) const fn with_package(self, package: &'f Agenda) -> Facts<'f, Agenda> {
-        let Self { poll, package: _, course, rules, masked, host, now, corrected } = self;
-        Facts { poll, package, course, rules, masked, host, now, corrected }
-    }
-}
-
 /// Drafts a notice. Returns `None` if the poll has not reached the stage that the notice announces.
-pub fn draft(kind: Kind, facts: &Facts<'_>) -> Option<Notice> {
-    draft_with(kind, &facts.with_package(&facts.package.into()), &Known::default())
-}
-
-/// Drafts a notice using the additional details in `known`.
-#[doc(hidden)]
-pub fn draft_with(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> Option<Notice> {
+pub fn draft(kind: Kind, facts: &Facts<'_>, known: &Known) -> Option<Notice> {
     let names = names(kind, facts)?;
     let window = window(kind, facts);
     let text = |part| PartText { part, text: draft_part(kind, part, facts, known, window) };
@@ -102,7 +75,7 @@ pub fn draft_with(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> Optio
 }
 
 /// The digests that this kind of notice must include, or `None` if its document does not exist yet.
-pub fn names<P>(kind: Kind, facts: &Facts<'_, P>) -> Option<Vec<Digest>> {
+pub fn names(kind: Kind, facts: &Facts<'_>) -> Option<Vec<Digest>> {
     let course = facts.course;
     Some(match kind {
         Kind::Roll => {
@@ -133,7 +106,7 @@ pub fn names<P>(kind: Kind, facts: &Facts<'_, P>) -> Option<Vec<Digest>> {
 }
 
 /// The date range that the notice covers, if known.
-pub fn window<P>(kind: Kind, facts: &Facts<'_, P>) -> Option<Window> {
+pub fn window(kind: Kind, facts: &Facts<'_>) -> Option<Window> {
     let calendar = &facts.rules.calendar.value;
     let today = calendar.date_at(facts.now).ok()?;
     let course = facts.course;
@@ -168,7 +141,7 @@ pub fn window<P>(kind: Kind, facts: &Facts<'_, P>) -> Option<Window> {
 fn draft_part(
     kind: Kind,
     part: Part,
-    facts: &Facts<'_, Agenda>,
+    facts: &Facts<'_>,
     known: &Known,
     window: Option<Window>,
 ) -> String {
@@ -213,7 +186,7 @@ fn draft_part(
     }
 }
 
-fn describe_subject(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
+fn describe_subject(kind: Kind, facts: &Facts<'_>, known: &Known) -> String {
     let package = facts.package;
     let convener = known.convener.name();
     match kind {
@@ -306,7 +279,7 @@ fn describe_subject(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> Str
     }
 }
 
-fn describe_time(kind: Kind, facts: &Facts<'_, Agenda>, window: Option<Window>) -> String {
+fn describe_time(kind: Kind, facts: &Facts<'_>, window: Option<Window>) -> String {
     let calendar = &facts.rules.calendar.value;
     let course = facts.course;
     let format_range = |from: Option<i64>, until: Option<i64>| {
@@ -363,7 +336,7 @@ fn describe_time(kind: Kind, facts: &Facts<'_, Agenda>, window: Option<Window>) 
     }
 }
 
-fn describe_location(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
+fn describe_location(kind: Kind, facts: &Facts<'_>, known: &Known) -> String {
     let host = facts.host;
     let office = or_gap(&known.place);
     let phone = or_gap(&known.phone);
@@ -431,7 +404,7 @@ fn describe_paper_voting(known: &Known) -> String {
 
 fn describe_how_to_object(
     kind: Kind,
-    facts: &Facts<'_, Agenda>,
+    facts: &Facts<'_>,
     known: &Known,
     window: Option<Window>,
 ) -> String {
@@ -513,7 +486,6 @@ fn describe_profiles(package: &Agenda) -> &'static str {
 }
 
 /// Formats the seats and alternates, as in `应选 5 人，候补不超过 2 人`.
-#[doc(hidden)]
 pub fn format_seats(&CommitteeItem { seats, alternates, .. }: &CommitteeItem) -> String {
     if alternates == 0 {
         format!("应选 {seats} 人")
@@ -566,7 +538,6 @@ pub fn spoken(date: Date) -> String {
 }
 
 /// Formats a start time as `2026年4月20日 08:00`. Midnight is 00:00 of the new day.
-#[doc(hidden)]
 pub fn beginning(calendar: &Calendar, at: i64) -> Option<String> {
     match calendar.end_at(at).ok()? {
         (day, 1440) => Some(format!("{} 00:00", spoken(day.tomorrow().ok()?))),

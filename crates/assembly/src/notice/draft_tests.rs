@@ -2,10 +2,12 @@
 
 use jiff::civil::date;
 use yepiao_election::outcome::Subject;
-use yepiao_election::package::{CommitteeItem, CommitteeVote, Item, MatterItem, Package, Scope};
+use yepiao_election::package::{
+    Agenda, CommitteeItem, CommitteeVote, Item, MatterItem, Package, Scope,
+};
 use yepiao_election::rules::{BuiltIn, RuleSet};
 
-use super::draft::{Facts, GAP, draft, draft_with, names, window};
+use super::draft::{Facts, GAP, draft, names, window};
 use super::*;
 use crate::course::{Act, Action, Actor, CheckedPackage, Course, Objections};
 use crate::role::Role;
@@ -77,10 +79,18 @@ impl World {
         world
     }
 
-    fn facts(&self) -> Facts<'_> {
+    fn draft(&self, kind: Kind) -> Option<Notice> {
+        draft(kind, &self.facts(&self.agenda()), &Known::default())
+    }
+
+    fn agenda(&self) -> Agenda {
+        (&self.package).into()
+    }
+
+    fn facts<'f>(&'f self, agenda: &'f Agenda) -> Facts<'f> {
         Facts {
             poll: "oX3JHbEwRLoXJh1oX3JHbE",
-            package: &self.package,
+            package: agenda,
             course: &self.course,
             rules: self.rules.rules(),
             masked: Some(Digest::of(b"masked")),
@@ -97,8 +107,7 @@ fn part(notice: &Notice, part: Part) -> &str {
 
 #[test]
 fn a_midnight_start_is_printed_as_the_start_of_the_first_day() {
-    let meeting =
-        draft(Kind::Meeting, &World::announced_from("2026-04-20T00:00:00+08:00").facts()).unwrap();
+    let meeting = World::announced_from("2026-04-20T00:00:00+08:00").draft(Kind::Meeting).unwrap();
     assert_eq!(
         part(&meeting, Part::TimeWindow),
         "投票时间：2026年4月20日 00:00 至 2026年5月10日 24:00。"
@@ -108,7 +117,7 @@ fn a_midnight_start_is_printed_as_the_start_of_the_first_day() {
 #[test]
 fn meeting_notice_is_filled_in_from_the_poll() {
     let world = World::announced();
-    let meeting = draft(Kind::Meeting, &world.facts()).unwrap();
+    let meeting = world.draft(Kind::Meeting).unwrap();
 
     assert_eq!(meeting.names, [world.package.digest().unwrap()]);
     assert_eq!(meeting.window, Some(Window { from: date(2026, 4, 20), until: date(2026, 5, 10) }));
@@ -146,12 +155,7 @@ fn meeting_notice_has_no_gaps_when_contact_and_boxes_are_known() {
         ..Known::default()
     };
 
-    let meeting = draft_with(
-        Kind::Meeting,
-        &world.facts().with_package(&world.package.clone().into()),
-        &known,
-    )
-    .unwrap();
+    let meeting = draft(Kind::Meeting, &world.facts(&world.agenda()), &known).unwrap();
 
     meeting.freeze().unwrap();
     assert!(part(&meeting, Part::PlaceAndWay).contains("投票箱在：3栋门厅、社区服务站。"));
@@ -182,7 +186,7 @@ fn the_call_for_candidates_mentions_a_by_election() {
             candidates: Vec::new(),
         };
         world.package.items = vec![Item::Committee(item)];
-        let call = draft(Kind::CallForCandidates, &world.facts()).unwrap();
+        let call = world.draft(Kind::CallForCandidates).unwrap();
         assert!(part(&call, Part::Matter).starts_with(opening), "{call:?}");
     }
 }
@@ -191,7 +195,7 @@ fn the_call_for_candidates_mentions_a_by_election() {
 fn the_boxes_are_opened_at_once_unless_the_voting_ends_at_midnight() {
     let by_day = World::announced_for("2026-04-20T09:00:00+08:00", "2026-05-10T17:00:00+08:00");
     for (world, opening) in [(by_day, "截止后随即开箱"), (World::announced(), GAP)] {
-        let notice = draft(Kind::Counting, &world.facts()).unwrap();
+        let notice = world.draft(Kind::Counting).unwrap();
         assert!(
             part(&notice, Part::TimeWindow).ends_with(&format!("开箱时间：{opening}。")),
             "{notice:?}"
@@ -228,7 +232,7 @@ fn namesakes_are_labelled_as_on_the_ballot() {
     let labels = election.labels().join("、");
     world.package.items.insert(0, Item::Committee(election));
 
-    let meeting = draft(Kind::Meeting, &world.facts()).unwrap();
+    let meeting = world.draft(Kind::Meeting).unwrap();
     assert!(
         part(&meeting, Part::Matter).contains(&format!("候选人：{labels}。"))
             && labels != "张伟、张伟"
@@ -251,12 +255,13 @@ fn namesakes_are_labelled_as_on_the_ballot() {
 fn a_draft_has_all_its_parts_once_the_poll_is_ready_for_it() {
     let world = World::announced();
     for kind in Kind::ALL {
-        let mut facts = world.facts();
+        let agenda = world.agenda();
+        let mut facts = world.facts(&agenda);
         if kind == Kind::Correction {
             facts.corrected =
                 Some((Digest::of(b"notice"), "湖光小区业主大会会议公告", date(2026, 4, 1)));
         }
-        let Some(made) = draft(kind, &facts) else {
+        let Some(made) = draft(kind, &facts, &Known::default()) else {
             let early = matches!(
                 kind,
                 Kind::Candidates
@@ -277,10 +282,10 @@ fn a_draft_has_all_its_parts_once_the_poll_is_ready_for_it() {
 
     let draft_only = World::new();
     for kind in [Kind::Roll, Kind::Meeting, Kind::Reminder, Kind::Counting] {
-        assert_eq!(draft(kind, &draft_only.facts()), None, "{kind:?}");
+        assert_eq!(draft_only.draft(kind), None, "{kind:?}");
     }
     // A correction needs a notice to correct.
-    assert_eq!(draft(Kind::Correction, &world.facts()), None);
+    assert_eq!(world.draft(Kind::Correction), None);
 }
 
 #[test]
@@ -291,7 +296,7 @@ fn roll_notice_states_the_full_display_period() {
         Action::PublishRoll { roll: Digest::of(b"roll"), waiting_rows: 0 },
     );
 
-    let roll = draft(Kind::Roll, &world.facts()).unwrap();
+    let roll = world.draft(Kind::Roll).unwrap();
     assert_eq!(roll.names, [Digest::of(b"masked")], "people compare the list that they see");
     assert_eq!(
         part(&roll, Part::TimeWindow),

@@ -72,7 +72,6 @@ pub enum Part {
 
 impl Part {
     /// Whether its text has no line breaks.
-    #[doc(hidden)]
     pub const fn is_one_line(self) -> bool {
         matches!(self, Self::Title | Self::Salutation | Self::Signature | Self::Date)
     }

@@ -25,7 +25,6 @@ mod tests;
 pub use fault::NoticeFault;
 use jiff::civil::Date;
 pub use kind::{Kind, Part};
-#[doc(hidden)]
 pub use known::{Known, OwnerAccess};
 use serde::{Deserialize, Serialize};
 pub use words::{counting_words, silence_words};

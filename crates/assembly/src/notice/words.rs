@@ -107,7 +107,7 @@ pub(super) fn describe_minimum_size(
     rules: &Rules,
     formation: Formation,
 ) -> String {
-    match item.committee_under(rules, formation).least {
+    match item.committee(rules, formation).least {
         0 | 1 => String::new(),
         least => format!("如果得票过半的不足 {least} 人，业主委员会就不能产生。"),
     }

@@ -66,7 +66,7 @@ fn place(id: &str) -> &'static Place {
 /// Parses a place's rule set with its full range of seats.
 fn rule_set(id: &str) -> RuleSet {
     let text = widen_rules(find_place(id).unwrap());
-    RuleSet::parse_any(text.as_bytes()).unwrap_or_else(|faults| panic!("{id}: {faults:?}"))
+    RuleSet::parse(text.as_bytes()).unwrap_or_else(|faults| panic!("{id}: {faults:?}"))
 }
 
 fn list_supported() -> impl Iterator<Item = &'static Place> {

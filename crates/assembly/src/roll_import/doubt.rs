@@ -81,7 +81,6 @@ impl Preview {
     }
 
     /// The specific reason for review, if the code covers several.
-    #[doc(hidden)]
     pub fn topic(&self, wait: &Waiting) -> Option<Topic> {
         let doubts = &self.open_row(wait.at)?.doubts;
         let on_doubt = self.layouts.get(wait.at.table)?.on_doubt;

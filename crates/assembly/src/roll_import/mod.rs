@@ -45,28 +45,22 @@ mod value;
 mod without_ids;
 
 pub use cause::Cause;
-#[doc(hidden)]
 pub use cells::discreet_name;
 pub use cells::{RowCell, discreet};
 pub use code::{Correction, Repair, RowCode, RowPosition, Waiting};
 pub use decision::{Action, Decision};
-#[doc(hidden)]
 pub use doubt::Topic;
 pub use estate::{Estate, HIDDEN_NUMBER, WordMeaning};
 pub use field::Field;
 pub use file::read;
-#[doc(hidden)]
 pub use labelled::tabulate;
-#[doc(hidden)]
 pub use layout::describe_missing_columns;
 pub use layout::{Column, Layout, Mapping, recognise};
 pub use notes::Note;
 #[cfg(feature = "service")]
-#[doc(hidden)]
 pub use offers::{Offer, OfferKind, Question};
-pub use preview::{ImportedHolder, Preview, Row, preview, preview_for_estate};
+pub use preview::{ImportedHolder, Preview, Row, preview};
 pub use questions::{AnswersFault, RowAnswer, answers, questions};
 pub use sheet::{Book, Bound, ImportRefusal};
-#[doc(hidden)]
 pub use sheet::{MAX_CELLS, MAX_FILE, MAX_LINES, MAX_PARTS, MAX_SHEETS, MAX_TABLES, MAX_UNPACKED};
 pub use template::template;

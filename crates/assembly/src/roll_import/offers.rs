@@ -53,7 +53,6 @@ pub enum OfferKind {
 }
 
 /// An answer that needs no typing.
-#[doc(hidden)]
 pub struct Offer {
     /// An identifier shared by equivalent answers to other questions. It contains no personal data.
     pub id: String,
@@ -94,7 +93,6 @@ impl Offer {
 }
 
 /// One question about a row, a flat or an ID number.
-#[doc(hidden)]
 pub struct Question {
     /// The row that identifies the question.
     pub at: RowPosition,
@@ -125,7 +123,6 @@ impl Question {
 }
 
 /// A row as a question shows it. ID and phone numbers are masked, names are not.
-#[doc(hidden)]
 pub struct ShownRow {
     pub unit: UnitAddress,
     pub names: String,
@@ -206,30 +203,25 @@ fn offer_leaving_out(at: RowPosition) -> Offer {
 
 impl Preview {
     /// Whether confirming the row would resolve this problem.
-    #[doc(hidden)]
     pub fn may_confirm(&self, at: RowPosition, code: RowCode) -> bool {
         code.may_be_confirmed()
             && self.open_row(at).is_none_or(|row| !row.doubts.unconfirmable.contains(&code))
     }
 
     /// The reason for which a row belongs to a cause.
-    #[doc(hidden)]
     pub fn find_reason(&self, cause: &Cause, at: RowPosition) -> Option<&Waiting> {
         self.list_reasons(at).find(|wait| wait.code == cause.code)
     }
 
     /// Whether a cause is about rows, and not about a column that is not understood.
-    #[doc(hidden)]
     pub fn is_about_rows(&self, cause: &Cause) -> bool {
         cause.rows.iter().any(|at| self.open_row(*at).is_some())
     }
 
-    #[doc(hidden)]
     pub fn topic_of_cause(&self, cause: &Cause) -> Option<Topic> {
         self.topic(self.find_reason(cause, *cause.rows.first()?)?)
     }
 
-    #[doc(hidden)]
     pub fn show_row(&self, at: RowPosition) -> Option<ShownRow> {
         let row = self.open_row(at)?;
         let [written_names, id_numbers] = row.doubts.written.clone().unwrap_or_else(|| {
@@ -246,7 +238,6 @@ impl Preview {
     }
 
     /// Lists a cause's questions in file order. Unrecognised columns have none.
-    #[doc(hidden)]
     pub fn list_questions(&self, cause: &Cause) -> Vec<Question> {
         match (cause.code, self.topic_of_cause(cause)) {
             (_, Some(Topic::Outdated)) => self.ask_about_outdated_rows(cause),

@@ -76,19 +76,9 @@ pub struct Preview {
     pub roll: Result<Roll, Vec<RollFault>>,
 }
 
-/// Parses a workbook as a roll. `today` is the local date, used to identify minors.
+/// Parses a workbook as a roll. `today` is the local date, used to identify minors. `estate` has
+/// the context from the community's earlier imports.
 pub fn preview(
-    book: &Book,
-    mapping: &Mapping,
-    decisions: &[Decision],
-    counting: Counting,
-    today: Date,
-) -> Result<Preview, ImportRefusal> {
-    preview_for_estate(book, mapping, decisions, counting, today, &Estate::default())
-}
-
-/// Like [`preview()`], with context from the community's earlier imports.
-pub fn preview_for_estate(
     book: &Book,
     mapping: &Mapping,
     decisions: &[Decision],
@@ -216,7 +206,6 @@ impl Preview {
     }
 
     /// The positions in [`Self::taken`] of the owners whose death a reviewer has confirmed.
-    #[doc(hidden)]
     pub fn list_deceased(&self) -> BTreeSet<usize> {
         self.layouts.iter().flat_map(|layout| &layout.deceased).copied().collect()
     }

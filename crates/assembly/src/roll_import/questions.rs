@@ -332,7 +332,15 @@ mod tests {
         let text = format!("楼栋,单元,房号,专有面积,权利人姓名,证件号码\n{rows}");
         let counting = Counting { parking_as_area: false };
         let today = jiff::civil::date(2026, 6, 1);
-        preview(&read(text.as_bytes()).unwrap(), &Mapping::default(), &[], counting, today).unwrap()
+        preview(
+            &read(text.as_bytes()).unwrap(),
+            &Mapping::default(),
+            &[],
+            counting,
+            today,
+            &Default::default(),
+        )
+        .unwrap()
     }
 
     fn asked(preview: &Preview) -> Vec<u8> {

@@ -173,13 +173,11 @@ pub(crate) struct Unread {
 /// that a forgotten filter cannot disenfranchise anyone.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Book {
-    #[doc(hidden)]
     pub sheets: Vec<Sheet>,
 }
 
 impl Book {
     /// Holds doubtful names and struck-out rows for review, instead of warning about them.
-    #[doc(hidden)]
     pub fn ask_about_doubts(&mut self) {
         for sheet in &mut self.sheets {
             sheet.on_doubt = OnDoubt::Ask;
@@ -187,7 +185,6 @@ impl Book {
     }
 
     /// Accepts the rows without asking for ID numbers, if the whole file has none.
-    #[doc(hidden)]
     pub fn accept_without_ids(&mut self) {
         for sheet in &mut self.sheets {
             sheet.on_no_ids = OnNoIds::Accept;

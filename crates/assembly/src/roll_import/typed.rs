@@ -10,7 +10,6 @@ pub use crate::spelling::address::{
     address, building, building_on_roll, exact_addresses, full_address, full_building,
     may_mean_building, part_of, partial_addresses,
 };
-#[doc(hidden)]
 pub use crate::spelling::phone::callable;
 pub use crate::spelling::phone::mobile;
 
@@ -24,7 +23,6 @@ pub fn name(typed: &str) -> String {
 }
 
 /// Whether a name carries a remark such as `(已故)`, which [`name`] removes.
-#[doc(hidden)]
 pub fn mentions_death(typed: &str) -> bool {
     matches!(owners(typed), Owners::Deceased(_))
 }
@@ -47,7 +45,6 @@ pub fn number(typed: &str) -> Option<Identity> {
 
 /// Finds the phone numbers in a text as an import does, which leaves out what it cannot read. Also
 /// returns whether the whole text was understood.
-#[doc(hidden)]
 pub fn phones(typed: &str) -> (Vec<String>, bool) {
     crate::spelling::phone::phones(typed)
 }

@@ -80,7 +80,6 @@ fn is_simplified(name: &str) -> bool {
 
 impl OwnedUnit {
     /// The holding of one of this unit's right holders.
-    #[doc(hidden)]
     pub fn to_holding(&self, holder: &Holder) -> Holding {
         let co_owners = self
             .holders

@@ -13,9 +13,6 @@
 mod report;
 mod run;
 
-// An alias for backward compatibility.
-#[doc(hidden)]
-pub use report::CheckResult as Ran;
 pub use report::{CheckResult, Fault, Finding, Report, Stage, Status, Totals};
 pub(crate) use run::{AuditedArchive, audit_pair};
 pub use run::{Progress, audit};

@@ -39,7 +39,6 @@ pub fn check_listed(
 const BATCH_SIZE: usize = 8;
 
 /// Runs [`check_listed`] on every ballot in parallel, decoding all their points in one batch.
-#[doc(hidden)]
 pub fn check_all(
     election: &Election,
     credentials: &CredentialList,

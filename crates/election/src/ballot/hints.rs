@@ -113,10 +113,6 @@ impl Hints {
     }
 }
 
-// An alias for backward compatibility.
-#[doc(hidden)]
-pub use HintedBallot as Hinted;
-
 /// A ballot that came with hints.
 #[derive(Debug, Clone, Copy)]
 pub struct HintedBallot<'a> {
@@ -178,7 +174,6 @@ pub(super) fn check_batch_with<R: CryptoRng + ?Sized>(
 
 /// A ballot with its election, for [`admit_batch`].
 #[cfg(feature = "service")]
-#[doc(hidden)]
 pub struct Submission<'a> {
     pub election: &'a Election,
     pub credentials: &'a CredentialList,
@@ -191,7 +186,6 @@ pub struct Submission<'a> {
 /// stores only bytes, so this skips the costly conversion of ciphertexts to points. The ballots may
 /// belong to different elections.
 #[cfg(feature = "service")]
-#[doc(hidden)]
 pub fn admit_batch<R: CryptoRng + ?Sized>(
     batch: &[Submission<'_>],
     rng: &mut R,

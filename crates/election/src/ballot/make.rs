@@ -72,10 +72,6 @@ pub enum SealFault {
     Json(#[from] JsonFault),
 }
 
-// An alias for backward compatibility.
-#[doc(hidden)]
-pub use SealedBallot as Sealed;
-
 /// A sealed ballot that is not signed yet. The voter may still have it checked instead of casting
 /// it.
 #[derive(Debug, Clone, PartialEq, Eq)]

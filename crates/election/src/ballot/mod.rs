@@ -230,10 +230,6 @@ pub enum BallotFault {
     Signature,
 }
 
-// An alias for backward compatibility.
-#[doc(hidden)]
-pub use CheckedBallot as Checked;
-
 /// A ballot that passed [`check::check`], reduced to the data needed for counting.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CheckedBallot {

@@ -36,7 +36,7 @@ impl CountedItem {
                 AgendaItem::Committee(election) => {
                     let each = election.vote == CommitteeVote::Each;
                     let kind = Kind::Committee {
-                        committee: election.committee_under(rules, formation),
+                        committee: election.committee(rules, formation),
                         candidates: election.labels(),
                         each,
                     };

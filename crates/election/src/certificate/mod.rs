@@ -33,15 +33,9 @@ pub use decide::{DecideFault, Item, Kind, Totals};
 pub use decision::{ChoiceResult, Decision, DecisionItem};
 pub(crate) use items::CountedItem;
 pub(crate) use second_tally::follow_majorities;
-// Aliases for backward compatibility.
-#[doc(hidden)]
-pub use second_tally::{SecondReading, read_second_tally};
-#[doc(hidden)]
-pub use second_tally::{SecondTallyItem as Followed, second_tally as followed};
-pub use second_tally::{SecondTallyItem, second_tally, second_tally_without};
+pub use second_tally::{SecondReading, SecondTallyItem, read_second_tally};
 use serde::Serialize;
 use serde_json::Value;
-#[doc(hidden)]
 pub use standing::{ItemStanding, Verdict};
 use yepiao_crypto::ed25519::{SigningKey, VerifyingKey};
 use yepiao_crypto::hash::Digest;
@@ -227,7 +221,6 @@ impl Decision {
     }
 
     /// Reads a certificate from the service's own storage, without checking its signature.
-    #[doc(hidden)]
     pub fn read(certificate: &str) -> Result<Self, JwsFault> {
         let payload = certificate.split('.').nth(1).ok_or(JwsFault::Parts)?;
         let payload =

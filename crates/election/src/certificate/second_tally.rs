@@ -4,7 +4,7 @@
 //! It is excluded from the certificate, which states only what the record proves. The record cannot
 //! show that each of these owners received a ballot and was warned about the effect of not voting.
 
-use super::content::{ItemResult, Sentence};
+use super::content::Sentence;
 use super::decide::{Item, Kind};
 use super::decision::{Decision, DecisionItem};
 use super::items::CountedItem;
@@ -29,29 +29,7 @@ pub struct SecondTallyItem {
     pub sentences: Vec<Sentence>,
 }
 
-/// As [`second_tally_without`], with nobody struck off.
-pub fn second_tally(
-    items: &[Item],
-    results: &[ItemResult],
-    silent: Weight,
-    blank: BlankBallots,
-) -> Result<Vec<SecondTallyItem>, OutcomeFault> {
-    second_tally_without(items, results, &[], (silent, blank))
-}
-
-/// Computes the second tally of all items, with everybody in `silent` added to the majority.
-pub fn second_tally_without(
-    items: &[Item],
-    results: &[ItemResult],
-    strikes: &[Strike],
-    (silent, blank): (Weight, BlankBallots),
-) -> Result<Vec<SecondTallyItem>, OutcomeFault> {
-    let results: Vec<DecisionItem> = results.iter().cloned().map(DecisionItem::from).collect();
-    follow_majorities(&CountedItem::wrap(items), &results, strikes, silent, blank)
-}
-
 /// An item's votes and outcome after the non-voters have been added.
-#[doc(hidden)]
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum SecondReading {
     Committee(CommitteeVotes, CommitteeReading),
@@ -62,7 +40,6 @@ pub enum SecondReading {
 
 /// Decides each item again with everybody in `silent` added to the majority. An item in which no
 /// side has a majority gives `None`.
-#[doc(hidden)]
 pub fn read_second_tally(
     agenda: &Agenda,
     rule_set: &RuleSet,
@@ -80,7 +57,7 @@ pub fn read_second_tally(
         .collect()
 }
 
-/// Like [`second_tally_without`], for items from either package version.
+/// Computes the second tally of all items, with everybody in `silent` added to the majority.
 pub(crate) fn follow_majorities(
     items: &[CountedItem],
     results: &[DecisionItem],

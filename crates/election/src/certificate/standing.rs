@@ -7,7 +7,6 @@ use super::{Candidate, DecisionItem};
 use crate::outcome::{CommitteeVerdict, MatterVerdict};
 
 /// The verdict on a matter, a choice or an election. An annulment overrides the figures.
-#[doc(hidden)]
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Verdict {

@@ -68,7 +68,6 @@ impl Outcome {
 }
 
 /// The note in the fragment of a link. Text that a chat app has appended is ignored.
-#[doc(hidden)]
 pub fn decode_link(link: &str) -> Option<String> {
     let (_, fragment) = link.split_once('#')?;
     let value =

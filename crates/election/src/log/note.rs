@@ -258,10 +258,6 @@ pub struct Note {
     signatures: Vec<SignatureLine>,
 }
 
-// This alias keeps the previously released name working.
-#[doc(hidden)]
-pub use NoteSignature as Signed;
-
 /// A verified signature of a note by a known key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct NoteSignature<'a> {
@@ -314,7 +310,6 @@ impl Note {
     /// Parses a pasted receipt or checkpoint, undoing the changes that editors, email and chat apps
     /// make to line endings, blank lines and surrounding whitespace or invisible characters. This
     /// is safe because the signature must still match the original text.
-    #[doc(hidden)]
     pub fn parse_copy(copy: &str) -> Result<Self, NoteFault> {
         let is_padding = |character: char| character.is_whitespace() || is_hidden(character);
         let lines = copy

@@ -17,9 +17,6 @@
 use std::collections::{BTreeSet, HashMap};
 use std::convert::Infallible;
 
-// This alias keeps the previously released name working.
-#[doc(hidden)]
-pub use LogProblem as Problem;
 use yepiao_crypto::group::Encoding;
 use yepiao_crypto::hash::Digest;
 

@@ -42,7 +42,6 @@ pub use sentence::{
 pub(crate) use sentence::{
     describe_weight, matter_in_figures, nobody_sentence, participation_in_figures, scope_sentence,
 };
-#[doc(hidden)]
 pub use sentence::{qualified_participation_sentence, unseated_candidate_sentence};
 pub(crate) use stable::Uncertainty;
 pub use turnout::{OutcomeFault, Readings, Turnout, few_paper_ballots_show_choices};

@@ -10,10 +10,6 @@ pub const FAVOUR_AGAINST_ABSTAIN: [&str; 3] = ["同意", "反对", "弃权"];
 /// The answers "none of these" and "abstain", which follow the offers in a choice.
 pub const NONE_ABSTAIN: [&str; 2] = ["都不同意", "弃权"];
 
-// This alias keeps the previously released name working.
-#[doc(hidden)]
-pub use QuestionTopic as Asked;
-
 /// The item or candidate that a question of the ballot is about. All numbers count from 0.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum QuestionTopic {

@@ -104,14 +104,8 @@ pub struct Candidate {
 }
 
 impl CommitteeItem {
-    /// The rules by which the totals of this item are decided, if the rule set has schema 1.
-    pub fn committee(&self, rules: &Rules) -> Committee {
-        self.committee_under(rules, Formation::Minimum)
-    }
-
     /// The rules by which the totals of this item are decided.
-    #[doc(hidden)]
-    pub fn committee_under(&self, rules: &Rules, formation: Formation) -> Committee {
+    pub fn committee(&self, rules: &Rules, formation: Formation) -> Committee {
         let bounds = rules.seats.value;
         let minimum = if self.seats < bounds.min { bounds.small_seats } else { bounds.min };
         let least = match self.scope {

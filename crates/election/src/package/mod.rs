@@ -25,9 +25,6 @@ mod words;
 mod tests;
 
 pub use agenda::{Agenda, AgendaItem, AgendaMatter};
-// This alias keeps the previously released name working.
-#[doc(hidden)]
-pub use check::PackageProblem as Problem;
 pub use check::{PackageFault, PackageProblem};
 pub use item::{Candidate, CommitteeItem, CommitteeVote, Item, MatterItem, Scope};
 pub use offer::{Annex, ChoiceItem, Offer};

@@ -88,7 +88,6 @@ impl AgendaProblem {
 
     /// Recovers the original problem from the `reason` of a [`JsonFault::Shape`], reversing the
     /// conversion to [`PackageFault`].
-    #[doc(hidden)]
     pub fn from_reason(reason: &str) -> Option<Self> {
         Self::OF_VERSION_2.into_iter().find(|problem| problem.to_string() == reason)
     }

@@ -2,7 +2,7 @@
 
 use super::ask::QuestionTopic;
 use super::*;
-use crate::rules::BuiltIn;
+use crate::rules::{BuiltIn, Formation};
 
 fn rules() -> RuleSet {
     RuleSet::parse(BuiltIn::JilinChangchun.text().as_bytes()).unwrap()
@@ -229,14 +229,20 @@ fn the_rule_set_limits_seats_and_alternates() {
     by_election.check_rules(&rules()).unwrap();
     let Some(Item::Committee(item)) = by_election.items.first() else { panic!() };
     assert_eq!(
-        (item.committee(rules().rules()).seats, item.committee(rules().rules()).least),
+        (
+            item.committee(rules().rules(), Formation::Minimum).seats,
+            item.committee(rules().rules(), Formation::Minimum).least
+        ),
         (2, 1)
     );
 
     let whole = package();
     let Some(Item::Committee(item)) = whole.items.first() else { panic!() };
     assert_eq!(
-        (item.committee(rules().rules()).seats, item.committee(rules().rules()).least),
+        (
+            item.committee(rules().rules(), Formation::Minimum).seats,
+            item.committee(rules().rules(), Formation::Minimum).least
+        ),
         (5, 5)
     );
 }

@@ -118,7 +118,6 @@ pub fn faults(
 
 /// Like [`faults`], but does not expect the sheet in the log, which ends before any recount.
 /// `closed` is the time of the log's `close` entry.
-#[doc(hidden)]
 pub fn content_faults(
     sheet: &Sheet,
     election: &Election,

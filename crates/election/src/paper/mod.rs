@@ -16,8 +16,5 @@ mod tally;
 #[cfg(test)]
 mod tests;
 
-// This alias keeps the previously released name working.
-#[doc(hidden)]
-pub use sheet::QuestionTotals as Counted;
 pub use sheet::{Counting, QuestionTotals, Serials, Sheet, Teller};
 pub use tally::{Pile, differences};

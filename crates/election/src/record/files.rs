@@ -20,9 +20,6 @@ pub const LOG: &str = "log.jsonl";
 pub const CAST: &str = "cast.jsonl";
 /// The channel of each vote, [`crate::channels`].
 pub const CHANNELS: &str = "ballots.jsonl";
-// This alias keeps the previously released name working.
-#[doc(hidden)]
-pub const ANNEX: &str = CHANNELS;
 /// The archive in which every voter has weight 1.
 pub const PEOPLE: &str = "people.bel";
 /// The archive in which voters are weighted by area.

@@ -63,9 +63,7 @@ pub use later::{ContinuedLog, LaterFault};
 pub use manifest::{FORMAT, FORMAT_2, Manifest, ManifestFault};
 pub use reader::{File, NotARecord, Record, Stream};
 #[cfg(feature = "service")]
-#[doc(hidden)]
 pub use readme::VERSION_2_NOTES;
-#[doc(hidden)]
 pub use readme::revised_readmes;
 pub use readme::{README_EN, README_ZH};
 pub use remarks::{
@@ -73,13 +71,5 @@ pub use remarks::{
 };
 pub use report::{LogCounts, RecordCheckResult, RecordFinding, RecordReport, RecordStage};
 pub use room::{MAX_VOTERS, NoRoom, has_room};
-#[doc(hidden)]
 pub use supplement::Supplement;
 pub use writer::{RecordError, RecordWriter};
-// These aliases keep the previously released names working.
-#[doc(hidden)]
-pub use {
-    later::ContinuedLog as Grown,
-    remarks::{ExposedChoice as Exposed, RulesSummary as RulesShown, TallyPart as Apart},
-    report::RecordCheckResult as RecordRan,
-};

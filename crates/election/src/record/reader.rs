@@ -30,7 +30,6 @@ impl<R: Read + Seek> Record<R> {
     }
 
     /// Takes a container that was opened with [`files::limit`].
-    #[doc(hidden)]
     pub fn from_container(container: Container<R>) -> Result<Self, NotARecord> {
         if container.lists(MANIFEST) { Ok(Self { container }) } else { Err(NotARecord::NoManifest) }
     }

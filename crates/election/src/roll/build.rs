@@ -142,7 +142,6 @@ impl Roll {
     }
 
     /// Like [`Self::build`], but takes references so that callers need not copy their rows.
-    #[doc(hidden)]
     pub fn build_borrowed(rows: &[&HolderRow], counting: Counting) -> Result<Self, Vec<RollFault>> {
         let mut faults = faults_of_rows(rows);
         let grouped = group_by_unit(rows, &mut faults);

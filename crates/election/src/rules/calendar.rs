@@ -137,7 +137,6 @@ impl Calendar {
     }
 
     /// Like [`Self::last_day`], but treats only weekends as rest days in a year without a table.
-    #[doc(hidden)]
     pub fn provisional_last_day(&self, start: Date, period: Period) -> Result<Date, CalendarFault> {
         let mut calendar = std::borrow::Cow::Borrowed(self);
         loop {
@@ -149,7 +148,6 @@ impl Calendar {
     }
 
     /// The holiday, if any, that extends a period beginning on `start`.
-    #[doc(hidden)]
     pub fn find_delaying_holiday(&self, start: Date, period: Period) -> Option<&Holiday> {
         let last = self.last_day(start, period).ok()?;
         let usual = Self { holidays: Vec::new(), ..self.clone() }.last_day(start, period).ok()?;

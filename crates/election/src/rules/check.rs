@@ -25,10 +25,9 @@ pub(super) fn reason(key: &str, message: &str) -> String {
     format!("{message}: {because}")
 }
 
-/// Returns all faults of a rule set that is expected to have this `schema`.
-pub(super) fn faults(rules: &Rules, schema: u32) -> Vec<RulesFault> {
+/// Returns all faults of a rule set.
+pub(super) fn faults(rules: &Rules) -> Vec<RulesFault> {
     let mut faults = Faults(Vec::new());
-    faults.require(rules.schema == schema, "schema", "only 1 is supported");
     let id = !rules.id.is_empty()
         && rules.id.bytes().all(|b| b.is_ascii_lowercase() || b.is_ascii_digit() || b == b'-');
     faults.require(id, "id", "must be one or more of a-z, 0-9 and -");
@@ -63,7 +62,7 @@ pub(super) fn faults(rules: &Rules, schema: u32) -> Vec<RulesFault> {
         "extension.value.max_days",
         "must be from 0 to 366",
     );
-    let max_seats = if schema == 1 { SCHEMA_1_MAX_SEATS } else { MAX_SEATS };
+    let max_seats = if rules.schema == 1 { SCHEMA_1_MAX_SEATS } else { MAX_SEATS };
     seats(rules.seats.value, max_seats, &mut faults);
     faults.require(
         (1..=100).contains(&rules.proxy_cap.value),

@@ -1,7 +1,7 @@
 //! Chooses the oldest schema that can express a poll's rules.
 
-use super::RuleSet;
 use super::text::{SCHEMA_1_MAX_SEATS, narrow, widen};
+use super::{Formation, RuleSet};
 use crate::package::AgendaItem;
 
 /// Rewrites a rule set in schema 1 if that decides `items` in the same way, and otherwise in
@@ -9,15 +9,15 @@ use crate::package::AgendaItem;
 pub fn fit_rules(text: &str, items: &[AgendaItem]) -> String {
     let wide = widen(text);
     let narrow = narrow(&wide);
-    let Ok(wide_set) = RuleSet::parse_any(wide.as_bytes()) else { return text.to_owned() };
+    let Ok(wide_set) = RuleSet::parse(wide.as_bytes()) else { return text.to_owned() };
 
     let needs_wide = |item: &AgendaItem| match item {
         AgendaItem::Committee(election) => {
             let rules = wide_set.rules();
             let has_many_seats = election.seats.min(rules.seats.value.max) > SCHEMA_1_MAX_SEATS;
             has_many_seats
-                || election.committee_under(rules, wide_set.formation())
-                    != election.committee(rules)
+                || election.committee(rules, wide_set.formation())
+                    != election.committee(rules, Formation::Minimum)
         }
         AgendaItem::Matter(_) | AgendaItem::Choice(_) => false,
     };
@@ -50,10 +50,10 @@ mod tests {
     fn fit(text: &str, scope: Scope, seats: u16) -> (u32, usize) {
         let item = election(scope, seats);
         let text = fit_rules(text, &[AgendaItem::Committee(item.clone())]);
-        let set = RuleSet::parse_any(text.as_bytes()).unwrap();
+        let set = RuleSet::parse(text.as_bytes()).unwrap();
 
         assert_eq!(RuleSet::parse(text.as_bytes()).is_ok(), set.rules().schema == 1);
-        (set.rules().schema, item.committee_under(set.rules(), set.formation()).least)
+        (set.rules().schema, item.committee(set.rules(), set.formation()).least)
     }
 
     #[test]
@@ -78,7 +78,7 @@ mod tests {
     fn changing_the_items_back_restores_the_same_bytes() {
         for text in list_places() {
             let large = fit_rules(text, &[AgendaItem::Committee(election(Scope::Whole, 13))]);
-            assert!(RuleSet::parse_any(large.as_bytes()).is_ok(), "{large}");
+            assert!(RuleSet::parse(large.as_bytes()).is_ok(), "{large}");
             assert_eq!(fit_rules(&large, &[]), text);
         }
     }

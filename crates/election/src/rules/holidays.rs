@@ -109,14 +109,12 @@ impl HolidayTable {
     /// Creates a table from a State Council announcement. It is validated only when it is merged
     /// into a rule set.
     #[cfg(feature = "service")]
-    #[doc(hidden)]
     pub const fn announced(value: Calendar, source: String) -> Self {
         Self { value, basis: Basis::S, source }
     }
 
     /// The 1-based line number of the first format error in a file.
     #[cfg(feature = "service")]
-    #[doc(hidden)]
     pub fn unreadable_line(text: &str) -> Option<usize> {
         let span = toml::from_str::<File>(text).err()?.span()?;
         Some(text.get(..span.start)?.matches('\n').count().saturating_add(1))
@@ -136,7 +134,7 @@ impl HolidayTable {
     /// Merges the years that `should_merge` selects. Its argument says whether the text already has the
     /// year.
     fn merge_into(&self, text: &str, should_merge: fn(bool) -> bool) -> Result<String, RulesFault> {
-        let set = RuleSet::parse_any(text.as_bytes());
+        let set = RuleSet::parse(text.as_bytes());
         let set = set.map_err(|faults| {
             faults.into_iter().next().unwrap_or_else(|| document_fault("no rule set"))
         })?;

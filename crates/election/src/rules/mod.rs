@@ -28,23 +28,16 @@ pub use adjust::{AdjustFault, Adjustment, adjusted};
 pub use calendar::{Calendar, CalendarFault, Holiday};
 pub use cited::{Cited, cited};
 #[cfg(feature = "service")]
-#[doc(hidden)]
 pub use fit::fit_rules;
-#[doc(hidden)]
 pub use formation::Formation;
 pub use holidays::HolidayTable;
-#[doc(hidden)]
 pub use latitude::Latitude;
-#[doc(hidden)]
 pub use places::find_place;
 #[cfg(feature = "service")]
-#[doc(hidden)]
 pub use places::update::{list_choices, update_rules};
 #[cfg(feature = "service")]
-#[doc(hidden)]
 pub use places::{list_place_files, list_places};
 pub use profile::{BuiltIn, RuleSet, Rules, RulesFault};
-#[doc(hidden)]
 pub use text::widen as widen_rules;
 pub use values::{
     Alternates, Basis, BlankBallots, CandidateVote, ChairBody, Channel, Conflict, DayUnit,

@@ -19,7 +19,7 @@ use super::values::{
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Rules {
-    /// The schema version. [`RuleSet::parse`] accepts only 1, but a verified record may have 2.
+    /// The schema version. Schema 2 adds `formation`.
     pub schema: u32,
     /// Short name, e.g. `jilin-changchun`.
     pub id: String,
@@ -91,7 +91,6 @@ impl Rules {
     }
 
     /// Whether votes may be cast electronically here, and not only on the government's platform.
-    #[doc(hidden)]
     pub const fn takes_electronic_votes(&self) -> bool {
         matches!(self.channel.value, Channel::ElectronicAndPaper)
     }
@@ -120,22 +119,15 @@ impl RuleSet {
     /// Parses the exact bytes of a `rules.toml`. If the file is well formed but invalid, returns
     /// all of its faults.
     pub fn parse(bytes: &[u8]) -> Result<Self, Vec<RulesFault>> {
-        let document = toml::Deserializer::parse(read_text(bytes)?).map_err(syntax_fault)?;
-        let rules: Rules = deserialize(document, "")?;
-
-        let faults = check::faults(&rules, 1);
-        Self::accept(bytes, rules, None, faults)
-    }
-
-    /// Like [`Self::parse`], but accepts schema 2 as well. Released programs must not get such a
-    /// rule set from `parse`, because they would ignore its `formation`.
-    #[doc(hidden)]
-    pub fn parse_any(bytes: &[u8]) -> Result<Self, Vec<RulesFault>> {
         let mut document = DeTable::parse(read_text(bytes)?).map_err(syntax_fault)?;
         let table = document.get_mut();
         let schema = table.get("schema").cloned().map(ValueDeserializer::from);
         match schema.and_then(|schema| i64::deserialize(schema).ok()) {
-            None | Some(1) => return Self::parse(bytes),
+            None | Some(1) => {
+                let rules: Rules = deserialize(toml::Deserializer::from(document), "")?;
+                let faults = check::faults(&rules);
+                return Self::accept(bytes, rules, None, faults);
+            }
             Some(2) => {}
             Some(_) => {
                 let reason = "only 1 and 2 are supported".into();
@@ -150,7 +142,7 @@ impl RuleSet {
         let formation: Ruled<Formation> =
             deserialize(formation.ok_or_else(missing)?, "formation.")?;
 
-        let mut faults = check::faults(&rules, 2);
+        let mut faults = check::faults(&rules);
         if formation.source.trim().is_empty() {
             let reason = "must not be empty".into();
             faults.push(RulesFault { key: "formation.source".into(), reason });
@@ -169,7 +161,6 @@ impl RuleSet {
     }
 
     /// How many winners make a committee.
-    #[doc(hidden)]
     pub const fn formation(&self) -> Formation {
         match &self.formation {
             Some(rule) => rule.value,

@@ -79,7 +79,7 @@ fn rejects_unlawful_rules_with_a_reason() {
         ),
         ("after_result = 3", "after_result = 2", "retention_years.value.after_result: at least 3"),
         ("source = \"物业管理条例 14\"", "source = \" \"", "notice_days.source: must not be empty"),
-        ("schema = 1", "schema = 2", "schema: only 1 is supported"),
+        ("schema = 1", "schema = 3", "schema: only 1 and 2 are supported"),
         (
             "from = 2026-01-01",
             "from = 2026-01-04",

@@ -28,7 +28,6 @@ pub struct Ruled<T> {
 #[cfg(feature = "service")]
 impl<T> Ruled<T> {
     /// Wraps a derived value with the same basis and source.
-    #[doc(hidden)]
     pub fn with_value<U>(&self, value: U) -> Ruled<U> {
         Ruled { value, basis: self.basis, source: self.source.clone() }
     }

@@ -119,7 +119,14 @@ fn settle(book: &Book) -> Result<(Preview, BTreeSet<(RowPosition, RowCode)>), Im
 
     // An answer can raise a new question. The loop ends because each is answered only once.
     loop {
-        let preview = roll_import::preview(book, &Mapping::default(), &decisions, COUNTING, today)?;
+        let preview = roll_import::preview(
+            book,
+            &Mapping::default(),
+            &decisions,
+            COUNTING,
+            today,
+            &roll_import::Estate::default(),
+        )?;
 
         let answers: Vec<Decision> = preview
             .waiting

@@ -1,7 +1,6 @@
 //! Every page, printout and signed file tells the same story.
 
 use std::collections::BTreeSet;
-use std::path::Path;
 
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
@@ -11,10 +10,6 @@ use super::{is_annulled, list_warnings};
 use crate::simulation::client::{Actor, items, names, text};
 use crate::simulation::failure::Invariant::ViewsAgree;
 use crate::simulation::run::Run;
-use crate::simulation::world::law::SMALLEST_COMMITTEE;
-use crate::simulation::world::round::Question;
-use crate::support::assertions::assert_released_verifier_refuses;
-use crate::verifier::assert_released_verifier_accepts;
 
 impl Run<'_> {
     /// Compares the views that must agree at every moment from the count onwards.
@@ -100,28 +95,6 @@ impl Run<'_> {
                 result["certified"]["items"][0].get("winner").cloned().into_iter().collect();
             ViewsAgree.compare("verify names another offer", names(winners), names(&chosen));
         }
-
-        // The old verifier is slow, and a record without rulings or addenda has nothing new for it.
-        if !items(&result["rulings"]).is_empty()
-            || !items(&report["disclosure"]["addenda"]).is_empty()
-        {
-            let file = self.machine.save("record.zip", self.download_record());
-            if self.needs_new_formation() {
-                assert_released_verifier_refuses(Path::new(&file));
-            } else {
-                assert_released_verifier_accepts(Path::new(&file));
-            }
-        }
-    }
-
-    /// Whether the poll needs more winners than 0.6.0 would ask for.
-    fn needs_new_formation(&self) -> bool {
-        self.round().questions.iter().any(|question| match question {
-            Question::Election { seats, is_whole, needs_every_seat, .. } => {
-                *is_whole && *needs_every_seat && *seats > SMALLEST_COMMITTEE
-            }
-            Question::Proposal | Question::Choice { .. } => false,
-        })
     }
 
     /// Reads the newest notice of the result, together with its corrections.

@@ -3,9 +3,9 @@
 use std::io::Cursor;
 
 use serde_json::{Value, json};
-use yepiao::election::ceremony::Shape;
-use yepiao::election::custody::{self, Custody, Table};
 use yepiao::election::json::to_canonical;
+use yepiao::election::participants::ceremony::Shape;
+use yepiao::election::participants::custody::{self, Custody, Table};
 use yepiao::election::record::{Record, ToDecrypt, audit};
 
 use crate::simulation::client::{Actor, Client, fragment, items, text};

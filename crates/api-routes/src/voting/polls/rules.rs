@@ -130,9 +130,8 @@ impl CommunityRules {
         community: &CommunityId,
         rules: community_rules::StartingRules,
     ) -> Result<Self> {
-        let rule_set = RuleSet::parse_any(rules.text.as_bytes())
-            .ok()
-            .or_inconsistent(community, BROKEN_RULES)?;
+        let rule_set =
+            RuleSet::parse(rules.text.as_bytes()).ok().or_inconsistent(community, BROKEN_RULES)?;
         let effective = EffectiveRules {
             id: rule_set.rules().id.clone(),
             rules: list_rules(&rules.text, community.into())?,

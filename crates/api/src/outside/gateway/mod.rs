@@ -105,7 +105,6 @@ impl From<SmsTemplates> for TemplateSet {
 
 impl Sms {
     /// Returns a set's templates in the form in which they are submitted for review.
-    #[doc(hidden)]
     pub fn registrations(&self, set: TemplateSet, public_url: &str) -> Vec<Registration> {
         set.registrations(&self.signature, host(public_url))
     }

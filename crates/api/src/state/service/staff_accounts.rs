@@ -84,7 +84,6 @@ impl Service {
     }
 
     /// Removes an account's authenticator app. Returns false if it has none.
-    #[doc(hidden)]
     pub fn remove_lost_authenticator(&self, account: &AccountId) -> Result<bool, StartFault> {
         self.run_flow(|ctx| authenticator::remove_lost(ctx, account))
     }

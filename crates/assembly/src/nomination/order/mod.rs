@@ -12,7 +12,6 @@ mod strokes;
 #[cfg(test)]
 mod tests;
 
-#[doc(hidden)]
 pub use ballot::StrokeOrder;
 pub use name::{Name, compound_surname};
 pub use strokes::{Doubt, Group, agrees, by_strokes, propose_order};

@@ -108,7 +108,6 @@ pub fn by_strokes(names: &[Name]) -> Vec<Group> {
 /// Proposes an order for the members of a group, in which any two names that can be compared are
 /// in stroke order. A character with missing data follows those that it cannot be compared with,
 /// and remaining ties keep the order of `names`.
-#[doc(hidden)]
 pub fn propose_order(names: &[Name], group: &Group) -> Vec<usize> {
     let members: Vec<(usize, Vec<Part>)> = group
         .members

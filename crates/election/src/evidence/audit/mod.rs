@@ -18,7 +18,6 @@ use std::collections::BTreeMap;
 use std::io::{Read, Seek};
 
 use files::Files;
-#[doc(hidden)]
 pub use omissions::Omission;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;

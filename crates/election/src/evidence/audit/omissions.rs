@@ -11,7 +11,6 @@ use crate::evidence::file::Form;
 const PLAIN_KINDS: [&str; 5] = ["notice", "service_contract", "contract", "expenses", "accounts"];
 
 /// A part that a file leaves out.
-#[doc(hidden)]
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Omission {
     /// The post's text, which is all that ties a signed tally to the board.
@@ -26,7 +25,6 @@ pub enum Omission {
 
 impl Evidence {
     /// Whether a missing part could concern a vote, which makes the verdict `incomplete`.
-    #[doc(hidden)]
     pub fn is_incomplete(&self) -> bool {
         !self.list_omissions().is_empty() && !self.is_plain_post_without_text()
     }
@@ -35,7 +33,6 @@ impl Evidence {
     ///
     /// The results of surveys and cancelled votes are notices too, so the file must have no list.
     /// It then contains no text or figure that could have been forged.
-    #[doc(hidden)]
     pub fn is_plain_post_without_text(&self) -> bool {
         let Some(board) = &self.board else { return false };
 
@@ -43,7 +40,6 @@ impl Evidence {
     }
 
     /// Lists the parts whose checks could not run.
-    #[doc(hidden)]
     pub fn list_omissions(&self) -> Vec<Omission> {
         let of_board = self.board.as_ref().and_then(|board| self.find_board_omission(board));
         let lacks_wording = self.list.as_ref().is_some_and(|list| list.wording.is_none());

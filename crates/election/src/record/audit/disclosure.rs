@@ -94,7 +94,6 @@ impl<R: Read + Seek + Send> Work<'_, R> {
 impl AuditedRecord {
     /// Returns the disclosure of a valid record that has a result. `later` holds any further log
     /// entries, which must have passed [`Self::grown`].
-    #[doc(hidden)]
     pub fn disclosure(&self, later: &[String]) -> Option<Disclosure> {
         let subject = Subject {
             decision: self.decision.as_ref().filter(|_| self.report.is_valid())?,

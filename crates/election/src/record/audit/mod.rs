@@ -82,10 +82,8 @@ pub struct AuditedRecord {
     /// The lost ballots whose receipts were handed in.
     pub lost_votes: Option<LostVotes>,
     /// The totals of a valid record by channel, used to count how many choices they reveal.
-    #[doc(hidden)]
     pub totals: ByChannel<ChannelTotals>,
     /// The rulings that corrected the result.
-    #[doc(hidden)]
     pub rulings: Vec<Ruling>,
     /// The last facts that the log states.
     logged_facts: Option<Facts>,
@@ -95,13 +93,11 @@ pub struct AuditedRecord {
     ranking: Option<Ranking>,
     /// Whether the rules allow online votes only on an official platform. The record does not show
     /// whether anybody voted there.
-    #[doc(hidden)]
     pub has_official_platform: bool,
 }
 
 impl AuditedRecord {
     /// Whether the log states that the paper ballots were signed (记名).
-    #[doc(hidden)]
     pub fn has_signed_ballots(&self) -> bool {
         self.logged_facts.as_ref().is_some_and(Facts::has_signed_ballots)
     }
@@ -113,7 +109,6 @@ impl AuditedRecord {
 
     /// Finds the declared loss that explains why a receipt's ballot is missing. Ballots logged
     /// after a restore must be newer than the lost ones.
-    #[doc(hidden)]
     pub fn find_loss(&self, receipt: &Receipt) -> Option<Loss> {
         self.losses.iter().copied().find(|loss| {
             let next_ballot = self.ballots.iter().find(|ballot| ballot.index >= loss.kept);
@@ -124,13 +119,11 @@ impl AuditedRecord {
 
     /// How the voters of the counted electronic ballots were identified. [`Remarks::levels`] also
     /// includes paper voters, who only signed an envelope.
-    #[doc(hidden)]
     pub const fn ballots_by_level(&self) -> &BTreeMap<Identification, usize> {
         &self.ballots_by_level
     }
 
     /// How many of the [`Self::envelopes`] came from a ballot box.
-    #[doc(hidden)]
     pub const fn boxed_envelopes(&self) -> usize {
         self.boxed_envelopes
     }

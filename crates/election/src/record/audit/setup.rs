@@ -28,7 +28,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                     .into_iter()
                     .for_each(|fault| self.findings.fail(RecordCheck::Rules, RULES, fault));
             };
-            RuleSet::parse_any(bytes).map_err(faults).ok()
+            RuleSet::parse(bytes).map_err(faults).ok()
         });
         let roll: Option<MaskedRoll> = self.parse(RecordCheck::Roll, ROLL, from_jcs::<MaskedRoll>);
         Setup {

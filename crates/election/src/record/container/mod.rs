@@ -26,7 +26,6 @@ mod writer;
 
 pub use entry::EntryReader;
 pub use fault::{ContainerFault, EntryFault, HeaderField};
-#[doc(hidden)]
 pub use reader::UnpackedFile;
 pub use reader::{Container, NotAContainer};
 pub use writer::{PackError, Writer};
@@ -34,7 +33,6 @@ pub use writer::{PackError, Writer};
 /// The maximum number of entries.
 pub const MAX_ENTRIES: usize = 400;
 /// The maximum depth of the folders that enclose the files.
-#[doc(hidden)]
 pub const MAX_ENCLOSING_FOLDERS: usize = 3;
 /// The maximum total uncompressed size, 16 GiB.
 pub const MAX_TOTAL: u64 = 16 << 30;

@@ -41,7 +41,6 @@ struct Entry {
 }
 
 /// A file in a folder that somebody unpacked.
-#[doc(hidden)]
 #[derive(Debug, Clone)]
 pub struct UnpackedFile {
     /// The path within that folder, with `/` between its parts.
@@ -103,7 +102,6 @@ impl<R: Read + Seek> Container<R> {
 
     /// Opens an unpacked folder, with the same limits as a zip. `input` has the contents of
     /// `files`, one after another.
-    #[doc(hidden)]
     pub fn open_unpacked(input: R, files: &[UnpackedFile], limit: Limit) -> io::Result<Self> {
         let mut container = Self::new(input, Vec::new());
         if files.len() > MAX_ENTRIES {

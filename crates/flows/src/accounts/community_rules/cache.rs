@@ -30,7 +30,7 @@ impl Cached for ParsedRules {
 /// Parses a poll's stored rule set. The result is cached.
 pub(crate) fn parse_rules(text: &str) -> Result<RuleSet, InternalError> {
     let parse = || -> Result<ParsedRules, InternalError> {
-        let rules = RuleSet::parse_any(text.as_bytes())
+        let rules = RuleSet::parse(text.as_bytes())
             .map_err(Faults)
             .or_internal("a poll without a sound rule set")?;
         Ok(ParsedRules { rules, text_len: text.len() })

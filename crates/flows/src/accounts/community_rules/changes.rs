@@ -19,8 +19,7 @@ pub(crate) fn apply_changes(base_rules: &str, changes: &[Adjustment]) -> Result<
 
     let text = adjusted(base_rules, changes)
         .map_err(|fault| adjustment_error(&fault, base_rules, changes))?;
-    let set =
-        RuleSet::parse_any(text.as_bytes()).map_err(|faults| rules_error(&faults, changes))?;
+    let set = RuleSet::parse(text.as_bytes()).map_err(|faults| rules_error(&faults, changes))?;
     check_second_tally(set.rules(), changes)?;
     Ok(text)
 }

@@ -50,7 +50,7 @@ fn find_allowed_phone_votes(ctx: &mut Context<'_>, list: &NamedList) -> Result<P
 fn load_rules(ctx: &mut Context<'_>, list: &NamedList) -> Result<RuleSet> {
     let community = community::by_id(ctx.conn, &list.row.community_id)?.ok_or(Error::NotFound)?;
     let text = community_rules::load_starting_rules(ctx, &community, None)?.text;
-    Ok(RuleSet::parse_any(text.as_bytes())
+    Ok(RuleSet::parse(text.as_bytes())
         .map_err(Faults)
         .or_internal("an estate without a sound rule set")?)
 }

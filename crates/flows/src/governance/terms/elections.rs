@@ -9,6 +9,7 @@ use yepiao_assembly::term::{
     Candidacy, Event, EventKind, Member, Standing, Term, TiedSeats, add_years,
 };
 use yepiao_election::package::Scope;
+use yepiao_election::rules::Formation;
 use yepiao_store::Timestamp;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::term;
@@ -139,7 +140,7 @@ pub(super) fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
 
         let mut term = Term::new(day, ends_on, election.seats, Some(id.to_string()));
         // A local rule may need more winners to form a committee, but not to keep it in office.
-        term.min_members = Some(election.committee(poll.rules.rules()).least);
+        term.min_members = Some(election.committee(poll.rules.rules(), Formation::Minimum).least);
         let mut stored_term = insert_term(ctx, community, current_term, term)?;
         audit::record(
             ctx,

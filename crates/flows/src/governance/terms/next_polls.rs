@@ -110,7 +110,7 @@ pub fn create_poll_draft(
         CommitteePollRequest::Renewal => {
             let last_rules = last_poll.as_ref().map(|last_poll| last_poll.row.rules.as_str());
             let rules = community_rules::load_starting_rules(ctx, &community, last_rules)?.text;
-            let rules = RuleSet::parse_any(widen_rules(&rules).as_bytes())
+            let rules = RuleSet::parse(widen_rules(&rules).as_bytes())
                 .map_err(Faults)
                 .or_internal("an estate's rules that cannot be read")?;
             (

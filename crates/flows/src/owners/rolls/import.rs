@@ -3,7 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::roll_import::{
-    Book, Decision, Estate, Mapping, Preview, RowCell, RowPosition, preview_for_estate,
+    Book, Decision, Estate, Mapping, Preview, RowCell, RowPosition, preview,
 };
 use yepiao_election::roll::Counting;
 use yepiao_store::Timestamp;
@@ -84,15 +84,8 @@ impl ImportDraft {
     ) -> Result<Preview, Refusal> {
         let decisions: Vec<Decision> =
             decisions.map(|recorded| recorded.decision.clone()).collect();
-        preview_for_estate(
-            &self.workbook,
-            mapping,
-            &decisions,
-            self.counting,
-            self.today,
-            &self.estate,
-        )
-        .map_err(Refusal::RollFile)
+        preview(&self.workbook, mapping, &decisions, self.counting, self.today, &self.estate)
+            .map_err(Refusal::RollFile)
     }
 }
 

@@ -110,7 +110,7 @@ pub(super) fn find_shortage_task(poll: &Poll) -> Option<Task> {
     let election = poll.election().filter(|_| is_running && !poll.removed_candidates.is_empty())?;
 
     let remaining = election.candidates.len().saturating_sub(poll.removed_candidates.len());
-    let needed = election.committee_under(poll.rules.rules(), poll.rules.formation()).least;
+    let needed = election.committee(poll.rules.rules(), poll.rules.formation()).least;
     (remaining < needed).then(|| TOO_FEW_CANDIDATES.build().with_count(remaining))
 }
 

@@ -1,13 +1,12 @@
 //! Drafts, changes and freezes notices.
 
 use jiff::civil::Date;
-use yepiao_assembly::notice::draft::{Facts, draft_with, names, window};
+use yepiao_assembly::notice::draft::{Facts, draft, names, window};
 use yepiao_assembly::notice::period::{self, PeriodFault};
 use yepiao_assembly::notice::{Kind, NoticeFault, Part, PartText, Window};
 use yepiao_assembly::pasted::{clean_document, clean_line};
 use yepiao_assembly::{fund, scope};
 use yepiao_crypto::hash::Digest;
-use yepiao_election::package::Agenda;
 
 use crate::accounts::audit::{self, Action as Entry};
 use crate::base::{column, fields};
@@ -50,7 +49,7 @@ fn with_poll_facts<T>(
     poll: &Poll,
     corrects: Option<Digest>,
     host: &str,
-    f: impl FnOnce(&Facts<'_, Agenda>) -> T,
+    f: impl FnOnce(&Facts<'_>) -> T,
 ) -> Result<T> {
     let package = polls::package(ctx, poll)?;
     let corrected_notice = match corrects {
@@ -116,7 +115,7 @@ pub fn create(
     }
 
     let known = collect_prefill(ctx, access, poll, kind)?;
-    let text = with_poll_facts(ctx, poll, corrects, host, |facts| draft_with(kind, facts, &known))?;
+    let text = with_poll_facts(ctx, poll, corrects, host, |facts| draft(kind, facts, &known))?;
     let mut text = text.ok_or(Refusal::NoticeTooEarly)?;
 
     copy_voting_place(ctx, poll, &known, &mut text)?;

@@ -106,7 +106,7 @@ fn missing_year_for_new_polls(
     table: Option<&HolidayTable>,
 ) -> Result<Option<i16>> {
     let text = load_region_rules(conn, table, "national")?;
-    let rules = RuleSet::parse_any(text.as_bytes()).map_err(holiday_table_error)?;
+    let rules = RuleSet::parse(text.as_bytes()).map_err(holiday_table_error)?;
     Ok(first_missing_year(&rules, now, now))
 }
 

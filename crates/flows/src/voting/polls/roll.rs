@@ -92,7 +92,7 @@ fn add_new_holidays(
         return Ok(());
     }
 
-    poll.rules = RuleSet::parse_any(text.as_bytes())
+    poll.rules = RuleSet::parse(text.as_bytes())
         .map_err(Faults)
         .or_internal("rules that take no holidays")?;
     poll.row.rules = text;

@@ -8,10 +8,10 @@ use std::thread::sleep;
 use std::time::{Duration, Instant};
 
 use jiff::{SignedDuration, Timestamp};
-use yepiao::election::custody::Custody;
 use yepiao::election::json::to_canonical;
 use yepiao::election::log::opening::Opening;
 use yepiao::election::parameters::Election;
+use yepiao::election::participants::custody::Custody;
 
 use crate::builders::{TRUSTEES, Voter, large_roll, rng};
 use crate::prelude::*;
