@@ -7,8 +7,6 @@
 //! These modules do not use each other; shared code is in [`paths`](yepiao_api::http::paths) and
 //! [`views`](yepiao_api::views). OpenAPI operation ids are older than the handler names. Do not
 //! change them, because clients are generated from them.
-//!
-//! This crate is internal to Yepiao and has no stable API.
 
 mod accounts;
 mod governance;

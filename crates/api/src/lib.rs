@@ -11,8 +11,6 @@
 //! | [`background`] | work outside a request: the ballot queue, counting, timers, backups and checks |
 //! | [`outside`] | SMS gateways and real-name services |
 //! | [`render`] | web pages, printed sheets and pictures |
-//!
-//! This crate is internal to Yepiao and has no stable API.
 
 // Clippy's configuration can exempt tests from the panic lints, but not from these two.
 #![cfg_attr(test, allow(clippy::arithmetic_side_effects, clippy::as_conversions))]

@@ -1,5 +1,4 @@
-//! Enums that are strings in the database and in the API. This crate is internal to Yepiao and has
-//! no stable API.
+//! Enums that are strings in the database and in the API.
 //!
 //! Rust's orphan rule lets only the crate that defines an enum implement diesel's and utoipa's
 //! traits for it. Each layer does that with these macros, in its own `enums.rs`.

@@ -16,8 +16,6 @@
 //! member of a community takes an [`accounts::access::CommunityAccess`], which only that module can
 //! create. Other flows take a plain id: public reads, owners' requests, scheduled work, and helpers
 //! whose caller has checked the permission. Terms and petitions also check roles themselves.
-//!
-//! This crate is internal to Yepiao and has no stable API.
 
 // Clippy has settings that exempt tests from the panic lints, but none for these two lints.
 #![cfg_attr(test, allow(clippy::arithmetic_side_effects, clippy::as_conversions))]

@@ -14,8 +14,6 @@
 //! Rows are declared with `treat_none_as_default_value = false`: diesel then prepares an insert
 //! once, and SQLite takes many rows in one statement. So a column that may be null must have no
 //! default.
-//!
-//! This crate is internal to Yepiao and has no stable API.
 
 // Clippy's configuration exempts tests from the panic lints, but has no option for these two.
 #![cfg_attr(test, allow(clippy::arithmetic_side_effects, clippy::as_conversions))]
