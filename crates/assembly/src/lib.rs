@@ -39,7 +39,6 @@
 
 // Clippy has settings that exempt tests from its panic lints, but not from these two.
 #![cfg_attr(test, allow(clippy::arithmetic_side_effects, clippy::as_conversions))]
-#![warn(missing_docs)]
 
 #[cfg(feature = "service")]
 pub mod agreed_shares;

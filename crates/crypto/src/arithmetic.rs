@@ -20,6 +20,7 @@ pub trait Arithmetic: Copy + Sync {
     /// Converts `point` to the library's type. `eighth` is the encoding that it was decoded from.
     fn export(self, point: &Self::Point, eighth: &Encoding) -> Result<Point, NotAPoint>;
 
+    /// Adds up the points.
     fn sum(self, points: &[Self::Point]) -> Self::Point;
 
     /// The canonical encodings.
@@ -35,8 +36,11 @@ pub trait Arithmetic: Copy + Sync {
 /// A branch of a proof, which says that `ciphertext` encrypts `value`. Branches that borrow the
 /// same ciphertext share work.
 pub struct Branch<'b> {
+    /// The ciphertext that the branch is about.
     pub ciphertext: &'b Ciphertext,
+    /// The plaintext that the branch claims.
     pub value: u64,
+    /// The challenge and response for that claim.
     pub proof: &'b Proof,
 }
 

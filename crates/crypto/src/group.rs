@@ -444,6 +444,7 @@ pub struct DecodedPoints {
 }
 
 impl DecodedPoints {
+    /// Decodes all of the encodings in parallel.
     pub fn new(encodings: Vec<Encoding>) -> Self {
         let (points, indices) = rayon::join(
             || Encoding::decode_all(&encodings),

@@ -25,7 +25,6 @@
 
 // Clippy has settings to allow the panic lints in tests, but not these two.
 #![cfg_attr(test, allow(clippy::arithmetic_side_effects, clippy::as_conversions))]
-#![warn(missing_docs)]
 
 pub mod archive;
 pub mod audit;
