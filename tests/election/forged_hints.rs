@@ -15,7 +15,7 @@ use yepiao::crypto::proof::{Proof, commitments};
 use yepiao::crypto::seed::Seed;
 use yepiao::crypto::signature;
 use yepiao::election::ballot::check::check;
-use yepiao::election::ballot::hints::{Hinted, Hints, HintsFault, check_batch};
+use yepiao::election::ballot::hints::{HintedBallot, Hints, HintsFault, check_batch};
 use yepiao::election::ballot::make::{Sealer, Selection};
 use yepiao::election::ballot::{Ballot, BallotFault, Part, Place};
 use yepiao::election::credential::CredentialList;
@@ -120,7 +120,8 @@ impl Forger {
 
 #[track_caller]
 fn assert_rejected(election: &Election, batch: &[&(Vec<u8>, String)]) {
-    let hinted: Vec<_> = batch.iter().map(|(ballot, hints)| Hinted { ballot, hints }).collect();
+    let hinted: Vec<_> =
+        batch.iter().map(|(ballot, hints)| HintedBallot { ballot, hints }).collect();
     batch.iter().for_each(|(ballot, _)| assert!(check(election, ballot).is_err()));
 
     let place = Place { question: 0, part: Part::Individual(0) };
@@ -151,7 +152,7 @@ fn forging_without_changes_produces_the_honest_ballot() {
         .unwrap()
     );
 
-    let batch = [Hinted { ballot: &ballot, hints: &hints }];
+    let batch = [HintedBallot { ballot: &ballot, hints: &hints }];
     let verdicts = check_batch(
         &forger.election,
         &CredentialList::default(),

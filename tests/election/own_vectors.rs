@@ -19,7 +19,7 @@ use yepiao::crypto::proof::{Proof, commitments};
 use yepiao::crypto::seed::Seed;
 use yepiao::crypto::signature;
 use yepiao::election::ballot::check::check;
-use yepiao::election::ballot::hints::{Hinted, Hints, check_batch};
+use yepiao::election::ballot::hints::{HintedBallot, Hints, check_batch};
 use yepiao::election::ballot::make::{Sealer, Selection};
 use yepiao::election::ballot::{Answer, Ballot, tracker};
 use yepiao::election::credential::CredentialList;
@@ -531,7 +531,7 @@ fn hint_vectors() -> HintVectors {
 
 /// Returns the result of checking the hints. The ballot must be accepted either way.
 fn verdict(election: &Election, ballot: &str, hints: &str) -> Result<(), String> {
-    let batch = [Hinted { ballot: ballot.as_bytes(), hints }];
+    let batch = [HintedBallot { ballot: ballot.as_bytes(), hints }];
     let verdicts = check_batch(
         election,
         &CredentialList::default(),

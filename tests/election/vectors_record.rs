@@ -25,7 +25,7 @@ use yepiao::election::log::opening::Opening;
 use yepiao::election::log::replay::{History, Replay};
 use yepiao::election::log::rules::{ConflictRule, RevoteRule, Rules};
 use yepiao::election::outcome::{Committee, Subject};
-use yepiao::election::paper::{Counted, Counting, Serials, Sheet, Teller, check as paper};
+use yepiao::election::paper::{Counting, QuestionTotals, Serials, Sheet, Teller, check as paper};
 use yepiao::election::parameters::Election;
 use yepiao::election::roll::Totals;
 use yepiao::election::rules::{BlankBallots, Identification, Ranking, RuleSet};
@@ -108,7 +108,7 @@ fn sheet(poll: &Poll) -> Sheet {
     };
 
     let teller = |name: &str, later: u64| Teller { name: name.into(), entered: closed + later };
-    let one = Counted {
+    let one = QuestionTotals {
         options: vec![weight, Weight::ZERO, Weight::ZERO],
         valid: weight,
         blank: Weight::ZERO,

@@ -12,7 +12,7 @@ use yepiao::crypto::proof::Proof;
 use yepiao::crypto::seed::Seed;
 use yepiao::crypto::signature;
 use yepiao::election::ballot::check::{check, check_listed};
-use yepiao::election::ballot::hints::{Hinted, Hints, check_batch};
+use yepiao::election::ballot::hints::{HintedBallot, Hints, check_batch};
 use yepiao::election::ballot::make::{Sealer, Selection};
 use yepiao::election::ballot::{Ballot, BallotFault, tracker};
 use yepiao::election::credential::{CredentialList, PrivateCredential};
@@ -96,7 +96,7 @@ fn web_ballots_and_their_hints_are_valid() {
         let checked = check(&election, sealed.ballot.as_bytes()).unwrap();
         assert_eq!(tracker(sealed.ballot.as_bytes()), sealed.tracker, "{}", sealed.name);
 
-        let hinted = Hinted { ballot: sealed.ballot.as_bytes(), hints: &sealed.hints };
+        let hinted = HintedBallot { ballot: sealed.ballot.as_bytes(), hints: &sealed.hints };
         let verdicts = check_batch(
             &election,
             &CredentialList::default(),

@@ -234,7 +234,7 @@ fn rejects_certificate_for_different_files() {
 
     // Change the annex's serial digests, which only the certificate protects.
     let mut annex = bundle();
-    let bytes = annex.files.get_mut(files::ANNEX).unwrap();
+    let bytes = annex.files.get_mut(files::CHANNELS).unwrap();
     let from = Digest::of_parts(&[
         &[9; 32],
         b"yepiao/serial/v1|",

@@ -4,7 +4,7 @@
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 use yepiao::election::log::leaf::{Entry, Leaf, State};
-use yepiao::election::log::replay::{LogFault, Problem};
+use yepiao::election::log::replay::{LogFault, LogProblem};
 use yepiao::election::log::tree::leaf_hash;
 use yepiao::election::record::LaterFault;
 
@@ -170,13 +170,13 @@ fn rejects_later_entries_that_cannot_follow_the_record() {
     let ballot = Entry::Ballot { credential: world.credential(7), sha256: Digest::of(b"late") };
 
     for (entries, problem) in [
-        (vec![entry(size, ballot.clone())], Problem::AfterClose),
-        (vec![entry(size, Entry::Close)], Problem::AfterClose),
-        (vec![notice(size, "一"), notice(size + 2, "三")], Problem::Index(size + 2)),
-        (vec![state(size, State::Cancelled, Some("不认"))], Problem::State(State::Cancelled)),
+        (vec![entry(size, ballot.clone())], LogProblem::AfterClose),
+        (vec![entry(size, Entry::Close)], LogProblem::AfterClose),
+        (vec![notice(size, "一"), notice(size + 2, "三")], LogProblem::Index(size + 2)),
+        (vec![state(size, State::Cancelled, Some("不认"))], LogProblem::State(State::Cancelled)),
         (
             vec![state(size, State::Final, None), state(size + 1, State::Published, None)],
-            Problem::State(State::Published),
+            LogProblem::State(State::Published),
         ),
     ] {
         let index = size + u64::try_from(entries.len()).unwrap() - 1;
@@ -185,7 +185,7 @@ fn rejects_later_entries_that_cannot_follow_the_record() {
 
     let mut earlier = Leaf::parse(&notice(size, "一")).unwrap();
     earlier.time = END;
-    let fault = LogFault { index: size, problem: Problem::Earlier };
+    let fault = LogFault { index: size, problem: LogProblem::Earlier };
     assert_eq!(audited.grown(&[earlier.to_bytes().unwrap()]), Err(LaterFault::Log(fault)));
     assert_eq!(
         audited.grown(&[notice(size - 1, "另一条")]),

@@ -301,7 +301,7 @@ fn rejects_missing_or_moved_annex_file_entry() {
     assert_failed(&moved.failed_checks(), "annex");
     assert_eq!(with(|lines| lines[2].time += 60_000).failed_checks(), ["annex"]);
 
-    let swapped = Scenario::honest(&world).build().with(files::ANNEX, |bytes| {
+    let swapped = Scenario::honest(&world).build().with(files::CHANNELS, |bytes| {
         let mut lines: Vec<Vec<u8>> =
             bytes.split(|byte| *byte == b'\n').map(<[u8]>::to_vec).collect();
         lines.pop();

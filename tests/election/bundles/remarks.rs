@@ -1,7 +1,7 @@
 //! The notes that accompany a valid result.
 
 use yepiao::election::channels::line::Channel;
-use yepiao::election::record::{Apart, ChosenBy, Exposed};
+use yepiao::election::record::{ChosenBy, ExposedChoice, TallyPart};
 use yepiao::election::rules::Identification;
 use yepiao::election::weight::Weight;
 
@@ -24,7 +24,7 @@ fn warns_when_totals_reveal_individual_choices() {
         remarks.levels.iter().map(|(level, weight)| (*level, weight.people)).collect();
     assert_eq!(levels, [(Identification::Sms, 6), (Identification::Witness, 1)]);
 
-    let one = |answer, apart| Exposed {
+    let one = |answer, apart| ExposedChoice {
         item: 0,
         answer: Some(answer),
         apart,
@@ -33,7 +33,7 @@ fn warns_when_totals_reveal_individual_choices() {
     };
     assert_eq!(
         remarks.exposed,
-        [one(1, Apart::Electronic), one(2, Apart::Electronic), one(0, Apart::Paper)]
+        [one(1, TallyPart::Electronic), one(2, TallyPart::Electronic), one(0, TallyPart::Paper)]
     );
 
     assert_eq!(remarks.second, None, "these rules have none");

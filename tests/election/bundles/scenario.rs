@@ -192,7 +192,7 @@ impl<'w> Scenario<'w> {
         put(files::ROLL, to_jcs(&world.roll).unwrap());
         put(files::LOG, join_lines(&self.leaves()));
         put(files::CAST, join_lines(&self.cast));
-        put(files::ANNEX, line::to_bytes(&self.lines).unwrap());
+        put(files::CHANNELS, line::to_bytes(&self.lines).unwrap());
         if history.sheet.is_some() || history.cancelled.is_none() {
             put(files::PAPER, self.sheet.sign(&key(4)).unwrap());
         }

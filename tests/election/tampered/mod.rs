@@ -144,7 +144,7 @@ impl Case {
 
         // The result cannot be checked without enough valid shares.
         let has_no_quorum = failed(&report).contains(&Check::Quorum);
-        let was_skipped = |ran: &&yepiao::election::audit::Ran| {
+        let was_skipped = |ran: &&yepiao::election::audit::CheckResult| {
             matches!(ran.status, Status::Impossible | Status::NotReached)
                 && !(has_no_quorum && ran.check == Check::Result)
         };
@@ -165,7 +165,7 @@ fn describe(finding: &yepiao::election::audit::Finding) -> String {
 }
 
 pub fn findings(report: &Report) -> Vec<String> {
-    let of = |ran: &yepiao::election::audit::Ran| {
+    let of = |ran: &yepiao::election::audit::CheckResult| {
         ran.findings.iter().map(|f| format!("{:?}: {}", ran.check, describe(f))).collect()
     };
     report.checks.iter().flat_map(|ran| -> Vec<String> { of(ran) }).collect()
