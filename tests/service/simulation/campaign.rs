@@ -28,20 +28,8 @@ impl Campaign {
         Self { is_long: true, ..Self::default() }
     }
 
-    /// Runs one election on each core at a time.
     pub(super) fn run_seeds(&self, seeds: Range<u64>, choose_engine: fn(u64) -> Engine) {
-        let waiting = Mutex::new(seeds);
-        let take_seed = || waiting.lock().unwrap().next();
-
-        thread::scope(|scope| {
-            for _ in 0..thread::available_parallelism().unwrap().get() {
-                scope.spawn(|| {
-                    while let Some(seed) = take_seed() {
-                        self.run_seed(seed, choose_engine(seed));
-                    }
-                });
-            }
-        });
+        run_on_every_core(seeds, |seed| self.run_seed(seed, choose_engine(seed)));
     }
 
     pub(super) fn run_seed(&self, seed: u64, engine: Engine) {
@@ -58,9 +46,7 @@ impl Campaign {
         let mut paths: Vec<_> =
             fs::read_dir(path).unwrap().map(|one| one.unwrap().path()).collect();
         paths.sort();
-        for path in paths {
-            self.run_saved(&path, engine);
-        }
+        run_on_every_core(paths.into_iter(), |path| self.run_saved(&path, engine));
     }
 
     pub(super) fn run(&self, label: &str, mut plan: Plan, engine: Engine) {
@@ -103,6 +89,17 @@ impl Campaign {
 
         assert!(groups.is_empty(), "{}", groups.join("\n"));
     }
+}
+
+fn run_on_every_core<T>(elections: impl Iterator<Item = T> + Send, run: impl Fn(T) + Sync) {
+    let waiting = Mutex::new(elections);
+    let take_next = || waiting.lock().unwrap().next();
+
+    thread::scope(|scope| {
+        for _ in 0..thread::available_parallelism().unwrap().get() {
+            scope.spawn(|| std::iter::from_fn(take_next).for_each(&run));
+        }
+    });
 }
 
 fn write_replay_command(plan: &Plan, engine: Engine) -> String {
