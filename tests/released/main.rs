@@ -23,7 +23,6 @@ mod content;
 mod counts;
 mod envelopes;
 mod erasure;
-mod exports;
 mod failed_jobs;
 mod json_output;
 mod misdated;
@@ -42,9 +41,14 @@ mod stages;
 mod stored;
 mod take_downs;
 mod team;
+mod ties;
 #[path = "../service/support/totp.rs"]
 mod totp;
 mod upgrade;
+#[path = "../service/support/webhook_receiver.rs"]
+#[expect(dead_code, reason = "other tests script its replies")]
+mod webhook_receiver;
+mod webhooks;
 mod wrong_clocks;
 
 use std::io::{Cursor, Read as _};
@@ -59,6 +63,10 @@ use crate::paper_counts::{
 };
 use crate::service::{DAY, yepiao};
 use crate::spreadsheets::spreadsheets_keep_their_headings;
+use crate::ties::{
+    a_count_of_signed_ballots_can_be_finished, a_tied_seat_can_be_put_to_a_new_vote,
+    an_annulment_still_holds_and_can_be_revoked,
+};
 use crate::upgrade::opened;
 use accounts::an_authenticator_app_still_guards_its_account;
 use community::governance_work_continues_after_an_upgrade;
@@ -70,8 +78,8 @@ use misdated::{
 use paper_only::a_running_paper_only_poll_can_be_completed;
 use poll::{Poll, Trustee};
 use releases::{
-    B8D6329, C2E1700F8, C77508635, C77508635_STAGES, CA8683CD, D4BFE4E6, D4BFE4E6_MISDATED,
-    E0D8F23, RELEASES,
+    B8D6329, C2E1700F8, C4C015CE7, C77508635, C77508635_STAGES, CA8683CD, D4BFE4E6,
+    D4BFE4E6_MISDATED, E0D8F23, RELEASES,
 };
 use restore::a_backup_of_an_open_poll_is_restored_with_every_row;
 use stages::the_poll_elects_its_committee;
@@ -370,6 +378,44 @@ stories! { d4bfe4e6_announced, D4BFE4E6: the_poll_elects_its_committee: "announc
 stories! { d4bfe4e6_closed, D4BFE4E6: the_poll_elects_its_committee: "closed", }
 stories! { d4bfe4e6_counted, D4BFE4E6: the_poll_elects_its_committee: "counted", }
 stories! { d4bfe4e6_final, D4BFE4E6: the_poll_elects_its_committee: "final", }
+
+stories! {
+    c4c015ce7, C4C015CE7:
+    an_open_poll_can_be_completed_and_counted: "open",
+    a_backup_of_an_open_poll_is_restored_with_every_row: "open",
+    a_poll_with_a_published_roll_can_proceed_to_voting: "roll_published",
+    a_published_result_can_be_finalised_and_filed: "published",
+    a_filed_poll_can_be_exported_and_later_erased: "filed",
+    governance_work_continues_after_an_upgrade: "estate",
+    the_team_reviews_waiting_nomination_forms: "team_nominating",
+    advance_checks_and_the_teams_keys_still_work: "team_open",
+    a_running_paper_only_poll_can_be_completed: "paper_only",
+    spreadsheets_keep_their_headings: "exports",
+    vote_json_output_matches_the_release: "open",
+    a_half_typed_paper_count_can_be_finished: "counting",
+    a_proposed_recount_can_be_confirmed_and_held: "ruling_proposed",
+    a_running_recount_keeps_the_first_counters_totals: "recounting",
+    a_corrected_result_keeps_its_record_and_becomes_final: "recounted",
+    an_authenticator_app_still_guards_its_account: "authenticator",
+    a_count_of_signed_ballots_can_be_finished: "signed_counting",
+    a_tied_seat_can_be_put_to_a_new_vote: "tied",
+    an_annulment_still_holds_and_can_be_revoked: "annulled",
+}
+
+stories! { c4c015ce7_draft, C4C015CE7: the_poll_elects_its_committee: "draft", }
+stories! {
+    c4c015ce7_roll_published, C4C015CE7:
+    the_poll_elects_its_committee: "roll_published",
+}
+stories! { c4c015ce7_nominating, C4C015CE7: the_poll_elects_its_committee: "nominating", }
+stories! {
+    c4c015ce7_candidates_published, C4C015CE7:
+    the_poll_elects_its_committee: "candidates_published",
+}
+stories! { c4c015ce7_announced, C4C015CE7: the_poll_elects_its_committee: "announced", }
+stories! { c4c015ce7_closed, C4C015CE7: the_poll_elects_its_committee: "closed", }
+stories! { c4c015ce7_counted, C4C015CE7: the_poll_elects_its_committee: "counted", }
+stories! { c4c015ce7_final, C4C015CE7: the_poll_elects_its_committee: "final", }
 
 #[test]
 fn credentials_made_outside_the_service_are_read() {

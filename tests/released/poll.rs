@@ -305,7 +305,7 @@ impl<'s> Poll<'s> {
         fs::write(self.folder.join(name), self.public("record")).unwrap();
     }
 
-    /// Checks the record with the released and current verifiers, and returns the latter's report.
+    /// Verifies the record, and returns the report.
     #[track_caller]
     pub(crate) fn verify_record(&self) -> Value {
         self.downloads_record("result.zip");

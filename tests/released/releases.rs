@@ -163,8 +163,20 @@ pub(crate) static D4BFE4E6_MISDATED: Release = Release {
     has_evidence: true,
 };
 
-pub(crate) static RELEASES: [&Release; 6] =
-    [&E0D8F23, &B8D6329, &C2E1700F8, &C77508635, &CA8683CD, &D4BFE4E6];
+pub(crate) static C4C015CE7: Release = Release {
+    commit: "4c015ce7",
+    version: (0, 7),
+    files: LazyLock::new(|| pack::files(include_bytes!("4c015ce7/poll.tar.zst"))),
+    times: &[],
+    voters: 24,
+    early_turnout: 3,
+    turnout: 18,
+    absent: [22, 23],
+    has_evidence: true,
+};
+
+pub(crate) static RELEASES: [&Release; 7] =
+    [&E0D8F23, &B8D6329, &C2E1700F8, &C77508635, &CA8683CD, &D4BFE4E6, &C4C015CE7];
 
 impl Release {
     /// Returns the time on the test clock just after this state's database was saved.

@@ -65,6 +65,7 @@ check_clients() {
   build_program
   step "walk through the API" plain run_python_check docs/reference/api-walk.py
   step "commands in the API docs" run_python_check tests/checks/api-docs
+  step "programs in the docs of 0.7.0" run_python_check tests/checks/released-programs
   step "generated client" run_python_check tests/checks/generated-client
   step "TypeScript client" run_python_check tests/checks/typescript-client
   step "election behind nginx" run_python_check tests/checks/nginx

@@ -46,12 +46,19 @@ pub(crate) struct Receiver {
 impl Receiver {
     /// Sends these replies, and then accepts everything.
     pub(crate) fn new(replies: impl IntoIterator<Item = Reply, IntoIter: Send + 'static>) -> Self {
+        Self::listen("127.0.0.1:0", replies)
+    }
+
+    pub(crate) fn listen(
+        address: &str,
+        replies: impl IntoIterator<Item = Reply, IntoIter: Send + 'static>,
+    ) -> Self {
         let mut replies = replies.into_iter();
         let script = Box::new(move || replies.next().unwrap_or(Reply::Status(204)));
         let state =
             Arc::new(Mutex::new(State { script, deliveries: Vec::new(), unanswered: Vec::new() }));
 
-        let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+        let listener = TcpListener::bind(address).unwrap();
         let origin = format!("http://{}", listener.local_addr().unwrap());
         let weak_state = Arc::downgrade(&state);
         std::thread::spawn(move || {
