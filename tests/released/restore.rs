@@ -9,8 +9,16 @@ use super::service::{Service, program, yepiao};
 use super::stored::{ORIGIN, Stored};
 
 /// The tables in which a restore records itself.
-const MARKED_TABLES: [&str; 6] =
-    ["board_marks", "clock", "database_identity", "number_floors", "restorations", "restored_logs"];
+const MARKED_TABLES: [&str; 8] = [
+    "board_marks",
+    "clock",
+    "database_identity",
+    "feed_events",
+    "feeds",
+    "number_floors",
+    "restorations",
+    "restored_logs",
+];
 
 /// Writes the file `backup` as the release did. Returns the `PATH` that restoring it needs.
 fn back_up(stored: &Stored) -> PathBuf {

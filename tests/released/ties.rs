@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use crate::json_output::check_output;
 use crate::paper_counts::FLAT_AREA;
-use crate::poll::{PHOTO, Poll};
+use crate::poll::Poll;
 use crate::service::{LIKE_A_LAPTOP, Person, waits};
 use crate::stored::Stored;
 use crate::upgrade::opened_with;
@@ -71,11 +71,8 @@ pub(crate) fn an_annulment_still_holds_and_can_be_revoked(stored: &Stored) {
     assert_record_is_unchanged(stored, &poll, "ties/annulled.zip");
     assert_eq!(read_term(&poll)["annulled"], true);
 
-    let order = json!({ "issuer": "朝阳区人民法院", "number": "民初 12 号" });
-    let revocation =
-        json!({ "kind": "revoke", "reason": "原决定已被撤销", "revokes": 1, "order": order });
+    let revocation = json!({ "kind": "revoke", "reason": "原决定已被撤销", "revokes": 1 });
     poll.chair.post(&poll.path("rulings"), &revocation);
-    poll.chair.send("PUT", &poll.path("rulings/2/scan"), &[], PHOTO);
     Person::new(&service, "yunwei").send("POST", &poll.path("rulings/2/confirm"), &[], b"");
 
     waits("the term", || read_term(&poll)["annulled"].is_null().then_some(()));

@@ -7,9 +7,8 @@ use serde_json::Value;
 
 use crate::poll::Poll;
 use crate::releases::C4C015CE7;
-use crate::service::{LIKE_A_LAPTOP, Person, waits};
+use crate::service::{LIKE_A_LAPTOP, Person, Service, waits};
 use crate::stored::Stored;
-use crate::upgrade::opened_with;
 use crate::webhook_receiver::Receiver;
 
 /// The webhook's URL is stored encrypted, so the receiver must listen where `make-poll` said.
@@ -20,7 +19,7 @@ fn a_waiting_event_is_signed_with_the_stored_secret_and_follows_the_stored_curso
     let stored = Stored::on_sqlite(&C4C015CE7, "webhook");
     let saved: Value = serde_json::from_str(&stored.text("passes/webhook.json")).unwrap();
     let receiver = Receiver::listen(ADDRESS, []);
-    let service = opened_with(&stored, LIKE_A_LAPTOP);
+    let service = Service::start(&stored, LIKE_A_LAPTOP);
     let poll = Poll::new(&service, stored.folder());
 
     let operator = Person::new(&service, "yunwei");

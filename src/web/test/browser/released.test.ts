@@ -14,6 +14,7 @@ import { main, seeTitle } from './voter.ts';
 const RELEASES = [
   { commit: 'ca8683cd', hasCountDraft: false },
   { commit: 'd4bfe4e6', hasCountDraft: true },
+  { commit: '4c015ce7', hasCountDraft: true },
 ];
 
 for (const { commit, hasCountDraft } of RELEASES) {
