@@ -526,16 +526,7 @@ fn no_shortcut_exists_outside_the_demo() {
         for path in ["people", "tour", "sms", "slips/K7P492XD"] {
             assert_eq!(service.get(&format!("api/demo/{path}")).status_code, 404, "{path}");
         }
-        for path in [
-            "sessions",
-            "owner-sessions",
-            "paperwork",
-            "candidacy",
-            "slips",
-            "close",
-            "count",
-            "restart",
-        ] {
+        for path in ["sessions", "owner-sessions", "slips", "close", "count", "restart"] {
             assert_eq!(service.post(&format!("api/demo/{path}"), &Value::Null).0, 404, "{path}");
         }
     }

@@ -14,7 +14,8 @@ const REVIEWS: Period = Period { count: 10, unit: DayUnit::Days };
 const VOTING_DAYS: i64 = 14;
 /// The longest preparation considered, which allows for a whole year's holidays.
 const MAX_PREPARATION_DAYS: i64 = 120;
-/// The days from the start of voting until the visitor's own election, which follows it, is over.
+/// The days from the start of voting for which the holidays must be known, so that every deadline
+/// after the count has a date.
 const DAYS_AFTER_OPENING: i64 = 100;
 
 /// The dates of the steps in Unix milliseconds, each at 10:00 local time.

@@ -61,27 +61,6 @@ impl Slip {
     }
 }
 
-/// The neighbouring community and its election.
-#[derive(Debug, Clone, Default, Serialize, Deserialize)]
-pub(super) struct Neighbour {
-    /// The community's API path, `api/v1/communities/…`.
-    pub(super) community: String,
-    /// The poll's id.
-    pub(super) poll: String,
-    #[serde(default)]
-    pub(super) trustees: Vec<Trustee>,
-    /// The slips left for visitors, starting with their own. Empty until they can vote.
-    #[serde(default)]
-    pub(super) slips: Vec<Slip>,
-}
-
-impl Neighbour {
-    /// Whether the tour votes in this election rather than in the main community's.
-    pub(super) const fn hosts_vote(&self) -> bool {
-        !self.slips.is_empty()
-    }
-}
-
 /// A trustee's local state.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(super) struct Trustee {
@@ -107,9 +86,6 @@ pub(super) struct State {
     pub(super) community: String,
     /// The poll's id.
     pub(super) poll: String,
-    /// Empty in a folder from version 0.4 or earlier.
-    #[serde(default)]
-    pub(super) neighbour: Neighbour,
     /// The slip that is printed in the terminal. The tour never hands it out.
     pub(super) slip: Slip,
     /// The three trustees.
@@ -126,15 +102,14 @@ impl State {
             password,
             community: String::new(),
             poll: String::new(),
-            neighbour: Neighbour::default(),
             slip: Slip::default(),
             trustees: Vec::new(),
         }
     }
 
-    /// Whether the printed slip is worth offering. Its poll closes before the neighbour's opens.
+    /// Whether the printed slip is worth offering.
     pub(super) fn is_slip_usable(&self) -> bool {
-        self.reached == DemoPhase::Open && !self.neighbour.hosts_vote()
+        self.reached == DemoPhase::Open
     }
 }
 

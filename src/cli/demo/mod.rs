@@ -10,7 +10,6 @@ mod companies;
 mod count;
 mod days;
 mod deliveries;
-mod election;
 mod empty;
 mod folder;
 mod host;
@@ -297,14 +296,11 @@ impl Demo {
 
         timeline::set_up_community(&mut stage, &link, &self.state.password)?;
         timeline::run_until_announcement(&mut stage, &days)?;
-        // Create the neighbour now, so that its roll's display period passes during the next steps.
-        self.state.neighbour = neighbour::set_up_community(&stage, &self.state.password)?;
         let (slips, trustees) =
             voting_period::hold_voting(&stage, &self.address.origin, &days, &mut random(lang)?)?;
         between::fill_page(&stage)?;
 
-        let next_door = neighbour::staff(&stage, &self.state.neighbour);
-        neighbour::open_nominations(&next_door)?;
+        let next_door = neighbour::set_up_community(&stage, &self.state.password)?;
         between::fill_neighbour_page(&stage, &next_door)?;
 
         self.folder.save_slips(&slips)?;
@@ -318,7 +314,7 @@ impl Demo {
         Ok(())
     }
 
-    /// Passes the current polls and spare slips to the guided tour.
+    /// Passes the current poll and spare slips to the guided tour.
     fn update_tour(&self) {
         let spare = |slip: folder::Slip| {
             Some(SpareSlip {
@@ -327,19 +323,13 @@ impl Demo {
                 room: slip.room,
             })
         };
-        let State { community, poll, neighbour, slip: printed, .. } = &self.state;
-        let (community, poll, slips) = if neighbour.hosts_vote() {
-            (&neighbour.community, &neighbour.poll, neighbour.slips.clone())
-        } else {
-            let slips = voting_period::with_phones(self.folder.slips());
-            (community, poll, slips.filter(|slip| slip.serial != printed.serial).collect())
-        };
+        let State { community, poll, slip: printed, .. } = &self.state;
+        let slips = voting_period::with_phones(self.folder.slips());
 
-        self.tour.set_nomination_poll(&neighbour.poll);
         self.tour.set_poll(
             community.rsplit('/').next().unwrap_or_default(),
             poll,
-            slips.into_iter().filter_map(spare).collect(),
+            slips.filter(|slip| slip.serial != printed.serial).filter_map(spare).collect(),
         );
     }
 
@@ -358,27 +348,6 @@ impl Demo {
         self.folder.write("record.zip", &count::record(stage)?)?;
         self.state.reached = DemoPhase::Counted;
         self.folder.save_state(&self.state)
-    }
-
-    fn count_next_door(&mut self, stage: &Stage<'_>) -> Result<(), CommandError> {
-        count::count(stage, &mut self.state.neighbour.trustees, &mut random(stage.lang)?)?;
-        self.folder.write("record.zip", &count::record(stage)?)
-    }
-
-    /// Approves registrations. If the visitor has been nominated, this also opens their election
-    /// and moves the tour's vote there.
-    fn advance_candidacy(&mut self, stage: &Stage<'_>) -> Result<(), CommandError> {
-        paperwork::approve_registrations(stage)?;
-        if self.state.neighbour.hosts_vote() || !paperwork::is_visitor_ready(stage)? {
-            return Ok(());
-        }
-
-        let url = self.address.local_url();
-        let outcome = election::open(stage, &url, &self.address.origin, &mut self.state.neighbour);
-        // Save the state after a failure too, because the trustees' keys cannot be generated again.
-        self.folder.save_state(&self.state)?;
-        self.update_tour();
-        outcome
     }
 
     fn count_and_print_result(&mut self) -> Result<(), CommandError> {
@@ -434,14 +403,8 @@ impl Demo {
     fn run_job(&mut self, job: Job, lang: Language) -> Result<(), CommandError> {
         let client = self.client(lang);
         let stage = self.stage(&client, lang, false);
-        let next_door = neighbour::staff(&stage, &self.state.neighbour);
-        let is_next_door = self.state.neighbour.hosts_vote();
 
         match job {
-            Job::Paperwork => paperwork::catch_up(&next_door),
-            Job::Candidacy => self.advance_candidacy(&next_door),
-            Job::Close if is_next_door => count::close(&next_door),
-            Job::Count if is_next_door => self.count_next_door(&next_door),
             Job::Close => count::close(&stage),
             Job::Count => self.count(&stage),
             // A restart invalidates the slip and links that were printed earlier.

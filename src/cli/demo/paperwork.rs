@@ -1,34 +1,14 @@
-//! Simulates the neighbouring community's staff between the visitor's steps. It only handles
-//! pending work, because the visitor may have done some in the staff console.
+//! Simulates the staff between the visitor's steps in the tour. It only handles pending work,
+//! because the visitor may have done some in the staff console.
 
 use serde_json::{Value, json};
-use yepiao_assembly::course::Phase;
+use yepiao_api::state::clock::parse_rfc3339;
 
 use super::people::{list, text};
+use super::skip::UNTIL_MORNING_MS;
 use super::stage::Stage;
 use super::{objections, timeline};
 use crate::cli::CommandError;
-
-/// Does the pending work without advancing the clock, so the sample election stays open.
-pub(super) fn catch_up(stage: &Stage<'_>) -> Result<(), CommandError> {
-    let (_, phase) = stage.fetch_poll()?;
-    approve_registrations(stage)?;
-    give_first_reviews(stage)?;
-
-    if phase == Phase::CandidatesPublished && !timeline::has_notice(stage, "candidates")? {
-        timeline::notice(stage, "candidates", &[])?;
-    }
-
-    Ok(())
-}
-
-/// Whether the visitor has nothing left to do before the vote.
-pub(super) fn is_visitor_ready(stage: &Stage<'_>) -> Result<bool, CommandError> {
-    let (tour, _) = stage.chair()?.get("api/demo/tour")?;
-    let step = tour.pointer("/candidacy/step").and_then(Value::as_str);
-
-    Ok(matches!(step, Some("review" | "publish" | "done")))
-}
 
 pub(super) fn approve_registrations(stage: &Stage<'_>) -> Result<(), CommandError> {
     let chair = stage.chair()?;
@@ -68,37 +48,11 @@ fn to_approval(stage: &Stage<'_>, details: &Value) -> Value {
     })
 }
 
-/// Each nomination needs two reviews. The second is left to the visitor, who acts as the chair.
-fn give_first_reviews(stage: &Stage<'_>) -> Result<(), CommandError> {
-    let [deputy, _] = stage.reviewers()?;
-    let nominations = deputy.all(&stage.path("nominations"))?;
+pub(super) fn skip_nomination_period(stage: &Stage<'_>) -> Result<(), CommandError> {
+    let (poll, _) = stage.chair()?.get(&format!("api/v1/public/polls/{}", stage.poll))?;
+    let Some(end) = parse_rfc3339(&text(&poll, "nomination_ends")) else { return Ok(()) };
 
-    for nomination in nominations.iter().filter(|row| text(row, "standing") == "in_review") {
-        let path = stage.path(&format!("nominations/{}", text(nomination, "id")));
-        let (details, etag) = deputy.look(&path)?;
-        let nominee = details.get("nominee").unwrap_or(&Value::Null);
-
-        // A paper nomination cannot be reviewed until staff have seen the nominee's ID.
-        if nominee.get("identified_by_code") != Some(&Value::Bool(true)) {
-            continue;
-        }
-
-        // Start again if the visitor has reviewed it already. After a split decision, there would
-        // be no third reviewer to settle it.
-        let version = if list(nominee, "reviews").is_empty() {
-            etag
-        } else {
-            stage.chair()?.request("POST", &format!("{path}/reopen"), &etag, None)?.etag
-        };
-        deputy.send(
-            "POST",
-            &format!("{path}/reviews"),
-            &version,
-            &json!({ "verdict": "accept" }),
-        )?;
-    }
-
-    Ok(())
+    stage.advance_clock_to(end.as_millis().saturating_add(UNTIL_MORNING_MS))
 }
 
 /// Deals with the loose ends that a visitor may have left, which would block the announcement.

@@ -66,7 +66,7 @@ pub(super) const NEIGHBOUR: StaffMember = office(
     "19999990010",
 );
 
-/// The other reviewer of nominations in the neighbouring community.
+/// The deputy director of the neighbouring community's committee.
 pub(super) const DEPUTY: StaffMember = office(
     "member",
     "fuzhuren",

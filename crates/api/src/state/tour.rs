@@ -10,11 +10,6 @@ use yepiao_election::serial::Serial;
 /// highest priority.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Job {
-    /// Approve registrations, submit first reviews and post the candidates. Scripts written for
-    /// 0.5.0 use this, and expect the sample election to stay open.
-    Paperwork,
-    /// Approve registrations and, once the visitor is nominated, open voting in their election.
-    Candidacy,
     /// Skip ahead to the end of the voting.
     Close,
     /// Close the voting, count the ballots and publish the result.
@@ -46,8 +41,6 @@ pub struct TourStatus {
     pub community_id: String,
     /// The poll's id. It is empty until the first community is created.
     pub poll_id: String,
-    /// The id of the poll in which visitors can stand for election. It is empty if there is none.
-    pub nomination_poll_id: String,
     /// The pending or running job.
     pub job: Option<Job>,
     /// Why the last job failed.
@@ -76,11 +69,6 @@ impl Tour {
         community.clone_into(&mut state.status.community_id);
         poll.clone_into(&mut state.status.poll_id);
         state.slips = slips;
-    }
-
-    /// Sets the poll in which visitors can stand for election.
-    pub fn set_nomination_poll(&self, poll: &str) {
-        poll.clone_into(&mut self.lock().status.nomination_poll_id);
     }
 
     /// Requests a job, unless a job with the same or higher priority is pending or running.

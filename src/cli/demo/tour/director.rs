@@ -20,12 +20,12 @@ use crate::cli::CommandError;
 use crate::cli::client::Client;
 use crate::cli::demo::address::Address;
 use crate::cli::demo::folder::Trustee;
-use crate::cli::demo::paperwork::{clear_obstacles, tick_duties};
+use crate::cli::demo::paperwork::{clear_obstacles, skip_nomination_period, tick_duties};
 use crate::cli::demo::people::{Person, STAFF, list};
 use crate::cli::demo::skip::Skip;
 use crate::cli::demo::stage::Stage;
 use crate::cli::demo::voting::{self, Slip};
-use crate::cli::demo::{deliveries, election, timeline};
+use crate::cli::demo::{deliveries, timeline};
 
 const TAKEN_OVER: Text = [
     "您在工作台里改动了这次选举，试用没法再替您往下办。请在工作台接着办，或者重新开始。",
@@ -198,7 +198,7 @@ impl<'a> Director<'a> {
         }
 
         self.add_rivals(stage, &fetch_report(stage)?.1.visitor)?;
-        election::skip_nomination_period(stage)?;
+        skip_nomination_period(stage)?;
         self.visit.update_election(|election| election.has_all_rivals = true);
         Ok(())
     }

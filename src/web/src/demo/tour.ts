@@ -2,19 +2,12 @@
 import { shallowReactive } from 'vue';
 import { fetchDemo, signInAs } from '../base/demo.ts';
 import { remember, remembered } from '../base/memory.ts';
-import { asRefused, type Schema } from '../base/query.ts';
+import { asRefused } from '../base/query.ts';
 import { keepDemoBallot, service } from '../base/service.ts';
 import type { Role } from '../desk/screen.ts';
 import { t, type Bilingual } from '../i18n/index.ts';
 import { forgetSms } from './sms.ts';
 import { TEXTS } from './words.ts';
-
-/** The second community's election, which only API clients can take further. */
-interface Candidacy {
-  readonly poll: string;
-  /** The visitor who registered last. */
-  readonly owner: { readonly unit: Schema<'Unit'>; readonly name: string } | null;
-}
 
 export interface Slip {
   readonly url: string;
@@ -22,7 +15,7 @@ export interface Slip {
   readonly serial: string;
 }
 
-/** The tour's poll is a sample election that is already under way, until a client opens the second community's. */
+/** The tour's poll is a sample election that is already under way. */
 export interface Progress {
   readonly community: string;
   readonly poll: string;
@@ -30,7 +23,6 @@ export interface Progress {
    * The stage is `closed` from the end of voting until the result is published. A `stopped` poll will have no result.
    */
   readonly stage: 'voting' | 'closed' | 'result' | 'stopped';
-  readonly candidacy: Candidacy | null;
   readonly busy: boolean;
   readonly failed: Bilingual | null;
 }
@@ -50,10 +42,8 @@ interface Tour {
 
 export const tour = shallowReactive<Tour>({ progress: undefined, waiting: undefined, problem: '' });
 
-/** The login of the committee's director in the visitor's community. */
+/** The login of the committee's director in the neighbouring community. */
 export const DIRECTOR = 'zhuren';
-
-export const isOwnElection = ({ poll, candidacy }: Progress): boolean => candidacy?.poll === poll;
 
 const POLL_KEY = 'yepiao.demo.poll';
 const POLL_INTERVAL_MS = 500;
@@ -141,8 +131,8 @@ async function runJob(job: 'close' | 'count' | 'restart'): Promise<boolean> {
 }
 
 /** Signs in again on each visit to the staff console, because advancing the clock expires sessions. */
-async function openStaffConsole(progress: Progress, screen = ''): Promise<string> {
-  const chair = isOwnElection(progress) ? DIRECTOR : (await loadPeople()).find(({ role }) => role === 'chair')?.login;
+async function openStaffConsole(screen = ''): Promise<string> {
+  const chair = (await loadPeople()).find(({ role }) => role === 'chair')?.login;
   await signInAs(chair ?? '');
 
   return `/desk#/${screen}`;
@@ -177,7 +167,7 @@ export const openOwnerHome = (): Promise<void> =>
 
 export const actAsChair = (): Promise<void> =>
   lead(TEXTS.opening, (progress) =>
-    openStaffConsole(progress, progress.stage === 'result' ? resultScreen(progress) : ''),
+    openStaffConsole(progress.stage === 'result' ? resultScreen(progress) : ''),
   );
 
 export const actAsStaff = ({ login, role }: Person): Promise<void> =>
@@ -187,11 +177,11 @@ export const actAsStaff = ({ login, role }: Person): Promise<void> =>
   });
 
 export const closeVoting = (): Promise<void> =>
-  lead(TEXTS.closing, async (progress) => ((await runJob('close')) ? openStaffConsole(progress) : undefined));
+  lead(TEXTS.closing, async () => ((await runJob('close')) ? openStaffConsole() : undefined));
 
 export const countVotes = (): Promise<void> =>
   lead(TEXTS.counting, async (progress) =>
-    (await runJob('count')) ? openStaffConsole(progress, resultScreen(progress)) : undefined,
+    (await runJob('count')) ? openStaffConsole(resultScreen(progress)) : undefined,
   );
 
 /** There is no record before the result, so the demo counts first. */

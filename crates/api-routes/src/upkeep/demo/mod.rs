@@ -11,16 +11,13 @@
 //! | `POST slips` | Returns an unused slip, with its `url` and `serial`. |
 //! | `GET slips/{serial}` | Reports whether the slip is still `unused`. |
 //! | `GET sms` | Returns the latest SMS code. |
-//! | `POST paperwork` | Approves registrations, submits first reviews and posts the candidates. |
-//! | `POST candidacy` | Approves registrations. After a nomination, opens the visitor's election. |
 //! | `POST close` | Skips to the end of voting. |
 //! | `POST count` | Counts and publishes the result, inventing the choices on paper ballots. |
 //! | `POST restart` | Deletes the database and starts again. |
 //! | `GET tour` | Reports the progress of the tour, which all visitors share. |
 //!
-//! `paperwork`, `candidacy`, `close`, `count` and `restart` return 202 and run in the background,
-//! until `tour` reports that `busy` is false. `owner-sessions`, `slips`, `close` and `count` act on
-//! the `community` and `poll` that `tour` reports, which change when the visitor's election opens.
+//! `close`, `count` and `restart` return 202 and run in the background, until `tour` reports that
+//! `busy` is false.
 
 pub(crate) mod empty;
 pub(crate) mod tour;
@@ -36,7 +33,6 @@ use yepiao_api::http::session::session_response;
 use yepiao_api::http::visitor_cookie::VisitorCookie;
 use yepiao_api::outside::gateway::Outbox;
 use yepiao_api::state::tour::{Job, JobFailure, Tour};
-use yepiao_api::views::claims::to_claimed_unit;
 use yepiao_api::views::demo::to_demo_people;
 use yepiao_api::views::rolls::Unit;
 use yepiao_api::{Answer, Body, Call, Code, PathParams, PendingAnswer, Router};
@@ -44,9 +40,9 @@ use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_election::serial::Serial;
 use yepiao_flows::accounts::{sign_in, staff};
 use yepiao_flows::owners::claimed_identity::ClaimedIdentity;
-use yepiao_flows::owners::{claims, pass, remembered};
-use yepiao_flows::upkeep::demo::{self, CandidacyStep, TourStage};
-use yepiao_flows::{Context, Error, Refusal};
+use yepiao_flows::owners::{pass, remembered};
+use yepiao_flows::upkeep::demo::{self, TourStage};
+use yepiao_flows::{Error, Refusal};
 use yepiao_store::ids::{CommunityId, PollId};
 use zeroize::Zeroizing;
 
@@ -81,8 +77,6 @@ pub(crate) fn routes(router: &mut Router, tour: Option<&Arc<Tour>>) {
     );
 
     for (path, job) in [
-        ("/api/demo/paperwork", Job::Paperwork),
-        ("/api/demo/candidacy", Job::Candidacy),
         ("/api/demo/close", Job::Close),
         ("/api/demo/count", Job::Count),
         ("/api/demo/restart", Job::Restart),
@@ -108,22 +102,11 @@ struct TourStatus<'s> {
     community: &'s str,
     poll: &'s str,
     stage: TourStage,
-    candidacy: Option<CandidacyStatus<'s>>,
     busy: bool,
     failed: Option<&'s JobFailure>,
 }
 
-/// The state of the part of the tour that comes before voting.
-#[derive(Serialize)]
-struct CandidacyStatus<'s> {
-    community: String,
-    poll: &'s str,
-    step: CandidacyStep,
-    /// The visitor who registered last.
-    owner: Option<DemoOwner>,
-}
-
-#[derive(Serialize, Deserialize, utoipa::ToSchema)]
+#[derive(Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct DemoOwner {
     unit: Unit,
@@ -200,25 +183,6 @@ fn remember_owner(call: Call, body: Body<DemoOwner>, tour: &Tour) -> PendingAnsw
     })
 }
 
-fn load_candidacy<'s>(
-    ctx: &mut Context<'_>,
-    poll: &'s PollId,
-) -> Result<Option<CandidacyStatus<'s>>, Error> {
-    let Some(candidacy) = demo::load_candidacy(ctx, poll)? else { return Ok(None) };
-    let owner = match &candidacy.claim {
-        Some(claim) => claims::claimant_name(ctx, claim)?
-            .map(|name| DemoOwner { unit: to_claimed_unit(claim), name }),
-        None => None,
-    };
-
-    Ok(Some(CandidacyStatus {
-        community: candidacy.community.into(),
-        poll,
-        step: candidacy.step,
-        owner,
-    }))
-}
-
 fn get_tour(call: Call, tour: &Tour) -> PendingAnswer {
     // Read the status before the database, so that a client that sees a finished job also sees its
     // changes.
@@ -233,7 +197,6 @@ fn get_tour(call: Call, tour: &Tour) -> PendingAnswer {
                 community,
                 poll,
                 stage,
-                candidacy: load_candidacy(ctx, &PollId::new(&status.nomination_poll_id))?,
                 busy: status.job.is_some(),
                 failed: status.failure.as_ref(),
             },
