@@ -130,7 +130,8 @@ fn assert_checks_continue(stored: &Stored, service: &Service, poll: &Poll<'_>) {
 
     let request: Value = serde_json::from_str(&stored.text("team/check-request.json")).unwrap();
     let serial = json!({ "serial": request["serial"] });
-    let confirmed = poll.tellers[1].post(&poll.path("check-requests/confirm"), &serial);
+    let confirm = poll.community_path("check-requests/confirm");
+    let confirmed = poll.tellers[1].post(&confirm, &serial);
     assert_eq!(confirmed["name"], "董秀兰");
 
     let body = json!({ "secret": request["secret"] });

@@ -63,7 +63,6 @@ fn only_listed_origins_get_cors_headers_and_only_for_casting_and_public_data() {
         ("GET", format!("{POLL}/nominations/own").as_str()),
         ("GET", format!("{POLL}/voters/1/extract").as_str()),
         ("POST", format!("{POLL}/objections").as_str()),
-        ("POST", format!("{POLL}/record/code").as_str()),
         ("DELETE", format!("{POLL}/ballots").as_str()),
     ] {
         assert_closed(&server, APP, method, path);

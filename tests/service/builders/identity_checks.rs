@@ -60,7 +60,8 @@ impl Announced<'_> {
     /// `step` is `look`, `confirm` or `decline`.
     pub(crate) fn handle_check(&self, witness: &Person<'_>, step: &str, request: &Value) -> Answer {
         let body = json!({ "serial": request["serial"] });
-        witness.post(&format!("{}/check-requests/{step}", self.path), &body)
+        let path = format!("/api/v1/communities/{}/check-requests/{step}", self.community);
+        witness.post(&path, &body)
     }
 }
 

@@ -51,6 +51,12 @@ impl Raised {
     pub(crate) fn reply(&self, person: &Person<'_>, body: &Value) -> Answer {
         person.post(&format!("{}/replies", self.path), body)
     }
+
+    pub(crate) fn take_down_reply(&self, person: &Person<'_>, number: u32) -> Answer {
+        let (community, id) = self.path.split_once("/issues/").unwrap();
+        let request = json!({ "subject": "issue", "id": id, "number": number });
+        person.post(&format!("{community}/take-downs"), &request)
+    }
 }
 
 pub(crate) fn assign(person: &Person<'_>, issue: &Raised, party: &str) -> Answer {

@@ -105,8 +105,8 @@ fn a_printed_notice_reveals_a_tampered_entry(server: &Server) {
     let fourth = post("后天停电");
     assert_eq!(read_printed_link(server, &first.path), first.link);
 
-    let take_down = format!("{}/board/{}/take-down", stage.community, first.id);
-    stage.chair.post(&take_down, &json!({ "only_files": false })).ok(200);
+    let take_down = json!({ "subject": "entry", "id": first.id });
+    stage.chair.post(&format!("{}/take-downs", stage.community), &take_down).ok(200);
     let taken_down = download_evidence(server, &first);
     assert!(!list_names(&taken_down).contains(&"entry.json".to_owned()));
     let report = verify(&taken_down, Some(&fourth));

@@ -87,8 +87,8 @@ fn an_issue_is_tracked_from_submission_to_its_closing_reply(server: &Server) {
         .reply(&company, &json!({ "text": "不归我们管", "party": "owners_committee" }))
         .problem(403, "forbidden");
     issue.reply(&company, &json!({ "text": "已去过顶楼东户" })).ok(200);
-    chair.request("DELETE", &format!("{}/replies/1", issue.path)).send().ok(204);
-    chair.request("DELETE", &format!("{}/replies/2", issue.path)).send().problem(404, "not_found");
+    issue.take_down_reply(&chair, 1).ok(200);
+    issue.take_down_reply(&chair, 2).problem(404, "not_found");
     issue.reply(&chair, &json!({ "text": "材料已订" })).ok(200);
 
     // The issue is not yet overdue on the tenth day.

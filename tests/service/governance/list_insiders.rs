@@ -138,9 +138,9 @@ fn simulate_vote(vote: &mut Vote<'_>, seed: u8) -> (bool, bool) {
     let vote = insider.vote;
     vote.community.wait_days(days_late);
     vote.close();
-    let take_down = vote.community.path(&format!("board/{}/take-down", vote.find_entry().unwrap()));
+    let take_down = json!({ "subject": "entry", "id": vote.find_entry().unwrap() });
     assert_eq!(
-        vote.community.chair.post(&take_down, &json!({ "only_files": false })).status / 100,
+        vote.community.chair.post(&vote.community.path("take-downs"), &take_down).status / 100,
         4,
         "seed {seed}"
     );

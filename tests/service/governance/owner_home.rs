@@ -264,8 +264,8 @@ fn the_my_home_page_is_unchanged_after_casting_a_secret_ballot(server: &Server) 
     let pass = sign_in(server, community, &owner, "13804310000");
 
     let voter = &open.voters[0];
-    let request = json!({ "session": open.page(voter).session, "wants": "paper" });
-    server.post(&open.path("cast-sessions/request"), &request).ok(204);
+    let request = json!({ "session": open.page(voter).session, "way": "paper" });
+    server.post(&open.path("voter-requests/own"), &request).ok(201);
     let before = request_as_owner(server, "GET", community, "home", &pass).ok(200);
     assert_eq!(
         (&before["polls"], pick(&before["requests"], "/poll")),

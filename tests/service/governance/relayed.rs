@@ -265,7 +265,8 @@ fn a_relayed_entry_identifies_the_chair_and_the_committee_can_undo_her_take_down
         director.get(&format!("{board}/{id}/print")).text.contains("换届小组［业委会主任代录］")
     );
 
-    director.post(&format!("{board}/{id}/take-down"), &json!({ "only_files": false })).ok(200);
+    let take_down = json!({ "subject": "entry", "id": id });
+    director.post(&board.replace("/board", "/take-downs"), &take_down).ok(200);
     let mark = director.get(&format!("{board}/{id}")).ok(200)["taken_down"].take();
     assert_eq!(mark["by"], "director");
     let undo =

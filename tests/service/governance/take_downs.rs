@@ -50,10 +50,7 @@ impl<'s> Moderators<'s> {
 
     /// Takes an entry down as the chair, without a reason.
     fn take_entry_down(&self, id: &Value) -> Answer {
-        self.community.chair.post(
-            &self.community.path(&format!("board/{}/take-down", text(id))),
-            &json!({ "only_files": false }),
-        )
+        self.take_down(&self.community.chair, &json!({ "subject": "entry", "id": id }))
     }
 
     /// Undoes the take-down that `mark` refers to.
@@ -339,7 +336,8 @@ fn a_committee_cannot_hide_its_membership_or_its_vote_counts(server: &Server) {
 
     let resolutions = fixture.newest_entry();
     assert_eq!(correct(&resolutions).ok(201)["typed_result"], true);
-    let left = fixture.take_entry_down(&resolutions["id"]).ok(200);
+    fixture.take_entry_down(&resolutions["id"]).ok(200);
+    let left = fixture.entry(&resolutions["id"]);
     assert_eq!(left["remainder"]["title"], resolutions["content"]["title"]);
     assert!(
         text(&left["remainder"]["text"]).contains("第 1 项：1 人同意，不足 3 人，未通过"),
@@ -568,7 +566,7 @@ fn an_issue_retains_its_original_due_date_and_earlier_text(server: &Server) {
     }
 
     chair.post(&format!("{}/replies", issue.path), &json!({ "text": "保证月底修好" })).ok(200);
-    chair.request("DELETE", &format!("{}/replies/1", issue.path)).send().ok(204);
+    issue.take_down_reply(chair, 1).ok(200);
 
     let shown = server.get(&issue.public).ok(200);
     assert_eq!((&shown["first_due"], text(&shown["due"])), (&first["due"], "2099-01-01"));
@@ -621,7 +619,8 @@ fn undoing_a_take_down_restores_the_entry_and_is_shown_publicly(server: &Server)
 
     fixture.take_down(chair, &json!({ "subject": "entry", "id": id, "scope": "files" })).ok(200);
     let files_mark = fixture.entry(id)["taken_down"].take();
-    let text_mark = fixture.take_entry_down(id).ok(200)["taken_down"].take();
+    fixture.take_entry_down(id).ok(200);
+    let text_mark = fixture.entry(id)["taken_down"].take();
     fixture.undo(chair, &files_mark).problem(409, "take_down_stays");
     fixture.undo(&fixture.operator, &text_mark).problem(403, "undo_not_allowed");
 
@@ -686,7 +685,8 @@ fn staff_who_can_undo_a_take_down_can_preview_the_removed_text(server: &Server) 
         .ok(200);
     assert_eq!(list_rows(&fixture), [json!([1, "清理楼道", everybody])]);
 
-    let mark = fixture.take_entry_down(&posted["id"]).ok(200)["taken_down"].take();
+    fixture.take_entry_down(&posted["id"]).ok(200);
+    let mark = fixture.entry(&posted["id"])["taken_down"].take();
     assert_eq!(mark["undoable_by"], everybody);
     let [taken_at, until] = ["at", "staff_undo_until"]
         .map(|field| crate::builders::drafts::time(mark[field].as_str().unwrap()));

@@ -88,7 +88,9 @@ impl<'r> Phone<'r> {
         let request = client.post(Actor::Visitor, &path, &owner).accepted()?;
 
         let serial = json!({ "serial": request["serial"] });
-        self.run.post_as_any(witnesses, "/check-requests/confirm", &serial)?;
+        let confirm = self.run.community_path("/check-requests/confirm");
+        let mut present = witnesses.iter().filter(|witness| client.account(**witness).is_some());
+        present.find_map(|witness| client.post(*witness, &confirm, &serial).accepted())?;
 
         let secret = json!({ "secret": request["secret"] });
         let check = client.post(Actor::Visitor, &format!("{path}/collect"), &secret).accepted()?;

@@ -1,12 +1,10 @@
 //! Tests data retention: restricting the record, scheduled erasure, legal holds and erasing a
 //! community. `tests/released/erasure.rs` searches a filed poll's whole database for leftovers.
 
-use ring::{digest, hmac};
-
 use crate::builders::erasure::{SERVICE_TABLES, begins_from_an_erased_poll};
 use crate::builders::nominations::id_number;
 use crate::builders::rolls::CODED;
-use crate::builders::{claims, offices, roll, wait_days};
+use crate::builders::{Browser, claims, offices, roll, wait_days};
 use crate::prelude::*;
 use crate::support::database::{count_tables, tables};
 use crate::support::pictures::PAPER;
@@ -47,18 +45,6 @@ fn cancelled_poll(server: &Server) -> Open<'_> {
         .header("If-Match", &chair.get(&open.poll.path).etag());
     cancel.json(&json!({ "reason": "重新表决" })).send().ok(200);
     open
-}
-
-/// A download token as 0.3.0 wrote it, with the demo's lookup key.
-fn write_released_token(poll: &str, unit: &str, until: i64) -> String {
-    let key = digest::digest(&digest::SHA256, b"yepiao/demo/not-a-secret/lookup");
-    let parts =
-        [poll, unit, &until.to_string()].map(|part| format!("|{}:{part}", part.len())).concat();
-    let tag = hmac::sign(
-        &hmac::Key::new(hmac::HMAC_SHA256, key.as_ref()),
-        format!("yepiao/keyed/v1|record_pass{parts}").as_bytes(),
-    );
-    format!("{unit}.{until}.{}", hex::encode(tag))
 }
 
 fn the_record_is_restricted_to_staff_and_owners_after_30_days(server: &Server) {
@@ -104,45 +90,13 @@ fn the_record_is_restricted_to_staff_and_owners_after_30_days(server: &Server) {
         "restricted"
     );
 
-    // Somebody who is not on the roll gets the same reply, and no code.
-    let who = |name: &str| {
-        json!({
-            "unit": { "building": "1栋", "stair": "1", "room": "101" },
-            "name": name
-        })
-    };
-    let [nobody, owner] = ["没有此人", "业主甲"]
-        .map(|name| server.post(&open.path("record/code"), &who(name)).ok(202));
-    let sent = || {
-        let outbox = server.get("/api/test-outbox").ok(200);
-        outbox
-            .as_array()
-            .unwrap()
-            .iter()
-            .filter(|sms| sms["text"].as_str().unwrap().contains("下载选举档案"))
-            .cloned()
-            .collect::<Vec<_>>()
-    };
-
-    wait_for("the code is sent", || !sent().is_empty());
-    let sms = sent();
-    assert_eq!((sms.len(), &sms[0]["phone"]), (1, &json!("13804310000")));
-    let code = sms[0]["text"].as_str().unwrap().split_once("验证码 ").unwrap().1.get(..6).unwrap();
-
-    let prove = |name: &str, asked: &Value| {
-        let mut body = who(name);
-        body["challenge"] = asked["challenge"].clone();
-        body["code"] = json!(code);
-        server.post(&open.path("record/pass"), &body)
-    };
-    assert!(prove("没有此人", &nobody).status >= 400 && prove("没有此人", &owner).status >= 400);
-
-    let pass = prove("业主甲", &owner).ok(201)["secret"].as_str().unwrap().to_owned();
+    let unit = json!({ "building": "1栋", "stair": "1", "room": "101" });
+    let pass = Browser::new(server, community).sign_in(&unit, "业主甲", "13804310000");
     let download = |pass: &str| {
         server.request("GET", &open.path("record")).header("Yepiao-Secret", pass).send()
     };
     assert_eq!(download(&pass).bytes, record);
-    download(&pass.replacen('.', ".9", 1)).problem(410, "record_not_public");
+    download(&format!("9{pass}")).problem(410, "record_not_public");
 
     let log = chair.get(&format!("/api/v1/communities/{community}/audit?limit=200")).ok(200);
     let logged = |action: &str| {
@@ -160,17 +114,8 @@ fn the_record_is_restricted_to_staff_and_owners_after_30_days(server: &Server) {
         "{by_owners:?}"
     );
 
-    // A token issued just before an upgrade stays valid for its full hour.
-    let units = chair.get(&format!("/api/v1/communities/{community}/roll/units")).ok(200);
-    let unit = units["items"][0]["id"].as_str().unwrap();
-    let until = server.now().as_millisecond() + 3_000_000;
-    let released = write_released_token(&open.poll.poll, unit, until);
-    assert_eq!(download(&released).bytes, record);
-    download(&write_released_token("another", unit, until)).problem(410, "record_not_public");
-
     server.wait(3600);
     download(&pass).problem(410, "record_not_public");
-    download(&released).problem(410, "record_not_public");
 }
 
 fn erasure_is_announced_first_and_skips_data_on_hold_or_in_use(server: &Server) {

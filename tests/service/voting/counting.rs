@@ -196,11 +196,7 @@ fn two_of_three_trustees_decrypt_the_tally_and_a_faulty_one_is_named(server: &Se
     );
     let what = open.to_decrypt(RecordStage::Closed);
     assert_eq!(count["statement"], what.statement.to_string());
-    let seen = server
-        .post("/api/v1/public/trustee/count", &json!({ "secret": open.trustees[1].secret }))
-        .ok(200);
-    assert_eq!((&seen["place"], &seen["name"]), (&json!(2), &json!(TRUSTEES[1])));
-    assert_eq!(seen["count"]["statement_digest"], what.statement.digest().to_string());
+    assert_eq!(count["statement_digest"], what.statement.digest().to_string());
 
     // A trustee cannot sign for someone else, sign twice, or decrypt before enough have signed.
     let first = open.trustees[0].signature_body(&what);
@@ -467,7 +463,7 @@ fn a_poll_without_a_quorum_is_counted_once_by_two_resumed_instances(server: &Ser
     assert_eq!(beside.get(&open.path("record")).etag(), server.get(&open.path("record")).etag());
 
     wait_for_round(&[server, &beside], &[Job::Scheduler, Job::Counting]);
-    let steps = open.poll.chair.get(&format!("{}/steps", open.poll.path)).ok(200);
+    let steps = server.get(&open.path("steps")).ok(200);
     for action in ["close", "count"] {
         assert_eq!(
             steps["items"]

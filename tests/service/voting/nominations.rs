@@ -212,7 +212,6 @@ fn requesting_a_code_does_not_reveal_who_is_on_the_roll(server: &Server) {
         assert_eq!(sent["challenge"].as_str().unwrap().len(), 43);
         let challenge = sent["challenge"].take();
         sent["expires_at"] = Value::Null;
-        sent["again_at"] = Value::Null;
 
         let mut soon = request_code().problem(429, "code_too_soon");
         let mut wrong = election

@@ -70,12 +70,7 @@ fn a_notice_becomes_public_and_immutable_when_frozen(server: &Server) {
         (&shown["digest"], &shown["places"]),
         (&json!(digest), &json!(["1号楼公告栏", "2号楼公告栏"]))
     );
-    assert!(
-        server
-            .get(&format!("{public}/text"))
-            .text
-            .starts_with("湖光小区筹备组成立公告\n\n全体业主：")
-    );
+    assert_eq!(shown["parts"][0]["text"], "湖光小区筹备组成立公告");
 
     let page = server.get(&format!("{public}/print"));
     assert_eq!(page.header("content-type"), Some("text/html; charset=utf-8"));

@@ -150,7 +150,7 @@ fn a_scheduled_poll_is_opened_once_by_two_resumed_instances(server: &Server) {
     poll.wait(server, 21 * DAY);
     poll.comes_to("open");
     wait_for_round(&[server, &beside], &[Job::Scheduler]);
-    let steps = poll.chair.get(&format!("{}/steps", poll.path)).ok(200);
+    let steps = server.get(&format!("/api/v1/public/polls/{}/steps", poll.poll)).ok(200);
     let opened =
         steps["items"].as_array().unwrap().iter().filter(|step| step["action"] == "open").count();
     assert_eq!(opened, 1, "{steps}");

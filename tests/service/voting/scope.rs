@@ -501,8 +501,9 @@ fn a_single_building_can_approve_and_pay_for_a_roof_repair(server: &Server) {
     );
 
     // Taking the post down neither hides the amounts nor allows a second settlement.
-    let take_down = format!("{}/take-down", entry.replace("/v1/public/", "/v1/"));
-    let left = poll.chair.post(&take_down, &json!({ "only_files": false })).ok(200);
+    let take_down = json!({ "subject": "entry", "id": entry.rsplit('/').next() });
+    poll.chair.post(&board.replace("/board", "/take-downs"), &take_down).ok(200);
+    let left = server.get(&entry).ok(200);
     assert_eq!(
         (&left["remainder"]["settlement"]["final_sum"], share_of("3-1-102")),
         (&json!(887_000), json!([[293_000]]))

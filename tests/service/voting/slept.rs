@@ -12,7 +12,7 @@ use crate::support::wait::{Job, wait_for_round};
 impl Open<'_> {
     /// Counts how often the action appears in the poll's history.
     fn count_steps(&self, action: &str) -> usize {
-        let steps = self.poll.chair.get(&format!("{}/steps?limit=200", self.poll.path)).ok(200);
+        let steps = self.server.get(&self.path("steps?limit=200")).ok(200);
         steps["items"].as_array().unwrap().iter().filter(|step| step["action"] == action).count()
     }
 }
@@ -53,7 +53,8 @@ fn a_poll_opens_once_after_downtime_over_its_start(postgres: Option<Database>) {
     let poll = Announced { chair: server.sign_in(&login, PASSWORD), community, poll, path, waited };
     poll.comes_to("open");
     wait_for_round(&[&server, &beside], &[Job::Scheduler]);
-    let steps = poll.chair.get(&format!("{}/steps?limit=200", poll.path)).ok(200)["items"].clone();
+    let path = format!("/api/v1/public/polls/{}/steps?limit=200", poll.poll);
+    let steps = server.get(&path).ok(200)["items"].clone();
     assert_eq!(
         steps.as_array().unwrap().iter().filter(|step| step["action"] == "open").count(),
         1,

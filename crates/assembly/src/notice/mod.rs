@@ -142,15 +142,6 @@ impl Notice {
 
         faults
     }
-
-    /// The notice as plain text: its parts, followed by the digests of the published documents.
-    pub fn plain(&self) -> String {
-        let mut text: String = self.parts.iter().map(|part| format!("{}\n\n", part.text)).collect();
-        for digest in &self.names {
-            text.push_str(&format!("防改码 {digest}\n"));
-        }
-        text
-    }
 }
 
 /// Serialises dates as `2026-04-20`.

@@ -37,10 +37,6 @@ fn a_frozen_notice_round_trips_and_edits_change_its_digest() {
         other.parts[0].text.push('。');
         assert_ne!(Digest::of(&other.freeze().unwrap()), Digest::of(&bytes));
     }
-
-    let text = notice(Kind::Meeting).plain();
-    assert!(text.starts_with("标题……\n\n致全体业主……"), "{text}");
-    assert!(text.ends_with(&format!("防改码 {}\n", Digest::of(b"package"))), "{text}");
 }
 
 #[test]

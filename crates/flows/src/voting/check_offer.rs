@@ -30,12 +30,6 @@ pub struct CheckOffer {
     pub contact: Option<Contact>,
 }
 
-/// Whether the poll's staff may check owners. They may continue after the poll has ended, because
-/// owners without SMS have no other way to sign in.
-pub(crate) const fn staff_may_check(poll: &Poll) -> bool {
-    !matches!(poll.phase(), Phase::Draft | Phase::Cancelled)
-}
-
 /// Whether an owner who was checked in advance can vote in this poll without a code.
 pub(crate) fn accepts_checks(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
     let rules = poll.rules.rules();
@@ -67,7 +61,7 @@ pub fn count_checks(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<i64>> {
 /// Lists the public polls whose voting has not ended, with the one closest to voting last.
 fn list_running_polls(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Vec<Poll>> {
     let mut running = polls::public_page(ctx, community, TimeCursor::START, i64::MAX)?;
-    running.retain(|poll| staff_may_check(poll) && poll.phase() <= Phase::Open);
+    running.retain(|poll| (Phase::RollPublished..=Phase::Open).contains(&poll.phase()));
     running.sort_by_key(Poll::phase);
     Ok(running)
 }

@@ -2,7 +2,7 @@
 import type { RowOf, Schema } from '../base/query.ts';
 
 export type Phase = Schema<'PollRoad'>['state'];
-export type StepAction = RowOf<'/api/v1/communities/{community}/polls/{poll}/steps'>['action'];
+export type StepAction = RowOf<'/api/v1/public/polls/{poll}/steps'>['action'];
 export type LinkState = Schema<'LinkLookedAt'>['state'];
 
 export type UnitUse = Schema<'UnitShown'>['use'];

@@ -55,13 +55,6 @@ pub(super) const TABLE: &[RouteCase] = &[
     public("/api/v1/public/communities/{community}/board/{entry}/shares", 404),
     RouteCase {
         method: "POST",
-        path: "/api/v1/communities/{community}/board/{entry}/take-down",
-        who: Roles(WRITERS),
-        body: |_| json!({ "only_files": true }),
-        status: 200,
-    },
-    RouteCase {
-        method: "POST",
         path: "/api/v1/communities/{community}/take-downs",
         who: Roles(&["chair", "member", "supervisor", "operator"]),
         body: |world| {

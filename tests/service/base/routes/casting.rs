@@ -205,14 +205,6 @@ pub(super) const TABLE: &[RouteCase] = &[
         body: none,
         status: 409,
     },
-    // This poll has no slips. The voter request tests cover the success cases.
-    RouteCase {
-        method: "POST",
-        path: "/api/v1/public/polls/{poll}/cast-sessions/request",
-        who: Anybody,
-        body: |_| json!({ "session": "nobody has this", "wants": "paper" }),
-        status: 409,
-    },
     RouteCase {
         method: "POST",
         path: "/api/v1/public/polls/{poll}/voter-requests",

@@ -23,27 +23,6 @@ pub(super) const TABLE: &[RouteCase] = &[
         status: 404,
     },
     RouteCase {
-        method: "POST",
-        path: "/api/v1/public/polls/{poll}/record/code",
-        who: Anybody,
-        body: |_| json!({ "unit": { "room": "1-1-101" }, "name": "张三" }),
-        status: 409,
-    },
-    RouteCase {
-        method: "POST",
-        path: "/api/v1/public/polls/{poll}/record/pass",
-        who: Anybody,
-        body: |_| {
-            json!({
-                "unit": { "room": "1-1-101" },
-                "name": "张三",
-                "challenge": "x",
-                "code": "123456"
-            })
-        },
-        status: 409,
-    },
-    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/tasks",
         who: Roles(&ROLES),
@@ -140,13 +119,6 @@ pub(super) const TABLE: &[RouteCase] = &[
         who: Roles(&["chair", "member", "supervisor", "teller", "auditor"]),
         body: none,
         status: 200,
-    },
-    RouteCase {
-        method: "POST",
-        path: "/api/v1/public/trustee/count",
-        who: Anybody,
-        body: |_| json!({ "secret": "x" }),
-        status: 410,
     },
     RouteCase {
         method: "POST",

@@ -35,27 +35,6 @@ pub(super) const TABLE: &[RouteCase] = &[
         status: 409,
     },
     RouteCase {
-        method: "POST",
-        path: "/api/v1/communities/{community}/polls/{poll}/check-requests/look",
-        who: Roles(&["teller", "canvasser"]),
-        body: |_| json!({ "serial": "582047193366" }),
-        status: 410,
-    },
-    RouteCase {
-        method: "POST",
-        path: "/api/v1/communities/{community}/polls/{poll}/check-requests/confirm",
-        who: Roles(&["teller", "canvasser"]),
-        body: |_| json!({ "serial": "582047193366" }),
-        status: 410,
-    },
-    RouteCase {
-        method: "POST",
-        path: "/api/v1/communities/{community}/polls/{poll}/check-requests/decline",
-        who: Roles(&["teller", "canvasser"]),
-        body: |_| json!({ "serial": "582047193366" }),
-        status: 410,
-    },
-    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/identity-checks",
         who: Roles(&["chair", "member", "supervisor"]),

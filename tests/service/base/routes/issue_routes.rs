@@ -54,13 +54,6 @@ pub(super) const TABLE: &[RouteCase] = &[
         status: 200,
     },
     RouteCase {
-        method: "DELETE",
-        path: "/api/v1/communities/{community}/issues/{issue}/replies/{reply}",
-        who: Roles(HANDLERS),
-        body: none,
-        status: 204,
-    },
-    RouteCase {
         method: "GET",
         path: "/api/v1/public/communities/{community}/issues",
         who: Anybody,
@@ -160,6 +153,5 @@ impl<'s> Issues<'s> {
             .replace("/company-staff/{account}", &format!("/company-staff/{}", self.company.id))
             .replace("{issue}", "1")
             .replace("{picture}", &self.photo)
-            .replace("{reply}", "1")
     }
 }

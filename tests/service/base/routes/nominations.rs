@@ -279,14 +279,6 @@ pub(super) const TABLE: &[RouteCase] = &[
         body: |_| json!({ "unit": unit("101"), "name": "张三" }),
         status: 202,
     },
-    // These requests have no valid code. The nomination tests cover the success cases.
-    RouteCase {
-        method: "POST",
-        path: "/api/v1/public/polls/{poll}/nominations/code/again",
-        who: Anybody,
-        body: |_| json!({ "unit": unit("101"), "name": "张三", "challenge": "none" }),
-        status: 410,
-    },
     RouteCase {
         method: "POST",
         path: "/api/v1/public/polls/{poll}/nominations",

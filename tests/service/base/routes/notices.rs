@@ -100,13 +100,6 @@ pub(super) const TABLE: &[RouteCase] = &[
     },
     RouteCase {
         method: "GET",
-        path: "/api/v1/public/notices/{digest}/text",
-        who: Anybody,
-        body: none,
-        status: 200,
-    },
-    RouteCase {
-        method: "GET",
         path: "/api/v1/public/notices/{digest}/print",
         who: Anybody,
         body: none,

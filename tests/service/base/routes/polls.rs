@@ -132,13 +132,6 @@ pub(super) const TABLE: &[RouteCase] = &[
     },
     RouteCase {
         method: "GET",
-        path: "/api/v1/communities/{community}/polls/{poll}/steps",
-        who: Roles(&ROLES),
-        body: none,
-        status: 200,
-    },
-    RouteCase {
-        method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/road",
         who: Roles(&ROLES),
         body: none,

@@ -26,7 +26,7 @@ const STATE_CHANGING: &str = "
     nominations_submit_own_nomination nominations_withdraw
     notices_begin notices_change notices_discard notices_freeze notices_post notices_post_entry
     notices_drop_place notices_restore_place
-    notices_take_entry_down notices_take_text_down notices_undo_take_down
+    notices_take_text_down notices_undo_take_down
     objections_answer_many objections_answer_one
     opening_extend opening_prepare
     papers_begin_anew papers_choose_envelope papers_confirm_box papers_create_draft_key
@@ -58,21 +58,21 @@ const STATE_CHANGING: &str = "
     units_correct units_delete_flat units_put_flat
     voters_freeze
     voting_ask_challenge voting_ask_for_code voting_attest voting_begin voting_cast_ballot
-    voting_collect_check voting_confirm voting_confirm_check voting_confirm_owner
-    voting_create_own_request voting_decline_check voting_decline_owner voting_enter_ticks
+    voting_collect_check voting_confirm voting_confirm_owner
+    voting_create_own_request voting_decline_owner voting_enter_ticks
     voting_finish_request
     voting_release voting_remind_stair voting_renew voting_request_by_address voting_request_check
-    voting_request_reminder voting_request_with_slip voting_revoke_checks voting_send_code
+    voting_request_reminder voting_revoke_checks voting_send_code
     voting_hand_in_receipt voting_take_out voting_use_check
 ";
 
 /// Operations that only show or print something. They must succeed too, but do not count towards
 /// [`MIN_STATE_CHANGING`].
 const READ_ONLY: &str = "
-    claims_list_owner_changes claims_look counting_look imports_look invitations_look_at_link
+    claims_list_owner_changes claims_look imports_look invitations_look_at_link
     nominations_look notices_preview_entry objections_look objections_look_at_ballots papers_forms
     papers_look_up_envelope polls_preview_step rolls_list_namesakes slips_code slips_print slips_sheet staff_contact
-    trustees_look units_effects units_look voting_look_up_check voting_look_up_owner
+    trustees_look units_effects units_look voting_look_up_owner
     voting_look_up_voter voting_show_callbacks
 ";
 
@@ -110,7 +110,7 @@ const EXEMPTIONS: &[Exemption] = &[
         reason: "The simulated staff sign in with a password only.",
     },
     Exemption {
-        names: "nominations_ask_again public_request_owner_code_again",
+        names: "public_request_owner_code_again",
         reason: "The world loses no SMS, so nobody asks for a code again.",
     },
     Exemption { names: "rolls_decide_overlap", reason: "The world has no co-owners." },
@@ -130,10 +130,6 @@ const EXEMPTIONS: &[Exemption] = &[
         names: "polls_make_final",
         reason: "With the holidays known, a result becomes final automatically. No simulated \
             chair shortens the objection period.",
-    },
-    Exemption {
-        names: "counting_request_record_code counting_create_record_pass",
-        reason: "The simulation ends while the record is still public.",
     },
 ];
 

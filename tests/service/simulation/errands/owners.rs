@@ -11,8 +11,7 @@ use crate::simulation::scene::Scene;
 pub(super) const ERRANDS: &[Errand] = &[
     errand("withdrawn-registration", ALWAYS, withdraw_registration),
     errand("rejected-registration", ALWAYS, reject_registration),
-    errand("check-at-the-office", ALWAYS, |scene| check(scene, &scene.community_as(OtherTeller))),
-    errand("check-at-the-door", ALWAYS, |scene| check(scene, &scene.poll_as(OtherTeller))),
+    errand("check-at-the-office", ALWAYS, check),
     errand("withdrawn-objection", ALWAYS, withdraw_objection),
     errand("unfounded-objection", ALWAYS, reject_objection),
     errand("removed-phone", ALWAYS, remove_phone),
@@ -71,9 +70,9 @@ fn reject_registration(scene: &Scene<'_>) -> Option<()> {
 }
 
 /// The bystander forgets her identity document at first, and loses her phone after the check.
-fn check(scene: &Scene<'_>, witness: &Resource<'_>) -> Option<()> {
-    request_check(scene, witness, "decline");
-    request_check(scene, witness, "confirm")?;
+fn check(scene: &Scene<'_>) -> Option<()> {
+    request_check(scene, "decline");
+    request_check(scene, "confirm")?;
 
     let community = scene.community_as(Chair);
     let checks = community.get("/identity-checks")?;
@@ -82,15 +81,12 @@ fn check(scene: &Scene<'_>, witness: &Resource<'_>) -> Option<()> {
     Some(())
 }
 
-pub(super) fn request_check(
-    scene: &Scene<'_>,
-    witness: &Resource<'_>,
-    verdict: &str,
-) -> Option<Value> {
+pub(super) fn request_check(scene: &Scene<'_>, verdict: &str) -> Option<Value> {
     let public = scene.community_as(Visitor);
     let request = public.post("/owner/check-requests", &scene.bystander_identity())?;
     let serial = json!({ "serial": request["serial"] });
 
+    let witness = scene.community_as(OtherTeller);
     witness.post("/check-requests/look", &serial)?;
     witness.post(&format!("/check-requests/{verdict}"), &serial)?;
     public.post("/owner/check-requests/collect", &json!({ "secret": request["secret"] }))

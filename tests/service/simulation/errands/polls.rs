@@ -72,8 +72,7 @@ fn post_and_take_down_entry(scene: &Scene<'_>) -> Option<()> {
     let take_down = find_by(&supervision.get("/take-downs")?["items"], "subject_id", &entry["id"])?;
     supervision.child("/take-downs", &take_down["id"]).post_empty("/undo")?;
 
-    let request = json!({ "only_files": false, "ground": "personal_data" });
-    community.child("/board", &entry["id"]).post("/take-down", &request)?;
+    community.post("/take-downs", &request)?;
     Some(())
 }
 

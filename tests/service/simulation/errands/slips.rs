@@ -98,12 +98,12 @@ fn abandon_voting_page(scene: &Scene<'_>) -> Option<()> {
     let (serial, page) = scene.run.open_voting_page(BYSTANDER)?;
     let session = &page["session"];
     public.post("/cast-sessions/reminder", &json!({ "session": session }));
-    public.post("/cast-sessions/request", &json!({ "session": session, "wants": "slip" }));
+    public.post("/voter-requests/own", &json!({ "session": session, "way": "slip" }));
     finish_requests(scene);
 
     let witness = scene.poll_as(OtherTeller);
     witness.post("/attestations/look", &json!({ "serial": serial, "pairing": page["pairing"] }));
-    let check = request_check(scene, &witness, "confirm")?;
+    let check = request_check(scene, "confirm")?;
     public
         .post("/cast-sessions/check", &json!({ "session": session, "passes": [check["pass"]] }))?;
     Some(())

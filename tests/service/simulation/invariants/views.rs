@@ -107,7 +107,7 @@ impl Run<'_> {
         };
 
         let locate =
-            |notice: &Value| format!("/api/v1/public/notices/{}/text", text(&notice["digest"]));
+            |notice: &Value| format!("/api/v1/public/notices/{}/frozen", text(&notice["digest"]));
         notices[newest..]
             .iter()
             .map(|notice| self.read_text(Actor::Chair, &locate(notice)))

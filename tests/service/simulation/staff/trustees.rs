@@ -71,7 +71,7 @@ impl Run<'_> {
 
     /// Trustees act only on a record that they have checked themselves.
     fn audit_as_trustee(&self) -> Option<ToDecrypt> {
-        self.trustees.first()?.post(&self.client, "count", json!({}))?;
+        self.client.get(Actor::Visitor, &self.public_path("/count")).accepted()?;
 
         let download = self.client.get(Actor::Visitor, &self.public_path("/record"));
         let audited = audit(&Record::open(Cursor::new(download.bytes)).ok()?, &mut |_| {});

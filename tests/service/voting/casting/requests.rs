@@ -16,8 +16,7 @@ fn request_by_address(open: &Open<'_>, building: &str, room: &str, wants: &str) 
 
 fn request_with_slip(open: &Open<'_>, voter: usize, wants: &str) -> Answer {
     let session = open.page(&open.voters[voter]).session;
-    open.server
-        .post(&open.path("cast-sessions/request"), &json!({ "session": session, "wants": wants }))
+    open.server.post(&open.path("voter-requests/own"), &json!({ "session": session, "way": wants }))
 }
 
 fn list_requests(poll: &Announced<'_>, person: &Person<'_>) -> Vec<Value> {
@@ -60,7 +59,7 @@ fn a_slip_request_reaches_staff_once_and_does_not_void_the_slip(server: &Server)
     assert_eq!((&first["name"], &first["with_slip"]), (&json!("业**"), &json!(false)));
 
     open.poll.wait(server, 3600);
-    request_with_slip(&open, 0, "paper").ok(204);
+    request_with_slip(&open, 0, "paper").ok(201);
     request_by_address(&open, "1", "101", "paper").ok(204);
     let again = list_requests(&open.poll, &open.poll.chair).remove(0);
     assert_eq!(
@@ -71,8 +70,8 @@ fn a_slip_request_reaches_staff_once_and_does_not_void_the_slip(server: &Server)
     request_by_address(&open, "2", "101", "slip").ok(204);
     request_by_address(&open, "2", "999", "slip").problem(422, "home_unknown");
     request_by_address(&open, "2", "101", "pencil").problem(400, "bad_body");
-    let stranger = json!({ "session": "nobody has this", "wants": "paper" });
-    server.post(&open.path("cast-sessions/request"), &stranger).problem(401, "cast_session_ended");
+    let stranger = json!({ "session": "nobody has this", "way": "paper" });
+    server.post(&open.path("voter-requests/own"), &stranger).problem(401, "cast_session_ended");
     assert_eq!(pending_requests(&open.poll), ["1-101 paper", "2-101 slip"]);
     assert_eq!(
         task(&open.poll.chair),
@@ -139,7 +138,7 @@ fn a_request_closes_when_it_is_fulfilled(server: &Server) {
     let desk = Desk::new(server, 4, &[], 3);
     let open = &desk.open;
     for (voter, wants) in [(0, "paper"), (0, "slip"), (1, "paper"), (2, "paper")] {
-        request_with_slip(open, voter, wants).ok(204);
+        request_with_slip(open, voter, wants).ok(201);
     }
     let count = || pending_requests(&open.poll).len();
     assert_eq!(count(), 4);

@@ -232,8 +232,7 @@ fn an_election_runs_from_a_messy_roll_file_to_a_final_result(server: &Server) {
     assert_eq!(voting.open.result()["state"], "final");
     voting.open.assert_latest_checkpoint_verifies("final");
 
-    let steps =
-        voting.open.poll.chair.get(&format!("{}/steps?limit=200", voting.open.poll.path)).ok(200);
+    let steps = voting.open.server.get(&voting.open.path("steps?limit=200")).ok(200);
     for action in ["open", "extend", "close", "count", "publish_result", "make_final"] {
         let taken = steps["items"]
             .as_array()

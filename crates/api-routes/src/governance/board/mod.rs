@@ -21,11 +21,9 @@ use yepiao_flows::accounts::{communities, relay};
 use yepiao_flows::base::fields;
 use yepiao_flows::governance::board::{self, FinalCost, NewEntry, PollChange, PollNews};
 use yepiao_flows::governance::duties;
-use yepiao_flows::governance::take_downs::{self, Request};
 use yepiao_flows::voting::shares;
 use yepiao_flows::{Error, Permission};
 use yepiao_store::TextEnum as _;
-use yepiao_store::governance::take_down::{Ground, Scope, Subject};
 use yepiao_store::ids::{BoardEntryId, PollId};
 
 use crate::governance::board::views::{
@@ -46,7 +44,6 @@ pub(crate) fn routes(router: &mut Router) {
         print_stair_poster: Access::community(Permission::See),
         show_entry: Access::community(Permission::See).read_only(),
         print_entry: Access::community(Permission::See),
-        take_entry_down: Access::community(Permission::Prepare),
     });
     // Register these routes first, because `checkpoint` and `log` would also match as entry ids.
     log::routes(router);
@@ -163,20 +160,6 @@ struct BoardWords {
 struct BoardPreview {
     /// The first 10 phone, ID and bank card numbers in the text, as they are written there.
     numbers: Vec<String>,
-}
-
-/// A request to take down an entry or only its files.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-struct BoardTakeDown {
-    /// If true, only the files are taken down and the text stays public.
-    only_files: bool,
-    /// The publicly visible reason.
-    ground: Option<Ground>,
-    /// A free-text explanation. Only supervisors can read it.
-    #[serde(default)]
-    #[schema(max_length = 500)]
-    reason: String,
 }
 
 /// Default values for a new entry.
@@ -406,39 +389,5 @@ fn print_entry(call: StaffCall, path: PathParams<EntryPath>) -> PendingAnswer {
         let community = communities::get(ctx, access)?;
         let entry = board::load_entry(ctx, access.community(), &path.entry)?;
         Ok(reply::page(&render_entry(ctx, &service, &community, &entry)?.to_html()))
-    })
-}
-
-/// Take down an entry or its files.
-///
-/// This is equivalent to `POST …/take-downs` for an entry. The board still shows the entry's
-/// number, kind, date and figures, and says that it was taken down. Supervisors can read it for
-/// three years. The result of a consultation cannot be taken down.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/board/{entry}/take-down",
-    tag = "notices",
-    params(EntryPath),
-    request_body = BoardTakeDown,
-    responses((status = 200, description = "The entry after the take-down", body = BoardEntry))
-)]
-fn take_entry_down(
-    call: StaffCall,
-    path: PathParams<EntryPath>,
-    body: Body<BoardTakeDown>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let BoardTakeDown { only_files, ground, reason } = body.read()?;
-        let id = path.entry.clone();
-        let scope = if only_files { Scope::Files } else { Scope::Text };
-
-        take_downs::take_down(
-            ctx,
-            access,
-            &Request { subject: Subject::Entry, id: id.into(), part: 0, scope, ground, reason },
-        )?;
-
-        let entry = board::load_entry(ctx, access.community(), &path.entry)?;
-        reply::json(200, &BoardEntry::new(ctx, entry)?)
     })
 }

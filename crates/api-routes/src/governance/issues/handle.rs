@@ -16,10 +16,8 @@ use yepiao_flows::base::fields;
 use yepiao_flows::governance::issues::handle::{self, Assignment, ReplyInput};
 use yepiao_flows::governance::issues::links::{self, Link};
 use yepiao_flows::governance::issues::{self, IssueProgress, ReporterDetail};
-use yepiao_flows::governance::take_downs::{self, Request};
 use yepiao_flows::{Context, Permission};
 use yepiao_store::governance::issue::Issue;
-use yepiao_store::governance::take_down::{Scope, Subject};
 use yepiao_store::ids::{FileId, NamedListId};
 
 use crate::governance::issues::{
@@ -35,17 +33,6 @@ struct IssuePhotoPath {
     /// The photo's id.
     #[param(value_type = String)]
     picture: FileId,
-}
-
-/// Path parameters of a reply.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
-struct IssueReplyPath {
-    /// The issue's number.
-    #[param(value_type = i64, minimum = 1)]
-    issue: String,
-    /// The reply's position among the issue's replies, from 1.
-    #[param(value_type = i64, minimum = 1)]
-    reply: String,
 }
 
 /// Query parameters of the list of issues.
@@ -184,7 +171,6 @@ pub(super) fn routes(router: &mut Router) {
         download_issue_photo: Access::issues(),
         assign_issue: Access::community(Permission::HandleIssues),
         reply_to_issue: Access::issues(),
-        take_down_issue_reply: Access::community(Permission::HandleIssues),
         link_issue: Access::community(Permission::HandleIssues),
     });
 }
@@ -382,34 +368,6 @@ fn reply_to_issue(
         let NewIssueReply { text, party, closes, .. } = body.read()?;
         let row = handle::add_reply(ctx, access, row, &ReplyInput { text, party, closes })?;
         respond_with_issue(ctx, access, row)
-    })
-}
-
-/// Take down a reply's text.
-///
-/// This is equivalent to `POST …/take-downs` for a reply, without a reason. The reply stays in the
-/// public list without its text. Only the chair, members and supervisors may do this.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/communities/{community}/issues/{issue}/replies/{reply}",
-    tag = "issues",
-    params(CommunityPath, IssueReplyPath),
-    responses((status = 204, description = "Taken down"))
-)]
-fn take_down_issue_reply(call: StaffCall, path: PathParams<IssueReplyPath>) -> PendingAnswer {
-    call.write(NO_BODY, move |ctx, staff| {
-        let id = path.issue.clone();
-        let part = parse_number(&path.reply)?;
-        let request = Request {
-            subject: Subject::Issue,
-            id,
-            part,
-            scope: Scope::Text,
-            ground: None,
-            reason: String::new(),
-        };
-        take_downs::take_down(ctx, staff, &request)?;
-        Ok(reply::no_content())
     })
 }
 

@@ -31,15 +31,6 @@ struct VoterRequestPath {
     request: VoterRequestId,
 }
 
-/// A request for a paper ballot or a new slip, made by a voter who has the slip.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-struct NewSessionRequest {
-    #[schema(value_type = String, max_length = 64)]
-    session: Zeroizing<String>,
-    wants: RequestKind,
-}
-
 /// A request for a paper ballot or a new slip. It identifies the voter by address, which can be in
 /// any format.
 #[derive(Deserialize, ToSchema)]
@@ -159,39 +150,11 @@ impl ListRow for PendingRequest {
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, {
-        request_with_slip: Public,
         request_by_address: Public,
         list_requests: Access::poll(Permission::DeliverSlips).read_only(),
         show_callbacks: Access::poll(Permission::DeliverSlips),
         finish_request: Access::poll(Permission::DeliverSlips),
     });
-}
-
-/// Ask for a paper ballot or a new slip, using the current slip.
-///
-/// Notifies staff; nothing is voided. No second factor is needed. A repeated request creates no
-/// duplicate.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/polls/{poll}/cast-sessions/request",
-    tag = "voting",
-    params(PublicPollPath),
-    request_body = NewSessionRequest,
-    responses((status = 204, description = "Recorded"))
-)]
-async fn request_with_slip(
-    call: Call,
-    path: PathParams<PublicPollPath>,
-    body: Body<NewSessionRequest>,
-) -> Answer {
-    let NewSessionRequest { session, wants: kind } =
-        body.read().map_err(|failure| call.problem(failure))?;
-    let casting_poll = call.casting_poll(&path.poll).await?;
-    call.write_anonymous_value(move |ctx| {
-        Ok(requests::create_with_slip(ctx, &casting_poll, &session, &kind.into())?)
-    })
-    .await?;
-    Ok(reply::send(reply::no_content()))
 }
 
 /// Ask for a paper ballot or a new slip, by address.

@@ -6,7 +6,6 @@ mod files;
 mod keys;
 mod participants;
 mod progress;
-mod readers;
 mod result;
 mod secrecy;
 mod time_stamps;
@@ -34,7 +33,6 @@ impl EditionQuery {
 pub(crate) fn routes(router: &mut Router) {
     progress::routes(router);
     files::routes(router);
-    readers::routes(router);
     result::routes(router);
     keys::routes(router);
     participants::routes(router);

@@ -1,4 +1,4 @@
-//! Routes through which trustees follow the count and submit signatures and decryption shares.
+//! Routes through which trustees submit signatures and decryption shares.
 //!
 //! Trustees check the public record first. They authenticate with the link from the key ceremony,
 //! whose secret is sent in the request body and never in a path.
@@ -12,16 +12,6 @@ use yepiao_flows::voting::counting::{self, TrusteeCountView};
 use zeroize::Zeroizing;
 
 use crate::voting::counting::progress::CountProgress;
-
-/// A trustee's link.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = CountByLink)]
-struct TrusteeLinkBody {
-    /// The part of the link after `#`.
-    #[schema(value_type = String, max_length = 100)]
-    secret: Zeroizing<String>,
-}
 
 /// A trustee's signature.
 #[derive(Deserialize, ToSchema)]
@@ -73,27 +63,9 @@ impl From<TrusteeCountView> for TrusteeCount {
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, {
-        show_count: Public,
         submit_signature: Public,
         submit_share: Public,
     });
-}
-
-/// Get the progress of a count as a trustee.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/trustee/count",
-    tag = "counting",
-    operation_id = "look",
-    request_body = TrusteeLinkBody,
-    responses((status = 200, description = "The progress", body = TrusteeCount))
-)]
-async fn show_count(call: Call, body: Body<TrusteeLinkBody>) -> Answer {
-    call.check_attempt_limit()?;
-    let TrusteeLinkBody { secret } = body.read().map_err(|failure| call.problem(failure))?;
-    let progress =
-        call.query_anonymous_value(move |ctx| Ok(counting::find_by_secret(ctx, &secret)?)).await?;
-    call.to_response(reply::json(200, &TrusteeCount::from(progress)))
 }
 
 /// Submit a signature of the closing statement.

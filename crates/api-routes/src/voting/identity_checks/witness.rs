@@ -5,21 +5,15 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::views::polls::BilingualText;
 use yepiao_api::views::rolls::Address;
-use yepiao_api::{
-    Access, Body, CommunityPath, PathParams, PendingAnswer, PollPath, Router, StaffCall, add_routes,
-};
+use yepiao_api::{Access, Body, CommunityPath, PendingAnswer, Router, StaffCall, add_routes};
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::casting::advance_check::{self, Step};
 use yepiao_flows::voting::casting::ballot_access;
 use yepiao_flows::voting::check_offer;
 use yepiao_flows::{Permission, Refusal};
-use yepiao_store::ids::PollId;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, {
-        look_up_check: Access::poll(Permission::Attest),
-        confirm_check: Access::poll(Permission::Attest),
-        decline_check: Access::poll(Permission::Attest),
         look_up_owner: Access::community(Permission::CheckOwners),
         confirm_owner: Access::community(Permission::CheckOwners),
         decline_owner: Access::community(Permission::CheckOwners),
@@ -46,21 +40,14 @@ struct OwnerToCheck {
     owner_note: Option<BilingualText>,
 }
 
-/// Without a `poll`, this applies the rules of a running poll that accepts checks, if there is one.
-fn run_step(
-    call: StaffCall,
-    poll: Option<PollId>,
-    body: Body<CheckSerial>,
-    step: Step,
-) -> PendingAnswer {
+/// Applies the rules of a running poll that accepts checks, if there is one.
+fn run_step(call: StaffCall, body: Body<CheckSerial>, step: Step) -> PendingAnswer {
     call.write_or_refuse(body.raw_bytes(), move |ctx, access| {
         let CheckSerial { serial } = body.read()?;
 
-        let mut poll = poll.clone();
+        let poll = check_offer::find_governing_poll(ctx, access)?;
         let mut poll_access = None;
-        if poll.is_none()
-            && let Some(running) = check_offer::find_governing_poll(ctx, access)?
-        {
+        if let Some(running) = &poll {
             if !access.has_permission(Permission::Attest) {
                 return Err(Refusal::NotServing.into());
             }
@@ -68,8 +55,7 @@ fn run_step(
             let caller = access.caller();
             let community = access.community();
             poll_access =
-                Some(access::authorize_poll(ctx, caller, community, &running, Permission::Attest)?);
-            poll = Some(running);
+                Some(access::authorize_poll(ctx, caller, community, running, Permission::Attest)?);
         }
         let access = poll_access.as_ref().unwrap_or(access);
 
@@ -91,65 +77,8 @@ fn run_step(
 
 /// See which owner is asking to be checked.
 ///
-/// The caller must be a teller or canvasser who is allowed to confirm this owner's identity. The
-/// access is recorded in the audit log.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/check-requests/look",
-    tag = "voting",
-    params(PollPath),
-    request_body = CheckSerial,
-    responses((status = 200, description = "The owner on the roll", body = OwnerToCheck))
-)]
-fn look_up_check(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<CheckSerial>,
-) -> PendingAnswer {
-    run_step(call, Some(path.poll.clone()), body, Step::LookUp)
-}
-
-/// Confirm an owner's identity in advance.
-///
-/// Compare the owner's identity document with the roll first. For the next 180 days, the owner can
-/// use the same browser to sign in and to vote with their slip. This replaces their previous check.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/check-requests/confirm",
-    tag = "voting",
-    params(PollPath),
-    request_body = CheckSerial,
-    responses((status = 200, description = "The owner on the roll", body = OwnerToCheck))
-)]
-fn confirm_check(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<CheckSerial>,
-) -> PendingAnswer {
-    run_step(call, Some(path.poll.clone()), body, Step::Confirm)
-}
-
-/// Decline a request because the person is not the owner.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/check-requests/decline",
-    tag = "voting",
-    params(PollPath),
-    request_body = CheckSerial,
-    responses((status = 200, description = "The owner on the roll", body = OwnerToCheck))
-)]
-fn decline_check(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<CheckSerial>,
-) -> PendingAnswer {
-    run_step(call, Some(path.poll.clone()), body, Step::Decline)
-}
-
-/// See which owner is asking to be checked, without naming a poll.
-///
 /// Between polls, any teller, canvasser or supervisor may check owners. While a poll accepts checks,
-/// this route applies that poll's rules.
+/// only that poll's tellers and canvassers may. The access is recorded in the audit log.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/check-requests/look",
@@ -159,10 +88,13 @@ fn decline_check(
     responses((status = 200, description = "The owner on the roll", body = OwnerToCheck))
 )]
 fn look_up_owner(call: StaffCall, body: Body<CheckSerial>) -> PendingAnswer {
-    run_step(call, None, body, Step::LookUp)
+    run_step(call, body, Step::LookUp)
 }
 
-/// Confirm an owner's identity, without naming a poll.
+/// Confirm an owner's identity in advance.
+///
+/// Compare the owner's identity document with the roll first. For the next 180 days, the owner can
+/// use the same browser to sign in and to vote with their slip. This replaces their previous check.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/check-requests/confirm",
@@ -172,10 +104,10 @@ fn look_up_owner(call: StaffCall, body: Body<CheckSerial>) -> PendingAnswer {
     responses((status = 200, description = "The owner on the roll", body = OwnerToCheck))
 )]
 fn confirm_owner(call: StaffCall, body: Body<CheckSerial>) -> PendingAnswer {
-    run_step(call, None, body, Step::Confirm)
+    run_step(call, body, Step::Confirm)
 }
 
-/// Decline a request to be checked, without naming a poll.
+/// Decline a request because the person is not the owner.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/check-requests/decline",
@@ -185,5 +117,5 @@ fn confirm_owner(call: StaffCall, body: Body<CheckSerial>) -> PendingAnswer {
     responses((status = 200, description = "The owner on the roll", body = OwnerToCheck))
 )]
 fn decline_owner(call: StaffCall, body: Body<CheckSerial>) -> PendingAnswer {
-    run_step(call, None, body, Step::Decline)
+    run_step(call, body, Step::Decline)
 }

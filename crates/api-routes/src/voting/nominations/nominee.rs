@@ -44,20 +44,6 @@ struct CodeRequest {
     name: Zeroizing<String>,
 }
 
-/// Name and unit of somebody who requests another code.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = WhoAsksAgain)]
-struct ResendCodeRequest {
-    unit: Unit,
-    /// The name as written on the roll.
-    #[schema(value_type = String, min_length = 1, max_length = 60, example = "王小明")]
-    name: Zeroizing<String>,
-    /// The `challenge` returned with the first code.
-    #[schema(value_type = String, max_length = 100)]
-    challenge: Zeroizing<String>,
-}
-
 /// The response to a request for a code. It does not reveal whether the roll has a phone number for
 /// this person.
 #[derive(Serialize, ToSchema)]
@@ -66,8 +52,6 @@ struct CodeSent {
     #[schema(value_type = String)]
     challenge: Zeroizing<String>,
     expires_at: Rfc3339,
-    /// The earliest time at which the code can be resent. It can be resent only once.
-    again_at: Rfc3339,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     sms_unavailable: Option<SmsUnavailable>,
@@ -75,12 +59,7 @@ struct CodeSent {
 
 impl CodeSent {
     fn new(sent: SentCode, sms_unavailable: Option<SmsUnavailable>) -> Self {
-        Self {
-            challenge: sent.challenge,
-            expires_at: to_rfc3339(sent.expires_at),
-            again_at: to_rfc3339(sent.resend_at),
-            sms_unavailable,
-        }
+        Self { challenge: sent.challenge, expires_at: to_rfc3339(sent.expires_at), sms_unavailable }
     }
 }
 
@@ -151,7 +130,6 @@ struct OwnNomination {
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, {
         request_code: Public,
-        request_code_again: Public,
         nominate_oneself: Public,
         submit_own_nomination: Public,
         show_own_nomination: Public,
@@ -215,34 +193,6 @@ async fn request_code(
         let CodeRequest { unit, name } = body.read()?;
         let sent =
             nominations::send_code(ctx, &path.poll, &ClaimedIdentity { unit: unit.into(), name })?;
-        Ok(Ok(reply::json(202, &CodeSent::new(sent, sms_unavailable))?))
-    })
-    .await
-}
-
-/// Request the code again.
-///
-/// This is possible only once, and at least a minute after the first request.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/polls/{poll}/nominations/code/again",
-    tag = "nominations",
-    operation_id = "ask_again",
-    params(PublicPollPath),
-    request_body = ResendCodeRequest,
-    responses((status = 202, description = "The challenge and its time limits", body = CodeSent))
-)]
-async fn request_code_again(
-    call: Call,
-    path: PathParams<PublicPollPath>,
-    body: Body<ResendCodeRequest>,
-) -> Answer {
-    call.check_attempt_limit()?;
-    let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Nomination).await?;
-    call.write_anonymous(body.raw_bytes(), move |ctx| {
-        let ResendCodeRequest { unit, name, challenge } = body.read()?;
-        let identity = ClaimedIdentity { unit: unit.into(), name };
-        let sent = nominations::resend_code(ctx, &path.poll, &identity, &challenge)?;
         Ok(Ok(reply::json(202, &CodeSent::new(sent, sms_unavailable))?))
     })
     .await

@@ -1,4 +1,4 @@
-//! Public routes that return a frozen notice as data, as its original bytes, as text or as a
+//! Public routes that return a frozen notice as data, as its original bytes or as a
 //! printable page. A notice is identified by the digest printed on it, so people can compare the
 //! printed copy with the original.
 
@@ -29,7 +29,6 @@ pub(super) fn routes(router: &mut Router) {
         list_notices: Public,
         show_notice: Public,
         download_notice: Public,
-        show_text: Public,
         print_notice: Public,
     });
 }
@@ -105,20 +104,6 @@ async fn load_public_notice(
 async fn download_notice(call: Call, path: PathParams<PublicNoticePath>) -> Answer {
     let notice = load_public_notice(&call, path.digest.clone()).await?;
     Ok(HttpResponse::Ok().content_type("application/json").body(notice.row.text))
-}
-
-/// Get the notice as plain text.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/notices/{digest}/text",
-    tag = "public",
-    operation_id = "notice_text",
-    params(PublicNoticePath),
-    responses((status = 200, description = "The text", body = String, content_type = "text/plain"))
-)]
-async fn show_text(call: Call, path: PathParams<PublicNoticePath>) -> Answer {
-    let notice = load_public_notice(&call, path.digest.clone()).await?;
-    Ok(HttpResponse::Ok().content_type("text/plain; charset=utf-8").body(notice.text.plain()))
 }
 
 /// Get the notice as A4 pages to print.

@@ -7,8 +7,8 @@ use yepiao_api::http::reply;
 use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_api::views::polls::{Poll, poll_reply};
 use yepiao_api::{
-    Access, Body, Code, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath, QueryParams,
-    Rfc3339, Router, StaffCall, add_routes, parse_cursor_key,
+    Access, Body, Code, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath, Rfc3339,
+    Router, StaffCall, add_routes, parse_cursor_key,
 };
 use yepiao_assembly::course::Phase;
 use yepiao_flows::Permission;
@@ -139,7 +139,6 @@ pub(super) struct StepView {
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, {
-        list_steps: Access::community(Permission::See).read_only(),
         publish_roll: Access::community(Permission::Conduct),
         open_nomination: Access::community(Permission::Conduct),
         open_voting: Access::community(Permission::Conduct),
@@ -173,28 +172,6 @@ pub(super) fn to_step_page(steps: Vec<Step>, limit: i64) -> Page<StepView> {
             override_reason: step.override_reason,
         },
     )
-}
-
-/// List the steps that a poll has taken.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/steps",
-    tag = "polls",
-    operation_id = "history",
-    params(PollPath, PageQuery),
-    responses((status = 200, description = "A page, oldest first", body = inline(Page<StepView>)))
-)]
-fn list_steps(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    page: QueryParams<PageQuery>,
-) -> PendingAnswer {
-    call.query(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
-        let limit = page.fetch_limit()?;
-        let after = parse_cursor(&page)?;
-        reply::json(200, &to_step_page(polls::list_steps(ctx, &poll, after, limit)?, limit))
-    })
 }
 
 /// Publish a version of the roll (名册公示).

@@ -27,15 +27,6 @@ refusal_table! {
              record, or ask a staff member"
         ]
     ),
-    /// The record is still public, so no code is needed.
-    RecordStillPublic => (
-        409,
-        "record_still_public",
-        [
-            "现在不用验证码：投票结束后，选举档案可以直接下载",
-            "No code is needed yet: once voting has ended, anyone can download the record"
-        ]
-    ),
     /// The data were erased at the end of their retention period.
     Erased => (
         410,

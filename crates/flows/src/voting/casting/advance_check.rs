@@ -81,9 +81,6 @@ fn lock_poll_as_witness(
     let poll = polls::lock(ctx, access, id)?;
     access.check_witness(ctx, id)?;
     polls::check_no_conflict(ctx, &poll, &access.caller().account)?;
-    if !check_offer::staff_may_check(&poll) {
-        return Err(Refusal::ChecksNotOffered.into());
-    }
     Ok(poll)
 }
 

@@ -43,7 +43,7 @@ pub(crate) use self_check::{check_envelope_note, sign_sheet};
 pub use supplement::is_record_outdated;
 pub(crate) use supplement::{read_facts, update_supplement};
 pub use tally::{save_tally, tally};
-pub use trustees::{TrusteeCountView, find_by_secret, submit_shares, submit_signature};
+pub use trustees::{TrusteeCountView, submit_shares, submit_signature};
 use yepiao_election::log::closing::{Closing, Statement};
 use yepiao_election::record::RecordError;
 use yepiao_store::ids::PollId;

@@ -34,18 +34,6 @@ pub struct TrusteeCountView {
     pub progress: Progress,
 }
 
-/// Returns the trustee who has this link, and the count's progress. Fails with [`Refusal::Course`]
-/// until voting has ended.
-pub fn find_by_secret(ctx: &mut Context<'_>, secret: &str) -> Result<TrusteeCountView> {
-    let trustee = trustees::find_by_link(ctx, secret)?.seat;
-    let poll = polls::load_as_system(ctx, &trustee.poll_id)?;
-    if !(Phase::Closed..=Phase::Filed).contains(&poll.phase()) {
-        return Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into());
-    }
-    let progress = load_progress(ctx, &poll)?;
-    Ok(TrusteeCountView { trustee, progress })
-}
-
 /// Parses both encrypted sums: people first, then area.
 pub(super) fn parse_tallies(row: &Count) -> Result<[Vec<Vec<Ciphertext>>; 2]> {
     let parse = |text: &Option<String>| {

@@ -38,8 +38,8 @@ pub(crate) use forms::delete_form_photos;
 pub use forms::{FormCounts, SentForm, count_forms, submit_form};
 pub(crate) use namesakes::NomineeNames;
 pub use nominee::{
-    accept_recommendation, find_by_secret, resend_code, self_nominate, send_code,
-    send_consent_code, update_form, upload_photo, withdraw,
+    accept_recommendation, find_by_secret, self_nominate, send_code, send_consent_code,
+    update_form, upload_photo, withdraw,
 };
 pub use offices::SeatRemark;
 pub(crate) use offices::is_nominee;

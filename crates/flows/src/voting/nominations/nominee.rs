@@ -53,27 +53,6 @@ pub fn send_code(
     codes::send(ctx, scope, phone.as_deref().map(String::as_str))
 }
 
-/// Sends another code for the same request.
-pub fn resend_code(
-    ctx: &mut Context<'_>,
-    poll: &PollId,
-    identity: &ClaimedIdentity,
-    challenge: &str,
-) -> Result<SentCode> {
-    let (poll, _) = polls::load_public(ctx, poll)?;
-    check_nominations_open(&poll)?;
-
-    let identity = identity.validate()?;
-    let community = &poll.row.community_id;
-    let scope = CodeScope {
-        community,
-        purpose: Purpose::SelfNomination,
-        subject: &identity.subject(&poll.row.id),
-    };
-    let phone = identity.reserve_phone(ctx, scope)?;
-    codes::resend(ctx, scope, challenge, phone.as_deref().map(String::as_str))
-}
-
 /// Submits a self-nomination (自荐) with its code. An incomplete form is refused before the code is
 /// checked, so it does not count as a failed attempt. A wrong code is returned inside `Ok`, so that
 /// the transaction commits and the attempt is counted.

@@ -47,7 +47,7 @@ pub(super) fn measure_checks(
     meter.measure("voting_request_check", "", |index| drop(request(index)));
 
     let requests: Vec<Value> = (0..REQUESTS).map(request).collect();
-    for (operation, step) in [("voting_look_up_check", "look"), ("voting_confirm_check", "confirm")]
+    for (operation, step) in [("voting_look_up_owner", "look"), ("voting_confirm_owner", "confirm")]
     {
         meter.measure_step(operation, |index| {
             poll.handle_check(witness, step, &requests[index]).ok(200);

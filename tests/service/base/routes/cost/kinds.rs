@@ -26,7 +26,7 @@ pub(super) const MEASURED: &str = "
     system_show_usage
     units_buildings units_card units_list units_put_flat units_show_flat
     voting_ask_challenge voting_attest voting_begin voting_cast_ballot voting_list_requests voting_public voting_renew
-    voting_show_check_offer voting_request_check voting_look_up_check voting_confirm_check voting_collect_check
+    voting_show_check_offer voting_request_check voting_look_up_owner voting_confirm_owner voting_collect_check
     voting_use_check voting_list_checks
     voting_create_own_request voting_show_own_request";
 
@@ -107,8 +107,7 @@ pub(super) const READS_EVERYTHING: &[Reading] = &[
         measured: "counting_show_secrecy",
         once: "lists_close_list lists_cancel_list counting_share counting_sign polls_publish_result
             polls_publish_result_before_answers polls_make_final polls_file rulings_confirm_ruling",
-        // Needs a trustee's link.
-        without_data: "counting_look",
+        without_data: "",
     },
     // Sums up every flat.
     Reading {
@@ -133,7 +132,7 @@ pub(super) const READS_EVERYTHING: &[Reading] = &[
     // Erases a community, or searches everything published for a text or file.
     Reading {
         measured: "",
-        once: "communities_end_rehearsal notices_take_entry_down notices_take_text_down notices_undo_take_down",
+        once: "communities_end_rehearsal notices_take_text_down notices_undo_take_down",
         without_data: "",
     },
 ];
@@ -165,7 +164,7 @@ pub(super) const CONSTANT: &[(&str, &str)] = &[
         "reads the settings or the steps of one community or poll",
         "communities_found communities_create_in_office communities_change communities_place_hold communities_lift_hold
          polls_show_estate_rules polls_save_estate_rules polls_rules_shown polls_choose_rules public_rules_text polls_set
-         polls_history polls_cancel claims_list_owner_changes polls_go_back polls_open_nomination polls_announce_lot polls_enter_seed public_public_lot
+         polls_cancel claims_list_owner_changes polls_go_back polls_open_nomination polls_announce_lot polls_enter_seed public_public_lot
          opening_show opening_extend slips_set_photo_rule voting_list_reminders notices_print_stair_poster papers_show_layout
          polls_show_staff_questions polls_confirm_staff_question
          polls_name_team polls_show_team polls_renew_team_invitation trustees_create_own_link
@@ -185,24 +184,23 @@ pub(super) const CONSTANT: &[(&str, &str)] = &[
         "finds one row by its key",
         "claims_request_claimant_code claims_create_claimant_pass
          claims_look claims_reject claims_withdraw units_look imports_discard imports_forget_word
-         issues_assign_issue issues_link_issue issues_look_at_issue issues_reply_to_issue issues_take_down_issue_reply
+         issues_assign_issue issues_link_issue issues_look_at_issue issues_reply_to_issue
          issues_add_to_issue issues_list_own_issues public_add_to_objection public_list_own_objections
          lists_delete_list lists_answer_comment objections_answer_one objections_answer_many objections_look
          notices_show notices_change notices_discard notices_postings notices_post notices_read_taken_down_text
          notices_read_text_to_put_back notices_drop_place notices_restore_place
-         public_notice public_notice_frozen public_notice_text
+         public_notice public_notice_frozen
          petitions_request_initiator_code petitions_create_initiator_pass petitions_abandon_petition
          petitions_resume_initiator petitions_forget_initiator
          counting_show_time_stamps counting_download_opening_stamp counting_download_certificate_stamp",
     ),
     (
         "finds one voter by flat, slip, paper or credential, each of which has an index or is kept in memory",
-        "public_request_owner_code_again counting_request_record_code counting_create_record_pass
+        "public_request_owner_code_again
          public_sign_owner_out
-         voting_send_code voting_confirm voting_refer voting_report voting_request_reminder voting_request_with_slip
+         voting_send_code voting_confirm voting_refer voting_report voting_request_reminder
          voting_request_by_address voting_finish_request voting_ask_for_code voting_release voting_take_out
-         voting_show_callbacks voting_look_up_voter voting_decline_check
-         voting_look_up_owner voting_confirm_owner voting_decline_owner
+         voting_show_callbacks voting_look_up_voter voting_decline_owner
          voting_find_receipt voting_find_trackers voting_hand_in_receipt
          slips_reissue slips_code slips_send slips_void slips_deliver slips_take_back slips_record_visit slips_withdraw_visit
          papers_issue papers_hand_over papers_receive papers_look_up_envelope papers_reverse_rejection papers_enter_envelope papers_discard_entries
@@ -219,7 +217,7 @@ pub(super) const CONSTANT: &[(&str, &str)] = &[
          nominations_review nominations_record_withdrawal nominations_show nominations_amend nominations_agree
          nominations_ask_consent nominations_photo nominations_withdraw nominations_nominate nominations_ask
          nominations_show_own_nomination nominations_submit_own_nomination nominations_remove_nominee nominations_match_nominee
-         nominations_ask_again nominations_dismiss_form public_published public_lots public_published_photo",
+         nominations_dismiss_form public_published public_lots public_published_photo",
     ),
     ("reads the flats of one building, by a range of an index", "public_list_flats"),
     (
