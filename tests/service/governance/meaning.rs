@@ -199,6 +199,7 @@ fn an_older_client_neither_erases_nor_sets_an_items_decision_type(server: &Serve
 
     item = community.chair.get(&poll).ok(200)["items"][0].take();
     item.as_object_mut().unwrap().remove("majority");
+    item.as_object_mut().unwrap().remove("effective_meaning");
     item["title"] = json!("是否解聘绿园物业");
     assert_eq!(save(&item), json!({ "company_decision": "dismissal" }));
 

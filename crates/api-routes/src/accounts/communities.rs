@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::{
     Access, Body, CommunityPath, NO_BODY, OfficePath, Page, PageQuery, PendingAnswer, QueryParams,
@@ -69,13 +68,6 @@ pub(crate) struct CommunityBody {
     /// Send `true` once somebody has read what the place allows. This ends the `check_place` task.
     #[serde(default)]
     place_checked: bool,
-
-    #[serde(default, rename = "office")]
-    _office: IgnoredField,
-    #[serde(default, rename = "rehearsal_of")]
-    _rehearsal_of: IgnoredField,
-    #[serde(default, rename = "wipe_at")]
-    _wipe_at: IgnoredField,
 }
 
 /// Distinguishes a field that is `null` from one that is missing.
@@ -150,7 +142,6 @@ impl From<CommunityBody> for communities::CommunityInput {
             group_formed_on,
             unsupported_place,
             place_checked: is_place_checked,
-            ..
         } = body;
         Self {
             name,

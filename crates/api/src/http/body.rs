@@ -36,8 +36,8 @@ const fn receive_timeout(max_bytes: usize) -> Duration {
     }
 }
 
-/// A read-only field of the corresponding response. Any value is accepted and ignored, so that
-/// clients can send back an object exactly as they received it.
+/// A read-only field of a flat. Any value is accepted and ignored, so that a program can fetch a
+/// flat, change it and send it back.
 #[derive(Clone, Copy, Debug, Default, Deserialize, ToSchema)]
 #[schema(value_type = Value)]
 pub struct IgnoredField(IgnoredAny);

@@ -83,7 +83,7 @@ fn an_older_client_keeps_signed_ballots_until_it_allows_phones(server: &Server) 
 
     let stored = poll.chair.get(&poll.path).ok(200);
     assert_eq!(stored["posts_choices"], true);
-    let echo = json!({ "paper_only": false, "ballot": stored["ballot"], "posts_choices": true });
+    let echo = json!({ "paper_only": false, "ballot": stored["ballot"] });
 
     for settings in [echo, json!({ "paper_only": false })] {
         edit(&poll, &signed()).ok(200);

@@ -3,7 +3,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::views::law::DueDay;
 use yepiao_api::{
@@ -120,17 +119,6 @@ struct IssueAssignment {
     /// calculated from the local rules. That first deadline stays public.
     #[schema(format = Date)]
     due: Option<String>,
-
-    #[serde(default, rename = "added_at")]
-    _added_at: IgnoredField,
-    #[serde(default, rename = "first_due")]
-    _first_due: IgnoredField,
-    #[serde(default, rename = "past_first_due")]
-    _past_first_due: IgnoredField,
-    #[serde(default, rename = "summary_replaced")]
-    _summary_replaced: IgnoredField,
-    #[serde(default, rename = "withdrawn_at")]
-    _withdrawn_at: IgnoredField,
 }
 
 /// A progress report or the final answer. It is published immediately.
@@ -146,11 +134,6 @@ struct NewIssueReply {
     /// Whether this reply closes the issue. For an objection to a list, closed means answered.
     #[serde(default)]
     closes: bool,
-
-    #[serde(default, rename = "relayed_by")]
-    _relayed_by: IgnoredField,
-    #[serde(default, rename = "taken_down")]
-    _taken_down: IgnoredField,
 }
 
 /// A meeting, consultation or poll of the same community that resulted from an issue.
@@ -334,7 +317,7 @@ fn assign_issue(
         let row = handle::lock_issue(ctx, &access, parse_number(&path.issue)?)?;
         let version = version?;
 
-        let IssueAssignment { summary, party, due, .. } = body.read()?;
+        let IssueAssignment { summary, party, due } = body.read()?;
         let row =
             handle::assign_issue(ctx, staff, row, version, &Assignment { summary, party, due })?;
         respond_with_issue(ctx, &access, row)
@@ -365,7 +348,7 @@ fn reply_to_issue(
 ) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
         let row = handle::lock_issue(ctx, access, parse_number(&path.issue)?)?;
-        let NewIssueReply { text, party, closes, .. } = body.read()?;
+        let NewIssueReply { text, party, closes } = body.read()?;
         let row = handle::add_reply(ctx, access, row, &ReplyInput { text, party, closes })?;
         respond_with_issue(ctx, access, row)
     })

@@ -3,7 +3,6 @@
 use actix_web::web::Payload;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::state::limits::Submission;
 use yepiao_api::state::uploads::Uploader;
@@ -68,9 +67,6 @@ struct IssueBody {
     /// Which of `name`, `room` and `contact` the property company may see. By default none.
     #[serde(default)]
     shares: Vec<String>,
-
-    #[serde(default, rename = "signed_in")]
-    _signed_in: IgnoredField,
 }
 
 /// The number and secret of an issue that was just raised.
@@ -183,7 +179,7 @@ async fn raise_issue(call: Call, path: PathParams<CommunityPath>, body: Body<Iss
     let pass = call.secret();
 
     call.write_anonymous(body.raw_bytes(), move |ctx| {
-        let IssueBody { list, name, room, contact, text, shares, .. } = body.read()?;
+        let IssueBody { list, name, room, contact, text, shares } = body.read()?;
         let mut statement = Statement::new(&name, &room, &contact, text);
         raisers::sign_statement(ctx, &path.community, &pass, &mut statement)?;
         let input = IssueInput { list, statement, shares };

@@ -4,7 +4,6 @@
 use actix_web::web::{Bytes, Payload};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::parse_time_field;
 use yepiao_api::state::uploads::Uploader;
@@ -94,13 +93,6 @@ struct NewListLine {
     /// Required for `mandate`: the name of the proxy who signed for the owner.
     #[schema(max_length = 40)]
     agent: Option<String>,
-
-    #[serde(default, rename = "marks")]
-    _marks: IgnoredField,
-    #[serde(default, rename = "mistyped")]
-    _mistyped: IgnoredField,
-    #[serde(default, rename = "withdraws")]
-    _withdraws: IgnoredField,
 }
 
 impl NewListLine {

@@ -11,7 +11,7 @@ mod table;
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_api::http::body::{IgnoredField, LARGE_BODY_LIMIT};
+use yepiao_api::http::body::LARGE_BODY_LIMIT;
 use yepiao_api::http::reply;
 use yepiao_api::views::agenda::{Annex, ScopePart, convert_all};
 use yepiao_api::views::lists::{ListPath, ListQuestion, ListView, TotalsView};
@@ -64,25 +64,6 @@ struct NewNamedList {
     /// The number of full days during which owners can respond. The default is 7.
     #[schema(minimum = 1, maximum = 90)]
     days: Option<u16>,
-
-    #[serde(default, rename = "disclosure")]
-    _disclosure: IgnoredField,
-    #[serde(default, rename = "entry_ends_at")]
-    _entry_ends_at: IgnoredField,
-    #[serde(default, rename = "head_count")]
-    _head_count: IgnoredField,
-    #[serde(default, rename = "phone_note")]
-    _phone_note: IgnoredField,
-    #[serde(default, rename = "place_warning")]
-    _place_warning: IgnoredField,
-    #[serde(default, rename = "relayed_by")]
-    _relayed_by: IgnoredField,
-    #[serde(default, rename = "signed_end")]
-    _signed_end: IgnoredField,
-    #[serde(default, rename = "taken_down")]
-    _taken_down: IgnoredField,
-    #[serde(default, rename = "takes_phone")]
-    _takes_phone: IgnoredField,
 }
 
 impl NewNamedList {
@@ -98,7 +79,6 @@ impl NewNamedList {
             company_decision,
             convener,
             days,
-            ..
         } = self;
 
         let scope = convert_all(scope);

@@ -6,7 +6,6 @@ use actix_web::web::{Bytes, Payload};
 use serde::Deserialize;
 use utoipa::ToSchema;
 use views::{CommitteeMeeting, MeetingAttendance, MeetingSummary, respond_with_meeting};
-use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::render::print::minutes::render_minutes;
 use yepiao_api::state::uploads::Uploader;
@@ -84,15 +83,10 @@ struct MeetingPlan {
     /// `demanded_meeting`.
     #[schema(format = Date)]
     demanded_on: Option<String>,
-
-    #[serde(default, rename = "discussion")]
-    _discussion: IgnoredField,
-    #[serde(default, rename = "owners_matter_cues")]
-    _owners_matter_cues: IgnoredField,
 }
 
 impl From<MeetingPlan> for PlanInput {
-    fn from(MeetingPlan { day, time, place, agenda, demanded_on, .. }: MeetingPlan) -> Self {
+    fn from(MeetingPlan { day, time, place, agenda, demanded_on }: MeetingPlan) -> Self {
         Self { day, time, place, agenda, demanded_on }
     }
 }
@@ -113,9 +107,6 @@ struct MeetingMinutes {
     discussion: String,
     #[schema(max_items = 20)]
     resolutions: Vec<NewResolution>,
-
-    #[serde(default, rename = "owners_matter_cues")]
-    _owners_matter_cues: IgnoredField,
 }
 
 #[derive(Deserialize, ToSchema)]
@@ -145,9 +136,7 @@ impl From<NewResolution> for Resolution {
 }
 
 impl From<MeetingMinutes> for MinutesInput {
-    fn from(
-        MeetingMinutes { present, guests, discussion, resolutions, .. }: MeetingMinutes,
-    ) -> Self {
+    fn from(MeetingMinutes { present, guests, discussion, resolutions }: MeetingMinutes) -> Self {
         let resolutions = resolutions.into_iter().map(Resolution::from).collect();
         Self { present, guests, discussion, resolutions }
     }

@@ -10,7 +10,7 @@ use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use views::Term;
-use yepiao_api::http::body::{Body, IgnoredField, LARGE_BODY_LIMIT};
+use yepiao_api::http::body::{Body, LARGE_BODY_LIMIT};
 use yepiao_api::http::reply;
 use yepiao_api::views::agenda::{Annex, convert_all};
 use yepiao_api::views::polls::{Poll, poll_reply};
@@ -78,15 +78,6 @@ struct NewTerm {
     #[serde(default)]
     #[schema(max_items = 25)]
     alternates: Vec<NewTermMember>,
-
-    #[serde(default, rename = "unconfirmed")]
-    _unconfirmed: IgnoredField,
-    #[serde(default, rename = "annulled")]
-    _annulled: IgnoredField,
-    #[serde(default, rename = "below_minimum")]
-    _below_minimum: IgnoredField,
-    #[serde(default, rename = "election_warning")]
-    _election_warning: IgnoredField,
 }
 
 #[derive(Deserialize, ToSchema)]
@@ -99,11 +90,6 @@ struct NewTermMember {
     unit: Option<Unit>,
     /// The member's office. Omit it for an alternate.
     office: Option<Office>,
-
-    #[serde(default, rename = "seated_on")]
-    _seated_on: IgnoredField,
-    #[serde(default, rename = "in_doubt")]
-    _in_doubt: IgnoredField,
 }
 
 /// The dates and offices of a term.
@@ -121,15 +107,6 @@ struct TermUpdate {
     /// The ids of the members who are deputy directors (副主任).
     #[serde(default)]
     deputies: Vec<String>,
-
-    #[serde(default, rename = "unconfirmed")]
-    _unconfirmed: IgnoredField,
-    #[serde(default, rename = "annulled")]
-    _annulled: IgnoredField,
-    #[serde(default, rename = "below_minimum")]
-    _below_minimum: IgnoredField,
-    #[serde(default, rename = "election_warning")]
-    _election_warning: IgnoredField,
 }
 
 #[derive(Deserialize, ToSchema)]
@@ -144,11 +121,6 @@ struct TermMemberUpdate {
     /// omitted, the linked account stays the same.
     #[schema(value_type = Option<String>)]
     account: Option<AccountId>,
-
-    #[serde(default, rename = "seated_on")]
-    _seated_on: IgnoredField,
-    #[serde(default, rename = "in_doubt")]
-    _in_doubt: IgnoredField,
 }
 
 /// The winner of a by-election that was held outside this service.
@@ -223,7 +195,7 @@ struct NewRecall {
 }
 
 impl From<NewTermMember> for NewMember {
-    fn from(NewTermMember { name, unit, office, .. }: NewTermMember) -> Self {
+    fn from(NewTermMember { name, unit, office }: NewTermMember) -> Self {
         Self { name, unit: unit.map(Into::into), office: office.unwrap_or_default() }
     }
 }
@@ -329,7 +301,7 @@ fn list_terms(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
 )]
 fn create_term(call: StaffCall, body: Body<NewTerm>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
-        let NewTerm { starts_on, ends_on, seats, members, alternates, .. } = body.read()?;
+        let NewTerm { starts_on, ends_on, seats, members, alternates } = body.read()?;
         let starts_on = parse_day("starts_on", &starts_on)?;
         let ends_on = parse_day("ends_on", &ends_on)?;
         let new_term = terms::NewTerm {
@@ -377,7 +349,7 @@ fn update_term(
             return Err(Error::from(Refusal::Stale).into());
         }
 
-        let TermUpdate { starts_on, ends_on, director, deputies, .. } = body.read()?;
+        let TermUpdate { starts_on, ends_on, director, deputies } = body.read()?;
         let starts_on = parse_day("starts_on", &starts_on)?;
         let ends_on = parse_day("ends_on", &ends_on)?;
         let submission = terms::update_term(
@@ -448,7 +420,7 @@ fn update_member(
 ) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
         let mut stored_term = committee::lock_term(ctx, access, &path.term)?;
-        let TermMemberUpdate { name, unit, account, .. } = body.read()?;
+        let TermMemberUpdate { name, unit, account } = body.read()?;
         let new_member = NewMember { name, unit: unit.map(Into::into), office: Office::default() };
         let submission = terms::update_member(
             ctx,

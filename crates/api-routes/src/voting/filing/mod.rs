@@ -8,7 +8,6 @@ use std::collections::HashSet;
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_api::{
@@ -123,13 +122,6 @@ struct NewOfficeContact {
     /// `returned` and `refused`. For other events, this is an optional receipt number.
     #[schema(max_length = 1000)]
     text: String,
-
-    #[serde(default, rename = "before_count")]
-    _before_count: IgnoredField,
-    #[serde(default, rename = "outdated")]
-    _outdated: IgnoredField,
-    #[serde(default, rename = "after_filing")]
-    _after_filing: IgnoredField,
 }
 
 /// A recorded contact with the filing office.
@@ -303,7 +295,7 @@ fn record_dealing(
     call.write(body.raw_bytes(), move |ctx, access| {
         let poll = polls::lock(ctx, access, &path.poll)?;
 
-        let NewOfficeContact { event, at, office, text, .. } = body.read()?;
+        let NewOfficeContact { event, at, office, text } = body.read()?;
         let event = serde_json::from_value(event.into())
             .map_err(|_| Refusal::Field { field: "event", reason: FieldError::Unknown })?;
 

@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_api::http::body::IgnoredField;
 use yepiao_api::views::rolls::Address;
 use yepiao_assembly::nomination::review::Reason;
 use yepiao_assembly::nomination::{Birth, Form, Nomination, Sex, Statements};
@@ -77,9 +76,6 @@ pub(super) struct NominationForm {
     /// sorting by stroke count.
     #[schema(minimum = 1, maximum = 4)]
     surname: Option<u8>,
-
-    #[serde(default, rename = "address")]
-    _address: IgnoredField,
 }
 
 impl From<NominationForm> for FormInput {

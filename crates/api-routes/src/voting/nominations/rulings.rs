@@ -2,7 +2,6 @@
 
 use serde::Deserialize;
 use utoipa::ToSchema;
-use yepiao_api::http::body::IgnoredField;
 use yepiao_api::views::rolls::Unit;
 use yepiao_api::{
     Access, Body, CommunityPath, PathParams, PendingAnswer, Router, StaffCall, add_routes,
@@ -32,9 +31,6 @@ struct NomineeMatch {
     /// The name as the roll now spells it.
     #[schema(value_type = String, min_length = 1, max_length = 60)]
     name: Zeroizing<String>,
-
-    #[serde(default, rename = "own_review")]
-    _own_review: IgnoredField,
 }
 
 pub(super) fn routes(router: &mut Router) {
@@ -118,7 +114,7 @@ fn match_nominee(
         polls::load(ctx, access, &path.poll)?;
         let version = version?;
 
-        let NomineeMatch { unit, name, .. } = body.read()?;
+        let NomineeMatch { unit, name } = body.read()?;
         let address: UnitAddress = unit.into();
         nomination_reply(nominations::match_nominee(
             ctx,

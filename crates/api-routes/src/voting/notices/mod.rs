@@ -9,7 +9,7 @@ mod views;
 use serde::Deserialize;
 use utoipa::ToSchema;
 use views::{DateRange, Notice, NoticeListItem};
-use yepiao_api::http::body::{Body, IgnoredField, LARGE_BODY_LIMIT};
+use yepiao_api::http::body::{Body, LARGE_BODY_LIMIT};
 use yepiao_api::http::reply;
 use yepiao_api::outside::gateway::host;
 use yepiao_api::render::print::notice_data;
@@ -54,13 +54,6 @@ struct NewNotice {
     /// Whether posting the notice counts as delivering ballots to the flats that it lists. The
     /// default is true if its title contains 送达公告.
     delivery: Option<bool>,
-
-    #[serde(default, rename = "relayed_by")]
-    _relayed_by: IgnoredField,
-    #[serde(default, rename = "main_place")]
-    _main_place: IgnoredField,
-    #[serde(default, rename = "dropped_places")]
-    _dropped_places: IgnoredField,
 }
 
 /// The editable parts of a draft.
@@ -76,15 +69,6 @@ struct NoticeDraft {
     /// The places where the notice has to be posted, for example `3栋2单元公告栏`.
     #[schema(max_items = 500)]
     places: Vec<String>,
-
-    #[serde(default, rename = "delivery")]
-    _delivery: IgnoredField,
-    #[serde(default, rename = "relayed_by")]
-    _relayed_by: IgnoredField,
-    #[serde(default, rename = "main_place")]
-    _main_place: IgnoredField,
-    #[serde(default, rename = "dropped_places")]
-    _dropped_places: IgnoredField,
 }
 
 /// Query parameters for printing a notice.
@@ -197,7 +181,7 @@ fn create_notice(
     call.write(body.raw_bytes(), move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
 
-        let NewNotice { kind, corrects, delivery, .. } = body.read()?;
+        let NewNotice { kind, corrects, delivery } = body.read()?;
         let request = notices::DraftRequest { kind, corrects, is_delivery: delivery };
         let notice = notices::create(ctx, access, &poll, request, host(service.public_url()))?;
 
@@ -285,7 +269,7 @@ fn update_notice(
         let notice = notices::load(ctx, &poll, &path.notice)?;
 
         let version = version?;
-        let NoticeDraft { window, parts, places, .. } = body.read()?;
+        let NoticeDraft { window, parts, places } = body.read()?;
         let notice = notices::update(
             ctx,
             access,

@@ -6,7 +6,6 @@ use std::sync::Arc;
 use actix_web::web::Payload;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::{
     Access, Answer, Body, HandlerError, NO_BODY, PathParams, PendingAnswer, PollPath, Result,
@@ -30,19 +29,13 @@ const MAX_POINTS_FILE_BYTES: usize = 16 << 20;
 #[serde(tag = "made_by", rename_all = "snake_case", deny_unknown_fields)]
 enum NewVoters {
     /// An external registrar, whose machine reads `voters.json` and returns `points.json`.
-    Authority {
-        #[serde(default, rename = "changed_phones")]
-        _changed_phones: IgnoredField,
-    },
+    Authority {},
     /// The service generates the credentials.
     Service {
         /// Why the owners agree to let the service generate the credentials. This reason is
         /// published.
         #[schema(min_length = 1, max_length = 400)]
         because: String,
-
-        #[serde(default, rename = "changed_phones")]
-        _changed_phones: IgnoredField,
     },
 }
 
@@ -112,8 +105,8 @@ async fn freeze_voters(
     let pending_list = call.query_value(move |ctx, access| {
         let poll = polls::load(ctx, access, &path_copy.poll)?;
         let issuer = match body_copy.read()? {
-            NewVoters::Authority { .. } => CredentialSource::Authority,
-            NewVoters::Service { because: reason, .. } => CredentialSource::Service { reason },
+            NewVoters::Authority {} => CredentialSource::Authority,
+            NewVoters::Service { because: reason } => CredentialSource::Service { reason },
         };
 
         // Do not return an error yet. A retried request must reach the final write, where it gets

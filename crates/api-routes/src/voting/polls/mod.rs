@@ -19,7 +19,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use utoipa::openapi::extensions::Extensions;
 use utoipa::openapi::{Object, ObjectBuilder, Type};
-use yepiao_api::http::body::{Body, IgnoredField, LARGE_BODY_LIMIT};
+use yepiao_api::http::body::{Body, LARGE_BODY_LIMIT};
 use yepiao_api::http::reply;
 use yepiao_api::views::agenda::{Annex, NewOffer, ScopePart, convert_all};
 use yepiao_api::views::meaning::ItemMeaning;
@@ -88,23 +88,6 @@ struct PollBody {
     /// changed once the roll is published. If omitted, the current value is kept, which is `secret`
     /// for a new poll. `…/next` keeps signed ballots unless you ask for something else.
     ballot: Option<BallotKind>,
-
-    #[serde(default, rename = "began_from")]
-    _began_from: IgnoredField,
-    #[serde(default, rename = "decided_nothing")]
-    _decided_nothing: IgnoredField,
-    #[serde(default, rename = "follows")]
-    _follows: IgnoredField,
-    #[serde(default, rename = "offer_seed")]
-    _offer_seed: IgnoredField,
-    #[serde(default, rename = "posts_choices")]
-    _posts_choices: IgnoredField,
-    #[serde(default, rename = "relayed_by")]
-    _relayed_by: IgnoredField,
-    #[serde(default, rename = "run_off")]
-    _run_off: IgnoredField,
-    #[serde(default, rename = "struck")]
-    _struck: IgnoredField,
 }
 
 /// Describes the subject as a plain string, with its values listed in an extension. An `enum` would
@@ -167,8 +150,6 @@ enum NewItem {
         /// unchanged.
         #[serde(default)]
         meaning: ItemMeaning,
-        #[serde(default, rename = "effective_meaning")]
-        _effective_meaning: IgnoredField,
     },
     /// A choice between several options. Voters can pick one, reject them all (都不同意) or abstain
     /// (弃权).
@@ -196,8 +177,6 @@ enum NewItem {
         /// unchanged.
         #[serde(default)]
         meaning: ItemMeaning,
-        #[serde(default, rename = "effective_meaning")]
-        _effective_meaning: IgnoredField,
     },
 }
 

@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::state::limits::Submission;
@@ -268,9 +267,6 @@ struct BulkAnswerBody {
     /// The answer. Its `disputed` field applies to each objection that was submitted after the
     /// announcement.
     answer: NewAnswer,
-
-    #[serde(default, rename = "awaiting")]
-    _awaiting: IgnoredField,
 }
 
 /// The objections that were answered by this request.
@@ -578,7 +574,7 @@ fn answer_objections(
 ) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
         let poll = polls::lock(ctx, access, &path.poll)?;
-        let BulkAnswerBody { numbers, answer, .. } = body.read()?;
+        let BulkAnswerBody { numbers, answer } = body.read()?;
 
         let numbers = objections::answer_many(ctx, access, &poll, &numbers, &answer.into())?;
         let awaiting = rulings::find_awaited(ctx, &poll)?;

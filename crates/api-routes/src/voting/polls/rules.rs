@@ -3,7 +3,6 @@
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use utoipa::ToSchema;
-use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::views::polls::{Poll, poll_reply};
 use yepiao_api::{
@@ -57,9 +56,6 @@ struct RuleOverridesBody {
     /// overrides.
     #[schema(max_items = 100)]
     changes: Vec<RuleOverride>,
-
-    #[serde(default, rename = "effective")]
-    _effective: IgnoredField,
 }
 
 /// An override of a rule's value.

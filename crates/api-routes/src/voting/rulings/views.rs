@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_api::http::body::IgnoredField;
 use yepiao_api::views::polls::BilingualText;
 use yepiao_api::views::rulings::{AnnulmentOrder, ResultRuling, RulingObstacle};
 use yepiao_flows::voting::rulings::{self, Awaited, RulingKind};
@@ -32,14 +31,11 @@ pub(super) struct NewRuling {
     order: Option<AnnulmentOrder>,
     /// For `revoke`: the number of the earlier ruling.
     revokes: Option<i64>,
-
-    #[serde(default, rename = "advice")]
-    _advice: IgnoredField,
 }
 
 impl From<NewRuling> for rulings::Proposal {
     fn from(new: NewRuling) -> Self {
-        let NewRuling { kind, reason, items, witnesses, seals_broken, order, revokes, .. } = new;
+        let NewRuling { kind, reason, items, witnesses, seals_broken, order, revokes } = new;
         let order =
             order.map(|AnnulmentOrder { issuer, number }| rulings::Order { issuer, number });
         Self { kind, reason, items, witnesses, seals_broken, order, revokes }
