@@ -2,13 +2,7 @@
  * Routes look like `/desk#/c/COMMUNITY/roll/import`. The screen, filter and row are in the URL fragment, so the Back
  * button works, links can be shared, and proxy logs do not reveal which owner was viewed.
  */
-import {
-  createRouter,
-  createWebHashHistory,
-  type RouteParamsGeneric,
-  type Router,
-  type RouteRecordRaw,
-} from 'vue-router';
+import { createRouter, createWebHashHistory, type Router, type RouteRecordRaw } from 'vue-router';
 import { trimStaffRoute } from '../base/link.ts';
 import { linkTo } from './link.ts';
 import type { Screen } from './screen.ts';
@@ -38,14 +32,6 @@ function routesOf(screen: Screen): RouteRecordRaw[] {
   return [route, placeholder];
 }
 
-function redirectsTo(screen: Screen): RouteRecordRaw[] {
-  if (!screen.formerPath) return [];
-
-  const fill = (params: RouteParamsGeneric): string =>
-    pattern(screen).replace(/:(\w+)/g, (_, name: string) => encodeURIComponent(String(params[name])));
-  return [{ path: pattern({ ...screen, path: screen.formerPath }), redirect: ({ params }) => fill(params) }];
-}
-
 // Clean up the URL first, because the router reads it on creation.
 const openedRoute = trimStaffRoute(location.hash);
 if (openedRoute !== location.hash) history.replaceState(null, '', openedRoute);
@@ -55,7 +41,6 @@ export const router: Router = createRouter({
   routes: [
     { path: '/', component: () => import('./today/TodayScreen.vue') },
     ...SCREENS.flatMap(routesOf),
-    ...SCREENS.flatMap(redirectsTo),
     // An old link may point to a screen that no longer exists.
     { path: '/:rest(.*)*', redirect: '/' },
   ],

@@ -25,8 +25,6 @@ export interface Screen {
   readonly below?: string;
   /** The path of a screen with the same component, which stays mounted when the user moves between the two. */
   readonly partOf?: string;
-  /** The path that an earlier release used, which now redirects here. */
-  readonly formerPath?: string;
   /** Loads the component, which receives the `community` and `poll` ids from the URL as props. */
   readonly load: () => Promise<{ default: Component }>;
   /** Loads the definitions of the child screens on first use, which keeps them out of the initial bundle. */

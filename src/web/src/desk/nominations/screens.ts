@@ -7,20 +7,11 @@ const name = bilingual('候选人', 'Candidates');
 const load = (): Promise<{ default: Component }> => import('./CandidatesScreen.vue');
 
 export const SCREENS: readonly Screen[] = [
-  { path: 'candidates', formerPath: 'nominations', of: 'poll', name, roles, load },
-  { path: 'candidates/publish', formerPath: 'nominations/list', partOf: 'candidates', of: 'poll', name, roles, load },
-  {
-    path: 'candidates/:nomination',
-    formerPath: 'nominations/:nomination',
-    partOf: 'candidates',
-    of: 'poll',
-    name,
-    roles,
-    load,
-  },
+  { path: 'candidates', of: 'poll', name, roles, load },
+  { path: 'candidates/publish', partOf: 'candidates', of: 'poll', name, roles, load },
+  { path: 'candidates/:nomination', partOf: 'candidates', of: 'poll', name, roles, load },
   {
     path: 'candidates/new',
-    formerPath: 'nominations/new',
     of: 'poll',
     name: bilingual('录入纸质报名', 'Enter a paper form'),
     roles,
