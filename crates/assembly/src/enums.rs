@@ -1,7 +1,7 @@
 //! How the service stores this crate's enums and describes them in OpenAPI. The verifier is built
 //! without this module.
 
-use yepiao_enums::{TextEnum, impl_text_enum, inline_schemas, text_column};
+use yepiao_enums::{TextEnum, enum_schemas, impl_text_enum, text_column};
 
 use crate::{
     ballot_kind, board, convener, course, duties, fund, list, meeting, message, nomination, notice,
@@ -94,31 +94,33 @@ text_column!(
     unsupported_place::UnsupportedPlace
 );
 
-inline_schemas!(
-    board::EntryKind,
-    board::Origin,
+enum_schemas!(
+    board::EntryKind as "BoardEntryKind",
+    board::Origin as "BoardOrigin",
     convener::Convener,
     course::LegalPeriod,
     course::Phase,
     duties::CompanyDecision,
     duties::Duty,
-    duties::Measure,
+    duties::Measure as "DutyMeasure",
     fund::ShareBasis,
-    list::State,
+    list::State as "ListState",
     ballot_kind::BallotKind,
-    meeting::Verdict,
-    message::delivery::Failure,
-    nomination::review::Reason,
-    notice::Kind,
-    notice::posting::Seen,
+    meeting::Verdict as "ResolutionVerdict",
+    message::delivery::Failure as "MessageFailure",
+    nomination::Sex,
+    nomination::review::Reason as "NominationRejectionReason",
+    notice::Kind as "NoticeKind",
+    notice::Part as "NoticePartName",
+    notice::posting::Seen as "PostingSeen",
     petition::PetitionKind,
     place::BallotLaw,
     place::PhoneLaw,
     relay::Enterer,
     roll_import::OfferKind,
-    roll_import::Topic,
-    term::EventKind,
-    term::Office,
-    term::Standing,
+    roll_import::Topic as "ImportTopic",
+    term::EventKind as "TermEventKind",
+    term::Office as "CommitteeOffice",
+    term::Standing as "MemberStanding",
     unsupported_place::UnsupportedPlace
 );

@@ -1,9 +1,9 @@
 //! How the service stores this crate's enums and describes them in OpenAPI. The verifier is built
 //! without this module.
 
-use yepiao_enums::{impl_text_enum, inline_schemas, text_column};
+use yepiao_enums::{enum_schemas, impl_text_enum, text_column};
 
-use crate::{certificate, channels, evidence, log, outcome, package, roll, rules};
+use crate::{certificate, channels, evidence, log, outcome, package, roll, rules, strike};
 
 impl_text_enum!(channels::line::Channel {
     Electronic = "electronic",
@@ -60,22 +60,25 @@ text_column!(
     rules::Identification
 );
 
-inline_schemas!(
-    certificate::Verdict,
-    evidence::count::Status,
-    evidence::count::Way,
+enum_schemas!(
+    certificate::Verdict as "CertifiedVerdict",
+    evidence::count::Status as "ListCountStatus",
+    evidence::count::Way as "ResponseMethod",
     evidence::marks::LineMark,
-    evidence::list::Purpose,
+    evidence::list::Purpose as "ListPurpose",
     channels::line::Channel,
-    log::opening::Maker,
+    log::opening::Maker as "CredentialMaker",
     outcome::CommitteeVerdict,
     outcome::Majority,
     outcome::MatterVerdict,
-    outcome::Subject,
+    outcome::Subject as "ItemSubject",
     package::CommitteeVote,
-    roll::Facet,
+    roll::AreaBasis,
+    roll::Facet as "RollFacet",
     roll::IdentityKind,
     roll::UnitUse,
+    rules::Basis as "RuleBasis",
     rules::Identification,
-    rules::Revote
+    rules::Revote,
+    strike::StrikeCause
 );

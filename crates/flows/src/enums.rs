@@ -1,24 +1,26 @@
 //! The OpenAPI schemas of this crate's enums.
 
-use yepiao_enums::schema::{inline_schema_name, string_enum_schema};
-use yepiao_enums::{impl_schema, inline_schemas};
+use yepiao_enums::schema::string_enum_schema;
+use yepiao_enums::{enum_schemas, impl_schema};
 
 use crate::{accounts, governance, upkeep, voting};
 
-inline_schemas!(
+enum_schemas!(
     accounts::committee::PollPurpose,
     accounts::invite::InvitationState,
     accounts::join::LinkState,
-    accounts::program_tokens::Scope,
+    accounts::program_tokens::Scope as "TokenScope",
     governance::board::PollChange,
     governance::issues::ReporterDetail,
     governance::issues::links::LinkKind,
     governance::issues::links::LinkStage,
     governance::petitions::PetitionState,
+    upkeep::tasks::Area as "TaskArea",
     upkeep::tasks::BacklogKind,
+    upkeep::tasks::Urgency as "TaskUrgency",
     voting::casting::estimate::Coverage,
     voting::casting::request_states::RequestState,
-    voting::casting::requests::Way,
+    voting::casting::requests::Way as "RequestedMethod",
     voting::doors::ticks::TickStage,
     voting::filing::OfficeEvent,
     voting::mandates::MandateState,
@@ -40,6 +42,6 @@ inline_schemas!(
 
 impl_schema!(
     voting::opening::deliveries::State,
-    inline_schema_name::<Self>(),
+    "SlipDeliveryState",
     string_enum_schema(<Self as strum::VariantNames>::VARIANTS.iter().copied())
 );

@@ -1,38 +1,38 @@
 //! The OpenAPI schemas of this crate's enums.
 
-use yepiao_enums::schema::{inline_schema_name, string_enum_schema};
-use yepiao_enums::{TextEnum as _, impl_schema, inline_schemas, named_schemas};
+use yepiao_enums::schema::string_enum_schema;
+use yepiao_enums::{TextEnum as _, enum_schemas, impl_schema};
 
 use crate::{accounts, base, governance, owners, upkeep, voting};
 
-inline_schemas!(
+enum_schemas!(
     accounts::feed::EventType,
     accounts::membership::Role,
     accounts::office::OfficeKind,
     accounts::sign_in::SignInEvent,
     base::budget_limit::LimitName,
     base::file::StoredMediaType,
-    governance::board::EntryState,
+    governance::board::EntryState as "BoardEntryState",
     governance::issue::IssueState,
-    governance::issue::Party,
+    governance::issue::Party as "IssueParty",
     governance::meeting::MeetingState,
-    governance::take_down::Ground,
-    governance::take_down::Scope,
-    governance::take_down::Subject,
-    owners::claim::Basis,
+    governance::take_down::Ground as "TakeDownGround",
+    governance::take_down::Scope as "TakeDownScope",
+    governance::take_down::Subject as "TakeDownSubject",
+    owners::claim::Basis as "ClaimBasis",
     owners::claim::ClaimStatus,
-    owners::claim::RejectionReason,
+    owners::claim::RejectionReason as "ClaimRejectionReason",
     owners::message::MessageStatus,
     owners::roll::RollOrigin,
     owners::roll_import::ImportStatus,
-    owners::sms_count::Share,
-    upkeep::erasure::Kind,
-    voting::team::Side,
+    owners::sms_count::Share as "SmsShare",
+    upkeep::erasure::Kind as "ErasureKind",
+    voting::team::Side as "TeamSide",
     voting::late_owner::LateOwnerState,
-    voting::candidate_order::OrderRule,
+    voting::candidate_order::OrderRule as "CandidateOrderRule",
     voting::mandate::MandateKind,
     voting::nomination::NominationStatus,
-    voting::nomination::OriginKind,
+    voting::nomination::OriginKind as "NominationOrigin",
     voting::objection::ObjectionDecision,
     voting::objection::ObjectionTopic,
     voting::paper::CountMethod,
@@ -45,7 +45,7 @@ inline_schemas!(
 
 impl_schema!(
     owners::message::Topic,
-    inline_schema_name::<Self>(),
+    "MessageTopic",
     string_enum_schema(Self::ALL.iter().map(|topic| topic.as_str()))
 );
 
@@ -53,13 +53,13 @@ impl_schema!(
 // in that case.
 impl_schema!(
     accounts::invitation::Grant,
-    inline_schema_name::<Self>(),
+    "InvitedRole",
     string_enum_schema(
         Self::ALL.iter().filter(|grant| **grant != Self::Reset).map(|grant| grant.as_str())
     )
 );
 
-named_schemas! {
+enum_schemas! {
     voting::envelope::EnvelopeVerdict as "EnvelopeSeen":
         "The teller's judgement. `not_the_voter`: returned by somebody not entitled to do so; \
          `torn`: opened; `spoiled`: the voter wants another paper. Where the voter has a proxy or \

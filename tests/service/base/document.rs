@@ -105,6 +105,25 @@ const KEYLESS: [&str; 8] = [
     "/record/",
 ];
 
+/// The names that `enum_schemas!` and `impl_schema!` give in a source file.
+fn list_enum_schemas(source: &str) -> Vec<String> {
+    let quoted = |text: &str| text.split('"').nth(1).map(str::to_owned);
+    let mut names: Vec<String> = source.split("impl_schema!").skip(1).filter_map(quoted).collect();
+
+    for call in source.split("enum_schemas!").skip(1) {
+        let end = [");\n", "\n}"].iter().filter_map(|end| call.find(end)).min().unwrap();
+        // Descriptions are indented further than the types.
+        let lines = call[..end].lines().filter(|line| !line.starts_with("     "));
+        for entry in lines.flat_map(|line| line.split("\": ").next().unwrap().split(',')) {
+            let own = entry.rsplit([':', '(', '{', ' ']).next().unwrap();
+            names.push(quoted(entry).unwrap_or_else(|| own.to_owned()));
+        }
+    }
+
+    names.retain(|name| !name.is_empty());
+    names
+}
+
 /// If two types shared a name, the document would use one schema for both.
 #[test]
 fn every_schema_has_a_unique_name() {
@@ -115,6 +134,7 @@ fn every_schema_has_a_unique_name() {
                 continue;
             }
             let text = std::fs::read_to_string(&entry).unwrap();
+            names.extend(list_enum_schemas(&text));
             for (at, _) in text.match_indices("ToSchema)]\n") {
                 let after = &text[at..];
                 let head = &after[..after.find("{\n").unwrap_or(after.len())];
@@ -133,13 +153,17 @@ fn every_schema_has_a_unique_name() {
     }
 
     let mut names = Vec::new();
-    for folder in ["crates/api/src", "crates/api-routes/src"] {
-        collect_schema_names(
-            &std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(folder),
-            &mut names,
-        );
+    let crates = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("crates");
+    for folder in ["api/src", "api-routes/src"] {
+        collect_schema_names(&crates.join(folder), &mut names);
     }
-    assert!(names.len() > 100, "the sources are read");
+    for layer in ["election", "assembly", "store", "flows"] {
+        let text = std::fs::read_to_string(crates.join(layer).join("src/enums.rs")).unwrap();
+        names.extend(list_enum_schemas(&text));
+    }
+    for name in ["Problem", "Phase", "NoticeKind", "PhotoRule", "MessageTopic", "FindingLevel"] {
+        assert!(names.iter().any(|found| found == name), "{name} is read from the sources");
+    }
 
     let all = names.len();
     names.sort_unstable();

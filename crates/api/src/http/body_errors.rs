@@ -217,11 +217,6 @@ fn strings<'s>(schema: &'s Value, name: &str) -> Vec<&'s str> {
     list(schema, name).iter().filter_map(Value::as_str).chain(single).collect()
 }
 
-/// The strings that a schema allows. Empty if it allows any.
-fn choices(schema: &Value) -> Vec<&str> {
-    [strings(schema, "enum"), strings(schema, "x-extensible-enum")].concat()
-}
-
 /// The name and value of a variant's tag, which is the field that has only one possible value.
 fn find_tag(variant: &Value) -> Option<(&str, &str)> {
     let properties = keyword(variant, "properties").as_object()?;
@@ -249,7 +244,7 @@ fn has_expected_type(value: &RawValue, schema: &Value) -> bool {
                 && limit("maximum").is_none_or(|maximum| number <= maximum)
         }),
         "string" => parse_string(value).is_some_and(|string| {
-            let choices = choices(schema);
+            let choices = strings(schema, "enum");
             choices.is_empty() || choices.contains(&string.as_str())
         }),
         _ => true,
@@ -282,7 +277,7 @@ fn describe_fields(properties: &Value) -> Text<String> {
 
 /// Describes the kind of value that a schema expects.
 pub(super) fn describe_expected(schema: &Value) -> Text<String> {
-    let choices = choices(schema);
+    let choices = strings(schema, "enum");
     if !choices.is_empty() {
         return describe_choices(&choices);
     }

@@ -11,7 +11,6 @@ use serde::{Serialize, Serializer};
 use utoipa::openapi::{KnownFormat, ObjectBuilder, SchemaFormat, Type};
 use yepiao_election::language::Text;
 use yepiao_enums::impl_schema;
-use yepiao_enums::schema::inline_schema_name;
 use yepiao_flows::{FieldError, Refusal};
 use yepiao_store::{TimeDelta, Timestamp};
 
@@ -152,7 +151,7 @@ impl Serialize for Rfc3339 {
 
 impl_schema!(
     Rfc3339,
-    inline_schema_name::<Rfc3339>(),
+    "DateTime",
     ObjectBuilder::new()
         .schema_type(Type::String)
         .format(Some(SchemaFormat::KnownFormat(KnownFormat::DateTime)))

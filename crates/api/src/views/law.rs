@@ -10,7 +10,6 @@ use yepiao_election::rules::{Basis, Ruled};
 pub struct Citation {
     /// `L`: taken from the statute. `S`: taken from a secondary source. `A`: a Yepiao default that
     /// is not required by law.
-    #[schema(value_type = String)]
     basis: Basis,
     /// The statute and article, or a note that the value is a default.
     source: String,

@@ -137,7 +137,6 @@ pub struct NoticePart {
     /// Which part this is: `title`, `salutation`, `legal_basis`, `matter`, `time_window`,
     /// `place_and_way`, `counting_rules`, `effect_of_silence`, `objections`, `annexes`, `signature`
     /// or `date`.
-    #[schema(value_type = String, example = "matter")]
     part: notice::Part,
     #[schema(max_length = 20_000)]
     text: String,

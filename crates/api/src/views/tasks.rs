@@ -22,7 +22,6 @@ pub struct CommunityTask {
     /// added later.
     kind: &'static str,
     /// The task's category. More categories may be added later.
-    #[schema(schema_with = yepiao_enums::schema::words::<Area>)]
     area: Area,
     title: BilingualText,
     /// The name of the related poll, meeting or period, in Chinese.
@@ -39,7 +38,6 @@ pub struct CommunityTask {
     button: BilingualText,
     /// `blocking`: the task is holding up voting or counting, or will within a week. `optional`:
     /// the task is only a suggestion or a notification.
-    #[schema(schema_with = yepiao_enums::schema::words::<Urgency>)]
     urgency: Urgency,
     /// A short description of when the task is due or how long it has been pending.
     #[serde(skip_serializing_if = "Option::is_none")]

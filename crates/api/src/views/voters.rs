@@ -90,7 +90,6 @@ pub struct SlipListItem {
 #[schema(as = DeliveryListed)]
 struct DeliveryListItem {
     id: String,
-    #[schema(schema_with = yepiao_enums::schema::words::<DeliveryMethod>)]
     how: DeliveryMethod,
     /// The account that delivered the slip.
     handed_by: String,
@@ -103,7 +102,7 @@ struct DeliveryListItem {
     /// Why the record is wrong: `came_back`, `other_slip`, `other_person` or `other`. Missing if it
     /// is correct.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(schema_with = yepiao_enums::schema::words::<CorrectionReason>)]
+    #[schema(nullable = false)]
     taken_back: Option<CorrectionReason>,
 }
 

@@ -168,7 +168,6 @@ struct TermOutlook {
 
 #[derive(Serialize, ToSchema)]
 struct TermDuty {
-    #[schema(schema_with = yepiao_enums::schema::words::<Duty>)]
     duty: Duty,
     #[schema(format = Date)]
     due: String,

@@ -176,13 +176,11 @@ struct Confirmation {
 struct NewUnit {
     /// `residential`, `shop`, `parking` or `storage`.
     #[serde(rename = "use")]
-    #[schema(value_type = String, example = "residential")]
     purpose: UnitUse,
     /// Area in 0.01 m².
     #[schema(minimum = 1, maximum = 10_000_000)]
     area_centi_m2: u64,
     /// Where the area comes from: the property `register`, a `survey` or the sales `contract`.
-    #[schema(value_type = String, example = "register")]
     area_basis: AreaBasis,
 }
 

@@ -28,7 +28,6 @@ struct FlatContent {
     area_centi_m2: Option<u64>,
     /// The source of the area: `register`, `survey` or `contract`. The default for a new flat is
     /// `contract`.
-    #[schema(value_type = Option<String>)]
     area_basis: Option<AreaBasis>,
     /// All of the flat's owners. A new flat needs at least one.
     #[schema(min_items = 1, max_items = 50)]

@@ -275,13 +275,11 @@ struct UnitCorrection {
     leave_out: bool,
     /// The unit's use: `residential`, `shop`, `parking` or `storage`.
     #[serde(default, rename = "use")]
-    #[schema(value_type = Option<String>)]
     purpose: Option<UnitUse>,
     /// The area in 0.01 m².
     #[schema(minimum = 1, maximum = 10000000)]
     area_centi_m2: Option<u64>,
     /// The source of the area: `register`, `survey` or `contract`.
-    #[schema(value_type = Option<String>)]
     area_basis: Option<AreaBasis>,
     /// The new, complete list of the unit's right holders.
     #[schema(max_items = 50)]

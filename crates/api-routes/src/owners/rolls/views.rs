@@ -7,7 +7,7 @@ use utoipa::ToSchema;
 use yepiao_api::views::rolls::serde_name;
 use yepiao_api::{Rfc3339, to_rfc3339};
 use yepiao_assembly::roll_import::{Action, Column, Field, Layout, RowPosition};
-use yepiao_enums::inline_schemas;
+use yepiao_enums::enum_schemas;
 use yepiao_flows::owners::rolls::effects::Effects;
 use yepiao_flows::owners::rolls::import::RecordedDecision;
 use yepiao_flows::owners::rolls::registrations::{KeptChanges, KeptRegistration};
@@ -84,7 +84,7 @@ pub(super) enum ActionKind {
     LeaveOut,
     Confirm,
 }
-inline_schemas!(ActionKind);
+enum_schemas!(ActionKind as "ImportActionKind");
 
 /// The position of a row in a file.
 #[derive(Clone, Copy, Serialize, ToSchema)]

@@ -12,7 +12,7 @@ use yepiao_api::{
 use yepiao_assembly::nomination::order::Doubt;
 use yepiao_assembly::pasted::clean_line;
 use yepiao_election::strike::StrikeCause;
-use yepiao_enums::inline_schemas;
+use yepiao_enums::enum_schemas;
 use yepiao_flows::voting::nominations::order::{self, CandidateDraw, ListedCandidate};
 use yepiao_flows::voting::nominations::{self, OrderMethod};
 use yepiao_flows::voting::polls;
@@ -28,7 +28,7 @@ pub(super) enum DoubtKind {
     SameStrokes,
     SameName,
 }
-inline_schemas!(DoubtKind);
+enum_schemas!(DoubtKind as "OrderDoubtKind");
 
 /// A candidate in the proposed list.
 #[derive(Serialize, ToSchema)]
@@ -196,7 +196,6 @@ struct CandidateDisqualification {
     name: String,
     /// Why the candidate is removed: `withdrew` (本人退出), `ineligible` (不符合任职条件) or `died`
     /// (去世).
-    #[schema(value_type = String)]
     cause: StrikeCause,
     /// The explanation, which is published and becomes part of the record. Required unless the
     /// candidate withdrew.

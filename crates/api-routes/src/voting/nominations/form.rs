@@ -43,7 +43,6 @@ pub(super) struct StatementAnswers {
 #[serde(deny_unknown_fields)]
 pub(super) struct NominationForm {
     /// `male` or `female`.
-    #[schema(value_type = String, example = "female")]
     sex: Sex,
     birth: BirthMonth,
     /// Political affiliation (政治面貌).
@@ -114,7 +113,6 @@ impl From<NominationForm> for FormInput {
 #[schema(as = FormTold)]
 pub(super) struct SubmittedForm {
     name: String,
-    #[schema(value_type = String)]
     sex: Sex,
     birth: BirthMonth,
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -44,7 +44,6 @@ struct NewNotice {
     /// `group_formed`, `roll`, `draft_rules`, `candidate_method`, `call_for_candidates`,
     /// `candidates`, `meeting`, `voting_opens`, `reminder`, `extension`, `counting`, `result`,
     /// `first_committee_meeting`, `filing` or `correction`.
-    #[schema(value_type = String, example = "meeting")]
     kind: Kind,
     /// The digest of the frozen notice to correct, if `kind` is `correction`. If a ruling has yet
     /// to be announced, it defaults to the result notice, and the draft states the ruling.

@@ -17,8 +17,6 @@ mod timeline;
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa::openapi::extensions::Extensions;
-use utoipa::openapi::{Object, ObjectBuilder, Type};
 use yepiao_api::http::body::{Body, LARGE_BODY_LIMIT};
 use yepiao_api::http::reply;
 use yepiao_api::views::agenda::{Annex, NewOffer, ScopePart, convert_all};
@@ -90,24 +88,6 @@ struct PollBody {
     ballot: Option<BallotKind>,
 }
 
-/// Describes the subject as a plain string, with its values listed in an extension. An `enum` would
-/// change the field's type when existing clients are regenerated.
-fn subject_schema() -> Object {
-    let subjects = yepiao_enums::schema::words::<Subject>().enum_values.unwrap_or_default();
-    let description = "The legal category under article 278 of the Civil Code (民法典), which \
-                       determines the required majority. One of \
-                       `rules_of_procedure`, `management_rules`, `property_company`, \
-                       `use_of_fund`, `raising_of_fund`, `rebuilding`, `common_parts` or \
-                       `other_major`.";
-
-    ObjectBuilder::new()
-        .schema_type(Type::String)
-        .description(Some(description))
-        .examples(["property_company"])
-        .extensions(Some(Extensions::from_iter([("x-extensible-enum", subjects)])))
-        .build()
-}
-
 /// A question.
 #[derive(Deserialize, ToSchema)]
 #[serde(tag = "type", rename_all = "snake_case", deny_unknown_fields)]
@@ -132,7 +112,8 @@ enum NewItem {
     },
     /// A proposal. Voters can vote for it (同意), vote against it (反对) or abstain (弃权).
     Matter {
-        #[schema(schema_with = subject_schema)]
+        /// The legal category under article 278 of the Civil Code (民法典), which determines the
+        /// required majority.
         subject: Subject,
         /// The question as printed on the ballot.
         #[schema(min_length = 1, max_length = 200)]
@@ -154,7 +135,8 @@ enum NewItem {
     /// A choice between several options. Voters can pick one, reject them all (都不同意) or abstain
     /// (弃权).
     Choice {
-        #[schema(schema_with = subject_schema)]
+        /// The legal category under article 278 of the Civil Code (民法典), which determines the
+        /// required majority.
         subject: Subject,
         /// The question as printed on the ballot.
         #[schema(min_length = 1, max_length = 200)]

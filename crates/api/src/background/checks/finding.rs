@@ -3,7 +3,7 @@
 use std::fmt::Display;
 
 use yepiao_election::language::Text;
-use yepiao_enums::{inline_schemas, text_enum};
+use yepiao_enums::{enum_schemas, text_enum};
 
 text_enum! {
     /// The severity of a finding. `note` marks a potential problem, or something that could not be
@@ -30,7 +30,7 @@ text_enum! {
     }
 }
 
-inline_schemas!(Level, Topic);
+enum_schemas!(Level as "FindingLevel", Topic as "FindingTopic");
 
 /// The result of a health check. Each text is `[Chinese, English]`.
 #[derive(Debug, Clone)]

@@ -222,13 +222,12 @@ fn add_common_parts(operation: &mut Operation) {
 
 /// Adds the parts that all routes have in common.
 pub fn finish_document(mut document: Document) -> Result<Document, String> {
-    yepiao_enums::schema::inline_enum_schemas(&mut document);
     credentials::add_schemes(&mut document);
 
     let examples = Examples::load()?;
     let components = document.components.get_or_insert_default();
     errors::add_common_responses(components, &examples);
-    names::name_for_generators(components);
+    names::name_composed_variants(components);
 
     for item in document.paths.paths.values_mut() {
         for (_, slot) in operation_slots(item) {

@@ -2,18 +2,9 @@
 
 use utoipa::openapi::{Components, Ref, RefOr, Schema};
 
-pub(super) fn name_for_generators(components: &mut Components) {
-    // Generators also derive the class name `ClaimState` from the field `state` of `Claim`.
-    if let Some(RefOr::T(Schema::Object(schema))) = components.schemas.get_mut("ClaimState") {
-        schema.title = Some("ClaimProgress".to_owned());
-    }
-
-    name_composed_variants(components);
-}
-
 /// Moves each variant that adds a tag to another schema into a component of its own, such as
 /// `TaggedMatterDecided`. openapi-python-client drops a `oneOf` that has such variants inline.
-fn name_composed_variants(components: &mut Components) {
+pub(super) fn name_composed_variants(components: &mut Components) {
     let mut named_variants = Vec::new();
     for schema in components.schemas.values_mut() {
         let RefOr::T(Schema::OneOf(choice)) = schema else { continue };

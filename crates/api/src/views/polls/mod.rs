@@ -341,7 +341,6 @@ struct RemovedCandidateView {
     /// The name as on the ballot.
     name: String,
     /// Why the candidate was removed: `withdrew`, `ineligible` or `died`.
-    #[schema(value_type = String)]
     cause: StrikeCause,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
