@@ -70,6 +70,8 @@ pub(crate) fn check_output(
     }
 
     let mut found = differences(&old, &serde_json::from_slice(&out.stdout).unwrap());
+    // Remarks used to repeat their `level` in this field, which was never documented.
+    found.retain(|line| !line.ends_with("/warning: gone"));
     found.retain(|line| release.commit != "e0d8f23" || !line.starts_with(CORRECTED));
     assert!(found.is_empty(), "{}, yepiao {command}:\n{}", release.commit, found.join("\n"));
 }

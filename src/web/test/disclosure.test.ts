@@ -61,7 +61,7 @@ it.each(vectors<{ cases: Case[] }>('disclosure-v1.json').cases)('$name', (vector
   const { lines } = expected as { lines: { en: string }[] };
   const isClean = lines[0]?.en.startsWith('No ballots are uncounted');
   const cleanLines: unknown[] = [
-    expect.objectContaining({ warning: false, zh: '计票时没有未计入或有争议的选票，各项期限没有缩短。' }),
+    expect.objectContaining({ level: 'fact', zh: '计票时没有未计入或有争议的选票，各项期限没有缩短。' }),
     ...lines.slice(1),
   ];
   expect(writeDisclosure(disclosure), name).toEqual({ ...expected, lines: isClean ? cleanLines : lines });

@@ -70,7 +70,7 @@ fn office_staff_are_invited_once_for_all_communities_and_chairs_cannot_manage_th
     );
     let error = unchosen.problem(422, "field_invalid")["errors"][0].take();
     assert!(
-        error["code"] == "unknown"
+        error["code"] == "not_chosen"
             && ["请选一个", "choose one"]
                 .iter()
                 .any(|words| text(&error["detail"]).contains(words)),
@@ -317,7 +317,8 @@ fn the_overview_shows_which_communities_need_help_and_every_list_is_paginated(se
         &format!("INSERT INTO communities ({columns}) {numbers} SELECT {values} FROM numbers"),
     );
 
-    let first = staff.get("/api/v1/work").ok(200);
+    assert_eq!(staff.get("/api/v1/work?comunity=z299").status, 400);
+    let first = staff.get("/api/v1/work?limit=200").ok(200);
     let rest = staff.get(&format!("/api/v1/work?cursor={}", text(&first["next"]))).ok(200);
     assert_eq!(
         (first["communities"].as_array().unwrap().len(), &rest["next"]),

@@ -119,13 +119,13 @@ fn malformed_dates_and_times_get_an_example(server: &Server) {
         json!({ "name": "a", "address": "a", "rules": "national", "group_formed_on": "1/2/2027" });
     let token = json!({ "name": "a", "password": PASSWORD, "expires_at": "2027-02-01" });
 
-    for (path, body, example) in [
-        (COMMUNITIES, community, "2027-03-01"),
-        ("/api/v1/me/tokens", token, "2027-03-01T09:00:00+08:00"),
+    for (path, body, code, example) in [
+        (COMMUNITIES, community, "not_date", "2027-03-01"),
+        ("/api/v1/me/tokens", token, "not_timestamp", "2027-03-01T09:00:00+08:00"),
     ] {
         let problem = operator.post(path, &body).problem(422, "field_invalid");
         let error = &problem["errors"][0];
-        assert_eq!(error["code"], "unknown");
+        assert_eq!(error["code"], code);
         assert!(error["detail"].as_str().unwrap().ends_with(example), "{problem}");
     }
 }

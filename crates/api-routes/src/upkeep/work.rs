@@ -24,14 +24,10 @@ use yepiao_flows::upkeep::tasks::backlogs::{
 use yepiao_flows::{Explanation, Refusal};
 use yepiao_store::ids::CommunityId;
 
-/// The default page size. It is large, because older clients do not know that this list has pages.
-const DEFAULT_LIMIT: &str = "200";
-
 /// Query parameters that select the communities to list.
-// Unknown parameters are ignored for compatibility: earlier releases had no parameters here and
-// ignored all of them.
 #[derive(Deserialize, utoipa::IntoParams)]
 #[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
 struct WorkQuery {
     /// Search text for the community's name or address.
     #[param(max_length = 100)]
@@ -42,7 +38,7 @@ struct WorkQuery {
     /// The `next` value from the previous page. Omit it for the first page.
     #[param(max_length = 4000)]
     cursor: Option<String>,
-    /// Maximum number of communities on the page: 1 to 200, by default 200.
+    /// Maximum number of communities on the page: 1 to 200, by default 50.
     #[param(value_type = Option<i64>, minimum = 1, maximum = 200)]
     limit: Option<String>,
 }
@@ -303,10 +299,7 @@ pub(crate) fn routes(router: &mut Router) {
 )]
 fn list_work(call: StaffCall<Caller>, query: QueryParams<WorkQuery>) -> PendingAnswer {
     call.query(move |ctx, caller| {
-        let page = PageQuery::new(
-            query.cursor.clone(),
-            Some(query.limit.as_deref().unwrap_or(DEFAULT_LIMIT).to_owned()),
-        );
+        let page = PageQuery::new(query.cursor.clone(), query.limit.clone());
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
 

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 use utoipa::ToSchema;
-use yepiao_election::disclosure::{Disclosure, Level};
+use yepiao_election::disclosure::{Disclosure, Level, Line};
 use yepiao_flows::voting::disclosure::second_tally::SecondTally;
 
 use crate::views::PeopleAndArea;
@@ -24,7 +24,23 @@ pub struct ResultDisclosure {
     items_in_doubt: Vec<usize>,
     /// The sentences to show, each with its `level`. They leave out the rulings and the warnings
     /// about local law, which have their own fields.
-    lines: Vec<BilingualText>,
+    lines: Vec<ResultRemark>,
+}
+
+/// One remark about a result, in Chinese and English.
+#[derive(Serialize, ToSchema)]
+struct ResultRemark {
+    zh: String,
+    en: String,
+    level: RemarkLevel,
+    /// Marks a fact to show beside the figures, not just in a full report.
+    with_figures: bool,
+}
+
+impl From<Line> for ResultRemark {
+    fn from(Line { zh, en, level, with_figures, .. }: Line) -> Self {
+        Self { zh, en, level: level.into(), with_figures }
+    }
 }
 
 /// A `warning` means that something went wrong and could change the outcome, that a legal period
@@ -86,7 +102,7 @@ impl From<Disclosure> for ResultDisclosure {
                 .lines
                 .into_iter()
                 .filter(|line| !line.has_own_field)
-                .map(BilingualText::from)
+                .map(ResultRemark::from)
                 .collect(),
         }
     }

@@ -178,8 +178,6 @@ pub struct Line {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub item: Option<usize>,
     pub level: Level,
-    /// Repeats the level for programs that were written for 0.6.0.
-    warning: bool,
     /// Whether this is a fact that belongs beside the figures.
     pub with_figures: bool,
     /// Whether the API reports this in another field, from which pages show it.
@@ -207,7 +205,6 @@ impl Line {
         Self {
             item: None,
             level,
-            warning: level == Level::Warning,
             with_figures: rule == Rule::Figure,
             has_own_field: matches!(
                 remark,

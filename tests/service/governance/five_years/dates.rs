@@ -60,7 +60,6 @@ pub(super) fn assert_same_dates(community: &Simulation<'_>, list: &Value) {
     }
 
     for duty in items(&community.term()["outlook"]["duties"]) {
-        assert_ne!(duty["duty"], "enter_offices", "programs for 0.3.0 do not know it here");
         compare("terms", &duty["duty"], &duty["event"], &duty["due"]);
     }
 

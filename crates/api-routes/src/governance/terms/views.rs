@@ -246,10 +246,7 @@ impl TermOutlook {
         stored_term: &StoredTerm,
     ) -> Result<Self, Error> {
         let (law, today) = committee::load_law_and_today(ctx, &stored_term.community)?;
-        let mut duties = list_term_duties(ctx, stored_term)?;
-        // Clients written for 0.3.0 do not expect new values in this field. The task list still
-        // includes this duty.
-        duties.retain(|open_duty| open_duty.duty != Duty::EnterOffices);
+        let duties = list_term_duties(ctx, stored_term)?;
         let duties = duties.into_iter().filter_map(|open_duty| {
             let due = law.due(open_duty.duty, open_duty.since)?.to_string();
             let citation = Citation::new(law.duty(open_duty.duty)?);

@@ -10,7 +10,6 @@ use yepiao_assembly::ballot_kind::BallotKind;
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::{LegalPeriod, NoticeRecord, PeriodDates, Phase};
 use yepiao_assembly::relay::Enterer;
-use yepiao_election::disclosure::Line;
 use yepiao_election::language::{Language, Text};
 use yepiao_election::outcome::{Majority, Subject};
 use yepiao_election::package::{AgendaItem, CommitteeVote, Scope, Warning};
@@ -24,7 +23,6 @@ use yepiao_store::Timestamp;
 use crate::http::reply;
 use crate::state::clock::to_rfc3339;
 use crate::views::agenda::{Annex, Offer, ScopePart, convert_all};
-use crate::views::disclosure::RemarkLevel;
 use crate::views::meaning::ItemMeaning;
 use crate::{Result, Rfc3339};
 
@@ -34,26 +32,11 @@ use crate::{Result, Rfc3339};
 pub struct BilingualText {
     zh: String,
     en: String,
-    // A type of their own for these lines would change the clients generated for 0.6.0.
-    /// Present in the `lines` of a result's disclosure, and nowhere else.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
-    level: Option<RemarkLevel>,
-    /// Present with `level`. It marks a fact to show beside the figures, not just in a full report.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
-    with_figures: Option<bool>,
-}
-
-impl From<Line> for BilingualText {
-    fn from(Line { zh, en, level, with_figures, .. }: Line) -> Self {
-        Self { zh, en, level: Some(level.into()), with_figures: Some(with_figures) }
-    }
 }
 
 impl From<Text<String>> for BilingualText {
     fn from([zh, en]: Text<String>) -> Self {
-        Self { zh, en, level: None, with_figures: None }
+        Self { zh, en }
     }
 }
 

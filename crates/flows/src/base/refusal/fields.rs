@@ -29,18 +29,16 @@ refusals! {
             "unusable_characters",
             ["有不能用的字符，请改掉", "This contains characters that are not allowed"]
         ),
-        /// The value is not a mobile number. For compatibility, it has the same code as
-        /// [`Self::Characters`].
+        /// The value is not a mobile number.
         NoMobile => (
             422,
-            "unusable_characters",
+            "not_mobile",
             ["请填 11 位的手机号", "Enter an 11-digit mobile number"]
         ),
-        /// The value is not a phone number. For compatibility, it has the same code as
-        /// [`Self::Characters`].
+        /// The value is not a phone number.
         NoPhone => (
             422,
-            "unusable_characters",
+            "not_phone",
             [
                 "号码不对。手机号是 11 位，座机请带区号，境外号码请以 + 开头",
                 "Enter an 11-digit mobile number, a landline with its area code, or + and an \
@@ -53,19 +51,18 @@ refusals! {
             "unknown",
             ["这里不能填这个，请核对", "This value is not allowed here"]
         ),
-        /// Nothing was selected. For compatibility, it has the same code as [`Self::Unknown`].
-        NotChosen => (422, "unknown", ["还没有选，请选一个", "Please choose one"]),
-        /// The value is not a date. For compatibility, it has the same code as [`Self::Unknown`].
+        /// Nothing was selected.
+        NotChosen => (422, "not_chosen", ["还没有选，请选一个", "Please choose one"]),
+        /// The value is not a date.
         NotADate => (
             422,
-            "unknown",
+            "not_date",
             ["请填写日期，例如 2027-03-01", "Enter a date such as 2027-03-01"]
         ),
-        /// The value is not an RFC 3339 timestamp. For compatibility, it has the same code as
-        /// [`Self::Unknown`].
+        /// The value is not an RFC 3339 timestamp.
         NotATimestamp => (
             422,
-            "unknown",
+            "not_timestamp",
             [
                 "请填写日期、时间和时区，例如 2027-03-01T09:00:00+08:00",
                 "Enter a date, time and UTC offset, such as 2027-03-01T09:00:00+08:00"

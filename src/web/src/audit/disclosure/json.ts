@@ -37,7 +37,6 @@ const writeItem = ({ margin, ...item }: ItemDisclosure): object => ({
 
 const writeLine = ({ withFigures, ...line }: Line): object => ({
   ...line,
-  warning: line.level === 'warning',
   with_figures: withFigures,
 });
 
