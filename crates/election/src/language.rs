@@ -1,8 +1,6 @@
 //! The two supported languages, and bilingual text.
 
 /// A text in both languages: `[chinese, english]`. `Text<String>` is for texts that contain values.
-///
-/// It is an array and not a struct, because released functions of the library return such arrays.
 pub type Text<S = &'static str> = [S; 2];
 
 /// A supported language. In an announced result, the Chinese text is authoritative.

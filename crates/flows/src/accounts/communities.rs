@@ -135,7 +135,7 @@ impl CommunityInput {
         let address = fields::line("address", &self.address, 200);
         fields::accept_all!(rules, time_zone, group_formed_on, name, address);
 
-        // An older client sends back the place that it read, even when it chooses local rules.
+        // Local rules replace an unsupported place.
         let unsupported_place =
             if rules == "national" { self.unsupported_place } else { Some(None) };
         Ok(CheckedInput { name, address, rules, time_zone, group_formed_on, unsupported_place })

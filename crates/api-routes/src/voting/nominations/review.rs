@@ -236,8 +236,8 @@ struct NamesQuery {
 }
 
 /// One page of nominations, with a pointer to the forms that are not nominations yet.
-// The fields of `ListPage` are repeated, because flattening it would turn the released schema into
-// an `allOf`.
+// The fields of `ListPage` are repeated, so that the schema is a plain object like that of every
+// other list, not an `allOf`.
 #[derive(Serialize, ToSchema)]
 struct NominationPage {
     /// The items, in the requested order.

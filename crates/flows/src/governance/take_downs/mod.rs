@@ -111,8 +111,8 @@ impl<'a> Moderator<'a> {
         copies::seal_new(ctx, &row.id, original, &self.reason)
     }
 
-    /// Writes the audit entry for a list or a comment. Board entries and replies use their own
-    /// audit actions, for compatibility.
+    /// Writes the audit entry for a list or a comment. Board entries and replies have their own
+    /// audit actions.
     fn log(&self, ctx: &mut Context<'_>, location: &TextLocation<'_>, scope: Scope) -> Result<()> {
         let &TextLocation(subject, id, part) = location;
         let details = [

@@ -79,7 +79,7 @@ pub(super) fn merge(poll: &Poll, stated: VotingMethod) -> Result<VotingMethod> {
         return Err(Error::field("/ballot", "not_paper_only", messages));
     }
 
-    // An older client that allows phones again either omits `ballot` or sends it back unchanged.
+    // Allowing phones again makes signed ballots secret.
     let ballot = new_ballot.or(poll.meaning.ballot).filter(|_| is_paper_only);
     Ok(VotingMethod { is_paper_only: stated.is_paper_only.or(poll.meaning.is_paper_only), ballot })
 }

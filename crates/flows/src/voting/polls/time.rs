@@ -24,7 +24,8 @@ pub struct Announcement {
     pub closes: Timestamp,
 }
 
-/// The times in [`Poll::course`], whose released interface has plain milliseconds.
+/// The times in [`Poll::course`], which holds plain milliseconds because it cannot depend on the
+/// store.
 impl Poll {
     pub fn announcement(&self) -> Option<Announcement> {
         self.course.announced().map(|meeting| Announcement {
