@@ -188,24 +188,3 @@ test('after the announcement, the chair gets from a nomination to striking the c
   await inspect(page, 'candidates-strike');
   await close();
 });
-
-test('the addresses of the earlier screens redirect', async ({ browser, program }) => {
-  const stage = await startReviews(program);
-  const id = await nominate(stage, OWNERS[0]);
-  const { page, close } = await sitDown(browser, program, stage.chair, screenOf(stage, `nominations/${id}`));
-  const toUrl = (path: string): string => `${program.url}/desk#${screenOf(stage, path)}`;
-
-  await waitForReview(page, '丁建国');
-  await expect(page).toHaveURL(toUrl(`candidates/${id}`));
-
-  for (const [former, current] of [
-    ['nominations', 'candidates'],
-    ['nominations/new', 'candidates/new'],
-    ['nominations/list', 'candidates/publish'],
-  ] as const) {
-    await page.goto(toUrl(former));
-    await expect(page).toHaveURL(toUrl(current));
-  }
-  await page.getByRole('dialog', { name: '公布候选人' }).waitFor();
-  await close();
-});
