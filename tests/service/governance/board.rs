@@ -220,12 +220,12 @@ fn taking_down_an_entry_leaves_other_attachments_available(server: &Server) {
     };
     assert_eq!([open(0, 0), open(1, 1), open(0, 1)], [200, 200, 404]);
 
-    let take_down = |entry: usize, scope: &str| {
+    let take_down = |chair: &Person<'_>, entry: usize, scope: &str| {
         let id = entries[entry].rsplit('/').next();
         let request = json!({ "subject": "entry", "id": id, "scope": scope });
-        stage.chair.post(&format!("{community}/take-downs"), &request).ok(200);
+        chair.post(&format!("{community}/take-downs"), &request).ok(200);
     };
-    take_down(1, "files");
+    take_down(&stage.chair, 1, "files");
     let left = stage.chair.get(&format!("{community}{}", entries[1])).ok(200);
     assert_eq!(
         (text(&left["state"]), &left["content"]["annexes"], open(1, 1)),
@@ -244,7 +244,7 @@ fn taking_down_an_entry_leaves_other_attachments_available(server: &Server) {
     assert_eq!(open(0, 0), 200);
 
     for (index, entry) in entries.iter().enumerate() {
-        take_down(index, "text");
+        take_down(&stage.chair, index, "text");
         let left = server.get(&format!("{public}{entry}")).ok(200);
         assert_eq!(
             (text(&left["state"]), &left["number"], left.get("content")),

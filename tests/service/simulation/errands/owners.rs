@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::resource::{Resource, find_by};
+use super::resource::find_by;
 use super::{ALWAYS, Errand, errand};
 use crate::simulation::client::Actor::{Chair, Member, OtherTeller, Supervisor, Visitor};
 use crate::simulation::client::text;
