@@ -3,7 +3,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::views::law::DueDay;
 use yepiao_api::{
@@ -16,10 +15,8 @@ use yepiao_flows::base::fields;
 use yepiao_flows::governance::issues::handle::{self, Assignment, ReplyInput};
 use yepiao_flows::governance::issues::links::{self, Link};
 use yepiao_flows::governance::issues::{self, IssueProgress, ReporterDetail};
-use yepiao_flows::governance::take_downs::{self, Request};
 use yepiao_flows::{Context, Permission};
 use yepiao_store::governance::issue::Issue;
-use yepiao_store::governance::take_down::{Scope, Subject};
 use yepiao_store::ids::{FileId, NamedListId};
 
 use crate::governance::issues::{
@@ -35,17 +32,6 @@ struct IssuePhotoPath {
     /// The photo's id.
     #[param(value_type = String)]
     picture: FileId,
-}
-
-/// Path parameters of a reply.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
-struct IssueReplyPath {
-    /// The issue's number.
-    #[param(value_type = i64, minimum = 1)]
-    issue: String,
-    /// The reply's position among the issue's replies, from 1.
-    #[param(value_type = i64, minimum = 1)]
-    reply: String,
 }
 
 /// Query parameters of the list of issues.
@@ -133,17 +119,6 @@ struct IssueAssignment {
     /// calculated from the local rules. That first deadline stays public.
     #[schema(format = Date)]
     due: Option<String>,
-
-    #[serde(default, rename = "added_at")]
-    _added_at: IgnoredField,
-    #[serde(default, rename = "first_due")]
-    _first_due: IgnoredField,
-    #[serde(default, rename = "past_first_due")]
-    _past_first_due: IgnoredField,
-    #[serde(default, rename = "summary_replaced")]
-    _summary_replaced: IgnoredField,
-    #[serde(default, rename = "withdrawn_at")]
-    _withdrawn_at: IgnoredField,
 }
 
 /// A progress report or the final answer. It is published immediately.
@@ -159,11 +134,6 @@ struct NewIssueReply {
     /// Whether this reply closes the issue. For an objection to a list, closed means answered.
     #[serde(default)]
     closes: bool,
-
-    #[serde(default, rename = "relayed_by")]
-    _relayed_by: IgnoredField,
-    #[serde(default, rename = "taken_down")]
-    _taken_down: IgnoredField,
 }
 
 /// A meeting, consultation or poll of the same community that resulted from an issue.
@@ -184,7 +154,6 @@ pub(super) fn routes(router: &mut Router) {
         download_issue_photo: Access::issues(),
         assign_issue: Access::community(Permission::HandleIssues),
         reply_to_issue: Access::issues(),
-        take_down_issue_reply: Access::community(Permission::HandleIssues),
         link_issue: Access::community(Permission::HandleIssues),
     });
 }
@@ -348,7 +317,7 @@ fn assign_issue(
         let row = handle::lock_issue(ctx, &access, parse_number(&path.issue)?)?;
         let version = version?;
 
-        let IssueAssignment { summary, party, due, .. } = body.read()?;
+        let IssueAssignment { summary, party, due } = body.read()?;
         let row =
             handle::assign_issue(ctx, staff, row, version, &Assignment { summary, party, due })?;
         respond_with_issue(ctx, &access, row)
@@ -379,37 +348,9 @@ fn reply_to_issue(
 ) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
         let row = handle::lock_issue(ctx, access, parse_number(&path.issue)?)?;
-        let NewIssueReply { text, party, closes, .. } = body.read()?;
+        let NewIssueReply { text, party, closes } = body.read()?;
         let row = handle::add_reply(ctx, access, row, &ReplyInput { text, party, closes })?;
         respond_with_issue(ctx, access, row)
-    })
-}
-
-/// Take down a reply's text.
-///
-/// This is equivalent to `POST …/take-downs` for a reply, without a reason. The reply stays in the
-/// public list without its text. Only the chair, members and supervisors may do this.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/communities/{community}/issues/{issue}/replies/{reply}",
-    tag = "issues",
-    params(CommunityPath, IssueReplyPath),
-    responses((status = 204, description = "Taken down"))
-)]
-fn take_down_issue_reply(call: StaffCall, path: PathParams<IssueReplyPath>) -> PendingAnswer {
-    call.write(NO_BODY, move |ctx, staff| {
-        let id = path.issue.clone();
-        let part = parse_number(&path.reply)?;
-        let request = Request {
-            subject: Subject::Issue,
-            id,
-            part,
-            scope: Scope::Text,
-            ground: None,
-            reason: String::new(),
-        };
-        take_downs::take_down(ctx, staff, &request)?;
-        Ok(reply::no_content())
     })
 }
 

@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_api::http::body::IgnoredField;
 use yepiao_api::views::rolls::Address;
 use yepiao_assembly::nomination::review::Reason;
 use yepiao_assembly::nomination::{Birth, Form, Nomination, Sex, Statements};
@@ -44,7 +43,6 @@ pub(super) struct StatementAnswers {
 #[serde(deny_unknown_fields)]
 pub(super) struct NominationForm {
     /// `male` or `female`.
-    #[schema(value_type = String, example = "female")]
     sex: Sex,
     birth: BirthMonth,
     /// Political affiliation (政治面貌).
@@ -77,9 +75,6 @@ pub(super) struct NominationForm {
     /// sorting by stroke count.
     #[schema(minimum = 1, maximum = 4)]
     surname: Option<u8>,
-
-    #[serde(default, rename = "address")]
-    _address: IgnoredField,
 }
 
 impl From<NominationForm> for FormInput {
@@ -118,7 +113,6 @@ impl From<NominationForm> for FormInput {
 #[schema(as = FormTold)]
 pub(super) struct SubmittedForm {
     name: String,
-    #[schema(value_type = String)]
     sex: Sex,
     birth: BirthMonth,
     #[serde(skip_serializing_if = "Option::is_none")]
