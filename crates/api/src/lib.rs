@@ -40,6 +40,7 @@ pub use state::keys::Keys;
 pub use state::limits::Rates;
 pub use state::service::Service;
 pub use state::service::open::Settings;
+pub use state::service::restore::REPLACED_DATA_DAYS;
 pub use state::simulation::Simulation;
 pub use state::start_fault::StartFault;
 pub use state::tour::{Job, JobFailure, SpareSlip, Tour};

@@ -19,14 +19,20 @@ def check_backup_and_restore(program: Program, _: Program) -> None:
         election = PaperElection(link[2], link[1])
         election.receive(election.papers[:4])
 
-        for answer in ["2", ""]:
+        for answer in ["2", "", trial.PASSWORD]:
             window.wait_for(PROMPT)
             window.enter(answer)
+        code = window.wait_for(r"\d{4}(-\d{4}){4}(?=\s)")[0]
+        window.wait_for(PROMPT)
+        window.enter(code)
         assert "complete and verified" in window.wait_for(f"(?s).*?{PROMPT}")[0]
 
     with program.start(*desktop, program.path("新电脑")) as window:
         assert "试用小区" in window.wait_for(f"(?s).*?{PROMPT}")[0]
         window.enter("")
+        for answer in ["", trial.PASSWORD]:
+            window.wait_for(PROMPT)
+            window.enter(answer)
         assert "has been restored" in window.wait_for(f"(?s).*?{PROMPT}")[0]
 
         election.sign_in()

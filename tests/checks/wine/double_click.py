@@ -75,7 +75,9 @@ def take_opened_link() -> str:
 def back_up_to_drive(window: Console) -> None:
     choices = window.answer("2")
     assert "1U盘U:\\" in choices and "C:\\" not in choices, choices
-    outcome = window.answer("")
+    window.answer("")
+    code = re.search(r"\d{4}(-\d{4}){4}", window.answer(trial.PASSWORD))[0]
+    outcome = window.answer(code)
     assert "备份好了" in outcome and list(STICK.glob("业票备份/*/backups/*.db")), outcome
 
 

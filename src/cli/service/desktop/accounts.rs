@@ -54,6 +54,10 @@ pub(super) fn reset_password(desktop: &Desktop, service: &Service) -> Result<(),
     };
 
     dialogue.open_link(&service.reset_password(&account.login).explain(*lang)?);
+    dialogue.say([
+        "设好以后，请选 2 再备份一次，U 盘才能用新密码打开。",
+        "Afterwards, choose 2 and back up, so that the new password opens your stick.",
+    ]);
     Ok(())
 }
 

@@ -1,14 +1,12 @@
 //! Backs up automatically on this computer, and to a USB stick on request.
-//!
-//! The stick gets the secrets too. A passphrase or a second stick would protect it better, but is
-//! likely to be missing on the day that the laptop is lost.
 
 use std::fs::{self, File};
-use std::io::{self, ErrorKind};
+use std::io::{self, ErrorKind, Read};
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
+use ring::digest::{SHA256, digest};
 use yepiao_api::BackupFolder;
 use yepiao_election::language::Language;
 use yepiao_platform::desktop::Drive;
@@ -20,7 +18,9 @@ use super::dialogue::OnEnter;
 use super::drives::{self, STICK_FOLDER};
 use super::home::Home;
 use super::launch::Started;
-use super::{Desktop, restore, secrets};
+use super::recovery::{self, StickKey};
+use super::secrets::{self, SecretsText};
+use super::{Desktop, restore};
 use crate::cli::CommandError;
 use crate::cli::service::backup::hash_file;
 use crate::cli::service::rotate;
@@ -29,12 +29,14 @@ const KEEP_COUNT: usize = 5;
 const AUTOMATIC_INTERVAL: Duration = Duration::from_secs(3600);
 
 /// Explains the folder to whoever finds it. The byte order mark is for old versions of Notepad.
-const STICK_NOTE: &str = "\u{feff}这是业票的备份，里面有业主的个人信息和密钥。请把 U 盘锁好，不要改动这个文件夹。\r\n\
+const STICK_NOTE: &str = "\u{feff}这是业票的备份，里面有加了密的业主个人信息。请把 U 盘锁好，不要改动这个文件夹。\r\n\
     恢复：插上 U 盘，双击电脑上的 yepiao.exe，在黑色窗口里选“从备份恢复”。\r\n\
+    新电脑上要输入备份时的登录密码，或者抄在纸上的恢复码。恢复码不要和 U 盘放在一起。\r\n\
     备份里没有这个程序。新电脑上没有的话，请向当初给您业票的人再要一份。\r\n\r\n\
-    This Yepiao backup contains personal data and the keys to it. Lock it away.\r\n\
+    This Yepiao backup contains encrypted personal data. Lock it away.\r\n\
     To restore it, plug in the stick, start yepiao.exe and choose \"Restore a backup\".\r\n\
-    The backup does not include that program.\r\n";
+    The backup does not include that program. On a new computer, you also need the password\r\n\
+    from the time of the backup, or the recovery code. Keep that code apart from the stick.\r\n";
 
 /// Makes a verified backup in the data folder, and returns its path.
 pub(super) fn back_up_locally(data: &DataFolder, lang: Language) -> Result<PathBuf, CommandError> {
@@ -72,24 +74,36 @@ pub(super) fn run(desktop: &Desktop, started: &Started) -> Result<(), CommandErr
     }
 
     let Some(drive) = choose_drive(desktop)? else { return Ok(()) };
+    let secrets_text = secrets::prepare_backup(desktop, &data, &started.secrets_text)?;
+    let Some(key) = recovery::prepare_key(desktop, &data)? else {
+        let message = lang.pick(
+            "这次没有备份。请再选 2；忘了密码的话，先选 4 重设。",
+            "No backup was made. Choose 2 again. If you have forgotten the password, choose 4 first.",
+        );
+        return Err(CommandError(message.into()));
+    };
+
     dialogue.say(["正在备份，请不要拔 U 盘……", "Backing up. Leave the stick plugged in…"]);
-
-    secrets::prepare_backup(desktop, &data, &started.secrets_text)?;
-
     let now = started.running.service().now();
     let backup = back_up_locally(&data, *lang)?;
-    copy_to_drive(&data, &backup, &drive, now).map_err(|error| explain_failure(&error, *lang))?;
+    prepare_drive(desktop, &data, &drive, &key, &secrets_text)
+        .and_then(|folder| copy_backup(&data, &backup, &folder, now))
+        .map_err(|error| explain_failure(&error, *lang))?;
 
     home.check(data.backups().save_copy_time(now))?;
 
     let place = drives::describe(&drive, *lang);
+    let holder = &key.holder;
     dialogue.say([
         format!(
             "【备份好了】存在 {place} 的“{STICK_FOLDER}”文件夹里，已经核对过。\n\
+             换电脑恢复时，要输入{holder}现在的登录密码，或者恢复码。恢复码找不到了，请选 8。\n\
              用完请弹出 U 盘，像公章一样锁好，不要和电脑放在一个包里。"
         ),
         format!(
             "The backup is complete and verified. It is in “{STICK_FOLDER}” on {place}.\n\
+             Another computer will ask for the current password of {holder}, or for the recovery \
+             code. If you have lost that code, choose 8.\n\
              Eject the stick and lock it away, apart from this computer."
         ),
     ]);
@@ -126,13 +140,9 @@ fn choose_drive(desktop: &Desktop) -> Result<Option<Drive>, CommandError> {
     };
 
     dialogue.say([
-        "数据和打开它的密钥会一起存进 U 盘。电脑丢了、坏了，有这个 U 盘就能恢复。\n\
-         所以，谁拿到 U 盘，不用密码就能看到业主的姓名、房号、电话，还能伪造本小区的记录。\
-         请专用一个 U 盘，不要借人，不要带去打印店。\n\n备份到哪里？",
-        "The stick will hold your data and the secrets that open it, so it is all you need if \
-         this computer is lost.\nAnyone who has the stick can read the owners' names, addresses \
-         and phone numbers without a password, and can forge your records. Use it for nothing \
-         else.\n\nWhere should the backup go?",
+        "电脑丢了、坏了，就靠这个 U 盘恢复。请专用一个 U 盘，不要借人，不要带去打印店。\n\n备份到哪里？",
+        "You will need this stick if the computer is lost, so use it for nothing else.\n\nWhere \
+         should the backup go?",
     ]);
     let drive = dialogue.choose(drives, |drive| drives::describe(drive, *lang), on_enter);
 
@@ -142,23 +152,23 @@ fn choose_drive(desktop: &Desktop) -> Result<Option<Drive>, CommandError> {
 
 fn confirm_external_disk(desktop: &Desktop) -> bool {
     desktop.dialogue.say([
-        "这个盘可能就在电脑里面。那样的话，电脑丢了，备份也一起丢；用这台电脑的人也都能看到它。",
-        "This disk may be inside the computer. If so, the backup would be lost with it, and \
-         everyone who uses the computer could read it.",
+        "这个盘可能就在电脑里面。那样的话，电脑丢了，备份也一起丢。",
+        "This disk may be inside the computer. If so, the backup would be lost with it.",
     ]);
 
     let action = ["它是能拔下来的移动硬盘，继续", "It is an external disk, so continue"];
     desktop.dialogue.confirm(action, OnEnter::GoBack)
 }
 
-/// Copies the database last, so that every backup on the drive has its secrets. Nothing here needs
-/// links, permissions or file names that FAT32 lacks.
-fn copy_to_drive(
+/// Writes the secrets before the database, so that every backup on the drive has them, and returns
+/// the folder for the backup. Nothing needs links, permissions or file names that FAT32 lacks.
+fn prepare_drive(
+    desktop: &Desktop,
     data: &DataFolder,
-    backup: &Path,
     drive: &Drive,
-    now: Timestamp,
-) -> io::Result<()> {
+    key: &StickKey,
+    secrets_text: &SecretsText,
+) -> io::Result<BackupFolder> {
     // Do not recreate the mount point of a stick that has been pulled out.
     fs::metadata(&drive.root)?;
 
@@ -169,27 +179,27 @@ fn copy_to_drive(
     remove_unfinished_files(folder.path());
 
     fs::write(stick_folder.join("说明 README.txt"), STICK_NOTE)?;
-    copy_secrets(&data.secrets(), &mirror.secrets())?;
-    copy_checkpoints(&data.backups(), &folder)?;
+    recovery::write_to_stick(desktop, key, secrets_text, &mirror)?;
+    Ok(folder)
+}
+
+fn copy_backup(
+    data: &DataFolder,
+    backup: &Path,
+    folder: &BackupFolder,
+    now: Timestamp,
+) -> io::Result<()> {
+    copy_checkpoints(&data.backups(), folder)?;
 
     // The new backup must sort last, even if the clock has been set back.
     let earlier = folder.list_backups()?;
     let made_at = earlier.last().map_or(now, |last| now.max(last.made_at + TimeDelta::seconds(1)));
-    copy_verified(backup, &folder.backup_path(made_at, true))?;
+    copy_verified(File::open(backup)?, &hash_file(backup)?, &folder.backup_path(made_at, true))?;
 
     for old in earlier.iter().rev().skip(KEEP_COUNT.saturating_sub(1)) {
         drop(fs::remove_file(&old.path));
     }
     Ok(())
-}
-
-/// Keeps different secrets that are already on the stick, because its older backups may need them.
-fn copy_secrets(from: &Path, to: &Path) -> io::Result<()> {
-    if to.try_exists()? && hash_file(to)? != hash_file(from)? {
-        copy_verified(to, &secrets::name_replaced(to)?)?;
-    }
-
-    copy_verified(from, to)
 }
 
 fn remove_unfinished_files(folder: &Path) {
@@ -213,17 +223,20 @@ pub(super) fn copy_checkpoints(from: &BackupFolder, to: &BackupFolder) -> io::Re
     Ok(())
 }
 
+pub(super) fn write_verified(bytes: &[u8], to: &Path) -> io::Result<()> {
+    copy_verified(bytes, &hex::encode(digest(&SHA256, bytes)), to)
+}
+
 /// Gives the copy its name only after syncing it and reading it back. An identical file is left
 /// alone, because replacing a file is not atomic on FAT32.
-fn copy_verified(from: &Path, to: &Path) -> io::Result<()> {
-    let digest = hash_file(from)?;
+fn copy_verified(mut from: impl Read, digest: &str, to: &Path) -> io::Result<()> {
     if hash_file(to).is_ok_and(|existing| existing == digest) {
         return Ok(());
     }
 
     // A private file on an NTFS stick could not be read on the next computer.
     let mut copy = shared_temp_file_in(folder_of(to))?;
-    io::copy(&mut File::open(from)?, copy.as_file_mut())?;
+    io::copy(&mut from, copy.as_file_mut())?;
     copy.as_file().sync_all()?;
     if hash_file(copy.path())? != digest {
         return Err(ErrorKind::InvalidData.into());

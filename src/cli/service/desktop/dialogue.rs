@@ -1,9 +1,10 @@
 //! Questions that are answered with a number, because letters would open a Chinese input method.
 
-use std::io::{self, BufRead as _};
+use std::io::{self, BufRead as _, IsTerminal as _};
 
 use yepiao_election::language::{Language, Text};
 use yepiao_platform as platform;
+use zeroize::Zeroizing;
 
 use crate::cli::CommandError;
 use crate::cli::terminal::{print, wrap_hanging, wrap_prose};
@@ -77,14 +78,41 @@ impl Dialogue {
                 format!("\nType a number and press Enter (default: {default})> "),
             ]));
 
-            let line = read_line()?;
-            let number = if line.is_empty() { Some(default) } else { parse_number(&line) };
+            let line = to_ascii_digits(read_line()?.trim());
+            let number = if line.is_empty() { Some(default) } else { line.parse().ok() };
             if number.is_some_and(|number| number <= max) {
                 return number;
             }
 
             self.say(["没有这一项。", "That is not one of the choices."]);
         }
+    }
+
+    /// Returns `None` if the user goes back.
+    pub(super) fn ask_password(self) -> Option<Zeroizing<String>> {
+        self.write(self.lang.pick(
+            "\n请输入密码，再按回车键（只按回车就是返回）> ",
+            "\nType the password and press Enter (Enter alone cancels)> ",
+        ));
+
+        // Without the stars, she would think that the keyboard does not work.
+        let masked = io::stdin().is_terminal().then(|| {
+            let config = rpassword::ConfigBuilder::new().password_feedback_mask('*').build();
+            rpassword::read_password_with_config(config).ok().map(Zeroizing::new)
+        });
+        masked.flatten().or_else(read_line).filter(|password| !password.is_empty())
+    }
+
+    /// Returns the digits without any separators, or `None` if the user goes back.
+    pub(super) fn ask_recovery_code(self) -> Option<Zeroizing<String>> {
+        self.write(self.lang.pick(
+            "\n请输入恢复码，横线可以不输，再按回车键（只按回车就是返回）> ",
+            "\nType the recovery code and press Enter (Enter alone cancels)> ",
+        ));
+
+        let mut code = to_ascii_digits(&read_line().filter(|line| !line.is_empty())?);
+        code.retain(|character| character.is_ascii_digit());
+        Some(code)
     }
 
     /// Returns the chosen item, or `None` if the user goes back.
@@ -111,19 +139,20 @@ impl Dialogue {
     }
 }
 
-fn read_line() -> Option<String> {
-    let mut line = Vec::new();
+fn read_line() -> Option<Zeroizing<String>> {
+    let mut line = Zeroizing::new(Vec::new());
     let length = io::stdin().lock().read_until(b'\n', &mut line).ok()?;
 
-    (length > 0).then(|| String::from_utf8_lossy(&line).trim().to_owned())
+    (length > 0)
+        .then(|| String::from_utf8_lossy(&line).trim_end_matches(['\n', '\r']).to_owned().into())
 }
 
-/// Also accepts the full-width digits of Chinese input methods.
-fn parse_number(text: &str) -> Option<usize> {
+/// Converts the full-width digits of Chinese input methods.
+fn to_ascii_digits(text: &str) -> Zeroizing<String> {
     let to_ascii = |character: char| {
         let digit = ('０'..='９').zip('0'..='9').find(|(wide, _)| *wide == character);
         digit.map_or(character, |(_, ascii)| ascii)
     };
 
-    text.chars().map(to_ascii).collect::<String>().parse().ok()
+    Zeroizing::new(text.chars().map(to_ascii).collect())
 }

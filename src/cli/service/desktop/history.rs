@@ -81,6 +81,17 @@ impl History {
         self.has_longer_log_than(other) || self.audit_digests.is_superset(&other.audit_digests)
     }
 
+    /// Counts the entries of the audit logs and the polls' logs that `other` lacks.
+    pub(super) fn count_entries_missing_from(&self, other: &Self) -> usize {
+        let log_counts = self.log_sizes.iter().map(|(poll, size)| {
+            let kept = other.log_sizes.get(poll).unwrap_or(&0);
+            usize::try_from(size.saturating_sub(*kept)).unwrap_or(0)
+        });
+        let audit_count = self.audit_digests.difference(&other.audit_digests).count();
+
+        log_counts.fold(audit_count, usize::saturating_add)
+    }
+
     fn has_longer_log_than(&self, other: &Self) -> bool {
         self.log_sizes.iter().any(|(poll, size)| size > other.log_sizes.get(poll).unwrap_or(&0))
     }

@@ -64,6 +64,11 @@ impl Home {
         &self.path
     }
 
+    /// Holds the recovery codes. It is outside the data folders, so that a restore keeps them.
+    pub(super) fn codes_folder(&self) -> PathBuf {
+        self.path.join("recovery-codes")
+    }
+
     /// Explains a failure to read or write this folder.
     pub(super) fn check<T>(&self, result: io::Result<T>) -> Result<T, CommandError> {
         let what = self.lang.pick("存数据的文件夹不能用", "the data folder cannot be used");

@@ -14,7 +14,7 @@ use yepiao_store::{self as store, MigrationError};
 
 use super::data_folder::DataFolder;
 use super::secrets::SecretsText;
-use super::{Desktop, Explain as _, backup, secrets};
+use super::{Desktop, Explain as _, backup, replaced, secrets};
 use crate::cli::terminal::printable;
 use crate::cli::{CommandError, files, version};
 use crate::pages::PAGES;
@@ -123,10 +123,11 @@ fn open_service(
     };
 
     let service = Service::open(settings, Replication::Unknown, PAGES).explain(desktop.lang)?;
+    let replaced_folders = replaced::list(desktop)?.into_iter().map(|old| old.0).collect();
     Ok(service
         .with_version(version::label())
         .with_backup_folder(Some(data.backups()))
-        .for_desktop())
+        .for_desktop(replaced_folders))
 }
 
 /// The same ports are always tried in the same order, because the browser keeps unfinished counts

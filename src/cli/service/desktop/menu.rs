@@ -5,7 +5,9 @@ use yepiao_election::language::Text;
 
 use super::home::Instance;
 use super::launch::Started;
-use super::{Desktop, Explain as _, accounts, backup, launch, restore, secrets, tour};
+use super::{
+    Desktop, Explain as _, accounts, backup, launch, recovery, replaced, restore, secrets, tour,
+};
 use crate::cli::terminal::{COLUMNS, shown};
 use crate::cli::{CommandError, version};
 
@@ -18,10 +20,12 @@ enum Action {
     RemoveAuthenticator,
     InviteSupervisor,
     Tour,
+    ShowRecoveryCode,
+    EraseReplaced,
 }
 
 /// The staff console and the manual refer to these by number.
-const ACTIONS: [(Action, Text); 7] = [
+const ACTIONS: [(Action, Text); 9] = [
     (Action::Open, ["打开业票的网页", "Open Yepiao in the browser"]),
     (Action::BackUp, ["备份到 U 盘", "Back up to a USB stick"]),
     (Action::Restore, ["从备份恢复", "Restore a backup"]),
@@ -29,6 +33,8 @@ const ACTIONS: [(Action, Text); 7] = [
     (Action::RemoveAuthenticator, ["丢了登录用的手机验证器", "Remove a lost authenticator app"]),
     (Action::InviteSupervisor, ["邀请街道、社区的监督人", "Invite a supervisor"]),
     (Action::Tour, ["试办一次选举", "Try a practice election"]),
+    (Action::ShowRecoveryCode, ["再看一次备份的恢复码", "Show the backups' recovery code"]),
+    (Action::EraseReplaced, ["删掉恢复时换下来的旧数据", "Erase data that a restore replaced"]),
 ];
 
 struct Menu<'d> {
@@ -98,6 +104,9 @@ impl Menu<'_> {
             dialogue.write(&format!("\n{}", "-".repeat(COLUMNS)));
             dialogue.say(status);
             dialogue.list(&ACTIONS.map(|(_, label)| lang.select(label)));
+            if let Some(started) = &self.started {
+                replaced::remind(self.desktop, started.running.service());
+            }
 
             let index = dialogue.ask_number(ACTIONS.len(), default)?.checked_sub(1);
             if let Some((action, _)) = index.and_then(|index| ACTIONS.get(index)) {
@@ -117,6 +126,8 @@ impl Menu<'_> {
             Action::RemoveAuthenticator => accounts::remove_authenticator(desktop, self.service()?),
             Action::InviteSupervisor => accounts::invite_supervisor(desktop, self.service()?),
             Action::Tour => tour::run(desktop),
+            Action::ShowRecoveryCode => recovery::show_code(desktop),
+            Action::EraseReplaced => replaced::erase(desktop, self.service()?),
         }
     }
 
@@ -208,6 +219,7 @@ impl Menu<'_> {
              follow the checklist under “Today”. If you have changed computers, use only this one \
              from now on.",
         ]);
+        replaced::announce(desktop)?;
         accounts::show_first_login(desktop, &data)?;
         self.open_browser()
     }

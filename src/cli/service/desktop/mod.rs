@@ -13,6 +13,8 @@ mod history;
 mod home;
 mod launch;
 mod menu;
+mod recovery;
+mod replaced;
 mod restore;
 mod secrets;
 mod tour;

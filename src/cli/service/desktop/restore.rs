@@ -17,6 +17,7 @@ use super::data_folder::DataFolder;
 use super::dialogue::OnEnter;
 use super::history::History;
 use super::home::Draft;
+use super::recovery::{self, LockedSecrets};
 use super::{Desktop, Explain as _, backup, drives, launch, secrets};
 use crate::cli::CommandError;
 use crate::cli::service::backup::read_system_clock;
@@ -30,6 +31,8 @@ struct Candidate {
     history: History,
     /// How many log entries the backup lacks, according to the saved checkpoints.
     missing_count: i64,
+    /// Empty if the draft has its secrets. Otherwise, the user must unlock one of these.
+    locked: Vec<LockedSecrets>,
 }
 
 impl Candidate {
@@ -52,7 +55,7 @@ impl Candidate {
     }
 }
 
-fn summarise(contents: &Contents) -> Text<String> {
+pub(super) fn summarise(contents: &Contents) -> Text<String> {
     let Contents { communities, unit_count, poll_count, last_change_at, .. } = contents;
     let [zh_names, en_names] = ["、", ", "].map(|comma| printable(&communities.join(comma), 100));
     let [zh_time, en_time] = last_change_at.map(describe_time).unwrap_or_default();
@@ -157,7 +160,10 @@ pub(super) fn choose(
         }
     }
 
-    Ok(chosen.map(|candidate| candidate.draft))
+    let Some(Candidate { draft, locked, .. }) = chosen else { return Ok(None) };
+    let is_open = locked.is_empty() || recovery::unlock(desktop, &draft.data, &locked)?;
+
+    Ok(is_open.then_some(draft))
 }
 
 /// Warns someone who has started afresh, or gone back to an old laptop, instead of restoring.
@@ -265,19 +271,23 @@ fn prepare(
     file: &Path,
     place: &str,
 ) -> Result<Candidate, CommandError> {
-    let lang = desktop.lang;
-    // Only the restored data can tell which secrets it needs.
-    let draft = desktop.home.create_draft("")?;
-
-    let url = draft.data.database_url();
-    restore(&Request { url: &url, file, may_replace: false, backup_folder: None }, lang)?;
-    secrets::copy_for_restore(desktop, source, &draft.data)?;
+    let draft = create_draft(desktop, file)?;
+    let locked = secrets::copy_for_restore(desktop, source, &draft.data)?;
     desktop.home.check(backup::copy_checkpoints(&source.backups(), &draft.data.backups()))?;
 
-    let history = History::read(&draft.data, lang)?;
+    let history = History::read(&draft.data, desktop.lang)?;
     let missing_count = count_missing_entries(desktop, &draft.data)?;
 
-    Ok(Candidate { draft, place: place.to_owned(), history, missing_count })
+    Ok(Candidate { draft, place: place.to_owned(), history, missing_count, locked })
+}
+
+/// Restores a database into a draft without secrets, because only the data can tell which it needs.
+pub(super) fn create_draft(desktop: &Desktop, file: &Path) -> Result<Draft, CommandError> {
+    let draft = desktop.home.create_draft("")?;
+    let url = draft.data.database_url();
+
+    restore(&Request { url: &url, file, may_replace: false, backup_folder: None }, desktop.lang)?;
+    Ok(draft)
 }
 
 /// This is only for a warning. The signatures are verified before a loss is published.

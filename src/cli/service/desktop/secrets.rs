@@ -11,6 +11,7 @@ use yepiao_flows::upkeep::keys::{self, KeyVerdict};
 use zeroize::Zeroizing;
 
 use super::data_folder::DataFolder;
+use super::recovery::{self, LockedSecrets};
 use super::{Desktop, Explain as _};
 use crate::cli::service::backup::hash_file;
 use crate::cli::service::secrets::write_private;
@@ -22,18 +23,37 @@ const REPLACED: &str = "replaced-";
 /// The contents of a secrets file.
 pub(super) type SecretsText = Zeroizing<String>;
 
-/// Gives restored data the best secrets that can be found, preferring those beside its backup.
+/// Gives restored data the best secrets that can be found, preferring those beside its backup. If
+/// none opens it, returns the encrypted ones that the user could still unlock.
 pub(super) fn copy_for_restore(
     desktop: &Desktop,
     source: &DataFolder,
     restored: &DataFolder,
-) -> Result<(), CommandError> {
-    let others = desktop.all_data_folders()?;
-    let paths = [source].into_iter().chain(&others).flat_map(list_files);
-    let candidates = read_all(desktop, paths);
-    let text = choose_best(desktop, restored, candidates).ok_or_else(|| unusable(desktop.lang))?;
+) -> Result<Vec<LockedSecrets>, CommandError> {
+    let mut folders = desktop.all_data_folders()?;
+    folders.sort_by_key(|data| data.0 != source.0);
 
-    desktop.home.check(replace(&restored.secrets(), &text)).map(drop)
+    let candidates = folders.iter().flat_map(|data| read_folder(desktop, data)).collect();
+    if install_best(desktop, restored, candidates)? {
+        return Ok(Vec::new());
+    }
+
+    let codes = recovery::list_known_codes(desktop);
+    let mut locked: Vec<LockedSecrets> = folders.iter().map(LockedSecrets::read).collect();
+    locked.retain(|secrets| secrets.needs_another_code(&codes));
+    if locked.is_empty() { Err(unusable(desktop.lang)) } else { Ok(locked) }
+}
+
+/// Gives restored data the best of the candidates. Returns false if none opens it.
+pub(super) fn install_best(
+    desktop: &Desktop,
+    restored: &DataFolder,
+    candidates: Vec<SecretsText>,
+) -> Result<bool, CommandError> {
+    let Some(text) = choose_best(desktop, restored, candidates) else { return Ok(false) };
+
+    desktop.home.check(replace(&restored.secrets(), &text))?;
+    Ok(true)
 }
 
 /// Keeps a copy of the secrets with which the service has started, unless the last copy is better.
@@ -71,17 +91,18 @@ pub(super) fn has_better_copy(
     Ok(best.is_some_and(|text| text != *running))
 }
 
-/// Makes sure that a backup will get secrets that open it. `running` are those of the service.
+/// Returns secrets that will open a backup. `running` are those of the service.
 pub(super) fn prepare_backup(
     desktop: &Desktop,
     data: &DataFolder,
     running: &SecretsText,
-) -> Result<(), CommandError> {
+) -> Result<SecretsText, CommandError> {
     let candidates = list_copies(desktop, data, Some(running));
     let text = choose_best(desktop, data, candidates).ok_or_else(|| unusable(desktop.lang))?;
 
     desktop.home.check(replace(&data.spare_secrets(), &text))?;
-    repair(desktop, data, &text).map(drop)
+    repair(desktop, data, &text)?;
+    Ok(text)
 }
 
 /// Puts `text` into the secrets file. If that changes it, tells the user and returns true.
@@ -99,7 +120,7 @@ fn repair(desktop: &Desktop, data: &DataFolder, text: &str) -> Result<bool, Comm
 }
 
 /// The name under which a secrets file is kept when a different one takes its place.
-pub(super) fn name_replaced(path: &Path) -> io::Result<PathBuf> {
+fn name_replaced(path: &Path) -> io::Result<PathBuf> {
     let digest = hash_file(path)?;
 
     Ok(path.with_extension(format!("{REPLACED}{digest:.8}")))
@@ -112,14 +133,29 @@ fn list_copies(
     data: &DataFolder,
     running: Option<&SecretsText>,
 ) -> Vec<SecretsText> {
-    let mut paths = vec![data.secrets(), data.spare_secrets()];
-    paths.extend(desktop.drives.data_folders().iter().map(DataFolder::secrets));
+    let mut copies: Vec<SecretsText> = running.cloned().into_iter().collect();
+    copies.extend(read_all(desktop, [data.secrets(), data.spare_secrets()]));
+    for folder in desktop.drives.data_folders() {
+        copies.extend(read_folder(desktop, &folder));
+    }
 
-    running.cloned().into_iter().chain(read_all(desktop, paths)).collect()
+    copies
 }
 
-/// Lists a folder's secrets file, its spare, and then the files that they replaced.
-fn list_files(data: &DataFolder) -> Vec<PathBuf> {
+/// Reads all secrets in a folder that this computer can open without asking, current ones first.
+pub(super) fn read_folder(desktop: &Desktop, data: &DataFolder) -> Vec<SecretsText> {
+    let locked = LockedSecrets::read(data);
+    let codes = recovery::list_known_codes(desktop);
+
+    codes
+        .iter()
+        .flat_map(|code| locked.open(code))
+        .chain(read_all(desktop, list_files(data)))
+        .collect()
+}
+
+/// Lists a folder's unencrypted secrets file, its spare, and then the files that they replaced.
+pub(super) fn list_files(data: &DataFolder) -> Vec<PathBuf> {
     let is_replaced = |path: &PathBuf| {
         path.extension().is_some_and(|end| end.to_string_lossy().starts_with(REPLACED))
     };

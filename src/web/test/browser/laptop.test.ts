@@ -81,7 +81,9 @@ test('the console leads to the menu for a new link, a backup, a password and a r
   await reminder.waitFor();
   expect(await page.locator('main').textContent()).not.toMatch(/yepiao |sudo|命令/);
 
-  menu.type('2\n\n');
+  menu.type(`2\n\n${PASSWORD}\n`);
+  await menu.waitForLine('这是您的恢复码');
+  menu.type(`${await menu.waitForLine('-')}\n`);
   await menu.waitForLine('备份好了');
   await pressButton(page, '重新检查');
   await reminder.waitFor({ state: 'detached' });

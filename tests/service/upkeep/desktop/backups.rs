@@ -3,11 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use super::window::{Laptop, NOTHING_TO_RESTORE, RESTORED, Window, list};
-
-fn data_on(stick: &Path) -> PathBuf {
-    list(&stick.join("业票备份"), "data-").pop().unwrap()
-}
+use super::window::{Laptop, NOTHING_TO_RESTORE, RESTORED, Window, data_on, list, read_secrets_on};
 
 fn backups_on(stick: &Path) -> Vec<PathBuf> {
     list(&data_on(stick).join("backups"), "yepiao-auto-")
@@ -33,7 +29,7 @@ fn the_defaults_bring_the_data_of_a_lost_laptop_to_a_new_one() {
     window.shows("Restore 湖光小区");
     // The stick is no longer needed once the backup has been offered.
     fs::remove_dir_all(new.drives()).unwrap();
-    window.enter("").shows(RESTORED);
+    window.enter("").unlock().shows(RESTORED);
     assert!(window.has_community("湖光小区"));
 
     drop(window);
@@ -49,7 +45,7 @@ fn the_console_asks_for_a_backup_until_one_has_succeeded() {
     let stick = laptop.plug_in("E");
     window.enter("2");
     fs::remove_dir(&stick).unwrap();
-    window.enter("").shows("No backup was made");
+    window.choose_stick().shows("may be unplugged").shows("No backup was made");
     assert!(!stick.exists());
     assert_eq!(reminder_level(&window), "bad");
 
@@ -98,7 +94,7 @@ fn an_older_backup_gives_way_to_a_newer_one_but_never_the_reverse() {
     drawer.take_stick("newer", &old);
 
     let mut window = new.start();
-    window.enter("").shows(RESTORED);
+    window.enter("").unlock().shows(RESTORED);
     assert!(!window.has_community("南湖小区"));
 
     // A later backup of the stale data must not hide the better one on the same stick.
@@ -125,7 +121,7 @@ fn a_false_start_on_a_new_laptop_does_not_hide_the_real_data() {
     new.take_stick("E", &false_start);
     let mut window = new.start();
     window.shows("These backups differ").enter("").shows("Cancelled");
-    window.enter("3").enter("1").shows(RESTORED).shows("login is wangli");
+    window.enter("3").enter("1").unlock().shows(RESTORED).shows("login is wangli");
     assert!(window.has_community("南湖小区"));
 
     window.back_up();
@@ -151,7 +147,7 @@ fn a_neighbours_backup_is_not_restored_by_default_and_can_be_undone() {
     window.enter("3").shows("already has a community").enter("").shows("Cancelled");
     assert!(window.has_community("湖光小区"));
 
-    window.enter("3").enter("1").shows(RESTORED);
+    window.enter("3").enter("1").unlock().shows(RESTORED);
     assert!(!window.has_community("湖光小区"));
 
     window.enter("3").shows("Restore 湖光小区").enter("1").shows(RESTORED);
@@ -173,7 +169,7 @@ fn damaged_backups_are_reported_and_skipped() {
     let mut window = new.start();
     window.shows("skipped the backup").shows("Restore 湖光小区").enter("0");
 
-    fs::write(data_on(&stick).join("secrets.toml"), "damaged").unwrap();
+    fs::write(data_on(&stick).join("secrets.age"), "damaged").unwrap();
     window.enter("3").shows("secrets file is damaged").shows("No usable backup");
     assert_eq!(list(&new.home(), "data-").len(), 1);
 }
@@ -236,7 +232,7 @@ fn secrets_that_are_damaged_while_running_never_reach_the_stick() {
     let mut window = laptop.set_up("湖光小区");
     window.enter("2");
     assert!(!window.screen.contains("repaired"), "{}", window.screen);
-    window.enter("").shows("The backup is complete");
+    let code = window.finish_backup().enter("8").recovery_code();
 
     let secrets = laptop.data().join("secrets.toml");
     let original = fs::read_to_string(&secrets).unwrap();
@@ -246,13 +242,12 @@ fn secrets_that_are_damaged_while_running_never_reach_the_stick() {
         window.enter("2").shows("has been repaired");
         window.enter("").shows("The backup is complete");
 
-        for copy in [&secrets, &data_on(&stick).join("secrets.toml")] {
-            assert!(fs::read_to_string(copy).unwrap().trim() == original.trim());
-        }
+        assert!(fs::read_to_string(&secrets).unwrap().trim() == original.trim());
+        assert!(read_secrets_on(&stick, &code) == [original.trim()]);
     }
 
     new.take_stick("E", &laptop);
-    assert!(new.start().enter("").shows(RESTORED).has_community("湖光小区"));
+    assert!(new.start().enter("").unlock().shows(RESTORED).has_community("湖光小区"));
 }
 
 #[test]
@@ -267,7 +262,7 @@ fn a_backup_saves_secrets_that_only_the_running_service_still_has() {
     window.back_up();
 
     new.take_stick("E", &laptop);
-    assert!(new.start().enter("").shows(RESTORED).has_community("湖光小区"));
+    assert!(new.start().enter("").unlock().shows(RESTORED).has_community("湖光小区"));
 }
 
 #[test]
@@ -295,9 +290,9 @@ fn a_different_key_on_the_stick_is_kept() {
 
     window.back_up();
 
-    let [kept, current] = list(&data_on(&stick), "secrets.").try_into().unwrap();
-    assert_eq!(fs::read_to_string(kept).unwrap(), "another key");
-    assert!(fs::read(current).unwrap() == fs::read(laptop.data().join("secrets.toml")).unwrap());
+    let secrets = fs::read_to_string(laptop.data().join("secrets.toml")).unwrap();
+    let code = window.enter("8").recovery_code();
+    assert!(read_secrets_on(&stick, &code) == [secrets.trim(), "another key"]);
 }
 
 #[test]

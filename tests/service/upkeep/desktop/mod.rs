@@ -2,6 +2,8 @@
 
 mod backups;
 mod polls;
+mod recovery;
+mod replaced;
 mod starting;
 mod tour;
 mod window;

@@ -101,7 +101,7 @@ fn a_new_address_during_a_count_is_explained() {
         assert!(!window.screen.contains("address has changed"), "{}", window.screen);
     }
 
-    laptop.start_on(port).enter("2").enter("").shows("A count is unfinished");
+    laptop.start_on(port).back_up().shows("A count is unfinished");
 
     // With a count at each of two ports, moving would hide one of them.
     let address = format!("http://localhost:{}", port - 101);

@@ -3,7 +3,7 @@
 use std::fs;
 use std::net::TcpListener;
 
-use super::window::{LOGIN, Laptop, secret};
+use super::window::{LOGIN, Laptop};
 use crate::prelude::*;
 
 #[cfg(target_os = "linux")]
@@ -79,7 +79,7 @@ fn the_menu_replaces_an_expired_invitation_and_tolerates_typing_errors() {
     laptop.execute("UPDATE invitations SET expires_at = 1");
     assert_eq!(window.accept_invitation(&window.link, LOGIN), 410);
 
-    for typo in ["备份", "8", "-1", "99999999999999999999999"] {
+    for typo in ["备份", "10", "-1", "99999999999999999999999"] {
         window.enter(typo).shows("not one of the choices");
     }
     window.enter(" １\r").create_account();
@@ -92,12 +92,7 @@ fn the_only_account_can_recover_from_a_lost_password_and_authenticator() {
     let password = format!("{PASSWORD} again");
     let credentials = json!({ "login": LOGIN, "password": password });
 
-    window.enter("4").shows(LOGIN).enter("");
-    window.post(
-        "invitations/reset",
-        &json!({ "secret": secret(&window.link), "password": password }),
-    );
-    assert_eq!(window.post("sessions", &credentials), 201);
+    window.reset_password(&password);
 
     laptop.execute("INSERT INTO authenticators (id, sealed) SELECT id, 'lost' FROM accounts");
     window.enter("5").enter("").shows("Cancelled");

@@ -7,6 +7,7 @@ use std::process::{Child, Command, Stdio};
 
 use diesel::connection::SimpleConnection as _;
 use tempfile::{TempDir, tempdir};
+use yepiao_crypto::age;
 
 use crate::prelude::*;
 use crate::support::server::binary;
@@ -30,6 +31,21 @@ pub(super) fn list(folder: &Path, prefix: &str) -> Vec<PathBuf> {
 
     paths.sort();
     paths
+}
+
+/// The newest data folder on a stick.
+pub(super) fn data_on(stick: &Path) -> PathBuf {
+    list(&stick.join("业票备份"), "data-").pop().unwrap()
+}
+
+/// Decrypts every secrets file in that folder.
+pub(super) fn read_secrets_on(stick: &Path, code: &str) -> Vec<String> {
+    let decrypt = |path: &PathBuf| {
+        let (text, _) = age::decrypt(&fs::read(path).unwrap(), &code.replace('-', "")).unwrap();
+        String::from_utf8(text.to_vec()).unwrap()
+    };
+
+    list(&data_on(stick), "secrets").iter().map(decrypt).collect()
 }
 
 pub(super) fn secret(link: &str) -> &str {
@@ -148,10 +164,47 @@ impl Window {
         self
     }
 
+    /// Backs up to the first stick, and answers the questions of a first backup.
     #[track_caller]
-    pub(super) fn back_up(&mut self) {
-        self.enter("2").shows("Anyone who has the stick can read");
-        self.enter("").shows("The backup is complete");
+    pub(super) fn back_up(&mut self) -> &mut Self {
+        self.enter("2").shows("Where should the backup go?").finish_backup()
+    }
+
+    #[track_caller]
+    pub(super) fn finish_backup(&mut self) -> &mut Self {
+        self.choose_stick().shows("The backup is complete")
+    }
+
+    pub(super) fn choose_stick(&mut self) -> &mut Self {
+        if self.enter("").screen.contains("Type the password") {
+            let code = self.enter(PASSWORD).recovery_code();
+            self.enter(&code);
+        }
+        self
+    }
+
+    /// Reads the code from the screen.
+    #[track_caller]
+    pub(super) fn recovery_code(&self) -> String {
+        let is_code = |word: &&str| word.len() == 24 && word.split('-').count() == 5;
+
+        self.screen.split(' ').find(is_code).expect(&self.screen).to_owned()
+    }
+
+    /// Opens the chosen backup with the usual password.
+    #[track_caller]
+    pub(super) fn unlock(&mut self) -> &mut Self {
+        self.shows("This backup is encrypted").enter("").enter(PASSWORD)
+    }
+
+    /// Resets the first account's password through the menu.
+    pub(super) fn reset_password(&mut self, password: &str) {
+        self.enter("4").shows(LOGIN).enter("");
+        self.post(
+            "invitations/reset",
+            &json!({ "secret": secret(&self.link), "password": password }),
+        );
+        assert_eq!(self.post("sessions", &json!({ "login": LOGIN, "password": password })), 201);
     }
 
     /// Ends the input, and returns the exit code.
@@ -192,6 +245,10 @@ impl Window {
         self.send_signed_in(minreq::get(self.url(path)))
     }
 
+    pub(super) fn post_signed_in(&self, path: &str, body: &Value) -> Value {
+        self.send_signed_in(self.build_post(path, body))
+    }
+
     pub(super) fn get_public(&self, path: &str) -> Value {
         send(minreq::get(self.url(&format!("public/{path}"))))
     }
@@ -209,7 +266,7 @@ impl Window {
     pub(super) fn create_community(&self, name: &str) {
         let body =
             json!({ "name": name, "address": "长春市朝阳区湖光路", "rules": "jilin-changchun" });
-        self.send_signed_in(self.build_post("communities", &body));
+        self.post_signed_in("communities", &body);
     }
 
     pub(super) fn has_community(&self, name: &str) -> bool {

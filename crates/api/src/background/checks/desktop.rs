@@ -31,7 +31,9 @@ const RESTART_OR_RESTORE: Text = [
 ];
 
 pub(super) fn adapt(findings: Vec<Finding>, service: &Service) -> Vec<Finding> {
-    findings.into_iter().filter_map(adapt_finding).chain(check_stick(service)).collect()
+    let adapted = findings.into_iter().filter_map(adapt_finding);
+
+    adapted.chain(check_stick(service)).chain(check_replaced_data(service)).collect()
 }
 
 fn adapt_finding(finding: Finding) -> Option<Finding> {
@@ -79,6 +81,22 @@ fn check_stick(service: &Service) -> Option<Finding> {
         format!("work done since {en} has not been backed up. "),
     ];
     Some(subject.finding(level, state, BACK_UP))
+}
+
+fn check_replaced_data(service: &Service) -> Option<Finding> {
+    service.has_expired_replaced_data().then(|| {
+        Subject(Topic::Disk, ["恢复时换下来的旧数据该删了", "replaced data to erase"]).bad(
+            [
+                "旧数据还在这台电脑上，里面有业主的个人信息。",
+                "data that a restore has replaced is still on this computer, with the owners' \
+                 personal data. ",
+            ],
+            [
+                "请在屏幕最下面的任务栏里点开业票的黑色窗口，输入 9，按回车键",
+                "Switch to Yepiao's own window, and choose 9",
+            ],
+        )
+    })
 }
 
 /// When staff last did something in any community.

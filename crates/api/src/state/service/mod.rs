@@ -2,7 +2,7 @@
 
 mod admin;
 pub(crate) mod open;
-mod restore;
+pub(crate) mod restore;
 mod staff_accounts;
 
 use std::path::{Path, PathBuf};
@@ -87,6 +87,8 @@ pub struct Service {
     has_test_secrets: bool,
     has_public_address: bool,
     is_desktop: bool,
+    /// The folders in which a desktop keeps the data that restores have replaced.
+    replaced_folders: Vec<PathBuf>,
     has_seen_operator: AtomicBool,
     /// The guided tour. It is set only in `yepiao demo`.
     tour: Option<Arc<Tour>>,
@@ -159,8 +161,12 @@ impl Service {
     }
 
     /// Marks the service as run by `yepiao desktop`, so that advice refers to its menu.
-    pub fn for_desktop(self) -> Self {
-        Self { is_desktop: true, ..self.without_test_outbox().without_public_address() }
+    pub fn for_desktop(self, replaced_folders: Vec<PathBuf>) -> Self {
+        Self {
+            is_desktop: true,
+            replaced_folders,
+            ..self.without_test_outbox().without_public_address()
+        }
     }
 
     pub const fn is_desktop(&self) -> bool {

@@ -184,6 +184,7 @@ impl Service {
             // With real secrets, only localhost may use plain HTTP.
             has_public_address: secrets.is_test || settings.public_url.starts_with("https://"),
             is_desktop: false,
+            replaced_folders: Vec::new(),
             has_seen_operator: AtomicBool::new(false),
             tour: None,
             shortcut: None,

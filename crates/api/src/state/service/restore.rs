@@ -3,16 +3,34 @@
 use yepiao_election::log::note::Note;
 use yepiao_flows::voting::log::RestoreVerdict;
 use yepiao_flows::{self as flows, Context, Error, Refusal};
-use yepiao_store::Timestamp;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::restoration;
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::http::problem;
 use crate::state::service::Service;
 use crate::state::start_fault::StartFault;
 use crate::state::transaction;
 
+/// How long after its last restore a desktop keeps the replaced data, so that a wrong restore can
+/// be undone and lost work can be examined.
+pub const REPLACED_DATA_DAYS: i64 = 30;
+
 impl Service {
+    /// Whether it is time to erase data that a restore has replaced. The health checks report an
+    /// unreadable database.
+    pub fn has_expired_replaced_data(&self) -> bool {
+        if !self.replaced_folders.iter().any(|folder| folder.exists()) {
+            return false;
+        }
+
+        // A restore that a wrong clock dated in the future must not keep the data for years.
+        let is_recent =
+            |at: Timestamp| (self.now() - at).abs() < TimeDelta::days(REPLACED_DATA_DAYS);
+        transaction::read(self, |ctx| Ok::<_, Error>(restoration::list_times(ctx.conn)?))
+            .is_ok_and(|times| !times.iter().any(|(_, at)| is_recent(*at)))
+    }
+
     /// Verifies a restored database against the latest signed checkpoints that people saved.
     /// Returns the number of logs that still need a checkpoint. When that is 0, the service resumes
     /// signing.
