@@ -38,7 +38,7 @@ RUN sed -i "s|http://deb.debian.org|${APT_MIRROR}|" /etc/apt/sources.list.d/debi
     && install --directory --owner yepiao --group yepiao --mode 700 /var/lib/yepiao/backups /var/lib/yepiao/scratch
 COPY --from=build /usr/local/bin/yepiao /usr/local/bin/
 # The checkout's own permissions may not let other users run these.
-COPY --chmod=755 ./packaging/prepare-secrets ./packaging/backup-nightly /usr/local/bin/
+COPY --chmod=755 ./packaging/prepare-secrets ./packaging/prepare-backups ./packaging/backup-nightly /usr/local/bin/
 USER yepiao
 WORKDIR /var/lib/yepiao
 # Where records are written before they are sent: docker-compose.yml puts a volume there, which takes its owner from here.

@@ -19,7 +19,8 @@ x-container: &container
   security_opt: ["no-new-privileges:true"]
 
 x-database: &database
-  YEPIAO_DATABASE: postgres://yepiao@database:5432/yepiao
+  # The network between the containers is private, and this database has no certificate.
+  YEPIAO_DATABASE: postgres://yepiao@database:5432/yepiao?sslmode=disable
   PGPASSFILE: /run/yepiao/pgpass
   YEPIAO_BACKUP_DIR: /var/lib/yepiao/backups
   # A variable without a value is taken from .env. If it is not there, the program's default holds.
@@ -80,8 +81,8 @@ x-yepiao: &yepiao
     # Records and archives are written here before they are sent, some hundred megabytes for a large poll: on a disk (TMPDIR of the image),
     # not in memory as /tmp is. The files have no names, so nothing is left of them when an instance stops or dies, and both can share it.
     - &scratch scratch:/var/lib/yepiao/scratch
-    # Backups and checkpoints go to a volume, or to the folder of this machine that .env names.
-    - &backups ${YEPIAO_BACKUP_DIR:-backups}:/var/lib/yepiao/backups
+    # Backups and checkpoints go to a folder of this machine, because `down --volumes` would delete a volume together with the database.
+    - &backups ${YEPIAO_BACKUP_DIR:-./backups}:/var/lib/yepiao/backups
     # Compose's own `secrets` must exist before any container starts, so `init` could not create them.
     - &secrets ./secrets:/run/yepiao:ro
   depends_on:
@@ -95,15 +96,16 @@ x-yepiao: &yepiao
   stop_grace_period: 30s
 
 services:
-  # Creates the secrets of a new installation, and exits.
+  # Creates the secrets and the backup folder of a new installation, and exits.
   init:
     <<: *container
     restart: "no"
     user: root
     cap_add: [CHOWN, DAC_OVERRIDE, FOWNER]
     network_mode: none
-    entrypoint: [prepare-secrets, /run/yepiao, /database, yepiao, yepiao]
-    volumes: ["./secrets:/run/yepiao", "database:/database:ro"]
+    entrypoint: [sh, -c, "prepare-secrets /run/yepiao /database yepiao yepiao && prepare-backups /backups /backup-volume yepiao"]
+    # A folder that .env names is left alone: if it were made writable, nobody would notice that its disk is not mounted.
+    volumes: ["./secrets:/run/yepiao", "database:/database:ro", "./backups:/backups", "backups:/backup-volume"]
 
   yepiao-1:
     <<: *yepiao
@@ -125,9 +127,7 @@ services:
     volumes:
       - *scratch
       - *backups
-      # Installations from 0.4.0 or earlier all have a host name. Their backup before an upgrade cannot enter ./secrets, because `init`
-      # has not run yet, so the file is mounted directly.
-      - ./secrets${YEPIAO_HOST:+/pgpass}:/run/yepiao${YEPIAO_HOST:+/pgpass}:ro
+      - *secrets
       # Only the instances need the keys that decrypt personal data.
       - &hide-keys /dev/null:/run/yepiao/yepiao.toml:ro
     # An instance makes the tables.
@@ -218,4 +218,5 @@ volumes:
   database:
   certificates:
   scratch:
+  # Existing installations have backups here, which `init` moves to ./backups.
   backups:

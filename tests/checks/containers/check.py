@@ -28,13 +28,16 @@ def lose_an_instance(site: Installation, election: Election) -> None:
     site.start()
 
 
-def lose_all_volumes(site: Installation) -> None:
+def lose_the_machine(site: Installation) -> None:
     site.follow("backup.md", "backup backup --rotate")
     site.follow("backup.md", "docker compose cp")
     site.run("docker compose down --volumes")
 
     volumes = site.run(f"docker volume ls --quiet --filter name={site.name}")
     expect("no volume is left", not volumes, volumes)
+
+    deleted = site.run("docker compose run --rm --entrypoint find init /backups -mindepth 1 -print -delete")
+    expect("the backups outlived the volumes", "yepiao-auto-" in deleted, deleted)
 
 
 def restore(site: Installation, election: Election, roll: dict) -> None:
@@ -49,13 +52,13 @@ def check_restores(site: Installation, election: Election) -> None:
     roll = election.read_roll()
 
     # This operator starts the new machine first, so its empty database has the newest backup.
-    lose_all_volumes(site)
+    lose_the_machine(site)
     site.start()
     restore(site, election, roll)
     election.cast_ballot()
 
     # This one restores before anything has run, and then repeats every step.
-    lose_all_volumes(site)
+    lose_the_machine(site)
     restore(site, election, roll)
     restore(site, election, roll)
     election.cast_ballot()

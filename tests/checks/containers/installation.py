@@ -91,6 +91,6 @@ class Installation:
 
     def remove(self) -> None:
         # Containers created these files, so the caller may not be allowed to delete them.
-        self.run("docker compose run --rm --entrypoint chmod init 777 /run/yepiao", may_fail=True)
+        self.run("docker compose run --rm --entrypoint chmod init -R 777 /run/yepiao /backups", may_fail=True)
         self.run("docker compose down --volumes --remove-orphans", may_fail=True)
         self.run(f"docker image rm {self.name}", may_fail=True)
