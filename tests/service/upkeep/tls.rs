@@ -117,6 +117,45 @@ impl Drop for TlsCluster {
     }
 }
 
+/// Runs `migrate` against a server that offers no TLS. Returns the error, and whether the program
+/// tried to sign in anyway.
+#[cfg(unix)]
+fn connect_without_tls(host: &str, query: &str) -> (String, bool) {
+    use std::io::Read as _;
+
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let url =
+        format!("postgres://yepiao@{host}:{}/x{query}", listener.local_addr().unwrap().port());
+    let server = std::thread::spawn(move || {
+        let (mut stream, _) = listener.accept().unwrap();
+        let mut first = [0; 8];
+        stream.read_exact(&mut first).unwrap();
+
+        // Only the request for TLS is eight bytes long.
+        if first[..4] != [0, 0, 0, 8] {
+            return true;
+        }
+        stream.write_all(b"N").unwrap();
+        stream.read_exact(&mut first).is_ok()
+    });
+
+    (program(&["migrate", "--database", &url]).expect_error(), server.join().unwrap())
+}
+
+#[cfg(unix)]
+#[test]
+fn a_database_on_another_machine_needs_tls_by_default() {
+    // Yepiao takes this for a host name, but the system resolves it to 127.0.0.1.
+    let remote = "127.1";
+
+    let (error, has_signed_in) = connect_without_tls(remote, "");
+    assert!(!has_signed_in);
+    assert!(error.contains("sslrootcert=") && error.contains("sslmode=disable"), "{error}");
+
+    assert!(connect_without_tls(remote, "?sslmode=disable").1);
+    assert!(connect_without_tls("127.0.0.1", "").1);
+}
+
 #[test]
 #[ignore = "needs initdb; needs openssl"]
 fn tls_connections_follow_sslmode() {

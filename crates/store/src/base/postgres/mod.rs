@@ -43,6 +43,12 @@ const ENABLE_SYNC_COMMIT_SQL: &str = "SELECT set_config('synchronous_commit', 'o
 /// alone can match another session.
 const SESSION_ID_SQL: &str = "pid || ' ' || extract(epoch FROM backend_start)";
 
+/// Follows a TLS error if the operator never asked for TLS.
+const DEFAULT_MODE_ADVICE: &str = "数据库在别的机器上时，默认要加密并核对证书。请在地址里加上 \
+    sslrootcert=CA证书文件；专用网络里也可以改加 sslmode=disable (a database on another machine \
+    needs a trusted certificate by default. Add sslrootcert=CA-FILE to its URL, or \
+    sslmode=disable on a private network)";
+
 /// The transport between a connection and its server. It holds the tunnel, if one is used.
 #[derive(Default)]
 pub struct Link(Option<Tunnel>);
@@ -135,6 +141,11 @@ fn connect_server(url: &Arc<PostgresUrl>, server: &Server) -> Result<(PgConnecti
                 }
             }
             Err(TunnelError::Unreachable(error)) => (error.to_string(), true),
+            Err(TunnelError::Tls(error))
+                if url.has_default_mode && encryption == Encryption::Required =>
+            {
+                (format!("{error}. {DEFAULT_MODE_ADVICE}"), true)
+            }
             Err(TunnelError::Tls(error)) => (error, false),
         };
         errors.push(error);

@@ -1,6 +1,7 @@
 //! TLS for PostgreSQL connections. `sslmode` and `sslrootcert` have the same meaning as in the
-//! client library (<https://www.postgresql.org/docs/current/libpq-ssl.html>), with one addition:
-//! `verify-full` without an `sslrootcert` file trusts the public web CAs.
+//! client library (<https://www.postgresql.org/docs/current/libpq-ssl.html>), with two differences:
+//! `verify-full` is the default for other machines, and without an `sslrootcert` file it trusts the
+//! public web CAs.
 
 use std::path::Path;
 use std::sync::Arc;

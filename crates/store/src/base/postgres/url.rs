@@ -6,6 +6,7 @@
 //! the URL can be a piece of it.
 
 use std::collections::BTreeMap;
+use std::net::IpAddr;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -86,6 +87,13 @@ impl Server {
         self.address.is_empty() && (self.host.is_empty() || self.host.starts_with(['/', '@']))
     }
 
+    /// Whether a connection to it stays on this machine.
+    fn is_local(&self) -> bool {
+        self.is_socket()
+            || self.address().eq_ignore_ascii_case("localhost")
+            || self.address().parse::<IpAddr>().is_ok_and(|address| address.is_loopback())
+    }
+
     /// The host name used for the certificate and the password file.
     pub(super) fn name(&self) -> &str {
         if self.host.is_empty() { &self.address } else { &self.host }
@@ -109,6 +117,8 @@ pub(super) struct Keepalive {
 pub(super) struct PostgresUrl {
     pub(super) servers: Vec<Server>,
     pub(super) mode: SslMode,
+    /// Whether `mode` is our default rather than the operator's choice.
+    pub(super) has_default_mode: bool,
     /// The file named in `sslrootcert`; `None` if it is not set or the public web CAs are used.
     pub(super) root_cert_path: Option<PathBuf>,
     /// Two flags: whether TLS 1.2 is allowed, and whether TLS 1.3 is allowed.
@@ -227,14 +237,15 @@ impl ConnectionParams {
         Ok(is_keepalive_on.then_some(Keepalive { idle, interval, count }))
     }
 
-    fn take_ssl_mode(&mut self) -> Result<SslMode, String> {
+    fn take_ssl_mode(&mut self) -> Result<Option<SslMode>, String> {
         let requires_ssl = self.take("requiressl").is_some_and(|value| value.starts_with('1'));
-        Ok(match self.take("sslmode").as_deref() {
+        Ok(Some(match self.take("sslmode").as_deref() {
             None if requires_ssl => SslMode::Require,
             None if self.get("sslrootcert") == Some("system") => SslMode::VerifyFull,
+            None => return Ok(None),
             Some("disable") => SslMode::Disable,
             Some("allow") => SslMode::Allow,
-            None | Some("prefer") => SslMode::Prefer,
+            Some("prefer") => SslMode::Prefer,
             Some("require") => SslMode::Require,
             Some("verify-ca") => SslMode::VerifyCa,
             Some("verify-full") => SslMode::VerifyFull,
@@ -244,7 +255,7 @@ impl ConnectionParams {
                         .into(),
                 );
             }
-        })
+        }))
     }
 
     fn take_servers(&mut self) -> Result<Vec<Server>, String> {
@@ -301,7 +312,11 @@ impl PostgresUrl {
         }
 
         let mut servers = params.take_servers()?;
-        let mode = params.take_ssl_mode()?;
+        let chosen_mode = params.take_ssl_mode()?;
+        // With libpq's default, `prefer`, anyone on the network could pose as the database.
+        let is_local = servers.iter().all(Server::is_local);
+        let mode =
+            chosen_mode.unwrap_or(if is_local { SslMode::Prefer } else { SslMode::VerifyFull });
         let uses_tls = mode != SslMode::Disable && servers.iter().any(|server| !server.is_socket());
         params.refuse_unsupported(uses_tls)?;
 
@@ -360,6 +375,7 @@ impl PostgresUrl {
         Ok(Self {
             servers,
             mode,
+            has_default_mode: chosen_mode.is_none(),
             root_cert_path,
             tls_versions: versions,
             sends_sni: params.take_number("sslsni")? != Some(0),
@@ -510,7 +526,7 @@ mod tests {
         assert_eq!((url.servers[0].name(), url.servers[0].address()), ("db", "192.0.2.1"));
         assert_eq!(
             (url.mode, url.keepalive, url.tls_versions),
-            (SslMode::Prefer, None, [false, true])
+            (SslMode::VerifyFull, None, [false, true])
         );
 
         let variable = |name: &str| {
@@ -523,6 +539,22 @@ mod tests {
         assert_eq!((url.mode, url.servers[0].name()), (SslMode::Require, "far"));
         let url = PostgresUrl::parse_with_env("postgres://near/x?sslmode=allow", variable).unwrap();
         assert_eq!((url.mode, url.servers[0].name()), (SslMode::Allow, "near"));
+    }
+
+    #[test]
+    fn only_servers_on_this_machine_go_unverified_by_default() {
+        for (url, mode) in [
+            ("yepiao@/yepiao?host=/var/run/postgresql", SslMode::Prefer),
+            ("yepiao@localhost/yepiao", SslMode::Prefer),
+            ("127.0.0.1,[::1]:6432/x", SslMode::Prefer),
+            ("db/x?hostaddr=127.0.0.1", SslMode::Prefer),
+            ("localhost/x?hostaddr=192.0.2.1", SslMode::VerifyFull),
+            ("localhost,db/x", SslMode::VerifyFull),
+            ("10.0.0.2/x", SslMode::VerifyFull),
+            ("yepiao@database:5432/yepiao?sslmode=disable", SslMode::Disable),
+        ] {
+            assert_eq!(parse(&format!("postgres://{url}")).unwrap().mode, mode, "{url}");
+        }
     }
 
     #[test]
