@@ -195,7 +195,8 @@ fn a_webhook_survives_a_new_vault_key_and_reports_a_restore() {
 
     let restored = format!("sqlite:{}", server.folder().join("restored.db").display());
     program(&["restore", "--database", &restored, backup.to_str().unwrap()]).ok();
-    let _server = server.restarted_on(&restored);
+    let server = server.restarted_on(&restored);
+    run_command(&server, &["admin", "resume"]).ok();
     wait_for("the next event", || receiver.events().len() == 2);
 
     assert_eq!(list_types(&receiver.events()), ["registration.submitted", "feed.restored"]);

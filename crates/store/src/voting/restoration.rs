@@ -149,6 +149,23 @@ pub fn oldest_pending_time(conn: &mut Connection) -> Result<Option<Timestamp>> {
     Ok(rows.select(restorations::at).first(conn).optional()?)
 }
 
+/// Whether the database is a restored copy that the operator has not put into service. It may be a
+/// rehearsal, running beside the real service. One resumed poll shows that it is not.
+pub fn is_dormant(conn: &mut Connection) -> Result<bool> {
+    let pending = restorations::table.filter(restorations::cleared_at.is_null());
+    let pending: Vec<String> = pending.select(restorations::id).load(conn)?;
+
+    for id in pending {
+        let resumed = restored_logs::table
+            .filter(restored_logs::restoration_id.eq(id))
+            .filter(restored_logs::confirmed_at.is_not_null());
+        if resumed.count().get_result::<i64>(conn)? == 0 {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
 /// Whether the database was restored from this backup, and has not been resumed yet.
 pub fn is_pending_from(conn: &mut Connection, source_digest: &str) -> Result<bool> {
     let rows = restorations::table

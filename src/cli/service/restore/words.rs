@@ -133,9 +133,11 @@ pub(super) fn describe_outcome(url: &str, restored: &Restored, lang: Language) -
     }
 
     text + lang.pick(
-        "已经恢复。进行中的表决先停着，下一步请运行 yepiao admin resume：它会拿备份文件夹（--backup-dir）里的检查点来核对；存在别处的，把文件名写在命令后面\n",
+        "已经恢复。进行中的表决先停着，下一步请运行 yepiao admin resume：它会拿备份文件夹（--backup-dir）里的检查点来核对；存在别处的，把文件名写在命令后面\n\
+         在那以前，不会推送事件，也不会发短信通知。只是演练的话，不要运行它\n",
         "The database is marked as restored, and its open polls are paused. Next, run yepiao admin \
-         resume. It reads the checkpoints in --backup-dir, and any others that you name.\n",
+         resume. It reads the checkpoints in --backup-dir, and any others that you name.\n\
+         Until then, no webhooks or SMS notices are sent, so skip that step in a rehearsal.\n",
     )
 }
 

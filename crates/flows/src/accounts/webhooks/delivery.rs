@@ -9,6 +9,7 @@ use yepiao_store::TimeDelta;
 use yepiao_store::accounts::feed::{self, Event};
 use yepiao_store::accounts::webhook::{self, LongestWaits, Webhook};
 use yepiao_store::ids::WebhookId;
+use yepiao_store::voting::restoration;
 
 use crate::accounts::webhooks::{Endpoint, SEALED_COLUMN};
 use crate::{Context, Result, StorageLocation};
@@ -39,9 +40,12 @@ pub enum Outcome {
     },
 }
 
-/// Lists up to `limit` webhooks that have an event to deliver now. This is one query.
+/// Lists up to `limit` webhooks that have an event to deliver now. A restored copy has none until
+/// it is resumed, because it may be a rehearsal.
 pub fn list_due(ctx: &mut Context<'_>, limit: i64) -> Result<Vec<WebhookId>> {
-    Ok(webhook::list_due(ctx.conn, ctx.now, LONGEST, limit)?)
+    let due = webhook::list_due(ctx.conn, ctx.now, LONGEST, limit)?;
+
+    Ok(if due.is_empty() || restoration::is_dormant(ctx.conn)? { Vec::new() } else { due })
 }
 
 /// Takes the lease for the next event. Returns `None` if there is nothing to post now.
