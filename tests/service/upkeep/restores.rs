@@ -1,10 +1,13 @@
 //! Tests how a restore reports lost governance data. `voting/casting/restore.rs` covers ballots.
 
+use crate::builders::events::{Webhook, list_types};
 use crate::builders::{Raised, leak};
 use crate::prelude::*;
 use crate::support::cluster::Database;
+use crate::support::gateway::Gateway;
 use crate::support::operator::read_metric;
 use crate::support::values::merge;
+use crate::support::webhook_receiver::Receiver;
 
 /// Raises an issue and posts a notice. Returns their numbers.
 fn create_issue_and_notice(server: &Server, community: &str, chair: &str) -> [u64; 2] {
@@ -18,6 +21,36 @@ fn create_issue_and_notice(server: &Server, community: &str, chair: &str) -> [u6
         .post(&format!("/api/v1/communities/{community}/board"), &notice)
         .ok(201);
     [issue, entry["number"].as_u64().unwrap()]
+}
+
+#[test]
+fn a_restored_copy_sends_no_events_or_notices_until_it_is_resumed() {
+    let gateway = Gateway::new();
+    let server = Server::simulated(&["--sms-url", &gateway.url]);
+    server.wait_until(10);
+    let Community { id, chair, operator, .. } = Community::new(&server);
+    let receiver = Receiver::new([]);
+    Webhook::new(&operator, &id, &receiver);
+
+    // No job runs before the backup, so the message is still in its queue.
+    chair.request("POST", &format!("/api/v1/communities/{id}/messages/trial")).send().ok(202);
+    let backup = server.folder().join("backup.db").display().to_string();
+    program(&["backup", "--database", server.database(), &backup]).ok();
+
+    let now = server.now();
+    server.kill();
+    wait_for("the end of the server", || {
+        server.request("GET", "/health/live").try_send().is_none()
+    });
+    server.command_at(now, &["restore", "--replace", &backup]).ok();
+    let server = server.restarted_at(now);
+    assert_eq!(receiver.events().len(), 0);
+    gateway.assert_no_requests();
+
+    server.command_at(now, &["admin", "resume"]).ok();
+    server.run_jobs();
+    assert_eq!(list_types(&receiver.events()), ["feed.restored"]);
+    gateway.next();
 }
 
 #[test]

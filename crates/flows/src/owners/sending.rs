@@ -12,6 +12,7 @@ use yepiao_store::accounts::community;
 use yepiao_store::ids::MessageId;
 use yepiao_store::owners::message::{self, Message, MessageStatus};
 use yepiao_store::owners::sms_result::{self, Leg, LegOutcome, SmsResult};
+use yepiao_store::voting::restoration;
 use yepiao_store::{Connection, StoreError, TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
@@ -109,13 +110,26 @@ pub fn has_due(
 ) -> Result<bool, StoreError> {
     let topics = sms_holds::sendable_topics(conn, now)?;
     for is_urgent in [true, false] {
-        if room.limit(is_urgent) > 0
-            && !message::due_ids(conn, &topics, is_urgent, now, 1)?.is_empty()
-        {
+        if room.limit(is_urgent) > 0 && !list_due(conn, &topics, is_urgent, now, 1)?.is_empty() {
             return Ok(true);
         }
     }
     Ok(false)
+}
+
+/// A restored copy holds its notices until it is resumed, because it may be a rehearsal. Codes go
+/// out, since somebody is waiting for each.
+fn list_due(
+    conn: &mut Connection,
+    topics: &[Topic],
+    is_urgent: bool,
+    now: Timestamp,
+    limit: i64,
+) -> Result<Vec<MessageId>, StoreError> {
+    let due = message::due_ids(conn, topics, is_urgent, now, limit)?;
+    let is_held = !is_urgent && !due.is_empty() && restoration::is_dormant(conn)?;
+
+    Ok(if is_held { Vec::new() } else { due })
 }
 
 /// Claims due messages, codes first. With `observes_quiet_hours`, notices due at night are
@@ -136,7 +150,7 @@ pub fn claim_due(
 
         let goal = claimed.len().saturating_add(wanted);
         // Fetch extra ids, because some may be postponed or claimed by another instance.
-        for id in message::due_ids(
+        for id in list_due(
             ctx.conn,
             &topics,
             is_urgent,
