@@ -1,4 +1,4 @@
-//! Splits DER data (ITU-T X.690) into elements, for timestamps and certificates.
+//! Splits DER data (ITU-T X.690) into elements, for timestamps.
 //!
 //! Unlike a strict parser, this accepts a length that is encoded in more bytes than it needs.
 //! Released versions did so too, and the timestamps that they stored must stay readable.

@@ -218,7 +218,7 @@ fn tls_connections_follow_sslmode() {
             .expect_error()
             .contains("channel_binding=require is not supported")
     );
-    let printed = migrate(&bare.replace("a%3Ab%25c", "Secret%word")).expect_error();
+    let printed = migrate(&bare.replace("a%3Ab%25c", "Secret%ffword")).expect_error();
     assert!(printed.contains("%25") && !printed.contains("Secret"), "{printed}");
 
     // These certificates have only a common name, like those in the PostgreSQL manual.

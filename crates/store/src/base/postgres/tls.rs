@@ -115,8 +115,8 @@ struct CertVerifier {
 
 /// Parses an X.509 version 1 certificate, which rustls cannot read. Before OpenSSL 3.2,
 /// `openssl x509 -req` created these.
-fn parse_v1_certificate<'c>(certificate: &'c CertificateDer<'_>) -> Option<Certificate<'c>> {
-    Certificate::parse(certificate).filter(|certificate| certificate.is_v1)
+fn parse_v1_certificate(certificate: &CertificateDer<'_>) -> Option<Certificate> {
+    Certificate::parse(certificate).filter(Certificate::is_v1)
 }
 
 impl CertVerifier {
@@ -223,7 +223,7 @@ impl ServerCertVerifier for CertVerifier {
         match parse_v1_certificate(certificate) {
             Some(v1) => verify_tls13_signature_with_raw_key(
                 message,
-                &v1.public_key_info.into(),
+                &v1.public_key_info().into(),
                 signed,
                 &self.algorithms,
             ),

@@ -2,6 +2,9 @@
 //! (<https://www.postgresql.org/docs/current/libpq-connect.html>). Transport parameters are handled
 //! here, unsupported ones are rejected by name, and the rest is passed on to the library.
 //!
+//! These are not standard URLs, so the `url` crate rejects some: a list of hosts with ports, or a
+//! user without a host, as in `postgres://yepiao@/yepiao?host=/var/run/postgresql`.
+//!
 //! Errors never contain a value from the URL: if the password is not percent-encoded, any part of
 //! the URL can be a piece of it.
 
@@ -440,17 +443,10 @@ fn split_host_port(server: &str) -> (&str, &str) {
     }
 }
 
-/// Decodes percent-encoding, such as `%2F`.
 fn percent_decode(text: &str) -> Result<String, &'static str> {
-    let mut bytes = Vec::with_capacity(text.len());
-    let mut parts = text.split('%');
-    bytes.extend_from_slice(parts.next().unwrap_or_default().as_bytes());
-    for part in parts {
-        let (code, rest) = part.split_at_checked(2).ok_or(ENCODING_HINT)?;
-        bytes.extend(hex::decode(code).ok().ok_or(ENCODING_HINT)?);
-        bytes.extend_from_slice(rest.as_bytes());
-    }
-    String::from_utf8(bytes).ok().filter(|text| !text.contains('\0')).ok_or(ENCODING_HINT)
+    let decoded = percent_encoding::percent_decode_str(text).decode_utf8().ok();
+
+    decoded.filter(|text| !text.contains('\0')).map(String::from).ok_or(ENCODING_HINT)
 }
 
 /// Reads a password file (<https://www.postgresql.org/docs/current/libpq-pgpass.html>), unless
@@ -578,7 +574,7 @@ mod tests {
     #[test]
     fn errors_never_reveal_an_unencoded_password() {
         for url in [
-            "me:Secret%word@db/x",
+            "me:Secret%ffword@db/x",
             "me:Secret/word@db/x",
             "me:a@Secret/word@db/x",
             "db/x?password=a&Secret",
