@@ -2,10 +2,14 @@
 //! (<https://www.postgresql.org/docs/current/libpq-connect.html>). Transport parameters are handled
 //! here, unsupported ones are rejected by name, and the rest is passed on to the library.
 //!
+//! These are not standard URLs, so the `url` crate rejects some: a list of hosts with ports, or a
+//! user without a host, as in `postgres://yepiao@/yepiao?host=/var/run/postgresql`.
+//!
 //! Errors never contain a value from the URL: if the password is not percent-encoded, any part of
 //! the URL can be a piece of it.
 
 use std::collections::BTreeMap;
+use std::net::IpAddr;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -86,6 +90,13 @@ impl Server {
         self.address.is_empty() && (self.host.is_empty() || self.host.starts_with(['/', '@']))
     }
 
+    /// Whether a connection to it stays on this machine.
+    fn is_local(&self) -> bool {
+        self.is_socket()
+            || self.address().eq_ignore_ascii_case("localhost")
+            || self.address().parse::<IpAddr>().is_ok_and(|address| address.is_loopback())
+    }
+
     /// The host name used for the certificate and the password file.
     pub(super) fn name(&self) -> &str {
         if self.host.is_empty() { &self.address } else { &self.host }
@@ -109,6 +120,8 @@ pub(super) struct Keepalive {
 pub(super) struct PostgresUrl {
     pub(super) servers: Vec<Server>,
     pub(super) mode: SslMode,
+    /// Whether `mode` is our default rather than the operator's choice.
+    pub(super) has_default_mode: bool,
     /// The file named in `sslrootcert`; `None` if it is not set or the public web CAs are used.
     pub(super) root_cert_path: Option<PathBuf>,
     /// Two flags: whether TLS 1.2 is allowed, and whether TLS 1.3 is allowed.
@@ -227,14 +240,15 @@ impl ConnectionParams {
         Ok(is_keepalive_on.then_some(Keepalive { idle, interval, count }))
     }
 
-    fn take_ssl_mode(&mut self) -> Result<SslMode, String> {
+    fn take_ssl_mode(&mut self) -> Result<Option<SslMode>, String> {
         let requires_ssl = self.take("requiressl").is_some_and(|value| value.starts_with('1'));
-        Ok(match self.take("sslmode").as_deref() {
+        Ok(Some(match self.take("sslmode").as_deref() {
             None if requires_ssl => SslMode::Require,
             None if self.get("sslrootcert") == Some("system") => SslMode::VerifyFull,
+            None => return Ok(None),
             Some("disable") => SslMode::Disable,
             Some("allow") => SslMode::Allow,
-            None | Some("prefer") => SslMode::Prefer,
+            Some("prefer") => SslMode::Prefer,
             Some("require") => SslMode::Require,
             Some("verify-ca") => SslMode::VerifyCa,
             Some("verify-full") => SslMode::VerifyFull,
@@ -244,7 +258,7 @@ impl ConnectionParams {
                         .into(),
                 );
             }
-        })
+        }))
     }
 
     fn take_servers(&mut self) -> Result<Vec<Server>, String> {
@@ -301,7 +315,11 @@ impl PostgresUrl {
         }
 
         let mut servers = params.take_servers()?;
-        let mode = params.take_ssl_mode()?;
+        let chosen_mode = params.take_ssl_mode()?;
+        // With libpq's default, `prefer`, anyone on the network could pose as the database.
+        let is_local = servers.iter().all(Server::is_local);
+        let mode =
+            chosen_mode.unwrap_or(if is_local { SslMode::Prefer } else { SslMode::VerifyFull });
         let uses_tls = mode != SslMode::Disable && servers.iter().any(|server| !server.is_socket());
         params.refuse_unsupported(uses_tls)?;
 
@@ -360,6 +378,7 @@ impl PostgresUrl {
         Ok(Self {
             servers,
             mode,
+            has_default_mode: chosen_mode.is_none(),
             root_cert_path,
             tls_versions: versions,
             sends_sni: params.take_number("sslsni")? != Some(0),
@@ -424,17 +443,10 @@ fn split_host_port(server: &str) -> (&str, &str) {
     }
 }
 
-/// Decodes percent-encoding, such as `%2F`.
 fn percent_decode(text: &str) -> Result<String, &'static str> {
-    let mut bytes = Vec::with_capacity(text.len());
-    let mut parts = text.split('%');
-    bytes.extend_from_slice(parts.next().unwrap_or_default().as_bytes());
-    for part in parts {
-        let (code, rest) = part.split_at_checked(2).ok_or(ENCODING_HINT)?;
-        bytes.extend(hex::decode(code).ok().ok_or(ENCODING_HINT)?);
-        bytes.extend_from_slice(rest.as_bytes());
-    }
-    String::from_utf8(bytes).ok().filter(|text| !text.contains('\0')).ok_or(ENCODING_HINT)
+    let decoded = percent_encoding::percent_decode_str(text).decode_utf8().ok();
+
+    decoded.filter(|text| !text.contains('\0')).map(String::from).ok_or(ENCODING_HINT)
 }
 
 /// Reads a password file (<https://www.postgresql.org/docs/current/libpq-pgpass.html>), unless
@@ -510,7 +522,7 @@ mod tests {
         assert_eq!((url.servers[0].name(), url.servers[0].address()), ("db", "192.0.2.1"));
         assert_eq!(
             (url.mode, url.keepalive, url.tls_versions),
-            (SslMode::Prefer, None, [false, true])
+            (SslMode::VerifyFull, None, [false, true])
         );
 
         let variable = |name: &str| {
@@ -523,6 +535,22 @@ mod tests {
         assert_eq!((url.mode, url.servers[0].name()), (SslMode::Require, "far"));
         let url = PostgresUrl::parse_with_env("postgres://near/x?sslmode=allow", variable).unwrap();
         assert_eq!((url.mode, url.servers[0].name()), (SslMode::Allow, "near"));
+    }
+
+    #[test]
+    fn only_servers_on_this_machine_go_unverified_by_default() {
+        for (url, mode) in [
+            ("yepiao@/yepiao?host=/var/run/postgresql", SslMode::Prefer),
+            ("yepiao@localhost/yepiao", SslMode::Prefer),
+            ("127.0.0.1,[::1]:6432/x", SslMode::Prefer),
+            ("db/x?hostaddr=127.0.0.1", SslMode::Prefer),
+            ("localhost/x?hostaddr=192.0.2.1", SslMode::VerifyFull),
+            ("localhost,db/x", SslMode::VerifyFull),
+            ("10.0.0.2/x", SslMode::VerifyFull),
+            ("yepiao@database:5432/yepiao?sslmode=disable", SslMode::Disable),
+        ] {
+            assert_eq!(parse(&format!("postgres://{url}")).unwrap().mode, mode, "{url}");
+        }
     }
 
     #[test]
@@ -546,7 +574,7 @@ mod tests {
     #[test]
     fn errors_never_reveal_an_unencoded_password() {
         for url in [
-            "me:Secret%word@db/x",
+            "me:Secret%ffword@db/x",
             "me:Secret/word@db/x",
             "me:a@Secret/word@db/x",
             "db/x?password=a&Secret",
