@@ -56,7 +56,7 @@ fn voting_continues_after_a_move_to_postgres() {
     let source = server.database().to_owned();
     let open = Open::new(&server, 4);
     let cast = |open: &Open<'_>, voter: usize| {
-        let witness = open.poll.chair.add_staff(&open.poll.community, "teller");
+        let witness = open.poll.appoints("teller");
         let voter = &open.voters[voter];
         open.promise(
             &open.cast(&open.token(&witness, voter), &open.ballot(voter, 0, 1), None).ok(201),

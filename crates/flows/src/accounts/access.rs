@@ -167,13 +167,8 @@ impl CommunityAccess {
             .any(|role| required_roles.contains(role) && self.roles.contains(role)))
     }
 
-    /// Refuses a witness who is not appointed for the poll. If the chair has appointed nobody, the
-    /// check is skipped. This exception is for older clients, which run polls without paper ballots
-    /// and make no appointments.
+    /// Refuses a witness who is not one of the poll's tellers or canvassers.
     pub(crate) fn check_witness(&self, ctx: &mut Context<'_>, poll: &PollId) -> Result<()> {
-        if poll_staff::assigned_roles(ctx.conn, &self.community, poll)?.is_empty() {
-            return Ok(());
-        }
         self.check_appointed(ctx, poll, &[Role::Teller, Role::Canvasser])
     }
 

@@ -192,9 +192,8 @@ fn revoking_a_role_ends_its_permissions_in_a_poll(server: &Server) {
             .send()
     };
 
-    // Any canvasser can confirm owners until the chair appoints someone to the poll, and can
-    // deliver slips until a canvasser is appointed.
-    attests().ok(204);
+    // Any canvasser can deliver slips until a canvasser is appointed, but cannot confirm owners.
+    attests().problem(403, "not_serving");
     poll.office("PUT", &poll.chair.add_staff(&poll.community, "teller"), "teller").ok(204);
     tap().ok(200);
     attests().problem(403, "not_serving");

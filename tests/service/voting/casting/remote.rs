@@ -222,6 +222,8 @@ fn an_owner_whose_id_number_is_not_on_the_roll_gets_the_slip_on_paper(server: &S
     ];
     let chair = advance_to_noon(server, &open.poll.chair);
     let teller = chair.add_staff(&open.poll.community, "teller");
+    let appointment = format!("{}/staff/{}/roles/teller", open.poll.path, teller.id);
+    chair.request("PUT", &appointment).send().ok(204);
 
     for (voter, phone) in without {
         let refused = send_sms_slip(&chair, &open.poll.path, voter.number)

@@ -120,8 +120,8 @@ export const TEXTS = {
 
   serving: bilingual('计票和上门人员', 'Tellers and canvassers'),
   servingWhy: bilingual(
-    '每次表决单独指定。没有指定的人，这次不能发放、收回、清点选票，也不能送纸质选票；指定过任何人以后，也不能确认业主身份。指定过三长以后，没有指定的三长也不能再送通知单；计票人也一样。',
-    'Tellers and canvassers are appointed for each poll. Only those appointed can issue, receive or count paper ballots. Once anyone is appointed, only appointed staff can confirm owners’ identities. Once a canvasser is appointed, other canvassers cannot deliver slips. The same applies to tellers.',
+    '每次表决单独指定。没有指定的人，这次不能发放、收回、清点选票，不能送纸质选票，也不能确认业主身份。指定过三长以后，没有指定的三长也不能再送通知单；计票人也一样。',
+    'Tellers and canvassers are appointed for each poll. Only those appointed can issue, receive or count paper ballots, or confirm owners’ identities. Once a canvasser is appointed, other canvassers cannot deliver slips. The same applies to tellers.',
   ),
   all: bilingual('全部指定', 'Appoint all'),
   few: bilingual(
