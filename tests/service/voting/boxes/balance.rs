@@ -144,7 +144,6 @@ fn a_late_box_counts_only_if_its_time_is_corrected(server: &Server) {
     let mut correction = team.seal(BOX, 1);
     correction["reason"] = json!("看错了封条");
     team.confirm(&correction);
-    team.reverse(Who::Issuer, &team.serials[0]).ok(200);
 
     team.finish(1, &["更正了票箱“北门”的封箱记录", "票箱“南门”在投票截止以后才封箱"]);
 }

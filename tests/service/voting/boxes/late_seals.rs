@@ -115,8 +115,7 @@ fn envelopes_count_once_their_late_box_is_corrected(server: &Server) {
     let piles = json!({ "counted": 5, "uncounted": [team.serials[0]] });
     assert_eq!(team.get("papers/boxes")["boxes"][0]["piles"], piles);
 
-    // Clients for 0.6.0 go on to reverse each envelope.
-    assert_eq!(team.reverse(Who::Issuer, &team.serials[1]).ok(200)["fate"], "valid");
+    team.reverse(Who::Issuer, &team.serials[1]).problem(409, "not_reversible");
 
     let disclosure = team.finish(5, &["的封箱记录"]).to_string();
     for kind in ["boxes_excluded", "envelope_late", "rejection_reversed"] {

@@ -10,15 +10,12 @@ use std::collections::HashMap;
 use serde::{Deserialize, Serialize};
 use yepiao_store::ids::PaperId;
 use yepiao_store::voting::envelope::{self, BoxScan};
-use yepiao_store::voting::log as logs;
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::paper::{self, InvalidReason, Paper};
 
 use crate::accounts::audit::Action;
 use crate::voting::memos::{self, MemoContent};
-use crate::voting::paper::receive::{
-    Envelope, EnvelopeVerdict, Verdict, check_acceptable, judge_first_envelope, record_return,
-};
+use crate::voting::paper::receive::{Envelope, EnvelopeVerdict, check_acceptable, record_return};
 use crate::voting::paper::seals::{BallotBox, Statement};
 use crate::voting::paper::{MAX_ACTS, decrypt_serial, load_voter};
 use crate::voting::polls::{LockedPoll, Poll};
@@ -173,30 +170,4 @@ pub fn find_piles(
         uncounted.push(decrypt_serial(ctx, row)?.grouped());
     }
     Ok(Some(Piles { counted: contents.len().saturating_sub(uncounted.len()), uncounted }))
-}
-
-/// Returns the current verdict on a sound envelope from a box that a correction admitted.
-pub(super) fn find_new_verdict(
-    ctx: &mut Context<'_>,
-    poll: &Poll,
-    boxes: &[BallotBox],
-    scanned: &Envelope,
-) -> Result<Option<Verdict>> {
-    let row = &scanned.row;
-    let is_admitted = envelope::find_scan(ctx.conn, &row.id)?
-        .filter(|scan| !scan.was_recorded)
-        .and_then(|scan| boxes.iter().find(|one| one.name == scan.box_name))
-        .and_then(|ballot_box| find_changed_statement(poll, ballot_box))
-        .is_some_and(|statement| !statement.seal.is_excluded(poll));
-    if !is_admitted {
-        return Ok(None);
-    }
-    if let Some(reason) = row.because {
-        return Ok(has_lost_to_rival(row).then_some(Verdict::Invalid(reason)));
-    }
-
-    let credential = load_voter(ctx, poll, scanned.number)?.point.unwrap_or_default();
-    let participation = logs::participation(ctx.conn, &poll.row.id, &credential)?;
-    let replaces_ballot = participation.is_some_and(|voter| voter.ballots > 0);
-    judge_first_envelope(ctx, scanned, replaces_ballot).map(Some)
 }

@@ -357,7 +357,7 @@ pub(super) fn check_acceptable(
     mandates::find_for_envelope(ctx, poll, voter.number, envelope, arrived_at)
 }
 
-pub(super) fn judge_first_envelope(
+fn judge_first_envelope(
     ctx: &mut Context<'_>,
     returned: &Envelope,
     replaces_ballot: bool,

@@ -21,8 +21,8 @@ use crate::voting::paper::receive::{
 use crate::voting::paper::reissue::is_superseded;
 use crate::voting::paper::seals::{self, BallotBox};
 use crate::voting::paper::{
-    MAX_ACTS, box_corrections, check_teller_or_chair, decrypt_serial, disputes, list_replacements,
-    load_voter, offline,
+    MAX_ACTS, check_teller_or_chair, decrypt_serial, disputes, list_replacements, load_voter,
+    offline,
 };
 use crate::voting::polls::{LockedPoll, Poll};
 use crate::voting::{log, opening};
@@ -187,13 +187,8 @@ pub fn reverse(
         return paper.describe(ctx, poll, Verdict::Valid { replaces_ballot: false });
     }
 
-    let background = Background::load(ctx, poll)?;
-    let rejection = background.find_rejection(ctx, poll, &paper.row)?;
-    let Some(rejection) = rejection.filter(|rejection| rejection.is_reversible) else {
-        // Clients for 0.6.0 reverse each envelope after correcting its box.
-        let verdict = box_corrections::find_new_verdict(ctx, poll, &background.boxes, &paper)?;
-        return paper.describe(ctx, poll, verdict.ok_or(Refusal::NotReversible)?);
-    };
+    let rejection = Background::load(ctx, poll)?.find_rejection(ctx, poll, &paper.row)?;
+    let rejection = rejection.filter(|one| one.is_reversible).ok_or(Refusal::NotReversible)?;
 
     let rejecter = poll.identify_at(ctx, &rejection.account, rejection.rejected_at)?;
     let people = TwoPeople::new(rejecter, caller, Refusal::SamePerson)?;

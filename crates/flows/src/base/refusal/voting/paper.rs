@@ -37,15 +37,6 @@ refusal_table! {
             "First record which voter this paper ballot was issued to"
         ]
     ),
-    /// Only releases up to 0.5.0 return this. It stays listed for their clients.
-    PaperNotHandedOver => (
-        409,
-        "paper_not_handed_over",
-        [
-            "没有人登记过把这张纸质选票交给业主，请先登记",
-            "There is no record that this ballot was handed to the voter. Record that first"
-        ]
-    ),
     /// This voter already has a mandate: a proxy, a guardian or assisted voting.
     MandateExists => (
         409,
