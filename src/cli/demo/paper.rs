@@ -154,14 +154,6 @@ fn open_box(stage: &Stage<'_>, teller: &Person<'_>) -> Result<(), CommandError> 
         return Ok(());
     }
 
-    // A late entry confirmed by only one teller does not count, and would block opening the box.
-    for entry in list(&teller.get(&stage.path("papers/offline"))?.0, "waiting") {
-        teller.post(
-            &stage.path("papers/offline/discard"),
-            &json!({ "serial": text(entry, "serial") }),
-        )?;
-    }
-
     if boxes.get("takes_entries") == Some(&Value::Bool(true)) {
         balance_boxes(stage, &boxes)?;
         settle_doubles(stage, teller)?;

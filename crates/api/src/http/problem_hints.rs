@@ -375,7 +375,7 @@ const HINTS: &[(&[&str], Text)] = &[
         "先调用 `DELETE …/mandates/{mandate}`。",
         "Call `DELETE …/mandates/{mandate}` first.",
     ]),
-    (&["mandate_scan_missing", "offline_form_missing"], [
+    (&["mandate_scan_missing"], [
         "上传到 `POST …/documents/{folder}`。",
         "Upload it to `POST …/documents/{folder}`.",
     ]),

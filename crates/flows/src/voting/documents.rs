@@ -23,7 +23,7 @@ use crate::{CommunityAccess, Context, Error, Permission, Refusal, Result};
 
 /// The folder for photos taken when the ballot boxes are opened.
 pub const BALLOT_BOX_FOLDER: &str = "boxes";
-/// The folder for the signed forms that tellers filled in while the network was down.
+/// A read-only folder in stored polls, with the forms from which tellers entered envelopes.
 pub const OFFLINE_FORMS_FOLDER: &str = "offline";
 
 /// An operation on a folder.
@@ -91,11 +91,9 @@ pub fn check_access(
             }
         }
 
-        // The offline form is the evidence for the envelopes entered from it, so its scans can
-        // never be removed.
-        poll.phase() >= Phase::Filed
-            || operation == Operation::Remove
-                && (folder == OFFLINE_FORMS_FOLDER || poll.phase() > Phase::Closed)
+        folder == OFFLINE_FORMS_FOLDER
+            || poll.phase() >= Phase::Filed
+            || operation == Operation::Remove && poll.phase() > Phase::Closed
     } else {
         require_permission(Permission::SeeFiling, Permission::Prepare)?;
         let is_standard =

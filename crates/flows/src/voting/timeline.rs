@@ -21,7 +21,7 @@ use crate::owners::rolls;
 use crate::voting::casting::estimate::{self, Estimate};
 use crate::voting::casting::turnout::{self, Turnout};
 use crate::voting::counting::{self, Progress};
-use crate::voting::paper::offline;
+use crate::voting::paper::closing;
 use crate::voting::polls::{
     AnnouncementDay, CalendarPlan, Milestone, Poll, list_milestones, notice_posted_since,
 };
@@ -230,7 +230,7 @@ pub(crate) fn load_phase_progress(
 
             Some(PhaseProgress::Counting {
                 papers_pending,
-                entries_until: offline::envelope_deadline(ctx, poll)?,
+                entries_until: closing::envelope_deadline(ctx, poll)?,
                 required_trustee_count: trustees
                     .len()
                     .saturating_sub(joint_holder_count)

@@ -112,8 +112,7 @@ const DUE_COUNTS_SQL: &str = "
     FROM polls JOIN logs ON logs.poll_id = polls.id LEFT JOIN counts ON counts.poll_id = polls.id
     WHERE polls.state = 'closed' AND CASE
         WHEN counts.poll_id IS NOT NULL THEN counts.statement IS NULL OR counts.complete_at IS NOT NULL
-        WHEN logs.closed_at IS NULL THEN COALESCE(logs.extended_to, logs.ends_at) <= $1
-            AND NOT EXISTS (SELECT 1 FROM memos WHERE memos.poll_id = polls.id AND memos.kind IN ('boxes_in_use', 'box_seal'))
+        WHEN logs.closed_at IS NULL THEN FALSE
         ELSE EXISTS (SELECT 1 FROM paper_counts WHERE paper_counts.poll_id = polls.id AND paper_counts.sheet IS NOT NULL)
             OR (SELECT 1 FROM papers WHERE papers.poll_id = polls.id AND papers.returned_at IS NOT NULL LIMIT 1) IS NULL
     END
@@ -122,11 +121,10 @@ const DUE_COUNTS_SQL: &str = "
     WHERE (corrections IS NOT NULL OR supplement_size IS NOT NULL) AND corrected_record IS NULL
     ORDER BY 1";
 
-/// Lists the closed polls that are not waiting for trustees or a tally sheet. If the log is still
-/// open for envelopes, the poll is listed only if it has no boxes and voting ended by `ended_by`.
-/// Also lists the polls whose corrected record has not been written.
-pub fn list_due(conn: &mut Connection, ended_by: Timestamp) -> Result<Vec<DueCount>> {
-    Ok(diesel::sql_query(DUE_COUNTS_SQL).bind::<BigInt, _>(ended_by).load(conn)?)
+/// Lists the closed polls that are not waiting for ballot boxes, a tally sheet or trustees. Also
+/// lists the polls whose corrected record has not been written.
+pub fn list_due(conn: &mut Connection) -> Result<Vec<DueCount>> {
+    Ok(diesel::sql_query(DUE_COUNTS_SQL).load(conn)?)
 }
 
 #[derive(QueryableByName)]

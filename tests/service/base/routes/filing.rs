@@ -1,4 +1,4 @@
-//! The routes for proxy authorisations, offline entries, ballot boxes and filing.
+//! The routes for proxy authorisations, ballot boxes and filing.
 
 use serde_json::json;
 
@@ -39,34 +39,6 @@ pub(super) const TABLE: &[RouteCase] = &[
         path: "/api/v1/communities/{community}/polls/{poll}/mandates/{mandate}",
         who: Roles(DOORS),
         body: none,
-        status: 403,
-    },
-    RouteCase {
-        method: "GET",
-        path: "/api/v1/communities/{community}/polls/{poll}/papers/offline",
-        who: Roles(TELLER),
-        body: none,
-        status: 403,
-    },
-    RouteCase {
-        method: "PUT",
-        path: "/api/v1/communities/{community}/polls/{poll}/papers/offline",
-        who: Roles(TELLER),
-        body: none,
-        status: 403,
-    },
-    RouteCase {
-        method: "POST",
-        path: "/api/v1/communities/{community}/polls/{poll}/papers/offline/entries",
-        who: Roles(TELLER),
-        body: |_| json!({ "serial": "K7P4-92XD", "envelope": "sound", "received_at": PAST }),
-        status: 403,
-    },
-    RouteCase {
-        method: "POST",
-        path: "/api/v1/communities/{community}/polls/{poll}/papers/offline/discard",
-        who: Roles(TELLER),
-        body: |_| json!({ "serial": "K7P4-92XD" }),
         status: 403,
     },
     RouteCase {

@@ -31,8 +31,8 @@ const STATE_CHANGING: &str = "
     opening_extend opening_prepare
     papers_begin_anew papers_choose_envelope papers_confirm_box papers_create_draft_key
     papers_describe_draft
-    papers_discard_entries papers_enter_envelope papers_hand_over papers_issue papers_keep_scan
-    papers_prepare_offline papers_print papers_receive papers_record_box_opening
+    papers_hand_over papers_issue papers_keep_scan
+    papers_print papers_receive papers_record_box_opening
     papers_record_hand_out papers_record_mandate papers_reverse_rejection papers_seal papers_tally
     papers_withdraw_mandate
     polls_announce polls_announce_lot polls_begin polls_begin_again polls_begin_next_vote

@@ -11,7 +11,6 @@ use crate::simulation::scene::Scene;
 pub(super) const ERRANDS: &[Errand] = &[
     errand("revoked-proxy", WHILE_BALLOTS_ARE_OUT, revoke_proxy),
     errand("paper-at-the-door", WHILE_BALLOTS_ARE_OUT, hand_paper_over),
-    errand("offline-entry", WHILE_BALLOTS_ARE_OUT, discard_offline_entry),
     errand("draft-count", WHILE_BALLOTS_ARE_OUT, prepare_draft_count),
 ];
 
@@ -41,20 +40,6 @@ fn hand_paper_over(scene: &Scene<'_>) -> Option<()> {
 
     poll.post("/papers/forms", &json!({ "number": paper["number"] }));
     poll.post("/papers/hand-over", &json!({ "serial": paper["serial"] }))?;
-    Some(())
-}
-
-/// A teller copies the wrong serial from the outage form, and notices before anybody confirms it.
-fn discard_offline_entry(scene: &Scene<'_>) -> Option<()> {
-    let poll = scene.poll_as(Teller);
-    let paper = scene.find_bystander(&poll.get("/papers/list")?["items"])?;
-    poll.request("PUT", "/papers/offline").send().accepted()?;
-    poll.upload_photo("/documents/offline")?;
-
-    let now = scene.client.now().to_string();
-    let entry = json!({ "serial": paper["serial"], "envelope": "sound", "received_at": now });
-    poll.post("/papers/offline/entries", &entry)?;
-    poll.post("/papers/offline/discard", &json!({ "serial": paper["serial"] }))?;
     Some(())
 }
 

@@ -163,9 +163,7 @@ fn a_signed_election_never_mentions_envelopes_or_secrecy(server: &Server) {
     assert_eq!(team.get("papers").get("shows_choices"), Some(&json!(false)));
 
     let chair = team.person(Who::Chair);
-    for name in
-        ["boxes", "minutes", "details", "summary", "whereabouts", "checklist", "offline_form"]
-    {
+    for name in ["boxes", "minutes", "details", "summary", "whereabouts", "checklist"] {
         let sheet = chair.get(&team.path(&format!("sheets/{name}")));
         assert_eq!(sheet.status, 200, "{name}: {}", sheet.text);
         assert_suits_signed_ballots(&sheet.text);

@@ -19,7 +19,6 @@ const WORKBOOK: &str = "application/vnd.openxmlformats-officedocument.spreadshee
 const SHEETS: &[&str] = &[
     "proxy_form",
     "help_form",
-    "offline_form",
     "boxes",
     "summary",
     "details",

@@ -53,10 +53,6 @@ fn the_bundle_matches_the_certificate_and_lists_missing_documents(server: &Serve
     );
 
     desk.closes();
-    desk.tellers[0]
-        .request("PUT", &desk.poll_path("papers/offline"))
-        .send()
-        .problem(409, "wrong_state");
     desk.does(0, "boxes", &desk.box_opening()).ok(204);
     let result = desk.count_and_decrypt(&counted);
 

@@ -1,10 +1,10 @@
-//! Tests of proxies, envelopes recorded offline, and the filing bundle.
+//! Tests of proxies, envelopes from sealed boxes, and the filing bundle.
 
 mod afterwards;
 mod box_photos;
 mod bundle;
 mod mandates;
-mod offline;
+mod sealed_boxes;
 
 use crate::builders::Desk;
 use crate::prelude::*;

@@ -112,29 +112,25 @@ fn a_count_by_two_linked_accounts_puts_every_paper_in_doubt(server: &Server) {
     assert_linked(&desk.open, &[SUBSTITUTE], 3, "warning");
 }
 
-fn boxes_and_later_entries_are_weighed_if_linked_accounts_vouch_for_them(server: &Server) {
+fn boxes_are_weighed_if_linked_accounts_vouch_for_them(server: &Server) {
     let mut desk = open_with_substitute(server, 4);
     let papers = format!("{}/papers", desk.open.poll.path);
     let serials = [0, 1, 2, 3].map(|voter| hand_out(&desk.open, &desk.tellers[1], voter));
-    desk.tellers[1].request("PUT", &format!("{papers}/offline")).send().ok(204);
 
     let time = server.now().to_string();
     desk.close_after(10 * DAY);
 
     let [substitute, colleague] = &desk.tellers;
-    let upload = colleague.request("POST", &format!("{}/documents/offline", desk.open.poll.path));
-    upload.raw("application/pdf", PAPER.as_bytes()).send().ok(201);
-
     for (partner, name, first) in [(&desk.open.poll.chair, "北门", 0), (colleague, "南门", 2)] {
-        let seal = json!({ "box": name, "sealed_at": time, "envelopes": 1 });
-        let entry = json!({ "serial": serials[first], "envelope": "sound", "received_at": time });
+        let seal = json!({ "box": name, "sealed_at": time, "envelopes": 2 });
         for person in [partner, substitute] {
             person.post(&format!("{papers}/boxes/seals"), &seal).ok(204);
-            person.post(&format!("{papers}/offline/entries"), &entry).ok(200);
         }
 
-        let scan = json!({ "serial": serials[first + 1], "envelope": "sound", "box": name });
-        desk.does(0, "return", &scan).ok(200);
+        for serial in &serials[first..first + 2] {
+            desk.does(0, "return", &json!({ "serial": serial, "envelope": "sound", "box": name }))
+                .ok(200);
+        }
     }
 
     record_box_opening(&desk);
@@ -148,5 +144,5 @@ stories!(
     only_the_check_that_opened_a_ballot_is_held_against_it,
     only_papers_that_no_independent_teller_handled_are_weighed,
     a_count_by_two_linked_accounts_puts_every_paper_in_doubt,
-    boxes_and_later_entries_are_weighed_if_linked_accounts_vouch_for_them,
+    boxes_are_weighed_if_linked_accounts_vouch_for_them,
 );

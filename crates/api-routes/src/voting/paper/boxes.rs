@@ -12,7 +12,7 @@ use yepiao_flows::Permission;
 use yepiao_flows::voting::documents;
 use yepiao_flows::voting::paper::balance::{self, BoxBalance, BoxState};
 use yepiao_flows::voting::paper::box_corrections::{self, Piles};
-use yepiao_flows::voting::paper::{boxes, doubles, offline, seals};
+use yepiao_flows::voting::paper::{boxes, closing, doubles, seals};
 use yepiao_flows::voting::polls::{self, Poll};
 use yepiao_store::ids::AccountId;
 
@@ -224,7 +224,7 @@ fn show_boxes(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 
         let account = &access.caller().account;
         let balances = balance::list(ctx, &poll)?;
-        let takes_entries = offline::envelope_deadline(ctx, &poll)?.is_some();
+        let takes_entries = closing::envelope_deadline(ctx, &poll)?.is_some();
         let balanced = if takes_entries {
             balance::find_obstacle(ctx, &poll, &balances)?.is_none()
         } else {

@@ -5,7 +5,6 @@ mod boxes;
 mod count;
 mod form;
 mod hand_outs;
-mod offline;
 mod review;
 mod words;
 
@@ -278,7 +277,6 @@ pub(crate) fn routes(router: &mut Router) {
     hand_outs::routes(router);
     review::routes(router);
     boxes::routes(router);
-    offline::routes(router);
     count::routes(router);
 }
 

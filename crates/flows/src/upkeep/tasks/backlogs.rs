@@ -25,7 +25,7 @@ use crate::upkeep::retention;
 use crate::voting::casting::requests;
 use crate::voting::doors::{register, visits};
 use crate::voting::notices::{self, PostingStatus, RequiredNotice};
-use crate::voting::paper::offline;
+use crate::voting::paper::closing;
 use crate::voting::polls::{self, Poll};
 use crate::voting::{ties, timeline};
 use crate::{Context, Explanation, Refusal, Result};
@@ -581,7 +581,7 @@ fn next_teller_task(
         return Ok(None);
     }
 
-    let envelope_deadline = offline::envelope_deadline(ctx, poll)?;
+    let envelope_deadline = closing::envelope_deadline(ctx, poll)?;
     let (kind, is_pending) = match paper::find_count(ctx.conn, id)? {
         _ if envelope_deadline.is_some() => (BacklogKind::Envelopes, true),
         Some(count) if count.agreed => (BacklogKind::PaperSeal, count.sealed_at.is_none()),

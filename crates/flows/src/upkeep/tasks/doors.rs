@@ -17,7 +17,7 @@ use crate::voting::casting::estimate::{Coverage, Estimate};
 use crate::voting::casting::request_states;
 use crate::voting::casting::turnout::{self, Turnout};
 use crate::voting::doors::register;
-use crate::voting::paper::offline;
+use crate::voting::paper::closing;
 use crate::voting::polls::{self, Poll};
 use crate::voting::team;
 use crate::voting::timeline::{self, PhaseProgress};
@@ -67,7 +67,7 @@ pub(super) fn warn_of_shortfall(
         return Ok(None);
     };
 
-    if offline::envelope_deadline(ctx, poll)?.is_some() {
+    if closing::envelope_deadline(ctx, poll)?.is_some() {
         return Ok(None);
     }
 

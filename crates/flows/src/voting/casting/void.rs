@@ -37,7 +37,7 @@ pub fn void(
         log::counted_ballot_index(ctx, id, &credential)?.ok_or(Refusal::NothingToVoid)?;
     // Refuse after voting has ended. The log still accepts entries while it waits for envelopes,
     // but nobody can vote.
-    if paper::offline::envelope_deadline(ctx, poll)?.is_some() {
+    if paper::closing::envelope_deadline(ctx, poll)?.is_some() {
         return Err(Refusal::VotingEnded.into());
     }
 

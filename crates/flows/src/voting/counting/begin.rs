@@ -46,8 +46,7 @@ pub fn list_due_steps(ctx: &mut Context<'_>) -> Result<Vec<DueStep>> {
         };
         DueStep { poll: poll_id, step }
     };
-    let ended_by = ctx.now - paper::offline::GRACE_PERIOD;
-    Ok(count::list_due(ctx.conn, ended_by)?.into_iter().map(to_step).collect())
+    Ok(count::list_due(ctx.conn)?.into_iter().map(to_step).collect())
 }
 
 /// Loads a poll that is closed but not counted; `None` if it is in another state.
@@ -63,7 +62,7 @@ pub fn begin(ctx: &mut Context<'_>, id: &PollId) -> Result<bool> {
     if poll.phase() != Phase::Closed || count::find(ctx.conn, id)?.is_some() {
         return Ok(false);
     }
-    if !paper::offline::close_if_due(ctx, &poll)? || !paper::is_ready(ctx, &poll)? {
+    if paper::closing::awaits_envelopes(ctx, &poll)? || !paper::is_ready(ctx, &poll)? {
         return Ok(false);
     }
 

@@ -18,7 +18,7 @@ use crate::accounts::audit::{self, Action};
 use crate::voting::disclosure::Scales;
 use crate::voting::doors::flats::{self, Flat};
 use crate::voting::paper::balance::{self, BoxState};
-use crate::voting::paper::{offline, seals};
+use crate::voting::paper::{closing, seals};
 use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 
@@ -37,7 +37,7 @@ pub fn find_stage(ctx: &mut Context<'_>, poll: &Poll) -> Result<TickStage> {
     if poll.phase() == Phase::Open {
         return Ok(TickStage::Entering);
     }
-    if offline::envelope_deadline(ctx, poll)?.is_none() {
+    if closing::envelope_deadline(ctx, poll)?.is_none() {
         return Ok(TickStage::BoxesEmptied);
     }
 

@@ -17,7 +17,7 @@ use yepiao_store::voting::{opening, timer};
 use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::voting::opening::prepare;
-use crate::voting::paper::offline;
+use crate::voting::paper::closing;
 use crate::voting::polls::{self, LockedPoll, Poll, WaiverReasons};
 use crate::voting::time_stamps::{self, Subject};
 use crate::voting::{log, nominations};
@@ -187,10 +187,10 @@ fn begin_log(
 }
 
 /// Closes the poll (截止). The `close` entry is logged before the poll's state changes, unless
-/// envelopes still have to be entered ([`offline`]).
+/// envelopes still have to be entered ([`closing`]).
 fn close(ctx: &mut Context<'_>, poll: &mut LockedPoll) -> Result<()> {
     nominations::remove_withdrawn_candidates(ctx, poll)?;
-    if !offline::must_delay_close(ctx, poll)? {
+    if !closing::must_delay_close(ctx, poll)? {
         log::append(ctx, &poll.row.id, Entry::Close)?;
     }
     polls::apply_as_system(ctx, poll, Action::Close)

@@ -11,7 +11,7 @@ use crate::accounts::audit::Action;
 use crate::base::fields;
 use crate::voting::log;
 use crate::voting::memos::{self, Memo, MemoContent};
-use crate::voting::paper::{balance, check_teller_or_chair, offline, wrong_phase_error};
+use crate::voting::paper::{balance, check_teller_or_chair, closing, wrong_phase_error};
 use crate::voting::polls::{LockedPoll, Poll};
 use crate::{CommunityAccess, Context, Result};
 
@@ -61,7 +61,7 @@ pub fn record(
         return Err(fields::invalid_field("opened_at", "unknown", messages));
     }
 
-    if !offline::close_if_due(ctx, poll)? {
+    if closing::awaits_envelopes(ctx, poll)? {
         let balances = balance::list(ctx, poll)?;
         if let Some(obstacle) = balance::find_obstacle(ctx, poll, &balances)? {
             return Err(obstacle.into());

@@ -17,7 +17,7 @@ use crate::accounts::two_people::TwoPeople;
 use crate::base::{column, fields};
 use crate::voting::paper::counters::Counters;
 use crate::voting::paper::state::{PaperProgress, count_papers_by_state, state};
-use crate::voting::paper::{offline, recount};
+use crate::voting::paper::{closing, recount};
 use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::voting::{mandates, opening, secrecy};
 use crate::{CommunityAccess, Context, Error, InvalidField, Refusal, Result};
@@ -126,7 +126,7 @@ pub fn submit_tally(
     method: CountMethod,
 ) -> Result<PaperProgress> {
     let caller = recount::check_counter(ctx, access, poll)?;
-    if !offline::close_if_due(ctx, poll)? {
+    if closing::awaits_envelopes(ctx, poll)? {
         return Err(Refusal::BoxesNotOpened.into());
     }
 

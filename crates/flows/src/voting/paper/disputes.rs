@@ -23,7 +23,7 @@ use crate::base::submission_limits::Submitter;
 use crate::voting::memos::{self, MemoContent};
 use crate::voting::objections::{self, Answer, ObjectionInput};
 use crate::voting::paper::receive::{Envelope, Verdict};
-use crate::voting::paper::{MAX_ACTS, check_teller_or_chair, load_voter, offline};
+use crate::voting::paper::{MAX_ACTS, check_teller_or_chair, load_voter, closing};
 use crate::voting::polls::{LockedPoll, Poll};
 use crate::voting::{findings, opening};
 use crate::{CommunityAccess, Context, Refusal, Result};
@@ -80,7 +80,7 @@ fn load_current(ctx: &mut Context<'_>, poll: &Poll) -> Result<BTreeMap<String, D
 
 /// Lists the disputed envelopes that count, while the log still accepts envelopes.
 pub fn list(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<Vec<Dispute>> {
-    if !offline::accepts_envelopes(ctx, poll)? {
+    if !closing::accepts_envelopes(ctx, poll)? {
         return Ok(Vec::new());
     }
     check_teller_or_chair(ctx, access, poll)?;

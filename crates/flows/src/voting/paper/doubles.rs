@@ -20,7 +20,7 @@ use crate::voting::memos::{self, MemoContent};
 use crate::voting::opening;
 use crate::voting::paper::receive::Envelope;
 use crate::voting::paper::reissue::is_superseded;
-use crate::voting::paper::{MAX_ACTS, check_teller_or_chair, decrypt_serial, load_voter, offline};
+use crate::voting::paper::{MAX_ACTS, check_teller_or_chair, decrypt_serial, load_voter, closing};
 use crate::voting::polls::{LockedPoll, Poll};
 use crate::{CommunityAccess, Context, OptionExt, Refusal, Result};
 
@@ -144,7 +144,7 @@ pub fn count_unsettled(ctx: &mut Context<'_>, poll: &Poll) -> Result<usize> {
 
 /// Lists the voters with several envelopes, while the log still accepts envelopes.
 pub fn list(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<Vec<Double>> {
-    if !offline::accepts_envelopes(ctx, poll)? {
+    if !closing::accepts_envelopes(ctx, poll)? {
         return Ok(Vec::new());
     }
     check_teller_or_chair(ctx, access, poll)?;
@@ -159,7 +159,7 @@ pub fn choose(
     poll: &LockedPoll,
     serial_text: &str,
 ) -> Result<()> {
-    offline::check_accepts_envelopes(ctx, poll)?;
+    closing::check_accepts_envelopes(ctx, poll)?;
     let caller = check_teller_or_chair(ctx, access, poll)?;
 
     let chosen = Envelope::find(ctx, poll, serial_text)?;

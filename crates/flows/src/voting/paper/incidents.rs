@@ -8,7 +8,7 @@ use yepiao_store::voting::log as logs;
 use yepiao_store::voting::paper::{self, InvalidReason};
 
 use crate::voting::memos;
-use crate::voting::paper::offline::GRACE_PERIOD;
+use crate::voting::paper::closing::GRACE_PERIOD;
 use crate::voting::paper::rejections::Reversal;
 use crate::voting::paper::seals::{BallotBox, Statement};
 use crate::voting::paper::{balance, boxes, doubles};

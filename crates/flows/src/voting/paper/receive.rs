@@ -25,7 +25,7 @@ use crate::base::clock;
 use crate::base::column;
 use crate::voting::paper::reissue::{self, Rival};
 use crate::voting::paper::{
-    check_teller, find, load_voter, offline, replacement, wrong_phase_error,
+    check_teller, find, load_voter, closing, replacement, wrong_phase_error,
 };
 use crate::voting::polls::{LockedPoll, Poll};
 use crate::voting::{casting, counting, log, mandates, opening};
@@ -211,12 +211,11 @@ pub fn receive(
     clock::check(ctx)?;
 
     let paper = Envelope::find_outstanding(ctx, poll, serial_text)?;
-    // The envelope may have arrived in time and be scanned late because of a network outage, so it
-    // must not be voided here.
+    // The envelope may come from a box that was sealed in time, so it must not be voided here.
     let is_closing = poll.phase() == Phase::Open
         && is_late(poll, ctx.now)
-        && offline::must_delay_close(ctx, poll)?;
-    if is_closing || offline::envelope_deadline(ctx, poll)?.is_some() {
+        && closing::must_delay_close(ctx, poll)?;
+    if is_closing || closing::awaits_envelopes(ctx, poll)? {
         return Err(Refusal::EnterByTwo.into());
     }
 

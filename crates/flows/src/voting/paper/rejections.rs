@@ -22,7 +22,7 @@ use crate::voting::paper::reissue::is_superseded;
 use crate::voting::paper::seals::{self, BallotBox};
 use crate::voting::paper::{
     MAX_ACTS, check_teller_or_chair, decrypt_serial, disputes, list_replacements, load_voter,
-    offline,
+    closing,
 };
 use crate::voting::polls::{LockedPoll, Poll};
 use crate::voting::{log, opening};
@@ -127,7 +127,7 @@ pub fn list(
     access: &CommunityAccess,
     poll: &Poll,
 ) -> Result<Vec<Rejection>> {
-    if !offline::accepts_envelopes(ctx, poll)? {
+    if !closing::accepts_envelopes(ctx, poll)? {
         return Ok(Vec::new());
     }
     check_teller_or_chair(ctx, access, poll)?;
@@ -171,7 +171,7 @@ pub fn reverse(
     serial_text: &str,
     condition: EnvelopeVerdict,
 ) -> Result<ReceivedPaper> {
-    offline::check_accepts_envelopes(ctx, poll)?;
+    closing::check_accepts_envelopes(ctx, poll)?;
     let caller = check_teller_or_chair(ctx, access, poll)?;
     let paper = Envelope::find(ctx, poll, serial_text)?;
     let is_logged = paper.row.log_idx.is_some();

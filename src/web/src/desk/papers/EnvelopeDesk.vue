@@ -12,7 +12,6 @@ import type { PaperOverview } from './papers.ts';
 import ReviewPart from './ReviewPart.vue';
 import ScanPart from './ScanPart.vue';
 import SealsPart from './SealsPart.vue';
-import UnfinishedEntries from './UnfinishedEntries.vue';
 import { SEALS, TEXTS } from './words.ts';
 
 const { overview, isTeller } = defineProps<{ overview: PaperOverview; isTeller: boolean }>();
@@ -46,7 +45,6 @@ const canScan = computed(() => (isEmptyingBoxes.value ? confirmedBoxes.value.len
   <p v-else class="panel">
     {{ t(overview.boxes.emptied_afterwards ? SEALS.sealBefore : TEXTS.recordBefore) }}<strong>{{ t(deadline(closeOf(overview.details) ?? '')) }}</strong>
   </p>
-  <UnfinishedEntries v-if="isEmptyingBoxes && isTeller" :path="path" @changed="$emit('changed')" />
   <p v-if="canScan && !isBalanced && overview.papers.own_outstanding" class="panel warn">
     {{ t(TEXTS.ownPapers(overview.papers.own_outstanding)) }}
   </p>

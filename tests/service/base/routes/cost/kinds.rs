@@ -96,8 +96,8 @@ pub(super) const READS_EVERYTHING: &[Reading] = &[
     },
     // Makes or checks something for every voter or paper.
     Reading {
-        measured: "slips_print slips_sheet papers_show_offline papers_show_hand_outs papers_show_envelope_review",
-        once: "voters_freeze voters_import opening_prepare polls_open_voting papers_print papers_forms papers_prepare_offline
+        measured: "slips_print slips_sheet papers_show_hand_outs papers_show_envelope_review",
+        once: "voters_freeze voters_import opening_prepare polls_open_voting papers_print papers_forms
             papers_record_hand_out papers_choose_envelope papers_begin_anew papers_seal papers_tally voting_remind_stair slips_draft_delivery_notice",
         // Needs a credential authority.
         without_data: "voters_export",
@@ -205,7 +205,7 @@ pub(super) const CONSTANT: &[(&str, &str)] = &[
          voting_look_up_owner voting_confirm_owner voting_decline_owner
          voting_find_receipt voting_find_trackers voting_hand_in_receipt
          slips_reissue slips_code slips_send slips_void slips_deliver slips_take_back slips_record_visit slips_withdraw_visit
-         papers_issue papers_hand_over papers_receive papers_look_up_envelope papers_reverse_rejection papers_enter_envelope papers_discard_entries
+         papers_issue papers_hand_over papers_receive papers_look_up_envelope papers_reverse_rejection
          papers_record_mandate papers_withdraw_mandate counting_download_extract objections_look_at_ballots",
     ),
     (

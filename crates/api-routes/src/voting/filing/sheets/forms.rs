@@ -2,8 +2,6 @@
 
 use yepiao_api::render::print::report::BlankSize;
 use yepiao_api::render::workbook::Cell;
-use yepiao_assembly::ballot_kind::BallotKind;
-use yepiao_election::disclosure::Returned;
 use yepiao_election::rules::ProxyBan;
 
 use crate::voting::filing::sheets::{Report, SheetContext};
@@ -156,34 +154,4 @@ pub(super) fn build_help_form() -> Report {
         "不要在这张纸上写业主的选择或病情。公开的选举档案会写明这张票有人帮扶，并写两位见证人的姓名。"
     );
     sheet.with_signatures(&["业主签名或按手印", "见证人", "见证人"])
-}
-
-/// Builds the form for recording envelopes during a network outage (断网登记表).
-pub(super) fn build_offline_form(source: &SheetContext<'_>) -> Report {
-    let Returned { noun, measure, .. } = source.poll.ballot().returned();
-    let unopened = if source.poll.has_signed_ballots() { "" } else { "信封不拆，" };
-
-    let mut sheet = Report::new_form("断网登记表");
-    sheet.add_text(format!(
-        "不能上网时，两名计票人一起收票，一{measure}{noun}写一行。{unopened}单独装袋。{} 以前收到的才算数（延期的，以公告为准）。\n\
-         能上网以后，上传本表，两人各录一遍。要在开箱以前、截止后 48 小时以内录完。",
-        format_end_time(source)
-    ));
-
-    let checkboxes = Cell::text("□完好 □代签 □未签名 □破损");
-    let line = |number| {
-        vec![
-            Cell::Number(number),
-            Cell::Empty,
-            Cell::Empty,
-            Cell::text("　　月　　日　　时　　分"),
-            checkboxes.clone(),
-        ]
-    };
-    let columns = match source.poll.ballot() {
-        BallotKind::Secret => &["序号", "信封编号（八位）", "楼栋、房号", "收到时间", "信封"],
-        BallotKind::Signed => &["序号", "选票编号（八位）", "楼栋、房号", "收到时间", "选票"],
-    };
-    sheet.add_table(columns, (1..=ROWS_PER_PAGE).map(line).collect());
-    sheet.with_signatures(&["计票人", "计票人"])
 }

@@ -124,7 +124,6 @@ impl<'s> SheetContext<'s> {
 enum SheetName {
     ProxyForm,
     HelpForm,
-    OfflineForm,
     Boxes,
     Summary,
     Details,
@@ -179,9 +178,6 @@ async fn print_sheet(call: StaffCall, path: PathParams<SheetPath>) -> Answer {
             (Permission::SeeMandates, |_, source| Ok(forms::build_proxy_form(source)))
         }
         SheetName::HelpForm => (Permission::SeeMandates, |_, _| Ok(forms::build_help_form())),
-        SheetName::OfflineForm => {
-            (Permission::SeeMandates, |_, source| Ok(forms::build_offline_form(source)))
-        }
         SheetName::Boxes => (Permission::SeePapers, proceedings::build_boxes_report),
         SheetName::Summary => (Permission::SeePapers, result::build_summary_report),
         SheetName::Details => (Permission::SeeFiling, result::build_participants_report),

@@ -346,9 +346,7 @@ pub(super) fn build_mandates_report(
     let mut report = Report::new("委托与帮扶登记表");
     // Do not show whether an authorisation was used. Proxies vote on paper, so this would reveal
     // the voting channel, which the participant list (明细表) hides.
-    report.add_text(
-        "本表只写是否撤回，不写是否已投。本表、委托书和断网登记表只交备案机关，不要公示。",
-    );
+    report.add_text("本表只写是否撤回，不写是否已投。本表和委托书只交备案机关，不要公示。");
 
     let to_row = |(number, mandate): (i64, Mandate)| {
         let scope_cell = match &mandate.terms {

@@ -100,16 +100,7 @@ refusal_table! {
             "This person cannot be a proxy for any more owners. Withdraw any authorisations that expired unused, or ask the owner to choose someone else or cast their own vote"
         ]
     ),
-    /// The signed form is not uploaded.
-    OfflineFormMissing => (
-        409,
-        "offline_form_missing",
-        [
-            "请先上传两人签字的断网登记表，再补录",
-            "Upload the signed form before you enter its envelopes"
-        ]
-    ),
-    /// The time for entering envelopes from the offline form is over.
+    /// The log takes no envelopes now.
     EntriesEnded => (
         409,
         "entries_ended",

@@ -1,5 +1,4 @@
-//! Tests of envelopes recorded after voting ends, either from sealed boxes or after a network
-//! outage.
+//! Tests of envelopes that are recorded from sealed boxes after voting ends.
 
 use yepiao::election::record::RecordStage;
 
@@ -10,10 +9,6 @@ use crate::builders::{Desk, list_kinds, read_list, rfc3339};
 use crate::prelude::*;
 
 impl Desk<'_> {
-    fn enable_offline_entry(&self) -> Answer {
-        self.tellers[0].request("PUT", &self.poll_path("papers/offline")).send()
-    }
-
     /// Advances the clock to one minute after the close, and returns the closing time.
     fn advance_past_close(&mut self) -> i64 {
         let end = time(
@@ -37,14 +32,6 @@ impl Desk<'_> {
 
     fn receive_from_box(&self, teller: usize, name: &str, serial: &str) -> Answer {
         self.does(teller, "return", &json!({ "serial": serial, "envelope": "sound", "box": name }))
-    }
-
-    fn enter_envelope(&self, teller: usize, serial: &str, at: i64) -> Answer {
-        self.does(
-            teller,
-            "offline/entries",
-            &json!({ "serial": serial, "envelope": "sound", "received_at": rfc3339(at) }),
-        )
     }
 }
 
@@ -141,38 +128,23 @@ fn the_count_does_not_wait_for_boxes_once_all_ballots_are_returned(server: &Serv
     );
 }
 
-fn a_timely_envelope_counts_when_two_tellers_enter_it_after_the_close(server: &Server) {
+fn a_poll_that_waits_for_its_boxes_can_neither_void_nor_count_ballots(server: &Server) {
     let mut desk = Desk::new(server, 4, &[], 3);
-    let [timely, late, mistyped] = [0, 1, 2].map(|voter| desk.gives(voter));
+    let serial = desk.issue_for_box(0);
     let all = weight(1, desk.area(&[0]));
-    let counted = tally([0, 1, 1, 0], &all, &all);
+    let counted = tally([2, 1, 0, 0], &all, &all);
     desk.open.votes(&desk.tellers[0], 3, 0, 1);
-    desk.enable_offline_entry().ok(204);
     desk.does(0, "boxes", &desk.box_opening()).problem(409, "wrong_state");
 
     let end = desk.advance_past_close();
     let void = desk.poll_path(&format!("voters/{}/void-ballot", desk.open.voters[3].number));
     desk.open.poll.chair.post(&void, &json!({ "reason": "冒用" })).problem(409, "voting_ended");
-    desk.takes(&timely, "sound").problem(409, "enter_by_two");
-    desk.enter_envelope(0, &timely, end - 1).problem(409, "offline_form_missing");
-    desk.upload_document(&desk.tellers[0], "offline").ok(201);
-    for impossible in [0, end + 86_400_000] {
-        assert_invalid_field(&desk.enter_envelope(0, &timely, impossible), "/received_at");
+    for teller in 0..2 {
+        desk.confirm_seal(teller, "北门", end, 1).ok(204);
     }
+    desk.receive_from_box(1, "北门", &serial).ok(200);
 
-    // Two entries by the same teller do not count as confirmation.
-    let states = [(0, 1), (0, 1), (1, 2), (1, 1)].map(|(teller, before)| {
-        desk.enter_envelope(teller, &timely, end - before).ok(200)["state"].clone()
-    });
-    assert_eq!(states, ["waiting", "waiting", "differing", "decided"]);
-    desk.enter_envelope(0, &timely, end - 1).problem(409, "paper_returned");
-    desk.enter_envelope(0, &late, end).ok(200);
-    assert_eq!(desk.enter_envelope(1, &late, end).ok(200)["received"]["because"], "late");
-
-    desk.enter_envelope(0, &mistyped, end - 1).ok(200);
     desk.does(0, "tally", &counted).problem(409, "boxes_not_opened");
-    desk.does(0, "boxes", &desk.box_opening()).problem(409, "entries_waiting");
-    desk.does(1, "offline/discard", &json!({ "serial": mistyped })).ok(204);
     assert_invalid_field(
         &desk.does(
             0,
@@ -190,24 +162,8 @@ fn a_timely_envelope_counts_when_two_tellers_enter_it_after_the_close(server: &S
         "/opened_at",
     );
     desk.does(0, "boxes", &desk.box_opening()).ok(204);
-    desk.enter_envelope(0, &mistyped, end - 1).problem(409, "entries_ended");
 
     assert_eq!(desk.count_and_decrypt(&counted)["certified"]["participation"]["paper"], all);
-    let notes = desk.open.record(RecordStage::Counted).envelopes;
-    assert_eq!(notes[0].afterwards.as_ref().unwrap().received.cast_signed(), end - 1);
-}
-
-fn a_ballot_without_a_recorded_hand_out_can_be_entered_after_the_close(server: &Server) {
-    let mut desk = Desk::new(server, 3, &[], 1);
-    let issued = desk.does(0, "issue", &json!({ "voters": [{ "number": 1 }] })).ok(200);
-    let serial = issued["papers"][0]["serial"].as_str().unwrap();
-    desk.enable_offline_entry().ok(204);
-
-    let end = desk.advance_past_close();
-    desk.upload_document(&desk.tellers[0], "offline").ok(201);
-    desk.does(0, "hand-over", &json!({ "serial": serial })).problem(409, "wrong_state");
-    desk.enter_envelope(0, serial, end - 1).ok(200);
-    assert_eq!(desk.enter_envelope(1, serial, end - 1).ok(200)["received"]["fate"], "valid");
 }
 
 fn tellers_are_reminded_to_record_ballot_deliveries_while_they_still_can(server: &Server) {
@@ -232,25 +188,9 @@ fn tellers_are_reminded_to_record_ballot_deliveries_while_they_still_can(server:
     assert!(!is_reminded(&desk));
 }
 
-fn without_boxes_the_count_waits_at_most_two_days_for_envelopes(server: &Server) {
-    let mut desk = Desk::new(server, 3, &[], 1);
-    let serial = desk.gives(0);
-    desk.enable_offline_entry().ok(204);
-    let end = desk.advance_past_close();
-    assert_eq!(
-        desk.tellers[0].get(&desk.poll_path("papers/offline")).ok(200)["until"],
-        rfc3339(end + 48 * 3_600_000)
-    );
-
-    desk.close_after(48 * 3600);
-    desk.enter_envelope(0, &serial, end - 1).problem(409, "entries_ended");
-    desk.open.count_comes_to("signing");
-    desk.open.record(RecordStage::Closed);
-}
-
 fn a_poll_can_be_cancelled_while_it_waits_for_envelopes(server: &Server) {
     let mut desk = Desk::new(server, 3, &[], 1);
-    desk.enable_offline_entry().ok(204);
+    desk.issue_for_box(0);
     desk.advance_past_close();
     desk.open.cancel_with_supervisor();
     desk.open.record(RecordStage::Cancelled);
@@ -304,9 +244,7 @@ stories!(
     the_minutes_list_every_envelope_and_do_not_promise_secrecy_for_a_lone_ballot,
     an_envelope_counts_if_two_tellers_confirm_that_its_box_was_sealed_in_time,
     the_count_does_not_wait_for_boxes_once_all_ballots_are_returned,
-    a_timely_envelope_counts_when_two_tellers_enter_it_after_the_close,
-    a_ballot_without_a_recorded_hand_out_can_be_entered_after_the_close,
+    a_poll_that_waits_for_its_boxes_can_neither_void_nor_count_ballots,
     tellers_are_reminded_to_record_ballot_deliveries_while_they_still_can,
-    without_boxes_the_count_waits_at_most_two_days_for_envelopes,
     a_poll_can_be_cancelled_while_it_waits_for_envelopes
 );

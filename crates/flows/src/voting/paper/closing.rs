@@ -1,0 +1,43 @@
+//! Delays the log's `close` entry, after which no paper can be logged, until the tellers have
+//! emptied the ballot boxes and recorded their opening.
+//!
+//! Electronic voting still ends on time. The log's entries stay hidden until `close`, because they
+//! show who has not voted.
+
+use yepiao_assembly::course::Phase;
+use yepiao_store::voting::log as logs;
+use yepiao_store::{TimeDelta, Timestamp};
+
+use crate::base::limits::ENVELOPE_GRACE_HOURS;
+use crate::voting::paper::balance;
+use crate::voting::polls::Poll;
+use crate::{Context, Refusal, Result};
+
+/// How soon after voting the boxes should be emptied. The result discloses a longer delay.
+pub(super) const GRACE_PERIOD: TimeDelta = TimeDelta::hours(ENVELOPE_GRACE_HOURS);
+
+/// Whether the log's `close` entry must wait for envelopes after voting ends.
+pub(crate) fn must_delay_close(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    balance::has_unfinished_papers(ctx, poll)
+}
+
+/// Whether voting has ended and envelopes can still be entered.
+pub(crate) fn awaits_envelopes(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    Ok(poll.phase() == Phase::Closed
+        && logs::by_poll(ctx.conn, &poll.row.id)?.is_some_and(|log| log.closed_at.is_none()))
+}
+
+/// When the envelopes are due, if the log's `close` entry is still waiting for them.
+pub fn envelope_deadline(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Timestamp>> {
+    let is_waiting = awaits_envelopes(ctx, poll)?;
+    Ok(poll.ends_at().filter(|_| is_waiting).map(|ends| ends + GRACE_PERIOD))
+}
+
+/// Whether envelopes can be entered, during voting or after it.
+pub(super) fn accepts_envelopes(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    Ok(poll.phase() == Phase::Open || awaits_envelopes(ctx, poll)?)
+}
+
+pub(super) fn check_accepts_envelopes(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
+    if accepts_envelopes(ctx, poll)? { Ok(()) } else { Err(Refusal::EntriesEnded.into()) }
+}
