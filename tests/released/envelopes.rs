@@ -1,4 +1,4 @@
-//! A client of 0.5.0 replaces lost paper ballots, and counts a poll in which nobody voted.
+//! In a poll from 0.5.0, tellers replace lost paper ballots, or find that nobody voted.
 
 use serde_json::{Value, json};
 
@@ -58,16 +58,6 @@ fn a_poll_with_boxes_is_counted_although_nobody_voted() {
     poll.tellers[0].post(&poll.path("papers/issue"), &issue);
     poll.closes();
 
-    let opening = json!({
-        "opened_at": service.now().to_string(),
-        "place": "活动室",
-        "boxes": "北门",
-        "witnesses": ["见证甲", "见证乙"],
-        "seals_intact": true,
-        "remark": ""
-    });
-    poll.tellers[0].post(&poll.path("papers/boxes"), &opening);
-
-    assert_eq!(finish(&poll)["facts"]["incidents"][0]["kind"], "boxes_unchecked");
+    assert!(!finish(&poll).to_string().contains("boxes_unchecked"));
     assert_eq!(poll.state(), "counted");
 }

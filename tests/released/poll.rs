@@ -256,6 +256,28 @@ impl<'s> Poll<'s> {
         let ends: jiff::Timestamp = close["at"].as_str().unwrap().parse().unwrap();
         self.service.wait(ends.as_second() - self.service.now().as_second() + 1);
         self.comes_to("closed");
+
+        if self.chair.get(&self.path("papers/boxes"))["takes_entries"] == true {
+            self.open_empty_box(ends);
+        }
+    }
+
+    /// Confirms that the ballots which have not come back are not in the box either.
+    fn open_empty_box(&self, sealed_at: jiff::Timestamp) {
+        let seal = json!({ "box": "1号箱", "sealed_at": sealed_at.to_string(), "envelopes": 0 });
+        for teller in &self.tellers {
+            teller.post(&self.path("papers/boxes/seals"), &seal);
+        }
+
+        let opening = json!({
+            "opened_at": self.service.now().to_string(),
+            "place": "活动室",
+            "boxes": "1号箱",
+            "witnesses": ["见证甲", "见证乙"],
+            "seals_intact": true,
+            "remark": ""
+        });
+        self.tellers[0].post(&self.path("papers/boxes"), &opening);
     }
 
     /// Both tellers enter a tally in which every paper ballot chose the first options, and seal the

@@ -81,10 +81,8 @@ pub(super) fn print(stage: &Stage<'_>) -> Result<(), CommandError> {
 pub(super) fn hand_out(stage: &Stage<'_>, voters: &[&Slip]) -> Result<Vec<String>, CommandError> {
     let [issuer, _] = stage.tellers()?;
     let voters: Vec<Value> = voters.iter().map(|slip| json!({ "number": slip.number })).collect();
-    let issued = issuer.post(
-        &stage.path("papers/issue"),
-        &json!({ "voters": voters, "handed": true, "box_names": [BOX_NAME] }),
-    )?;
+    let issued =
+        issuer.post(&stage.path("papers/issue"), &json!({ "voters": voters, "handed": true }))?;
     Ok(list(&issued, "papers").iter().map(|paper| text(paper, "serial")).collect())
 }
 

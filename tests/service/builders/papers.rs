@@ -95,9 +95,31 @@ impl<'s> Desk<'s> {
         self.open.poll.chair.get(&self.path("")).ok(200)
     }
 
-    /// Advances past the close of voting and signs the staff in again.
+    /// Advances past the close of voting and signs the staff in again. If the count waits for
+    /// ballots that have not come back, the tellers find the box empty.
     pub(crate) fn closes(&mut self) {
         self.close_after(12 * 24 * 3600);
+        if self.tellers[0].get(&self.path("boxes")).ok(200)["takes_entries"] == true {
+            self.open_empty_box();
+        }
+    }
+
+    fn open_empty_box(&self) {
+        let poll = self.open.poll.chair.get(&self.open.poll.path).ok(200);
+        let seal = json!({ "box": "北门", "sealed_at": poll["meeting"]["closes"], "envelopes": 0 });
+        for teller in 0..2 {
+            self.does(teller, "boxes/seals", &seal).ok(204);
+        }
+
+        let opening = json!({
+            "opened_at": self.server.now().to_string(),
+            "place": "活动室",
+            "boxes": "北门",
+            "witnesses": ["见证甲", "见证乙"],
+            "seals_intact": true,
+            "remark": ""
+        });
+        self.does(0, "boxes", &opening).ok(204);
     }
 
     pub(crate) fn close_after(&mut self, seconds: u32) {
@@ -119,7 +141,7 @@ impl<'s> Desk<'s> {
         let issue = json!({
             "voters": [{ "number": self.open.voters[voter].number }],
             "handed": true,
-            "boxes": true
+            "box_names": ["北门"]
         });
         self.does(0, "issue", &issue).ok(200)["papers"][0]["serial"].as_str().unwrap().to_owned()
     }

@@ -7,6 +7,7 @@ use super::{ALWAYS, BEFORE_ANNOUNCEMENT, Errand, errand};
 use crate::simulation::client::Actor::{Chair, Member, Supervisor};
 use crate::simulation::client::items;
 use crate::simulation::scene::Scene;
+use crate::simulation::world::round::BOXES;
 
 pub(super) const ERRANDS: &[Errand] = &[
     errand("new-contact", ALWAYS, change_contact),
@@ -18,7 +19,8 @@ pub(super) const ERRANDS: &[Errand] = &[
 ];
 
 fn change_contact(scene: &Scene<'_>) -> Option<()> {
-    let contact = json!({ "name": "刘敏", "phone": "13704310003", "place": "居委会一楼" });
+    let contact =
+        json!({ "name": "刘敏", "phone": "13704310003", "place": "居委会一楼", "boxes": BOXES });
 
     scene.poll_as(Member).latest().put("/contact", &contact)?;
     Some(())

@@ -13,6 +13,15 @@ use crate::simulation::world::round::{BOXES, Envelope, Signature};
 const SCANNERS: [Actor; 3] = [Actor::OtherTeller, Actor::Chair, Actor::Teller];
 
 impl Run<'_> {
+    /// Puts the boxes in the contact details, from which the meeting notice takes them.
+    pub(super) fn name_boxes(&self) -> Option<()> {
+        let contact =
+            json!({ "name": "王芳", "phone": "0431-88880000", "place": "活动室", "boxes": BOXES });
+        let request = self.client.request(Actor::Chair, "PUT", &self.poll_path("/contact"));
+
+        request.version_of(&self.poll_path("")).json(&contact).send().done()
+    }
+
     pub(super) fn empty_boxes(&mut self) -> Option<()> {
         self.before(Step::StateBox)?;
 
@@ -63,13 +72,14 @@ impl Run<'_> {
         let end = self.round().closes_at.unwrap();
         let sealed_at = if is_late { end + 3 * HOUR } else { end };
         let surplus = usize::from(name == BOXES[1] && self.quirks.contains(&Quirk::BoxMiscounted));
+        let envelopes = self.round().list_contents(name).len() + surplus;
 
-        json!({
-            "box": name,
-            "sealed_at": sealed_at.to_string(),
-            "late": is_late,
-            "envelopes": self.round().list_contents(name).len() + surplus
-        })
+        let mut statement =
+            json!({ "box": name, "sealed_at": sealed_at.to_string(), "envelopes": envelopes });
+        if is_late {
+            statement["late"] = json!(true);
+        }
+        statement
     }
 
     /// Corrects each confirmed box that differs from what the tellers now believe.

@@ -62,6 +62,9 @@ impl Run<'_> {
         // The roll has been on display, so its owner has pointed out any mistyped flat.
         self.end_disturbances(|disturbance| disturbance.name == "wrong-owner");
         self.answer_namesakes();
+        if self.setting.has_paper() {
+            self.name_boxes()?;
+        }
 
         let mut body = self.read(Actor::Chair, "/road")["proposed_voting"].take();
         let mut reply = self.conduct("/announce", &body);

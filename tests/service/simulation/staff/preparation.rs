@@ -9,7 +9,6 @@ use crate::simulation::plan::KeyHolder;
 use crate::simulation::run::Run;
 use crate::simulation::step::Step;
 use crate::simulation::waiting::DAY;
-use crate::simulation::world::round::BOXES;
 use crate::simulation::world::{Room, room_at};
 
 /// Enough for every owner and for replacements.
@@ -95,7 +94,7 @@ impl Run<'_> {
 
     fn deliver_papers(&mut self) -> Option<()> {
         self.post(Actor::Teller, "/papers", &json!({ "count": STOCK })).done()?;
-        let body = json!({ "building": "1", "box_names": BOXES });
+        let body = json!({ "building": "1" });
         let issued = self.post(Actor::Teller, "/papers/issue", &body).accepted()?;
         self.check_recipients(items(&issued["papers"]));
 

@@ -22,18 +22,6 @@ fn the_opening_waits_for_every_envelope(server: &Server) {
     team.finish(2, &["有 1 个信封没有计入，因为没有签名"]);
 }
 
-fn unnamed_boxes_that_are_signed_off_as_empty_get_a_warning(server: &Server) {
-    // A teller who discards the boxes need not have recorded the hand-out either.
-    let mut team = Team::announce(server, 3, json!({ "boxes": true }));
-    team.begin_voting();
-    team.end_voting(1);
-    team.record_opening(Who::Issuer).ok(204);
-
-    team.open.count_comes_to("signing");
-    team.open.opens();
-    assert_eq!(find_line(&verify_record(&team.open), "没有核对票箱")["level"], "warning");
-}
-
 fn a_box_that_one_person_could_have_called_empty_gets_a_warning(server: &Server) {
     let mut team = Team::start(server, 3);
     team.end_voting(1);
@@ -49,49 +37,51 @@ fn a_box_that_one_person_could_have_called_empty_gets_a_warning(server: &Server)
     assert_eq!(find_line(&verify_record(&team.open), "可能改变结果")["level"], "warning");
 }
 
-fn an_announced_box_that_nobody_empties_gets_a_warning(server: &Server) {
-    let mut team = Team::start(server, 3);
-    let chair = team.person(Who::Chair);
-    let contact = json!({
-        "name": "王书记", "phone": "0431-88880000", "place": "活动室", "boxes": [BOX, "南门"]
-    });
-    chair.put(&team.path("contact"), &chair.get(&team.open.poll.path).etag(), &contact).ok(200);
-
-    team.end_voting(1);
-    team.confirm(&team.seal(BOX, 1));
-    team.scan(BOX, &team.serials[0], "sound").ok(200);
-    assert_eq!(find_line(&team.finish(1, &[]), "没有核对票箱")["level"], "warning");
+fn announce_boxes(poll: &Announced<'_>, boxes: &[&str]) {
+    let contact =
+        json!({ "name": "王书记", "phone": "0431-88880000", "place": "活动室", "boxes": boxes });
+    let etag = poll.chair.get(&poll.path).etag();
+    poll.chair.put(&format!("{}/contact", poll.path), &etag, &contact).ok(200);
 }
 
-fn unnamed_boxes_that_balance_leave_no_remark(server: &Server) {
-    let mut team = Team::announce(server, 3, json!({ "boxes": true, "handed": true }));
+fn the_count_waits_for_the_boxes_in_the_contact_details(server: &Server) {
+    let mut team = Team::announce_with(server, 12, json!({}), |poll| {
+        announce_boxes(poll, &[BOX]);
+        poll.prepares()
+    });
     team.begin_voting();
     team.end_voting(1);
 
+    team.record_opening(Who::Issuer).problem(409, "boxes_unbalanced");
+    team.empty_full_box();
+    team.finish(12, &[]);
+}
+
+fn every_box_that_owners_were_told_of_must_be_emptied(server: &Server) {
+    let mut team = Team::announce_with(server, 3, json!({ "box_names": [BOX] }), |poll| {
+        announce_boxes(poll, &["南门"]);
+        poll.prepares()
+    });
+    team.begin_voting();
+    announce_boxes(&team.open.poll, &["东门"]);
+    team.end_voting(1);
+    team.empty_full_box();
+
+    for name in ["东门", "南门"] {
+        team.record_opening(Who::Issuer).problem(409, "boxes_unbalanced");
+        team.confirm(&team.seal(name, 0));
+    }
+    assert!(!team.finish(3, &[]).to_string().contains("boxes_unchecked"));
+}
+
+fn the_count_waits_for_a_box_that_only_the_notice_names(server: &Server) {
+    let mut team = Team::announce(server, 3, json!({ "handed": true }));
+    team.begin_voting();
+    team.end_voting(1);
+
+    team.record_opening(Who::Issuer).problem(409, "boxes_unbalanced");
     team.empty_full_box();
     assert!(list_levels(&team.finish(3, &[])).is_empty());
-}
-
-fn an_older_client_need_not_confirm_an_empty_box(server: &Server) {
-    let mut team = Team::announce(server, 3, json!({ "boxes": true, "handed": true }));
-    team.begin_voting();
-    team.receive(&team.serials[0], "sound").ok(200);
-    team.end_voting(1);
-
-    let disclosure = team.finish(1, &["没有核对票箱里的信封是否全部登记"]);
-    assert_eq!(find_line(&disclosure, "没有核对票箱")["level"], "warning");
-}
-
-fn boxes_in_the_contact_details_delay_nothing(server: &Server) {
-    let mut team = Team::announce(server, 3, json!({ "handed": true }));
-    let chair = team.person(Who::Chair);
-    let contact = json!({ "name": "值班", "phone": "0431-88880000", "place": BOX, "boxes": [BOX] });
-    chair.put(&team.path("contact"), &chair.get(&team.open.poll.path).etag(), &contact).ok(200);
-
-    team.begin_voting();
-    team.end_voting(1);
-    assert_eq!(team.get("papers/boxes")["takes_entries"], false);
-    team.open.count_comes_to("signing");
 }
 
 fn envelopes_count_after_the_laptop_was_off_for_fifty_hours(server: &Server) {
@@ -150,12 +140,10 @@ fn a_late_box_counts_only_if_its_time_is_corrected(server: &Server) {
 
 stories!(
     a_box_that_one_person_could_have_called_empty_gets_a_warning,
-    an_announced_box_that_nobody_empties_gets_a_warning,
     the_opening_waits_for_every_envelope,
-    unnamed_boxes_that_are_signed_off_as_empty_get_a_warning,
-    unnamed_boxes_that_balance_leave_no_remark,
-    an_older_client_need_not_confirm_an_empty_box,
-    boxes_in_the_contact_details_delay_nothing,
+    the_count_waits_for_the_boxes_in_the_contact_details,
+    every_box_that_owners_were_told_of_must_be_emptied,
+    the_count_waits_for_a_box_that_only_the_notice_names,
     envelopes_count_after_the_laptop_was_off_for_fifty_hours,
     envelopes_count_if_the_laptop_was_off_throughout_the_voting,
     two_people_correct_a_box_with_a_public_reason,

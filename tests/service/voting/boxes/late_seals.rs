@@ -65,8 +65,7 @@ fn a_slightly_late_box_counts_if_two_people_vouch_for_it(server: &Server) {
 }
 
 fn a_decisive_excluded_box_needs_a_ruling(server: &Server) {
-    let mut team = Team::announce(server, 6, json!({ "boxes": true, "handed": true }));
-    team.begin_voting();
+    let mut team = Team::start(server, 6);
     for serial in &team.serials[..3] {
         team.receive(serial, "sound").ok(200);
     }

@@ -50,8 +50,7 @@ struct Boxes {
     /// Whether envelopes can still be recorded after voting ends. This is no longer possible once
     /// the first box is opened.
     takes_entries: bool,
-    /// Whether some boxes are emptied only after voting ends. This is the case if paper ballots
-    /// were issued with `boxes: true`.
+    /// Whether paper ballots were issued for boxes, which are emptied only after voting ends.
     emptied_afterwards: bool,
     /// The boxes whose envelopes are recorded after voting ends.
     seals: Vec<BoxSeal>,

@@ -74,14 +74,13 @@ struct NewIssue {
     /// issued.
     #[serde(default)]
     handed: bool,
-    /// Whether envelopes can be returned to ballot boxes that are emptied only after voting ends.
-    /// If so, and paper ballots are still outstanding when voting ends, the count waits for the
-    /// box opening to be recorded.
-    #[serde(default)]
-    boxes: bool,
-    /// The names of ballot boxes, each of at most 64 characters. They imply `boxes`, are added to
-    /// any earlier names and are printed on the labels. The count cannot begin until two people
-    /// have confirmed each box and all of its envelopes are scanned.
+    /// Has no effect. The count always waits for the boxes.
+    #[serde(default, rename = "boxes")]
+    #[schema(deprecated)]
+    _boxes: bool,
+    /// Ballot boxes besides those in the poll's `contact`, each named in at most 64 characters. They
+    /// are added to any earlier ones and printed on the ballots. The count cannot begin until two
+    /// people have confirmed each box and all of its envelopes are scanned.
     #[serde(default)]
     #[schema(max_items = 100)]
     box_names: Vec<String>,
@@ -337,8 +336,8 @@ fn issue_papers(
             building,
             stair,
             handed: handed_over,
-            boxes,
             box_names,
+            ..
         } = body.read()?;
         let to_request =
             |voter: PaperRecipient| PaperRequest { number: voter.number, serial: voter.serial };
@@ -351,9 +350,7 @@ fn issue_papers(
         };
 
         let papers = paper::issue(ctx, access, &poll, recipients, handed_over)?;
-        if boxes || !box_names.is_empty() {
-            paper::seals::mark_boxes_in_use(ctx, access, &poll, &box_names)?;
-        }
+        paper::seals::record_names(ctx, access, &poll, &box_names)?;
         reply::json(
             200,
             &IssuedPaperList { papers: papers.into_iter().map(IssuedPaperView::from).collect() },

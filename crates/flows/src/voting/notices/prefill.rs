@@ -63,7 +63,6 @@ pub(super) fn collect_prefill(
 
     if kind.is_about_voting() {
         let in_use = paper::balance::list(ctx, poll)?;
-        // As on the ballots, the tellers' boxes replace those in the contact details.
         if !in_use.is_empty() {
             prefill.boxes = in_use.into_iter().map(|balance| balance.ballot_box.name).collect();
         }

@@ -4,7 +4,6 @@
 use std::collections::HashMap;
 
 use yepiao_election::envelope::Note;
-use yepiao_election::weight::checked_sum;
 use yepiao_store::text_enum;
 use yepiao_store::voting::{envelope, paper};
 
@@ -71,12 +70,11 @@ pub(super) fn are_all_balanced(boxes: &[BoxBalance]) -> bool {
 }
 
 /// Whether the tellers may have work left when voting ends. If not, the count can start at once.
+///
+/// A paper that has not come back may be in a box even if none is named, because staff can write
+/// one into the meeting notice by hand.
 pub(super) fn has_unfinished_papers(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
-    if !seals::uses_ballot_boxes(ctx, poll)? {
-        return Ok(false);
-    }
-
-    // Clients that name no boxes do not expect to wait for a review of returned envelopes.
+    // Rejections are reviewed when the boxes are emptied.
     let allows_review = !seals::list_names(ctx, poll)?.is_empty();
     Ok(paper::all(ctx.conn, &poll.row.id)?.iter().any(|row| {
         let is_outstanding = row.number.is_some() && row.returned_at.is_none();
@@ -93,30 +91,8 @@ pub fn find_obstacle(
     if !envelope::entries(ctx.conn, &poll.row.id)?.is_empty() {
         return Ok(Some(Refusal::EntriesWaiting));
     }
-    if seals::list_names(ctx, poll)?.is_empty() {
-        return Ok(are_envelopes_forgotten(ctx, poll, boxes)?.then_some(Refusal::BoxesUnbalanced));
-    }
     if !are_all_balanced(boxes) {
         return Ok(Some(Refusal::BoxesUnbalanced));
     }
     Ok((doubles::count_unsettled(ctx, poll)? > 0).then_some(Refusal::EnvelopesUnsettled))
-}
-
-/// The rule for clients that name no boxes. They neither confirm empty boxes nor scan an envelope
-/// twice, so they are stopped only if the boxes held more envelopes than were ever recorded, or if
-/// an excluded box cannot be weighed yet. The result discloses that their boxes were not checked.
-fn are_envelopes_forgotten(
-    ctx: &mut Context<'_>,
-    poll: &Poll,
-    boxes: &[BoxBalance],
-) -> Result<bool> {
-    let mut excluded = boxes.iter().filter(|one| one.ballot_box.find_exclusion(poll).is_some());
-    if excluded.any(|one| one.count_missing() > 0) {
-        return Ok(true);
-    }
-
-    let papers = paper::all(ctx.conn, &poll.row.id)?;
-    let returned = papers.iter().filter(|row| row.returned_at.is_some()).count();
-    let expected = checked_sum(boxes.iter().map(|one| one.count_expected().into()))?;
-    Ok(usize::try_from(expected)? > returned)
 }

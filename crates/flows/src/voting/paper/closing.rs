@@ -16,7 +16,7 @@ use crate::{Context, Refusal, Result};
 /// How soon after voting the boxes should be emptied. The result discloses a longer delay.
 pub(super) const GRACE_PERIOD: TimeDelta = TimeDelta::hours(ENVELOPE_GRACE_HOURS);
 
-/// Whether the log's `close` entry must wait for envelopes after voting ends.
+/// Whether the log's `close` entry must wait for the tellers after voting ends.
 pub(crate) fn must_delay_close(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
     balance::has_unfinished_papers(ctx, poll)
 }

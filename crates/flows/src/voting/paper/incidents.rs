@@ -10,7 +10,7 @@ use yepiao_store::voting::paper::{self, InvalidReason};
 use crate::voting::memos;
 use crate::voting::paper::closing::GRACE_PERIOD;
 use crate::voting::paper::rejections::Reversal;
-use crate::voting::paper::seals::{BallotBox, Statement};
+use crate::voting::paper::seals::{self, BallotBox, Statement};
 use crate::voting::paper::{balance, boxes, doubles};
 use crate::voting::polls::Poll;
 use crate::{Context, Result};
@@ -23,10 +23,10 @@ pub(crate) fn list_incidents(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<I
 
     let balances = balance::list(ctx, poll)?;
     let was_emptied = balances.iter().any(|one| !one.ballot_box.confirmed.is_empty());
-    // Whoever prints the ballots names the boxes, and could leave out one that owners were told of.
+    // Stored polls may have closed their log without emptying every announced box.
     let announced = poll.contact.as_ref().map_or(0, |contact| contact.boxes.len());
     let are_all_checked = balance::are_all_balanced(&balances) && balances.len() >= announced;
-    let is_unchecked = !are_all_checked && balance::has_unfinished_papers(ctx, poll)?;
+    let is_unchecked = !are_all_checked && seals::uses_ballot_boxes(ctx, poll)? && balance::has_unfinished_papers(ctx, poll)?;
     if is_unchecked {
         incidents.push(Incident::new(IncidentKind::BoxesUnchecked));
     }

@@ -9,6 +9,7 @@ use yepiao_election::channels::line::{MAX_NAME, minute};
 use yepiao_election::envelope::LaterEntry;
 use yepiao_store::ids::AccountId;
 use yepiao_store::voting::envelope::{self, BoxScan};
+use yepiao_store::voting::log as logs;
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::{TimeDelta, Timestamp};
 
@@ -31,7 +32,7 @@ const MAX_REASON_LEN: usize = 100;
 /// Tellers need time to walk from box to box, but cannot vouch for one that stood open this long.
 const SEALING_LIMIT: TimeDelta = TimeDelta::hours(1);
 
-/// A memo which records that the poll uses ballot boxes. Older clients do not name them.
+/// A memo which records the boxes for which papers were issued. Stored polls may have no names.
 #[derive(Serialize, Deserialize)]
 struct BoxesInUse {
     #[serde(default)]
@@ -156,40 +157,63 @@ impl BallotBox {
     }
 }
 
-/// Records that ballot boxes are in use, and adds any new names.
-pub fn mark_boxes_in_use(
+/// Records the boxes that are printed on the papers being issued: those in the contact details and
+/// `further_names`. They must be emptied even if the contact details change.
+pub fn record_names(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &LockedPoll,
-    stated_names: &[String],
+    further_names: &[String],
 ) -> Result<()> {
-    let known = list_names(ctx, poll)?;
-    let mut names = Vec::new();
-    for name in stated_names {
+    let mut names = list_names(ctx, poll)?;
+    for name in further_names {
         let name = fields::line("box_names", name, MAX_NAME)?;
-        if !known.contains(&name) && !names.contains(&name) {
-            names.push(name);
+        if names.contains(&name) {
+            continue;
         }
-        if known.len().saturating_add(names.len()) > MAX_BOXES {
+        if names.len() >= MAX_BOXES {
             return Err(Refusal::Field { field: "box_names", reason: FieldError::Large }.into());
         }
+        names.push(name);
     }
 
-    if names.is_empty() && uses_ballot_boxes(ctx, poll)? {
+    let recorded = list_recorded_names(ctx, poll)?;
+    names.retain(|name| !recorded.contains(name));
+    if names.is_empty() {
         return Ok(());
     }
     memos::add(ctx, access, poll, &BoxesInUse { names })
 }
 
-/// Whether the poll uses ballot boxes that must be emptied after voting.
+/// Whether papers were issued for ballot boxes, or a box was sealed.
 pub fn uses_ballot_boxes(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
-    Ok(!memos::read::<BoxesInUse>(ctx, poll)?.is_empty()
-        || !memos::read::<SealMemo>(ctx, poll)?.is_empty())
+    Ok(!memos::read::<BoxesInUse>(ctx, poll)?.is_empty() || has_seals(ctx, poll)?)
 }
 
-/// Lists the boxes that were named when papers were issued.
-pub fn list_names(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<String>> {
+/// Whether anybody has stated that a box was sealed.
+pub(crate) fn has_seals(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    Ok(!memos::read::<SealMemo>(ctx, poll)?.is_empty())
+}
+
+fn list_recorded_names(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<String>> {
     Ok(memos::read::<BoxesInUse>(ctx, poll)?.into_iter().flat_map(|memo| memo.names).collect())
+}
+
+/// Lists the boxes that owners were told of, on their papers or in the contact details.
+pub fn list_names(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<String>> {
+    let mut names = list_recorded_names(ctx, poll)?;
+
+    // The contact details can still be edited when no box can be emptied any more.
+    if logs::by_poll(ctx.conn, &poll.row.id)?.is_some_and(|log| log.closed_at.is_some()) {
+        return Ok(names);
+    }
+
+    for name in poll.contact.iter().flat_map(|contact| &contact.boxes) {
+        if !names.contains(name) {
+            names.push(name.clone());
+        }
+    }
+    Ok(names)
 }
 
 /// Lists the boxes in the order in which they were first mentioned.

@@ -22,10 +22,7 @@ const isEmptyingBoxes = computed(() => overview.boxes.takes_entries);
 const confirmedBoxes = computed(() =>
   isEmptyingBoxes.value ? (overview.boxes.boxes ?? []).filter(({ seal }) => seal) : [],
 );
-// The service is lenient with polls that named no boxes, but the console still asks for them.
-const isBalanced = computed(
-  () => overview.boxes.balanced && confirmedBoxes.value.length >= Math.max(1, overview.boxes.boxes?.length ?? 0),
-);
+const isBalanced = computed(() => isEmptyingBoxes.value && overview.boxes.balanced);
 const awaitsSecondLook = ref(false);
 const canScan = computed(() => (isEmptyingBoxes.value ? confirmedBoxes.value.length > 0 : isTeller));
 </script>

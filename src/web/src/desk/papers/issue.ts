@@ -5,14 +5,12 @@ import type { PaperOverview, PollPath } from './papers.ts';
 
 /** The maximum number of serials that the service creates per request. */
 const MAX_BATCH_SIZE = 500;
-const MAX_BOX_NAME_LENGTH = 40;
 
-/** The boxes that were named when ballots were printed, or else the places in the meeting notice. */
+/** The poll's boxes, or else the contact's office. */
 export function suggestBoxNames({ details: { contact }, boxes }: Omit<PaperOverview, 'papers'>): string[] {
   if (boxes.boxes?.length) return boxes.boxes.map(({ box }) => box);
 
-  const places = contact?.boxes?.length ? contact.boxes : [contact?.place ?? ''];
-  return places.filter(Boolean).map((place) => [...place].slice(0, MAX_BOX_NAME_LENGTH).join(''));
+  return contact ? [contact.place] : [];
 }
 
 async function addStock(path: PollPath, needed: number): Promise<void> {

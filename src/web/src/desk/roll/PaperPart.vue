@@ -7,8 +7,7 @@ import type { Schema } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import OwnerChangeHelp from '../owner-changes/OwnerChangeHelp.vue';
-import { issuePapers, readBallots, suggestBoxNames } from '../papers/issue.ts';
-import { readOverview } from '../papers/papers.ts';
+import { issuePapers, readBallots } from '../papers/issue.ts';
 import { ONE_SIDE } from '../papers/print-words.ts';
 import SheetView from '../parts/SheetView.vue';
 import { tell } from '../told.ts';
@@ -59,8 +58,7 @@ const isReplacing = ref(false);
 const { sending, problem, key, send } = useForm();
 const issue = (): Promise<void> =>
   send(async () => {
-    const boxNames = suggestBoxNames(await readOverview(path));
-    const body = { voters: [{ number }], handed: true, boxes: true, box_names: boxNames, again: papers.length > 0 };
+    const body = { voters: [{ number }], handed: true, again: papers.length > 0 };
     const [issued] = await issuePapers(path, body, 1, key(body));
 
     const serial = issued?.serial ?? '';

@@ -66,7 +66,7 @@ impl<'h> Header<'h> {
         }
     }
 
-    /// Uses the boxes that the tellers named, if any, instead of those in the contact details.
+    /// Names these boxes, if any, instead of only those in the contact details.
     pub fn with_boxes(self, boxes: Vec<String>) -> Self {
         if boxes.is_empty() { self } else { Self { boxes, ..self } }
     }
