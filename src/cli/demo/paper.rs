@@ -103,10 +103,17 @@ pub(super) fn vote(
     Ok(())
 }
 
-/// Confirms that each box held only the envelopes that a visitor has scanned from it, if any.
-fn balance_boxes(stage: &Stage<'_>, boxes: &Value) -> Result<(), CommandError> {
+/// Confirms that each box held only the envelopes that a visitor has scanned from it, if any. This
+/// also rejects any correction or extra envelope that the visitor has left pending.
+fn balance_boxes(stage: &Stage<'_>, boxes: &Value, review: &Value) -> Result<(), CommandError> {
     let (poll, _) = stage.fetch_poll()?;
-    for ballot_box in list(boxes, "boxes").iter().filter(|one| text(one, "state") != "balanced") {
+    let is_unfinished = |one: &&Value| {
+        text(one, "state") != "balanced"
+            || one.get("proposal").is_some()
+            || !list(review, "pending").is_empty()
+    };
+
+    for ballot_box in list(boxes, "boxes").iter().filter(is_unfinished) {
         let seal = json!({
             "box": text(ballot_box, "box"),
             "sealed_at": poll.pointer("/meeting/closes"),
@@ -125,11 +132,9 @@ fn balance_boxes(stage: &Stage<'_>, boxes: &Value) -> Result<(), CommandError> {
 }
 
 /// Chooses the original envelope wherever a visitor has also returned a replacement.
-fn settle_doubles(stage: &Stage<'_>, teller: &Person<'_>) -> Result<(), CommandError> {
+fn settle_doubles(stage: &Stage<'_>, review: &Value) -> Result<(), CommandError> {
     let [first, second] = stage.tellers()?;
-    let (review, _) = teller.get(&stage.path("papers/review"))?;
-
-    for double in list(&review, "doubles").iter().filter(|one| list(one, "settled_by").is_empty()) {
+    for double in list(review, "doubles").iter().filter(|one| list(one, "settled_by").is_empty()) {
         let choice = json!({ "serial": double.pointer("/envelopes/0/serial") });
         for person in [first, second, stage.chair()?] {
             match person.post(&stage.path("papers/settlements"), &choice) {
@@ -153,8 +158,14 @@ fn open_box(stage: &Stage<'_>, teller: &Person<'_>) -> Result<(), CommandError> 
     }
 
     if boxes.get("takes_entries") == Some(&Value::Bool(true)) {
-        balance_boxes(stage, &boxes)?;
-        settle_doubles(stage, teller)?;
+        let (review, _) = teller.get(&stage.path("papers/review"))?;
+        balance_boxes(stage, &boxes, &review)?;
+        settle_doubles(stage, &review)?;
+
+        for fault in list(&review, "disputed").iter().filter(|one| one.get("objection").is_none()) {
+            let sound = json!({ "serial": text(fault, "serial"), "envelope": "sound" });
+            teller.post(&stage.path("papers/reversals"), &sound)?;
+        }
     }
 
     let opening = json!({ "opened_at": rfc3339(stage.now()?), "place": "小区北门活动室", "boxes": "北门活动室的票箱",

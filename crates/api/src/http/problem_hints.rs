@@ -388,15 +388,20 @@ const HINTS: &[(&[&str], Text)] = &[
         "Two people confirm each box with `POST …/papers/boxes/seals`. Then send each envelope \
          with its `box` to `POST …/papers/return`.",
     ]),
-    (&["box_confirmed", "box_empty"], [
+    (&["box_confirmed", "box_empty", "correction_unconfirmed"], [
         "如果要更正，由两人把相同的内容和 `reason` 提交到 `POST …/papers/boxes/seals`。",
         "To correct the box, two people send the same details and `reason` to \
          `POST …/papers/boxes/seals`.",
     ]),
     (&["entries_waiting"], [
-        "查看 `GET …/papers/offline`，再调用 `POST …/papers/offline/entries` 或 `POST …/papers/offline/discard`。",
-        "See `GET …/papers/offline`, then call `POST …/papers/offline/entries` or \
-         `POST …/papers/offline/discard`.",
+        "查看 `GET …/papers/review` 的 `pending`。用 `POST …/papers/boxes/seals` 更正票箱，再调用 `POST …/papers/return`。",
+        "See `pending` in `GET …/papers/review`. Correct the box with `POST …/papers/boxes/seals`, \
+         then call `POST …/papers/return` again.",
+    ]),
+    (&["fault_unconfirmed"], [
+        "查看 `GET …/papers/review` 的 `disputed`，再把同一个问题或 `sound` 提交到 `POST …/papers/reversals`。",
+        "See `disputed` in `GET …/papers/review`. Send the same fault, or `sound`, to \
+         `POST …/papers/reversals`.",
     ]),
     (&["envelopes_unsettled"], [
         "查看 `GET …/papers/review`，再由两人把业主本人那份的 `serial` 提交到 `POST …/papers/settlements`。",

@@ -274,6 +274,7 @@ diesel::table! {
         name -> Text,
         envelope -> Text,
         received_at -> BigInt,
+        box_name -> Nullable<Text>,
     }
 }
 

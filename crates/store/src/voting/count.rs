@@ -1,6 +1,6 @@
 //! Counts of polls: the encrypted sums, the trustees' submissions and the results.
 
-use diesel::sql_types::{BigInt, Bool, Text};
+use diesel::sql_types::{Bool, Text};
 
 use crate::base::prelude::*;
 use crate::base::schema::{closing_signatures, counts, results, trustee_shares};

@@ -1,5 +1,5 @@
-//! Envelope entries that wait for a second teller, the box in which each envelope was found, and
-//! the notes about envelopes that go into the poll's record.
+//! Envelopes that were seen but not recorded, the box in which each envelope was found, and the
+//! notes about envelopes that go into the poll's record.
 
 use crate::base::prelude::*;
 use crate::base::schema::{box_scans, envelope_entries as entries, envelope_notes as notes};
@@ -34,7 +34,7 @@ impl EnvelopeVerdict {
     }
 }
 
-/// One teller's entry for a returned envelope.
+/// An envelope that a teller has seen, but that could not be recorded yet.
 #[derive(Queryable, Selectable, Insertable)]
 #[diesel(table_name = entries, treat_none_as_default_value = false)]
 pub struct Entry {
@@ -45,6 +45,8 @@ pub struct Entry {
     /// The teller's judgement.
     pub envelope: EnvelopeVerdict,
     pub received_at: Timestamp,
+    /// The box that was already full. Stored entries from an offline form have none.
+    pub box_name: Option<String>,
 }
 
 /// Stores a teller's entry. It replaces that teller's earlier entry for the same envelope.
@@ -62,9 +64,10 @@ pub fn entries(conn: &mut Connection, poll: &PollId) -> Result<Vec<Entry>> {
     Ok(rows.select(Entry::as_select()).load(conn)?)
 }
 
-/// Deletes the tellers' entries for a paper ballot. Returns whether there were any.
-pub fn remove_entries(conn: &mut Connection, paper: &PaperId) -> Result<bool> {
-    Ok(diesel::delete(entries::table.filter(entries::paper_id.eq(paper))).execute(conn)? > 0)
+/// Deletes the tellers' entries for a paper ballot.
+pub fn remove_entries(conn: &mut Connection, paper: &PaperId) -> Result<()> {
+    diesel::delete(entries::table.filter(entries::paper_id.eq(paper))).execute(conn)?;
+    Ok(())
 }
 
 /// Inserts the note about the paper ballot at log index `idx`.

@@ -3,6 +3,7 @@
 use super::{BOX, Team, Who, find_line, list_levels};
 use crate::builders::{rfc3339, verify_record};
 use crate::prelude::*;
+use crate::support::database::execute;
 
 fn the_opening_waits_for_every_envelope(server: &Server) {
     let mut team = Team::start(server, 3);
@@ -121,6 +122,69 @@ fn two_people_correct_a_box_with_a_public_reason(server: &Server) {
     team.finish(2, &["的信封数，比原来登记的多 1 个", "两个信封粘在一起"]);
 }
 
+/// Returns a team that has confirmed two envelopes, and has scanned three.
+fn scan_one_too_many(server: &Server) -> Team<'_> {
+    let mut team = Team::start(server, 3);
+    team.end_voting(1);
+    team.confirm(&team.seal(BOX, 2));
+    for serial in &team.serials[..2] {
+        team.scan(BOX, serial, "sound").ok(200);
+    }
+
+    team.scan(BOX, &team.serials[2], "sound").problem(409, "box_empty");
+    team
+}
+
+fn recount_box(team: &Team<'_>, envelopes: usize) -> Value {
+    let mut seal = team.seal(BOX, envelopes);
+    seal["reason"] = json!("又数了一遍");
+    seal
+}
+
+fn the_opening_waits_for_a_correction_and_for_its_envelope(server: &Server) {
+    let mut team = scan_one_too_many(server);
+    team.post(Who::Scanner, "boxes/seals", &recount_box(&team, 3)).ok(204);
+    assert_eq!(team.get("papers/boxes")["balanced"], false);
+    team.record_opening(Who::Scanner).problem(409, "correction_unconfirmed");
+
+    team.post(Who::Issuer, "boxes/seals", &recount_box(&team, 3)).ok(204);
+    team.record_opening(Who::Scanner).problem(409, "boxes_unbalanced");
+    team.scan(BOX, &team.serials[2], "sound").ok(200);
+    team.finish(3, &[]);
+}
+
+fn only_two_people_can_say_that_a_scanned_envelope_was_in_no_box(server: &Server) {
+    let mut team = scan_one_too_many(server);
+    team.record_opening(Who::Scanner).problem(409, "entries_waiting");
+    assert_eq!(team.get("papers/review")["pending"][0]["serial"], team.serials[2]);
+
+    for envelopes in [3, 2, 2] {
+        team.post(Who::Scanner, "boxes/seals", &recount_box(&team, envelopes)).ok(204);
+        team.record_opening(Who::Scanner).problem(409, "correction_unconfirmed");
+    }
+    team.post(Who::Issuer, "boxes/seals", &recount_box(&team, 2)).ok(204);
+    team.post(Who::Issuer, "boxes/seals", &recount_box(&team, 2)).problem(409, "box_confirmed");
+    assert!(list_levels(&team.finish(2, &[])).is_empty());
+}
+
+fn a_stored_entry_from_an_offline_form_is_scanned_like_any_envelope(server: &Server) {
+    let mut team = Team::start(server, 1);
+    execute(
+        server,
+        "INSERT INTO envelope_entries (paper_id, account_id, poll_id, name, envelope, received_at)
+         SELECT id, issued_by, poll_id, '计票人', 'sound', issued_at FROM papers
+         WHERE number IS NOT NULL;",
+    );
+    team.end_voting(1);
+    team.confirm(&team.seal(BOX, 0));
+    team.record_opening(Who::Issuer).problem(409, "entries_waiting");
+    assert_eq!(team.get("papers/review")["pending"][0]["serial"], team.serials[0]);
+
+    team.confirm(&team.seal("票袋", 1));
+    team.scan("票袋", &team.serials[0], "sound").ok(200);
+    team.finish(1, &[]);
+}
+
 fn a_late_box_counts_only_if_its_time_is_corrected(server: &Server) {
     let mut team = Team::start(server, 3);
     team.end_voting(1);
@@ -147,5 +211,8 @@ stories!(
     envelopes_count_after_the_laptop_was_off_for_fifty_hours,
     envelopes_count_if_the_laptop_was_off_throughout_the_voting,
     two_people_correct_a_box_with_a_public_reason,
+    the_opening_waits_for_a_correction_and_for_its_envelope,
+    only_two_people_can_say_that_a_scanned_envelope_was_in_no_box,
+    a_stored_entry_from_an_offline_form_is_scanned_like_any_envelope,
     a_late_box_counts_only_if_its_time_is_corrected,
 );

@@ -41,7 +41,7 @@ fn two_people_dispute_an_envelope_that_was_scanned_as_sound(server: &Server) {
     team.try_finalize().problem(409, "ruling_needed");
 }
 
-fn a_fault_that_nobody_confirms_leaves_no_mark(server: &Server) {
+fn the_opening_waits_until_a_reported_fault_is_confirmed_or_dropped(server: &Server) {
     let mut team = Team::start(server, 3);
     team.end_voting(1);
     team.empty_full_box();
@@ -51,6 +51,9 @@ fn a_fault_that_nobody_confirms_leaves_no_mark(server: &Server) {
 
     team.reverse(Who::Issuer, &team.serials[0]).ok(200);
     assert_eq!(team.get("papers/review")["disputed"].as_array().unwrap().len(), 1);
+    team.record_opening(Who::Issuer).problem(409, "fault_unconfirmed");
+
+    team.reverse(Who::Issuer, &team.serials[1]).ok(200);
     team.finish(3, &["没有未计入或有争议的选票"]);
 }
 
@@ -88,7 +91,7 @@ fn a_serial_leads_to_its_flat_and_verdict(server: &Server) {
 
 stories!(
     two_people_dispute_an_envelope_that_was_scanned_as_sound,
-    a_fault_that_nobody_confirms_leaves_no_mark,
+    the_opening_waits_until_a_reported_fault_is_confirmed_or_dropped,
     two_tellers_cannot_replace_an_envelope_by_disputing_it,
     a_serial_leads_to_its_flat_and_verdict,
 );

@@ -79,7 +79,6 @@ fn an_envelope_counts_if_two_tellers_confirm_that_its_box_was_sealed_in_time(ser
     {
         assert_eq!(desk.receive_from_box(1, name, serial).ok(200)["fate"], "valid");
     }
-    desk.receive_from_box(1, "北门", &added).problem(409, "box_empty");
     let north =
         desk.open.poll.chair.get(&desk.poll_path("papers/boxes")).ok(200)["seals"][0].clone();
     assert_eq!((&north["box"], &north["valid"]), (&json!("北门"), &json!(2)));

@@ -255,7 +255,9 @@ fn show_boxes(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 /// The poll's tellers and the chair may do this after voting ends, while the count is waiting for
 /// envelopes. Once two people have entered the same details, the box's envelopes can be recorded
 /// with `…/papers/return`. Until then, entering different details replaces the earlier ones. To
-/// correct a confirmed box, two people send the same new details with the same `reason`.
+/// correct a confirmed box, two people send the same new details with the same `reason`. To
+/// reject a proposed correction, or an envelope that was scanned by mistake and is `pending`, they
+/// send the confirmed details again with a `reason`.
 ///
 /// If a correction admits a late box, its scanned envelopes are judged again. If it excludes a box,
 /// the envelopes that are already logged stay in the count, and need a ruling if they are decisive.
@@ -287,8 +289,8 @@ fn confirm_box(
 /// Record the opening of ballot boxes.
 ///
 /// The poll's tellers and the chair may do this after voting ends. It cannot be changed, and no
-/// envelope can be recorded afterwards. It therefore fails with `boxes_unbalanced` or
-/// `envelopes_unsettled` while envelopes are not accounted for.
+/// envelope can be recorded afterwards. It therefore fails while a box does not balance, or while
+/// a correction, a scanned envelope, a reported fault or a choice between envelopes is pending.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/boxes",

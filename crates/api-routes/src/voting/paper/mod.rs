@@ -410,16 +410,19 @@ fn receive_paper(
     path: PathParams<PollPath>,
     body: Body<ReturnedPaperBody>,
 ) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
+    call.write_or_refuse(body.raw_bytes(), move |ctx, access| {
         polls::load(ctx, access, &path.poll)?;
         let poll = polls::lock(ctx, access, &path.poll)?;
 
         let ReturnedPaperBody { serial, envelope, ballot_box } = body.read()?;
         let received_paper = match ballot_box {
-            None => paper::receive(ctx, access, &poll, &serial, envelope)?,
+            None => Ok(paper::receive(ctx, access, &poll, &serial, envelope)?),
             Some(name) => paper::seals::receive(ctx, access, &poll, &name, &serial, envelope)?,
         };
-        reply::json(200, &ReceivedPaperView::from(received_paper))
+        match received_paper {
+            Ok(received) => reply::json(200, &ReceivedPaperView::from(received)).map(Ok),
+            Err(refusal) => Ok(Err(refusal)),
+        }
     })
 }
 

@@ -8,10 +8,10 @@ use yepiao_api::views::rolls::Address;
 use yepiao_api::{
     Access, Body, PathParams, PendingAnswer, PollPath, Rfc3339, Router, StaffCall, add_routes,
 };
-use yepiao_flows::voting::paper::EnvelopeVerdict;
 use yepiao_flows::voting::paper::disputes::{self, Dispute, Stage};
 use yepiao_flows::voting::paper::doubles::{self, Double};
 use yepiao_flows::voting::paper::rejections::{self, Rejection, Standing};
+use yepiao_flows::voting::paper::{EnvelopeVerdict, pending};
 use yepiao_flows::voting::polls::{self, Poll};
 use yepiao_flows::{Context, Error, Permission};
 use yepiao_store::ids::AccountId;
@@ -35,6 +35,9 @@ struct EnvelopeReview {
     doubles: Vec<DoubleReturn>,
     #[schema(required = false)]
     disputed: Vec<DisputedEnvelope>,
+    /// The envelopes that were scanned after their box had reached its number. The opening waits
+    /// until they are recorded, or until two people confirm the same number again.
+    pending: Vec<FoundEnvelope>,
 }
 
 /// An envelope that was looked up by its serial.
@@ -223,8 +226,14 @@ fn show_envelope_review(call: StaffCall, path: PathParams<PollPath>) -> PendingA
         let poll = polls::load(ctx, access, &path.poll)?;
         let account = &access.caller().account;
 
-        let mut review =
-            EnvelopeReview { rejected: Vec::new(), doubles: Vec::new(), disputed: Vec::new() };
+        let pending =
+            pending::list(ctx, access, &poll)?.into_iter().map(FoundEnvelope::from).collect();
+        let mut review = EnvelopeReview {
+            rejected: Vec::new(),
+            doubles: Vec::new(),
+            disputed: Vec::new(),
+            pending,
+        };
         for rejection in rejections::list(ctx, access, &poll)? {
             review.rejected.push(RejectedEnvelope::new(rejection, account));
         }

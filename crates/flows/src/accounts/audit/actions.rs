@@ -633,9 +633,13 @@ actions! {
             "papers.entered_afterwards",
             ["补录纸质选票", "Entered a paper ballot received offline"]
         ),
+        EnvelopePending => (
+            "papers.envelope_pending",
+            ["扫到一张多出票箱个数的票", "Scanned a ballot beyond its box's number"]
+        ),
         EnvelopeEntryDiscarded => (
             "papers.entry_discarded",
-            ["删除没有确认的补录", "Discarded an unconfirmed entry"]
+            ["删除没有登记上的票", "Discarded a pending ballot"]
         ),
         /// The opening of the ballot boxes was recorded.
         BoxesOpened => ("papers.boxes_opened", ["登记开箱", "Recorded the opening of the ballot boxes"]),

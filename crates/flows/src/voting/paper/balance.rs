@@ -8,8 +8,8 @@ use yepiao_store::text_enum;
 use yepiao_store::voting::{envelope, paper};
 
 use crate::base::column;
-use crate::voting::paper::doubles;
 use crate::voting::paper::seals::{self, BallotBox};
+use crate::voting::paper::{disputes, doubles};
 use crate::voting::polls::Poll;
 use crate::{Context, Refusal, Result};
 
@@ -88,11 +88,17 @@ pub fn find_obstacle(
     poll: &Poll,
     boxes: &[BoxBalance],
 ) -> Result<Option<Refusal>> {
+    if !are_all_balanced(boxes) {
+        return Ok(Some(Refusal::BoxesUnbalanced));
+    }
+    if boxes.iter().any(|one| one.ballot_box.proposal.is_some()) {
+        return Ok(Some(Refusal::CorrectionUnconfirmed));
+    }
     if !envelope::entries(ctx.conn, &poll.row.id)?.is_empty() {
         return Ok(Some(Refusal::EntriesWaiting));
     }
-    if !are_all_balanced(boxes) {
-        return Ok(Some(Refusal::BoxesUnbalanced));
+    if disputes::has_proposals(ctx, poll)? {
+        return Ok(Some(Refusal::FaultUnconfirmed));
     }
     Ok((doubles::count_unsettled(ctx, poll)? > 0).then_some(Refusal::EnvelopesUnsettled))
 }

@@ -9,7 +9,7 @@ use yepiao_store::voting::log as logs;
 use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::base::limits::ENVELOPE_GRACE_HOURS;
-use crate::voting::paper::balance;
+use crate::voting::paper::{balance, disputes};
 use crate::voting::polls::Poll;
 use crate::{Context, Refusal, Result};
 
@@ -18,7 +18,7 @@ pub(super) const GRACE_PERIOD: TimeDelta = TimeDelta::hours(ENVELOPE_GRACE_HOURS
 
 /// Whether the log's `close` entry must wait for the tellers after voting ends.
 pub(crate) fn must_delay_close(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
-    balance::has_unfinished_papers(ctx, poll)
+    Ok(balance::has_unfinished_papers(ctx, poll)? || disputes::has_proposals(ctx, poll)?)
 }
 
 /// Whether voting has ended and envelopes can still be entered.

@@ -23,7 +23,7 @@ use crate::base::submission_limits::Submitter;
 use crate::voting::memos::{self, MemoContent};
 use crate::voting::objections::{self, Answer, ObjectionInput};
 use crate::voting::paper::receive::{Envelope, Verdict};
-use crate::voting::paper::{MAX_ACTS, check_teller_or_chair, load_voter, closing};
+use crate::voting::paper::{MAX_ACTS, check_teller_or_chair, closing, load_voter};
 use crate::voting::polls::{LockedPoll, Poll};
 use crate::voting::{findings, opening};
 use crate::{CommunityAccess, Context, Refusal, Result};
@@ -84,7 +84,15 @@ pub fn list(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Res
         return Ok(Vec::new());
     }
     check_teller_or_chair(ctx, access, poll)?;
+    list_counted(ctx, poll)
+}
 
+/// Whether a fault that one person has found still needs a second look.
+pub(super) fn has_proposals(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    Ok(list_counted(ctx, poll)?.iter().any(|one| matches!(one.stage, Stage::Proposed { .. })))
+}
+
+fn list_counted(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Dispute>> {
     let mut disputes = Vec::new();
     for dispute in load_current(ctx, poll)?.into_values() {
         if Envelope::find(ctx, poll, &dispute.serial)?.row.log_idx.is_some() {

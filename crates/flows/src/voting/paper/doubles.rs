@@ -20,7 +20,7 @@ use crate::voting::memos::{self, MemoContent};
 use crate::voting::opening;
 use crate::voting::paper::receive::Envelope;
 use crate::voting::paper::reissue::is_superseded;
-use crate::voting::paper::{MAX_ACTS, check_teller_or_chair, decrypt_serial, load_voter, closing};
+use crate::voting::paper::{MAX_ACTS, check_teller_or_chair, closing, decrypt_serial, load_voter};
 use crate::voting::polls::{LockedPoll, Poll};
 use crate::{CommunityAccess, Context, OptionExt, Refusal, Result};
 

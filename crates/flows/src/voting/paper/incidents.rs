@@ -26,7 +26,9 @@ pub(crate) fn list_incidents(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<I
     // Stored polls may have closed their log without emptying every announced box.
     let announced = poll.contact.as_ref().map_or(0, |contact| contact.boxes.len());
     let are_all_checked = balance::are_all_balanced(&balances) && balances.len() >= announced;
-    let is_unchecked = !are_all_checked && seals::uses_ballot_boxes(ctx, poll)? && balance::has_unfinished_papers(ctx, poll)?;
+    let is_unchecked = !are_all_checked
+        && seals::uses_ballot_boxes(ctx, poll)?
+        && balance::has_unfinished_papers(ctx, poll)?;
     if is_unchecked {
         incidents.push(Incident::new(IncidentKind::BoxesUnchecked));
     }

@@ -25,7 +25,7 @@ use crate::base::clock;
 use crate::base::column;
 use crate::voting::paper::reissue::{self, Rival};
 use crate::voting::paper::{
-    check_teller, find, load_voter, closing, replacement, wrong_phase_error,
+    check_teller, closing, find, load_voter, replacement, wrong_phase_error,
 };
 use crate::voting::polls::{LockedPoll, Poll};
 use crate::voting::{casting, counting, log, mandates, opening};

@@ -21,8 +21,8 @@ use crate::voting::paper::receive::{
 use crate::voting::paper::reissue::is_superseded;
 use crate::voting::paper::seals::{self, BallotBox};
 use crate::voting::paper::{
-    MAX_ACTS, check_teller_or_chair, decrypt_serial, disputes, list_replacements, load_voter,
-    closing,
+    MAX_ACTS, check_teller_or_chair, closing, decrypt_serial, disputes, list_replacements,
+    load_voter,
 };
 use crate::voting::polls::{LockedPoll, Poll};
 use crate::voting::{log, opening};

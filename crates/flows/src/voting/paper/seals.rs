@@ -21,7 +21,7 @@ use crate::voting::memos::{self, MemoContent};
 use crate::voting::paper::receive::{
     DelayedRecord, Envelope, EnvelopeVerdict, ReceivedPaper, Verdict, record_return,
 };
-use crate::voting::paper::{MAX_ACTS, box_corrections, check_teller_or_chair, closing};
+use crate::voting::paper::{MAX_ACTS, box_corrections, check_teller_or_chair, closing, pending};
 use crate::voting::polls::{LockedPoll, Poll};
 use crate::voting::team::pairs::Act;
 use crate::{CommunityAccess, Context, FieldError, Refusal, Result};
@@ -242,7 +242,8 @@ pub(super) fn count_scanned(ctx: &mut Context<'_>, poll: &Poll, name: &str) -> R
 }
 
 /// Records a statement about a box. If it matches somebody else's proposal, the box is confirmed or
-/// corrected. Otherwise it replaces the proposal.
+/// corrected. Otherwise it replaces the proposal. By repeating the confirmed details, two people
+/// reject a proposed correction and the box's [`pending`] envelopes.
 ///
 /// A time that would exclude the box is taken for a typing mistake unless `admits_late`.
 pub fn confirm(
@@ -263,7 +264,16 @@ pub fn confirm(
 
     let ballot_box = find_box(ctx, poll, &name)?.unwrap_or_else(|| BallotBox::new(name.clone()));
     let current = ballot_box.confirmed.last();
-    let reason = current.map(|current| validate_correction(&current.seal, stated)).transpose()?;
+    let is_repeated = current.is_some_and(|current| {
+        current.seal.has_same_timing(stated) && current.seal.envelopes == stated.envelopes
+    });
+    if is_repeated
+        && ballot_box.proposal.is_none()
+        && pending::list_for_box(ctx, poll, &name)?.is_empty()
+    {
+        return Err(Refusal::BoxConfirmed.into());
+    }
+    let reason = current.map(|_| validate_reason(stated)).transpose()?;
 
     if stated.envelopes < count_scanned(ctx, poll, &name)? {
         let messages = [
@@ -286,6 +296,7 @@ pub fn confirm(
     memos::add(ctx, access, poll, &SealMemo { account, teller, seal })?;
 
     match find_box(ctx, poll, &name)?.filter(|updated| updated.proposal.is_none()) {
+        Some(_) if is_repeated => pending::discard(ctx, access, poll, &name),
         Some(confirmed) => box_corrections::follow(ctx, access, poll, &confirmed),
         None => Ok(()),
     }
@@ -325,15 +336,15 @@ fn check_sealing_time(
     Ok(())
 }
 
-/// Checks that a correction changes something, and returns its reason.
-fn validate_correction(current: &BoxSeal, stated: &BoxSeal) -> Result<String, Refusal> {
-    let is_changed = !current.has_same_timing(stated) || current.envelopes != stated.envelopes;
-    let reason = stated.reason.as_deref().filter(|_| is_changed).ok_or(Refusal::BoxConfirmed)?;
+fn validate_reason(correction: &BoxSeal) -> Result<String, Refusal> {
+    let reason = correction.reason.as_deref().ok_or(Refusal::BoxConfirmed)?;
     fields::line("reason", reason, MAX_REASON_LEN)
 }
 
 /// Records an envelope from a confirmed box. An envelope that was recorded during voting keeps its
 /// verdict.
+///
+/// A full box is returned as `Ok(Err(_))`, so that the transaction stores the [`pending`] envelope.
 pub fn receive(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -341,7 +352,7 @@ pub fn receive(
     name: &str,
     serial_text: &str,
     condition: EnvelopeVerdict,
-) -> Result<ReceivedPaper> {
+) -> Result<Result<ReceivedPaper, Refusal>> {
     let caller = check_teller_or_chair(ctx, access, poll)?;
     check_boxes_awaited(ctx, poll)?;
     let name = clean_line(name);
@@ -355,7 +366,10 @@ pub fn receive(
     }
     let scanned = count_scanned(ctx, poll, &name)?;
     if scanned >= statement.seal.envelopes {
-        return Err(Refusal::BoxEmpty.into());
+        if paper.row.returned_at.is_none() {
+            pending::add(ctx, access, &caller, &paper, condition, name)?;
+        }
+        return Ok(Err(Refusal::BoxEmpty));
     }
 
     let scan = BoxScan {
@@ -380,7 +394,7 @@ pub fn receive(
     if matches!(received.verdict, Verdict::Invalid(_)) {
         box_corrections::remember_signer(ctx, access, poll, &paper.row.id, condition)?;
     }
-    Ok(ReceivedPaper { scanned: Some(scanned.saturating_add(1)), ..received })
+    Ok(Ok(ReceivedPaper { scanned: Some(scanned.saturating_add(1)), ..received }))
 }
 
 /// Checks that voting has ended and the log still waits for envelopes.

@@ -77,8 +77,8 @@ function toggleCorrection({ sealed_at, envelopes }: Statement): void {
       <h3 lang="zh-CN">{{ box.box }}</h3>
       <template v-if="box.seal">
         <span>{{ t(describeSeal(box.seal)) }}</span>
-        <b v-if="box.scanned >= box.seal.envelopes" class="is-good">✓ {{ t(SEALS.balanced) }}</b>
-        <b v-else>{{ t(SEALS.remaining(box.scanned, box.seal.envelopes - box.scanned)) }}</b>
+        <b v-if="box.state === 'scanning'">{{ t(SEALS.remaining(box.scanned, box.seal.envelopes - box.scanned)) }}</b>
+        <b v-else-if="!box.proposal" class="is-good">✓ {{ t(SEALS.balanced) }}</b>
       </template>
       <button
         v-if="latest"

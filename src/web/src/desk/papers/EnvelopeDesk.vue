@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Everything that happens to envelopes: confirming the boxes, scanning, reviewing, and recording the opening. */
-import { computed, ref } from 'vue';
+import { computed } from 'vue';
 import { t } from '../../i18n/index.ts';
 import { deadline } from '../calendar.ts';
 import { linkTo } from '../link.ts';
@@ -23,7 +23,6 @@ const confirmedBoxes = computed(() =>
   isEmptyingBoxes.value ? (overview.boxes.boxes ?? []).filter(({ seal }) => seal) : [],
 );
 const isBalanced = computed(() => isEmptyingBoxes.value && overview.boxes.balanced);
-const awaitsSecondLook = ref(false);
 const canScan = computed(() => (isEmptyingBoxes.value ? confirmedBoxes.value.length > 0 : isTeller));
 </script>
 
@@ -50,11 +49,10 @@ const canScan = computed(() => (isEmptyingBoxes.value ? confirmedBoxes.value.len
     :path="path"
     :papers="overview.papers"
     @changed="$emit('changed')"
-    @disputing="awaitsSecondLook = $event"
   />
   <UnmatchedTicks v-if="isEmptyingBoxes" :path="path" :boxes="overview.boxes" />
   <BoxesPart
-    v-if="isBalanced && !awaitsSecondLook"
+    v-if="isBalanced"
     :poll="overview.details"
     :boxes="overview.boxes"
     can-record

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Lists the envelopes that need a second look: two from one voter, and rejected or disputed ones. */
+/** Lists the envelopes that need a second look: two from one voter, and pending, rejected or disputed ones. */
 import { reactive, shallowRef, watch } from 'vue';
 import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
@@ -9,26 +9,22 @@ import { t, type Bilingual } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import type { PollPath } from './papers.ts';
-import { DISPUTE } from './scan-words.ts';
+import { DISPUTE, SURPLUS } from './scan-words.ts';
 import VerdictLine from './VerdictLine.vue';
 import { judgeAgain, SOUND_CONDITIONS, type Condition, type Verdict } from './verdicts.ts';
 import { ENVELOPES, REJECTIONS, REVIEW, STATES } from './words.ts';
 
 const { path, papers } = defineProps<{ path: PollPath; papers: Schema<'Papers'> }>();
-const emit = defineEmits<{ changed: []; disputing: [isWaiting: boolean] }>();
+const emit = defineEmits<{ changed: [] }>();
 
 const params = { path };
 const review = useQuery(async () => {
-  if (papers.balance.returned === 0) return undefined;
+  if (papers.balance.issued === 0) return undefined;
   return read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/review', { params }));
 });
 watch(
   () => papers,
   () => review.again(),
-);
-watch(
-  () => review.value?.disputed?.some(({ objection }) => objection === undefined) ?? false,
-  (isWaiting) => emit('disputing', isWaiting),
 );
 
 /** The rejections that the user has begun to reverse, by serial. */
@@ -64,6 +60,16 @@ const settle = (serial: string): Promise<void> =>
 
 <template>
   <FormProblem :problem="problem ?? review.problem" />
+  <section v-if="review.value?.pending.length" class="card">
+    <h2>{{ t(SURPLUS.pending) }}</h2>
+    <p>{{ t(SURPLUS.pendingHow) }}</p>
+    <ul class="lines">
+      <li v-for="{ serial, address } in review.value.pending" :key="serial">
+        <b>{{ serial }}</b>
+        {{ t(room(address)) }}
+      </li>
+    </ul>
+  </section>
   <section v-if="review.value?.doubles.length" class="card">
     <h2>{{ t(REVIEW.doubles) }}</h2>
     <p>{{ t(REVIEW.doublesHow) }}</p>

@@ -51,6 +51,11 @@ export const SURPLUS = {
     ),
   question: bilingual('是从哪个票箱取出的？', 'Which box did these come from?'),
   undercounted: (box: string): Bilingual => bilingual(`${box}，先前数少了`, `${box}, which was undercounted`),
+  pending: bilingual('扫过但还没有登记上的票', 'Ballots that were scanned but not recorded'),
+  pendingHow: bilingual(
+    '请两人在上面更正票箱的个数，或者选对票箱，再扫一次。它不是票箱里的，请点“填错了，或有扫不上的”，两人按原来的个数再确认一次。都处理完，才能登记开箱。',
+    'Have two people correct the box’s number above, or choose the right box, and scan each again. If one was in no box, choose “Correct this box” and have two people confirm the same number. Settle each case before you record the opening.',
+  ),
   scanAgain: orIfSigned(
     bilingual(
       '已经提出更正个数。请另一位登录，在上面确认，再扫一次多出的信封。',

@@ -127,13 +127,33 @@ refusal_table! {
             "Voting has ended, so earlier ticks can no longer be removed. A wrong tick does not affect the count"
         ]
     ),
-    /// Some envelopes still need matching entries from two tellers.
+    /// A scanned envelope is not recorded yet.
     EntriesWaiting => (
         409,
         "entries_waiting",
         [
-            "还有断网时收的票只有一个人补录过，或者两人录的不一样；请把它们和票箱里的票一起清点、扫码，再开箱",
-            "Some ballots from an outage were entered by only one teller, or the two entries differ. Count and scan them with a box before you record the opening"
+            "还有扫过的票没有登记上。请两人更正票箱的个数，或者选对票箱，再扫一次。它不是票箱里的，请两人按原来的个数再确认一次",
+            "A ballot was scanned but is not recorded yet. Have two people correct its box's \
+             number, or choose the right box, and scan it again. If it was in no box, two \
+             people confirm the same number again"
+        ]
+    ),
+    CorrectionUnconfirmed => (
+        409,
+        "correction_unconfirmed",
+        [
+            "有票箱的更正还在等另一人确认。请先确认；更正不对的，请两人按原来的个数和时间再确认一次",
+            "A correction to a box is waiting for a second person. Confirm it first. If it is \
+             wrong, two people confirm the earlier number and time again"
+        ]
+    ),
+    FaultUnconfirmed => (
+        409,
+        "fault_unconfirmed",
+        [
+            "有一张票记下了问题，还没有第二个人看过。请先确认这个问题，或者确认票没有问题",
+            "A fault was reported in a ballot, and nobody else has looked at it. First confirm \
+             the fault, or confirm that the ballot is sound"
         ]
     ),
     /// Voting has ended, so two tellers must record the envelope.
