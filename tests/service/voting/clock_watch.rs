@@ -4,12 +4,14 @@ use jiff::{SignedDuration, Timestamp};
 
 use crate::builders::notices::seen;
 use crate::builders::open_polls::DetachedPoll;
+use crate::builders::papers::{tally, weight};
 use crate::builders::polls::{ROLL, step};
 use crate::builders::{
     Desk, agenda, freeze_notice, later, make_key, publish_paper_poll, verify_record,
 };
 use crate::prelude::*;
 use crate::support::database::execute;
+use crate::support::pictures::PAPER;
 use crate::support::values::escaped;
 
 const LAPTOP: &[&str] = &["--test-without", "public-url"];
@@ -263,6 +265,80 @@ fn ending_a_vote_by_confirming_a_wrong_time_is_disclosed() {
 
     let disclosure = vote.count(server);
     assert!(disclosure.contains(EARLY_END), "{disclosure}");
+}
+
+/// A poll with an outstanding paper, which a clock that is a month ahead has closed.
+struct ClosedEarly {
+    detached: DetachedPoll,
+    path: String,
+    serial: String,
+    tellers: [String; 2],
+    today: Timestamp,
+}
+
+impl ClosedEarly {
+    fn new() -> (Server, Self) {
+        let server = Server::spawn(None);
+        let desk = Desk::new(&server, 3, &[], 1);
+        let today = server.now();
+        let poll = Self {
+            path: desk.open.poll.path.clone(),
+            serial: desk.issue_for_box(0),
+            tellers: desk.tellers.each_ref().map(|teller| teller.login.clone()),
+            detached: desk.open.put_away(),
+            today,
+        };
+
+        let server = server.restarted_with(LAPTOP).restarted_at(today);
+        server.set_clock(today + days(30));
+        confirm(&server, OPERATOR).ok(204);
+        assert_eq!(read_state(&server, &poll.path), "closed");
+        (server, poll)
+    }
+
+    fn correct_clock(&self, server: &Server) {
+        server.set_clock(self.today + minutes(5));
+        confirm(server, OPERATOR).ok(204);
+    }
+}
+
+#[test]
+fn voting_reopens_when_a_clock_that_closed_it_is_corrected() {
+    let (server, poll) = ClosedEarly::new();
+    poll.correct_clock(&server);
+    assert_eq!(read_state(&server, &poll.path), "open");
+
+    let server = server.restarted_with(&[]);
+    let open = poll.detached.on(&server, 3600);
+    let tellers = poll.tellers.map(|login| sign_in(&server, &login));
+    let mut desk = Desk { server: &server, open, tellers };
+    desk.open.votes(&desk.tellers[0], 1, 0, 1);
+    assert_eq!(desk.takes(&poll.serial, "sound").ok(200)["fate"], "valid");
+
+    let paper = weight(1, desk.area(&[0]));
+    desk.closes();
+    for teller in 0..2 {
+        desk.does(teller, "tally", &tally([0, 1, 0, 0], &paper, &paper)).ok(200);
+    }
+    desk.does(1, "seal", &desk.scans(0, PAPER.as_bytes()).ok(200)).ok(200);
+    desk.open.count_comes_to("signing");
+    desk.open.opens();
+
+    verify_record(&desk.open);
+    let disclosure = desk.open.public_result()["disclosure"].to_string();
+    assert!(disclosure.contains("后来又恢复了"), "{disclosure}");
+}
+
+#[test]
+fn voting_stays_closed_once_a_box_is_sealed() {
+    let (server, poll) = ClosedEarly::new();
+    let closes = sign_in(&server, CHAIR).get(&poll.path).ok(200)["meeting"]["closes"].take();
+    let seal = json!({ "box": "北门", "sealed_at": closes, "envelopes": 0 });
+    let seals = format!("{}/papers/boxes/seals", poll.path);
+    sign_in(&server, &poll.tellers[0]).post(&seals, &seal).ok(204);
+
+    poll.correct_clock(&server);
+    assert_eq!(read_state(&server, &poll.path), "closed");
 }
 
 #[test]

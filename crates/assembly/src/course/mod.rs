@@ -308,6 +308,15 @@ impl Course {
         }
     }
 
+    /// Takes back a close that a wrong clock caused. `at` is the corrected time.
+    #[cfg(feature = "service")]
+    pub fn reopen(&mut self, at: i64) {
+        if self.phase == Phase::Closed {
+            self.phase = Phase::Open;
+            self.last = at;
+        }
+    }
+
     /// Why it was cancelled.
     pub fn cancelled(&self) -> Option<&str> {
         self.cancelled.as_deref()

@@ -1,5 +1,6 @@
-//! Discloses that voting may have ended early. Staff can end a vote by confirming a clock that is
-//! ahead, but they cannot return to the true time without confirming that too.
+//! Reopens a vote that ended early, if that is still possible, and discloses it either way. Staff
+//! can end a vote by confirming a clock that is ahead, but they cannot return to the true time
+//! without confirming that too.
 
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::course::Phase;
@@ -7,17 +8,21 @@ use yepiao_election::language::Text;
 use yepiao_store::Timestamp;
 use yepiao_store::ids::AccountId;
 use yepiao_store::voting::memo::MemoKind;
-use yepiao_store::voting::poll;
+use yepiao_store::voting::{log as logs, poll};
 
 use crate::accounts::audit::Action;
+use crate::voting::log;
 use crate::voting::memos::{self, MemoContent};
-use crate::voting::polls::{self, Poll};
-use crate::{Context, Result};
+use crate::voting::paper::{closing, seals};
+use crate::voting::polls::{self, LockedPoll, Poll};
+use crate::{Context, OptionExt, Result};
 
 #[derive(Serialize, Deserialize)]
 struct EarlyEnd {
     /// The time that was confirmed after voting had ended.
     confirmed: Timestamp,
+    #[serde(default)]
+    is_reopened: bool,
 }
 
 impl MemoContent for EarlyEnd {
@@ -25,7 +30,7 @@ impl MemoContent for EarlyEnd {
     const ACTION: Action = Action::ClockConfirmed;
 }
 
-/// Marks the polls that have closed although, by the time just confirmed, their end is yet to come.
+/// Handles the polls that have closed although, by the time just confirmed, their end is yet to come.
 pub(crate) fn record(ctx: &mut Context<'_>, by: &AccountId) -> Result<()> {
     for phase in [Phase::Closed, Phase::Counted, Phase::Published, Phase::Final, Phase::Filed] {
         for id in poll::ids_by_state(ctx.conn, phase)? {
@@ -33,10 +38,15 @@ pub(crate) fn record(ctx: &mut Context<'_>, by: &AccountId) -> Result<()> {
             // A time before the poll existed, as after a flat battery, says nothing about its end.
             let is_early =
                 poll.ends_at().is_some_and(|end| (poll.row.created_at..end).contains(&ctx.now));
+            if !is_early {
+                continue;
+            }
 
-            if is_early && memos::read::<EarlyEnd>(ctx, &poll)?.is_empty() {
-                let poll = polls::lock_as_system(ctx, &id)?;
-                let memo = EarlyEnd { confirmed: ctx.now };
+            let mut poll = polls::lock_as_system(ctx, &id)?;
+            let is_reopened = try_reopen(ctx, by, &mut poll)?;
+            let earlier = memos::read::<EarlyEnd>(ctx, &poll)?.pop();
+            if is_reopened || earlier.is_none_or(|memo| memo.is_reopened) {
+                let memo = EarlyEnd { confirmed: ctx.now, is_reopened };
                 memos::replace(ctx, by, &poll, &memo)?;
             }
         }
@@ -44,12 +54,45 @@ pub(crate) fn record(ctx: &mut Context<'_>, by: &AccountId) -> Result<()> {
     Ok(())
 }
 
+/// Reopens the poll unless a box is sealed or its log has passed the end of voting. A log's times
+/// never go back, so it would reject every further ballot as late.
+fn try_reopen(ctx: &mut Context<'_>, by: &AccountId, poll: &mut LockedPoll) -> Result<bool> {
+    if !closing::awaits_envelopes(ctx, poll)? || seals::has_seals(ctx, poll)? {
+        return Ok(false);
+    }
+
+    let mut row = logs::lock(ctx.conn, &poll.row.id)?.or_inconsistent(&**poll, "has no log")?;
+    let last_leaf = log::leaf(ctx, &poll.row.id, row.size.saturating_sub(1))?;
+    let logged_until = Timestamp::try_from(last_leaf.time)?;
+    if poll.ends_at().is_none_or(|end| logged_until >= end) {
+        return Ok(false);
+    }
+
+    row.last_at = logged_until;
+    logs::update(ctx.conn, &row)?;
+    let at = ctx.now.max(logged_until);
+    polls::reopen(ctx, by, poll, at)?;
+    Ok(true)
+}
+
 pub(super) fn describe(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Text<String>>> {
-    let memo = memos::read::<EarlyEnd>(ctx, poll)?.pop();
-    let Some(time) = memo.and_then(|memo| memo.confirmed.to_beijing()) else { return Ok(None) };
+    let Some(memo) = memos::read::<EarlyEnd>(ctx, poll)?.pop() else { return Ok(None) };
+    let Some(time) = memo.confirmed.to_beijing() else { return Ok(None) };
 
     let chinese = time.strftime("%Y年%-m月%-d日 %H:%M");
     let english = time.strftime("%-d %B %Y, %H:%M");
+    if memo.is_reopened {
+        return Ok(Some([
+            format!(
+                "投票截止过一次，后来又恢复了：工作人员把电脑的时间改回到{chinese}，那时还没到公告的截止时间。"
+            ),
+            format!(
+                "Voting closed and then reopened, because staff put the computer's clock back to \
+                 {english}, which is before the announced end."
+            ),
+        ]));
+    }
+
     Ok(Some([
         format!(
             "投票可能提前截止了：截止以后，工作人员把电脑的时间改回到{chinese}，那时还没到公告的截止时间。"

@@ -50,6 +50,13 @@ pub fn postpone(
     Ok(diesel::update(row).set((dsl::due_at.eq(at), dsl::try_at.eq(at))).execute(conn)? == 1)
 }
 
+/// Makes a timer that has already run due again at its original time.
+pub fn restart(conn: &mut Connection, poll: &PollId, action: TimerAction) -> Result<()> {
+    let change = (dsl::done_at.eq(None::<Timestamp>), dsl::try_at.eq(dsl::due_at));
+    diesel::update(dsl::poll_timers.find((poll, action))).set(change).execute(conn)?;
+    Ok(())
+}
+
 /// Returns the timers that are due to run, earliest first, beginning after this time and poll.
 pub fn list_due_timers(
     conn: &mut Connection,

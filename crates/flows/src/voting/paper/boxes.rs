@@ -3,13 +3,11 @@
 
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::course::Phase;
-use yepiao_election::log::leaf::Entry;
 use yepiao_store::Timestamp;
 use yepiao_store::voting::memo::MemoKind;
 
 use crate::accounts::audit::Action;
 use crate::base::fields;
-use crate::voting::log;
 use crate::voting::memos::{self, Memo, MemoContent};
 use crate::voting::paper::{balance, check_teller_or_chair, closing, wrong_phase_error};
 use crate::voting::polls::{LockedPoll, Poll};
@@ -66,7 +64,7 @@ pub fn record(
         if let Some(obstacle) = balance::find_obstacle(ctx, poll, &balances)? {
             return Err(obstacle.into());
         }
-        log::append(ctx, &poll.row.id, Entry::Close)?;
+        closing::close_log(ctx, poll)?;
     }
     memos::add(ctx, access, poll, &BoxOpening { place, boxes, witnesses, remark, ..*new })
 }

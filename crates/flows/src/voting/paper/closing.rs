@@ -5,12 +5,14 @@
 //! show who has not voted.
 
 use yepiao_assembly::course::Phase;
+use yepiao_election::log::leaf::{Entry, State};
 use yepiao_store::voting::log as logs;
 use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::base::limits::ENVELOPE_GRACE_HOURS;
+use crate::voting::log;
 use crate::voting::paper::{balance, disputes};
-use crate::voting::polls::Poll;
+use crate::voting::polls::{LockedPoll, Poll};
 use crate::{Context, Refusal, Result};
 
 /// How soon after voting the boxes should be emptied. The result discloses a longer delay.
@@ -40,4 +42,16 @@ pub(super) fn accepts_envelopes(ctx: &mut Context<'_>, poll: &Poll) -> Result<bo
 
 pub(super) fn check_accepts_envelopes(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     if accepts_envelopes(ctx, poll)? { Ok(()) } else { Err(Refusal::EntriesEnded.into()) }
+}
+
+/// Ends the wait for envelopes.
+pub(super) fn close_log(ctx: &mut Context<'_>, poll: &LockedPoll) -> Result<()> {
+    let id = &poll.row.id;
+    log::append(ctx, id, Entry::Close)?;
+
+    // Releases up to 0.7.0 logged the state when voting ended.
+    if logs::by_poll(ctx.conn, id)?.is_some_and(|log| log.state.is_none()) {
+        log::append(ctx, id, Entry::State { state: State::Closed, reason: None })?;
+    }
+    Ok(())
 }

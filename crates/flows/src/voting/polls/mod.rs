@@ -643,9 +643,11 @@ fn transition(
         _ => {}
     }
 
-    // Once the poll has opened, every state change is recorded in its log.
+    // Once the poll has opened, every state change is recorded in its log. While the log waits for
+    // envelopes, `closed` waits too, so that a poll which a wrong clock has closed can reopen.
     if poll.course.opening().is_some()
         && let Some(state) = poll.phase().logged()
+        && !super::paper::closing::awaits_envelopes(ctx, poll)?
     {
         let reason = action.reason().map(str::to_owned);
         log::append(ctx, &poll.row.id, LogEntry::State { state, reason })?;
@@ -659,6 +661,20 @@ fn transition(
         action.reason().map(str::to_owned),
         override_reason,
     )
+}
+
+/// Moves a closed poll back to voting at the corrected time `at`.
+pub(crate) fn reopen(
+    ctx: &mut Context<'_>,
+    account: &AccountId,
+    poll: &mut LockedPoll,
+    at: Timestamp,
+) -> Result<()> {
+    poll.course.reopen(at.as_millis());
+    timer::restart(ctx.conn, &poll.row.id, timer::TimerAction::Close)?;
+
+    let reason = "电脑的时间改回到截止以前，恢复投票".to_owned();
+    record_step(ctx, Some(account), poll, StepAction::GoBack, Some(reason), None)
 }
 
 /// Saves the poll, and records the step in the poll's public list of steps and in the audit log.
