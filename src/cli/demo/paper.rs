@@ -113,7 +113,12 @@ fn balance_boxes(stage: &Stage<'_>, boxes: &Value, review: &Value) -> Result<(),
             || !list(review, "pending").is_empty()
     };
 
-    for ballot_box in list(boxes, "boxes").iter().filter(is_unfinished) {
+    // A visitor may have removed the box from the contact details.
+    let unnamed = [json!({ "box": BOX_NAME })];
+    let named = list(boxes, "boxes");
+    let all = if named.is_empty() { unnamed.as_slice() } else { named };
+
+    for ballot_box in all.iter().filter(is_unfinished) {
         let seal = json!({
             "box": text(ballot_box, "box"),
             "sealed_at": poll.pointer("/meeting/closes"),

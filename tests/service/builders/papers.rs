@@ -95,31 +95,10 @@ impl<'s> Desk<'s> {
         self.open.poll.chair.get(&self.path("")).ok(200)
     }
 
-    /// Advances past the close of voting and signs the staff in again. If the count waits for
-    /// ballots that have not come back, the tellers find the box empty.
+    /// Advances past the close of voting and signs the staff in again. Any ballot box is empty.
     pub(crate) fn closes(&mut self) {
         self.close_after(12 * 24 * 3600);
-        if self.tellers[0].get(&self.path("boxes")).ok(200)["takes_entries"] == true {
-            self.open_empty_box();
-        }
-    }
-
-    fn open_empty_box(&self) {
-        let poll = self.open.poll.chair.get(&self.open.poll.path).ok(200);
-        let seal = json!({ "box": "北门", "sealed_at": poll["meeting"]["closes"], "envelopes": 0 });
-        for teller in 0..2 {
-            self.does(teller, "boxes/seals", &seal).ok(204);
-        }
-
-        let opening = json!({
-            "opened_at": self.server.now().to_string(),
-            "place": "活动室",
-            "boxes": "北门",
-            "witnesses": ["见证甲", "见证乙"],
-            "seals_intact": true,
-            "remark": ""
-        });
-        self.does(0, "boxes", &opening).ok(204);
+        open_empty_box(&self.open, &self.tellers);
     }
 
     pub(crate) fn close_after(&mut self, seconds: u32) {
@@ -145,6 +124,30 @@ impl<'s> Desk<'s> {
         });
         self.does(0, "issue", &issue).ok(200)["papers"][0]["serial"].as_str().unwrap().to_owned()
     }
+}
+
+/// If the count waits for ballots that have not come back, has the tellers find the box empty.
+pub(crate) fn open_empty_box(open: &Open<'_>, tellers: &[Person<'_>; 2]) {
+    let boxes = format!("{}/papers/boxes", open.poll.path);
+    if open.poll.chair.get(&boxes).ok(200)["takes_entries"] == false {
+        return;
+    }
+
+    let poll = open.poll.chair.get(&open.poll.path).ok(200);
+    let seal = json!({ "box": "北门", "sealed_at": poll["meeting"]["closes"], "envelopes": 0 });
+    for teller in tellers {
+        teller.post(&format!("{boxes}/seals"), &seal).ok(204);
+    }
+
+    let opening = json!({
+        "opened_at": open.server.now().to_string(),
+        "place": "活动室",
+        "boxes": "北门",
+        "witnesses": ["见证甲", "见证乙"],
+        "seals_intact": true,
+        "remark": ""
+    });
+    tellers[0].post(&boxes, &opening).ok(204);
 }
 
 pub(crate) fn weight(people: u64, area: u64) -> Value {

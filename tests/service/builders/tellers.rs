@@ -3,6 +3,7 @@
 use serde_json::{Value, json};
 
 use super::disclosure::weight;
+use super::papers::open_empty_box;
 use super::{DAY, Open};
 use crate::support::pictures::photo;
 use crate::support::server::{Answer, PASSWORD, Person};
@@ -60,6 +61,7 @@ impl<'s> Desk<'s> {
         open.poll.comes_to("closed");
         self.tellers =
             self.tellers.each_ref().map(|teller| open.server.sign_in(&teller.login, PASSWORD));
+        open_empty_box(open, &self.tellers);
     }
 
     /// Has two other people count again after a ruling.

@@ -207,7 +207,9 @@ fn the_minutes_list_every_envelope_and_do_not_promise_secrecy_for_a_lone_ballot(
     for teller in 0..2 {
         desk.confirm_seal(teller, "北门", end, 2).ok(204);
     }
-    desk.receive_from_box(1, "北门", &late).ok(200);
+    for serial in [&early, &late] {
+        desk.receive_from_box(1, "北门", serial).ok(200);
+    }
     desk.does(0, "boxes", &desk.box_opening()).ok(204);
     desk.count_and_decrypt(&tally([0, 2, 0, 0], &both, &both));
 

@@ -7,7 +7,6 @@ use super::{
 use crate::builders::identity_checks::owner;
 use crate::builders::{Browser, Desk, read_disclosure};
 use crate::prelude::*;
-use crate::support::pictures::PAPER;
 
 const SUBSTITUTE: &str = "赵青";
 

@@ -7,7 +7,6 @@ use yepiao_election::rules::ProxyBan;
 use crate::voting::filing::sheets::{Report, SheetContext};
 
 /// The number of rows that fit on one page of the tellers' form.
-const ROWS_PER_PAGE: i64 = 18;
 
 fn format_end_time(source: &SheetContext<'_>) -> String {
     source
