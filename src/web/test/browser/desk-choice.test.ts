@@ -13,7 +13,7 @@ import type { Person } from './program.ts';
 import { shoot } from './site.ts';
 import { HELPER, OWNERS, Stage } from './stage.ts';
 import { pressButton, SCAN } from './story.ts';
-import { appointTellers, handOutPapers } from './tellers.ts';
+import { appointTellers, handOutPapers, openEmptyBoxes } from './tellers.ts';
 import { castIt, main, openSlip, seeTitle } from './voter.ts';
 import { Voting } from './voting.ts';
 
@@ -57,11 +57,8 @@ async function collectPapers(stage: Stage, voting: Voting, count: number) {
   for (const { serial } of papers)
     await tellers[1].ok('POST', `${stage.path}/papers/return`, { body: { serial, envelope: 'sound' } });
   await voting.end();
-  for (const person of [stage.chair, ...tellers]) await person.signIn();
-  const openedAt = new Date(await stage.program.now()).toISOString();
-  await tellers[0].ok('POST', `${stage.path}/papers/boxes`, {
-    body: { opened_at: openedAt, place: '门厅', boxes: '1', witnesses: ['甲', '乙'], seals_intact: true, remark: '' },
-  });
+  await stage.chair.signIn();
+  await openEmptyBoxes(stage, tellers);
   return { tellers, areas: papers.map(({ area }) => area) };
 }
 

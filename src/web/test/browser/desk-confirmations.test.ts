@@ -5,7 +5,7 @@ import { expect, onTestFinished, SPRING, test } from './fixtures.ts';
 import { PASSWORD, type Person } from './program.ts';
 import { OWNERS, Stage } from './stage.ts';
 import { pressButton, SCAN } from './story.ts';
-import { handOutPapers } from './tellers.ts';
+import { handOutPapers, openEmptyBoxes } from './tellers.ts';
 import { Voting } from './voting.ts';
 
 async function appointTeller(stage: Stage, name: string): Promise<Person> {
@@ -49,6 +49,7 @@ test('a teller’s password is reset on counting day with a colleague’s confir
     await page.getByText('没有要确认的同事了').waitFor();
   });
   await voting.end();
+  await openEmptyBoxes(stage, [forgetful, colleague]);
 
   const all = { people: 1, area: paper.area };
   const none = { people: 0, area: 0 };

@@ -372,7 +372,7 @@ test('a poll with a registrar and paper ballots goes from announcement to filing
         await pressButton(page, '关闭');
         return found;
       };
-      expect(await page.getByLabel('票箱放在哪里').inputValue()).toBe('社区服务站、3栋门厅');
+      await page.getByText('票箱：社区服务站、3栋门厅').waitFor();
       serials = await printed('印发 3栋');
       expect(serials).toHaveLength(OWNERS.length);
       expect(await printed('印发 3栋')).toEqual(serials);

@@ -159,6 +159,7 @@ test('the desk asks where an envelope beyond a box’s number came from', async 
   await inspect(page, 'scan-surplus');
   await question.getByRole('button', { name: '北门，先前数少了' }).click();
   await page.getByText('等另一位计票人确认').waitFor();
+  await page.getByText('扫过但还没有登记上的票').waitFor();
 
   const colleague = (await sitDown(browser, program, giver, screen)).page;
   await colleague.getByRole('button', { name: '我是另一位，确认无误' }).click();

@@ -6,7 +6,7 @@ import { expect, onTestFinished, SPRING, test } from './fixtures.ts';
 import type { Person } from './program.ts';
 import { HELPER, idNumber, Stage } from './stage.ts';
 import { SCAN } from './story.ts';
-import { appointTellers } from './tellers.ts';
+import { appointTellers, openEmptyBoxes } from './tellers.ts';
 import { PHOTO, Voting } from './voting.ts';
 
 const BUILDINGS = 15;
@@ -107,6 +107,7 @@ async function voteOnPaper(stage: Stage, voting: Voting, tellers: readonly [Pers
   for (const { serial } of returned)
     await second.ok('POST', `${stage.path}/papers/return`, { body: { serial, envelope: 'sound' } });
   await voting.end();
+  await openEmptyBoxes(stage, tellers);
 
   const pile = { valid: BALLOTS, void: 0, duplicate: 0, unused: 0 };
   const questions = addUp(returned);

@@ -9,7 +9,7 @@ import { enterStair, openCanvasserPhone } from './doors.ts';
 import { expect, onTestFinished, SPRING, test } from './fixtures.ts';
 import type { Person, Program } from './program.ts';
 import { shoot } from './site.ts';
-import { idNumber, OWNERS, Stage } from './stage.ts';
+import { HELPER, idNumber, OWNERS, Stage } from './stage.ts';
 import { appointTellers } from './tellers.ts';
 import { Voting } from './voting.ts';
 
@@ -38,6 +38,7 @@ async function announceOnPaper(program: Program): Promise<Stage> {
   }
 
   await stage.toAnnouncement();
+  await stage.says({ ...HELPER, boxes: [BOX] });
   return stage;
 }
 
@@ -47,7 +48,7 @@ async function issuePapers({ path }: Stage, teller: Person): Promise<Schema<'Pap
   const { doors } = await teller.ok<Schema<'DoorList'>>('GET', `${path}/doors`);
   const papers = [];
   for (const building of new Set(doors.map((door) => door.building))) {
-    const body = { building, handed: true, box_names: [BOX] };
+    const body = { building, handed: true };
     papers.push(...(await teller.ok<Schema<'PapersIssued'>>('POST', `${path}/papers/issue`, { body })).papers);
   }
   return papers;

@@ -5,6 +5,7 @@ import type { Schema } from '../../src/base/query.ts';
 import { expect, onTestFinished } from './fixtures.ts';
 import { announceInEstate } from './paper-estate.ts';
 import type { Person, Program } from './program.ts';
+import { HELPER } from './stage.ts';
 import { appointTellers } from './tellers.ts';
 import { Voting } from './voting.ts';
 
@@ -26,6 +27,7 @@ export interface EnvelopeDesk {
 /** Ends voting, and confirms each box with its number of envelopes. */
 export async function prepareBoxes(program: Program, boxes: Record<string, number>): Promise<EnvelopeDesk> {
   const { stage } = await announceInEstate(program, 50);
+  await stage.says({ ...HELPER, boxes: Object.keys(boxes) });
   const voting = new Voting(stage);
   onTestFinished(() => voting.close());
   await voting.open();
@@ -33,7 +35,7 @@ export async function prepareBoxes(program: Program, boxes: Record<string, numbe
   const [giver, scanner] = await appointTellers(stage);
   await giver.ok('POST', `${stage.path}/papers`, { body: { count: 50 } });
   const { papers } = await giver.ok<Schema<'PapersIssued'>>('POST', `${stage.path}/papers/issue`, {
-    body: { building: '4', handed: true, box_names: Object.keys(boxes) },
+    body: { building: '4', handed: true },
   });
 
   await voting.end();

@@ -21,6 +21,26 @@ export async function appointTellers({ chair, members, community, path }: Stage)
   return tellers;
 }
 
+/** Confirms that the ballots which have not come back are in no box, so that the count can begin. */
+export async function openEmptyBoxes(
+  { program, poll, path }: Stage,
+  tellers: readonly [Person, Person],
+): Promise<void> {
+  for (const teller of tellers) await teller.signIn();
+  const { meeting } = await program.ok<Schema<'Poll'>>('GET', `/api/v1/public/polls/${poll}`);
+  const { boxes = [], takes_entries } = await tellers[0].ok<Schema<'Boxes'>>('GET', `${path}/papers/boxes`);
+  const names = boxes.length > 0 ? boxes.map(({ box }) => box) : ['北门'];
+  const time = meeting?.closes ?? '';
+
+  for (const teller of takes_entries ? tellers : []) {
+    for (const box of names)
+      await teller.ok('POST', `${path}/papers/boxes/seals`, { body: { box, envelopes: 0, sealed_at: time } });
+  }
+  await tellers[0].ok('POST', `${path}/papers/boxes`, {
+    body: { opened_at: time, place: '门厅', boxes: '1', witnesses: ['甲', '乙'], seals_intact: true, remark: '' },
+  });
+}
+
 /** Issues a paper ballot to each of `count` owners. */
 export async function handOutPapers({ path }: Stage, teller: Person, count: number): Promise<Schema<'PaperIssued'>[]> {
   await teller.ok('POST', `${path}/papers`, { body: { count } });

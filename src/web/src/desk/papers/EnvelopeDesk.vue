@@ -45,11 +45,7 @@ const canScan = computed(() => (isEmptyingBoxes.value ? confirmedBoxes.value.len
     {{ t(TEXTS.ownPapers(overview.papers.own_outstanding)) }}
   </p>
   <ScanPart v-if="canScan" :path="path" :boxes="confirmedBoxes" @recorded="$emit('changed')" />
-  <ReviewPart
-    :path="path"
-    :papers="overview.papers"
-    @changed="$emit('changed')"
-  />
+  <ReviewPart :path="path" :papers="overview.papers" @changed="$emit('changed')" />
   <UnmatchedTicks v-if="isEmptyingBoxes" :path="path" :boxes="overview.boxes" />
   <BoxesPart
     v-if="isBalanced"

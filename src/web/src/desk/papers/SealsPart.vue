@@ -20,7 +20,11 @@ function finishAdding(): void {
   <section class="card">
     <h2>{{ t(SEALS.heading) }}</h2>
     <p v-if="boxes.every(({ seal }) => !seal)">{{ t(SEALS.how) }}</p>
-    <p v-else-if="boxes.every(({ state, proposal }) => state === 'balanced' && !proposal)" class="panel good" role="status">
+    <p
+      v-else-if="boxes.every(({ state, proposal }) => state === 'balanced' && !proposal)"
+      class="panel good"
+      role="status"
+    >
       {{ t(SEALS.next) }}
     </p>
     <BoxRow v-for="box in boxes" :key="box.box" :poll="poll" :box="box" @changed="$emit('changed')" />
