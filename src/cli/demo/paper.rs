@@ -81,10 +81,8 @@ pub(super) fn print(stage: &Stage<'_>) -> Result<(), CommandError> {
 pub(super) fn hand_out(stage: &Stage<'_>, voters: &[&Slip]) -> Result<Vec<String>, CommandError> {
     let [issuer, _] = stage.tellers()?;
     let voters: Vec<Value> = voters.iter().map(|slip| json!({ "number": slip.number })).collect();
-    let issued = issuer.post(
-        &stage.path("papers/issue"),
-        &json!({ "voters": voters, "handed": true, "box_names": [BOX_NAME] }),
-    )?;
+    let issued =
+        issuer.post(&stage.path("papers/issue"), &json!({ "voters": voters, "handed": true }))?;
     Ok(list(&issued, "papers").iter().map(|paper| text(paper, "serial")).collect())
 }
 
@@ -105,10 +103,22 @@ pub(super) fn vote(
     Ok(())
 }
 
-/// Confirms that each box held only the envelopes that a visitor has scanned from it, if any.
-fn balance_boxes(stage: &Stage<'_>, boxes: &Value) -> Result<(), CommandError> {
+/// Confirms that each box held only the envelopes that a visitor has scanned from it, if any. This
+/// also rejects any correction or extra envelope that the visitor has left pending.
+fn balance_boxes(stage: &Stage<'_>, boxes: &Value, review: &Value) -> Result<(), CommandError> {
     let (poll, _) = stage.fetch_poll()?;
-    for ballot_box in list(boxes, "boxes").iter().filter(|one| text(one, "state") != "balanced") {
+    let is_unfinished = |one: &&Value| {
+        text(one, "state") != "balanced"
+            || one.get("proposal").is_some()
+            || !list(review, "pending").is_empty()
+    };
+
+    // A visitor may have removed the box from the contact details.
+    let unnamed = [json!({ "box": BOX_NAME })];
+    let named = list(boxes, "boxes");
+    let all = if named.is_empty() { unnamed.as_slice() } else { named };
+
+    for ballot_box in all.iter().filter(is_unfinished) {
         let seal = json!({
             "box": text(ballot_box, "box"),
             "sealed_at": poll.pointer("/meeting/closes"),
@@ -127,11 +137,9 @@ fn balance_boxes(stage: &Stage<'_>, boxes: &Value) -> Result<(), CommandError> {
 }
 
 /// Chooses the original envelope wherever a visitor has also returned a replacement.
-fn settle_doubles(stage: &Stage<'_>, teller: &Person<'_>) -> Result<(), CommandError> {
+fn settle_doubles(stage: &Stage<'_>, review: &Value) -> Result<(), CommandError> {
     let [first, second] = stage.tellers()?;
-    let (review, _) = teller.get(&stage.path("papers/review"))?;
-
-    for double in list(&review, "doubles").iter().filter(|one| list(one, "settled_by").is_empty()) {
+    for double in list(review, "doubles").iter().filter(|one| list(one, "settled_by").is_empty()) {
         let choice = json!({ "serial": double.pointer("/envelopes/0/serial") });
         for person in [first, second, stage.chair()?] {
             match person.post(&stage.path("papers/settlements"), &choice) {
@@ -154,17 +162,15 @@ fn open_box(stage: &Stage<'_>, teller: &Person<'_>) -> Result<(), CommandError> 
         return Ok(());
     }
 
-    // A late entry confirmed by only one teller does not count, and would block opening the box.
-    for entry in list(&teller.get(&stage.path("papers/offline"))?.0, "waiting") {
-        teller.post(
-            &stage.path("papers/offline/discard"),
-            &json!({ "serial": text(entry, "serial") }),
-        )?;
-    }
-
     if boxes.get("takes_entries") == Some(&Value::Bool(true)) {
-        balance_boxes(stage, &boxes)?;
-        settle_doubles(stage, teller)?;
+        let (review, _) = teller.get(&stage.path("papers/review"))?;
+        balance_boxes(stage, &boxes, &review)?;
+        settle_doubles(stage, &review)?;
+
+        for fault in list(&review, "disputed").iter().filter(|one| one.get("objection").is_none()) {
+            let sound = json!({ "serial": text(fault, "serial"), "envelope": "sound" });
+            teller.post(&stage.path("papers/reversals"), &sound)?;
+        }
     }
 
     let opening = json!({ "opened_at": rfc3339(stage.now()?), "place": "小区北门活动室", "boxes": "北门活动室的票箱",

@@ -65,8 +65,7 @@ fn a_slightly_late_box_counts_if_two_people_vouch_for_it(server: &Server) {
 }
 
 fn a_decisive_excluded_box_needs_a_ruling(server: &Server) {
-    let mut team = Team::announce(server, 6, json!({ "boxes": true, "handed": true }));
-    team.begin_voting();
+    let mut team = Team::start(server, 6);
     for serial in &team.serials[..3] {
         team.receive(serial, "sound").ok(200);
     }
@@ -115,8 +114,7 @@ fn envelopes_count_once_their_late_box_is_corrected(server: &Server) {
     let piles = json!({ "counted": 5, "uncounted": [team.serials[0]] });
     assert_eq!(team.get("papers/boxes")["boxes"][0]["piles"], piles);
 
-    // Clients for 0.6.0 go on to reverse each envelope.
-    assert_eq!(team.reverse(Who::Issuer, &team.serials[1]).ok(200)["fate"], "valid");
+    team.reverse(Who::Issuer, &team.serials[1]).problem(409, "not_reversible");
 
     let disclosure = team.finish(5, &["的封箱记录"]).to_string();
     for kind in ["boxes_excluded", "envelope_late", "rejection_reversed"] {

@@ -12,7 +12,7 @@ use yepiao_flows::Permission;
 use yepiao_flows::voting::documents;
 use yepiao_flows::voting::paper::balance::{self, BoxBalance, BoxState};
 use yepiao_flows::voting::paper::box_corrections::{self, Piles};
-use yepiao_flows::voting::paper::{boxes, doubles, offline, seals};
+use yepiao_flows::voting::paper::{boxes, closing, doubles, seals};
 use yepiao_flows::voting::polls::{self, Poll};
 use yepiao_store::ids::AccountId;
 
@@ -50,8 +50,7 @@ struct Boxes {
     /// Whether envelopes can still be recorded after voting ends. This is no longer possible once
     /// the first box is opened.
     takes_entries: bool,
-    /// Whether some boxes are emptied only after voting ends. This is the case if paper ballots
-    /// were issued with `boxes: true`.
+    /// Whether paper ballots were issued for boxes, which are emptied only after voting ends.
     emptied_afterwards: bool,
     /// The boxes whose envelopes are recorded after voting ends.
     seals: Vec<BoxSeal>,
@@ -224,7 +223,7 @@ fn show_boxes(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 
         let account = &access.caller().account;
         let balances = balance::list(ctx, &poll)?;
-        let takes_entries = offline::envelope_deadline(ctx, &poll)?.is_some();
+        let takes_entries = closing::envelope_deadline(ctx, &poll)?.is_some();
         let balanced = if takes_entries {
             balance::find_obstacle(ctx, &poll, &balances)?.is_none()
         } else {
@@ -256,7 +255,9 @@ fn show_boxes(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 /// The poll's tellers and the chair may do this after voting ends, while the count is waiting for
 /// envelopes. Once two people have entered the same details, the box's envelopes can be recorded
 /// with `…/papers/return`. Until then, entering different details replaces the earlier ones. To
-/// correct a confirmed box, two people send the same new details with the same `reason`.
+/// correct a confirmed box, two people send the same new details with the same `reason`. To
+/// reject a proposed correction, or an envelope that was scanned by mistake and is `pending`, they
+/// send the confirmed details again with a `reason`.
 ///
 /// If a correction admits a late box, its scanned envelopes are judged again. If it excludes a box,
 /// the envelopes that are already logged stay in the count, and need a ruling if they are decisive.
@@ -288,8 +289,8 @@ fn confirm_box(
 /// Record the opening of ballot boxes.
 ///
 /// The poll's tellers and the chair may do this after voting ends. It cannot be changed, and no
-/// envelope can be recorded afterwards. It therefore fails with `boxes_unbalanced` or
-/// `envelopes_unsettled` while envelopes are not accounted for.
+/// envelope can be recorded afterwards. It therefore fails while a box does not balance, or while
+/// a correction, a scanned envelope, a reported fault or a choice between envelopes is pending.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/boxes",

@@ -5,7 +5,6 @@ mod boxes;
 mod count;
 mod form;
 mod hand_outs;
-mod offline;
 mod review;
 mod words;
 
@@ -75,14 +74,13 @@ struct NewIssue {
     /// issued.
     #[serde(default)]
     handed: bool,
-    /// Whether envelopes can be returned to ballot boxes that are emptied only after voting ends.
-    /// If so, and paper ballots are still outstanding when voting ends, the count waits for the
-    /// box opening to be recorded.
-    #[serde(default)]
-    boxes: bool,
-    /// The names of ballot boxes, each of at most 64 characters. They imply `boxes`, are added to
-    /// any earlier names and are printed on the labels. The count cannot begin until two people
-    /// have confirmed each box and all of its envelopes are scanned.
+    /// Has no effect. The count always waits for the boxes.
+    #[serde(default, rename = "boxes")]
+    #[schema(deprecated)]
+    _boxes: bool,
+    /// Ballot boxes besides those in the poll's `contact`, each named in at most 64 characters. They
+    /// are added to any earlier ones and printed on the ballots. The count cannot begin until two
+    /// people have confirmed each box and all of its envelopes are scanned.
     #[serde(default)]
     #[schema(max_items = 100)]
     box_names: Vec<String>,
@@ -278,7 +276,6 @@ pub(crate) fn routes(router: &mut Router) {
     hand_outs::routes(router);
     review::routes(router);
     boxes::routes(router);
-    offline::routes(router);
     count::routes(router);
 }
 
@@ -339,8 +336,8 @@ fn issue_papers(
             building,
             stair,
             handed: handed_over,
-            boxes,
             box_names,
+            ..
         } = body.read()?;
         let to_request =
             |voter: PaperRecipient| PaperRequest { number: voter.number, serial: voter.serial };
@@ -353,9 +350,7 @@ fn issue_papers(
         };
 
         let papers = paper::issue(ctx, access, &poll, recipients, handed_over)?;
-        if boxes || !box_names.is_empty() {
-            paper::seals::mark_boxes_in_use(ctx, access, &poll, &box_names)?;
-        }
+        paper::seals::record_names(ctx, access, &poll, &box_names)?;
         reply::json(
             200,
             &IssuedPaperList { papers: papers.into_iter().map(IssuedPaperView::from).collect() },
@@ -415,16 +410,19 @@ fn receive_paper(
     path: PathParams<PollPath>,
     body: Body<ReturnedPaperBody>,
 ) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
+    call.write_or_refuse(body.raw_bytes(), move |ctx, access| {
         polls::load(ctx, access, &path.poll)?;
         let poll = polls::lock(ctx, access, &path.poll)?;
 
         let ReturnedPaperBody { serial, envelope, ballot_box } = body.read()?;
         let received_paper = match ballot_box {
-            None => paper::receive(ctx, access, &poll, &serial, envelope)?,
+            None => Ok(paper::receive(ctx, access, &poll, &serial, envelope)?),
             Some(name) => paper::seals::receive(ctx, access, &poll, &name, &serial, envelope)?,
         };
-        reply::json(200, &ReceivedPaperView::from(received_paper))
+        match received_paper {
+            Ok(received) => reply::json(200, &ReceivedPaperView::from(received)).map(Ok),
+            Err(refusal) => Ok(Err(refusal)),
+        }
     })
 }
 

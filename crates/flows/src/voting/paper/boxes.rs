@@ -3,15 +3,13 @@
 
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::course::Phase;
-use yepiao_election::log::leaf::Entry;
 use yepiao_store::Timestamp;
 use yepiao_store::voting::memo::MemoKind;
 
 use crate::accounts::audit::Action;
 use crate::base::fields;
-use crate::voting::log;
 use crate::voting::memos::{self, Memo, MemoContent};
-use crate::voting::paper::{balance, check_teller_or_chair, offline, wrong_phase_error};
+use crate::voting::paper::{balance, check_teller_or_chair, closing, wrong_phase_error};
 use crate::voting::polls::{LockedPoll, Poll};
 use crate::{CommunityAccess, Context, Result};
 
@@ -61,12 +59,12 @@ pub fn record(
         return Err(fields::invalid_field("opened_at", "unknown", messages));
     }
 
-    if !offline::close_if_due(ctx, poll)? {
+    if closing::awaits_envelopes(ctx, poll)? {
         let balances = balance::list(ctx, poll)?;
         if let Some(obstacle) = balance::find_obstacle(ctx, poll, &balances)? {
             return Err(obstacle.into());
         }
-        log::append(ctx, &poll.row.id, Entry::Close)?;
+        closing::close_log(ctx, poll)?;
     }
     memos::add(ctx, access, poll, &BoxOpening { place, boxes, witnesses, remark, ..*new })
 }

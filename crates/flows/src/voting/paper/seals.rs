@@ -9,6 +9,7 @@ use yepiao_election::channels::line::{MAX_NAME, minute};
 use yepiao_election::envelope::LaterEntry;
 use yepiao_store::ids::AccountId;
 use yepiao_store::voting::envelope::{self, BoxScan};
+use yepiao_store::voting::log as logs;
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::{TimeDelta, Timestamp};
 
@@ -20,7 +21,7 @@ use crate::voting::memos::{self, MemoContent};
 use crate::voting::paper::receive::{
     DelayedRecord, Envelope, EnvelopeVerdict, ReceivedPaper, Verdict, record_return,
 };
-use crate::voting::paper::{MAX_ACTS, box_corrections, check_teller_or_chair, offline};
+use crate::voting::paper::{MAX_ACTS, box_corrections, check_teller_or_chair, closing, pending};
 use crate::voting::polls::{LockedPoll, Poll};
 use crate::voting::team::pairs::Act;
 use crate::{CommunityAccess, Context, FieldError, Refusal, Result};
@@ -31,7 +32,7 @@ const MAX_REASON_LEN: usize = 100;
 /// Tellers need time to walk from box to box, but cannot vouch for one that stood open this long.
 const SEALING_LIMIT: TimeDelta = TimeDelta::hours(1);
 
-/// A memo which records that the poll uses ballot boxes. Older clients do not name them.
+/// A memo which records the boxes for which papers were issued. Stored polls may have no names.
 #[derive(Serialize, Deserialize)]
 struct BoxesInUse {
     #[serde(default)]
@@ -156,40 +157,63 @@ impl BallotBox {
     }
 }
 
-/// Records that ballot boxes are in use, and adds any new names.
-pub fn mark_boxes_in_use(
+/// Records the boxes that are printed on the papers being issued: those in the contact details and
+/// `further_names`. They must be emptied even if the contact details change.
+pub fn record_names(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &LockedPoll,
-    stated_names: &[String],
+    further_names: &[String],
 ) -> Result<()> {
-    let known = list_names(ctx, poll)?;
-    let mut names = Vec::new();
-    for name in stated_names {
+    let mut names = list_names(ctx, poll)?;
+    for name in further_names {
         let name = fields::line("box_names", name, MAX_NAME)?;
-        if !known.contains(&name) && !names.contains(&name) {
-            names.push(name);
+        if names.contains(&name) {
+            continue;
         }
-        if known.len().saturating_add(names.len()) > MAX_BOXES {
+        if names.len() >= MAX_BOXES {
             return Err(Refusal::Field { field: "box_names", reason: FieldError::Large }.into());
         }
+        names.push(name);
     }
 
-    if names.is_empty() && uses_ballot_boxes(ctx, poll)? {
+    let recorded = list_recorded_names(ctx, poll)?;
+    names.retain(|name| !recorded.contains(name));
+    if names.is_empty() {
         return Ok(());
     }
     memos::add(ctx, access, poll, &BoxesInUse { names })
 }
 
-/// Whether the poll uses ballot boxes that must be emptied after voting.
+/// Whether papers were issued for ballot boxes, or a box was sealed.
 pub fn uses_ballot_boxes(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
-    Ok(!memos::read::<BoxesInUse>(ctx, poll)?.is_empty()
-        || !memos::read::<SealMemo>(ctx, poll)?.is_empty())
+    Ok(!memos::read::<BoxesInUse>(ctx, poll)?.is_empty() || has_seals(ctx, poll)?)
 }
 
-/// Lists the boxes that were named when papers were issued.
-pub fn list_names(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<String>> {
+/// Whether anybody has stated that a box was sealed.
+pub(crate) fn has_seals(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    Ok(!memos::read::<SealMemo>(ctx, poll)?.is_empty())
+}
+
+fn list_recorded_names(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<String>> {
     Ok(memos::read::<BoxesInUse>(ctx, poll)?.into_iter().flat_map(|memo| memo.names).collect())
+}
+
+/// Lists the boxes that owners were told of, on their papers or in the contact details.
+pub fn list_names(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<String>> {
+    let mut names = list_recorded_names(ctx, poll)?;
+
+    // The contact details can still be edited when no box can be emptied any more.
+    if logs::by_poll(ctx.conn, &poll.row.id)?.is_some_and(|log| log.closed_at.is_some()) {
+        return Ok(names);
+    }
+
+    for name in poll.contact.iter().flat_map(|contact| &contact.boxes) {
+        if !names.contains(name) {
+            names.push(name.clone());
+        }
+    }
+    Ok(names)
 }
 
 /// Lists the boxes in the order in which they were first mentioned.
@@ -218,7 +242,8 @@ pub(super) fn count_scanned(ctx: &mut Context<'_>, poll: &Poll, name: &str) -> R
 }
 
 /// Records a statement about a box. If it matches somebody else's proposal, the box is confirmed or
-/// corrected. Otherwise it replaces the proposal.
+/// corrected. Otherwise it replaces the proposal. By repeating the confirmed details, two people
+/// reject a proposed correction and the box's [`pending`] envelopes.
 ///
 /// A time that would exclude the box is taken for a typing mistake unless `admits_late`.
 pub fn confirm(
@@ -239,7 +264,16 @@ pub fn confirm(
 
     let ballot_box = find_box(ctx, poll, &name)?.unwrap_or_else(|| BallotBox::new(name.clone()));
     let current = ballot_box.confirmed.last();
-    let reason = current.map(|current| validate_correction(&current.seal, stated)).transpose()?;
+    let is_repeated = current.is_some_and(|current| {
+        current.seal.has_same_timing(stated) && current.seal.envelopes == stated.envelopes
+    });
+    if is_repeated
+        && ballot_box.proposal.is_none()
+        && pending::list_for_box(ctx, poll, &name)?.is_empty()
+    {
+        return Err(Refusal::BoxConfirmed.into());
+    }
+    let reason = current.map(|_| validate_reason(stated)).transpose()?;
 
     if stated.envelopes < count_scanned(ctx, poll, &name)? {
         let messages = [
@@ -262,6 +296,7 @@ pub fn confirm(
     memos::add(ctx, access, poll, &SealMemo { account, teller, seal })?;
 
     match find_box(ctx, poll, &name)?.filter(|updated| updated.proposal.is_none()) {
+        Some(_) if is_repeated => pending::discard(ctx, access, poll, &name),
         Some(confirmed) => box_corrections::follow(ctx, access, poll, &confirmed),
         None => Ok(()),
     }
@@ -301,15 +336,15 @@ fn check_sealing_time(
     Ok(())
 }
 
-/// Checks that a correction changes something, and returns its reason.
-fn validate_correction(current: &BoxSeal, stated: &BoxSeal) -> Result<String, Refusal> {
-    let is_changed = !current.has_same_timing(stated) || current.envelopes != stated.envelopes;
-    let reason = stated.reason.as_deref().filter(|_| is_changed).ok_or(Refusal::BoxConfirmed)?;
+fn validate_reason(correction: &BoxSeal) -> Result<String, Refusal> {
+    let reason = correction.reason.as_deref().ok_or(Refusal::BoxConfirmed)?;
     fields::line("reason", reason, MAX_REASON_LEN)
 }
 
 /// Records an envelope from a confirmed box. An envelope that was recorded during voting keeps its
 /// verdict.
+///
+/// A full box is returned as `Ok(Err(_))`, so that the transaction stores the [`pending`] envelope.
 pub fn receive(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -317,7 +352,7 @@ pub fn receive(
     name: &str,
     serial_text: &str,
     condition: EnvelopeVerdict,
-) -> Result<ReceivedPaper> {
+) -> Result<Result<ReceivedPaper, Refusal>> {
     let caller = check_teller_or_chair(ctx, access, poll)?;
     check_boxes_awaited(ctx, poll)?;
     let name = clean_line(name);
@@ -331,7 +366,10 @@ pub fn receive(
     }
     let scanned = count_scanned(ctx, poll, &name)?;
     if scanned >= statement.seal.envelopes {
-        return Err(Refusal::BoxEmpty.into());
+        if paper.row.returned_at.is_none() {
+            pending::add(ctx, access, &caller, &paper, condition, name)?;
+        }
+        return Ok(Err(Refusal::BoxEmpty));
     }
 
     let scan = BoxScan {
@@ -356,12 +394,12 @@ pub fn receive(
     if matches!(received.verdict, Verdict::Invalid(_)) {
         box_corrections::remember_signer(ctx, access, poll, &paper.row.id, condition)?;
     }
-    Ok(ReceivedPaper { scanned: Some(scanned.saturating_add(1)), ..received })
+    Ok(Ok(ReceivedPaper { scanned: Some(scanned.saturating_add(1)), ..received }))
 }
 
 /// Checks that voting has ended and the log still waits for envelopes.
 fn check_boxes_awaited(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
-    if offline::awaits_envelopes(ctx, poll)? {
+    if closing::awaits_envelopes(ctx, poll)? {
         Ok(())
     } else {
         Err(Refusal::BoxesNotAwaited.into())

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Everything that happens to envelopes: confirming the boxes, scanning, reviewing, and recording the opening. */
-import { computed, ref } from 'vue';
+import { computed } from 'vue';
 import { t } from '../../i18n/index.ts';
 import { deadline } from '../calendar.ts';
 import { linkTo } from '../link.ts';
@@ -12,7 +12,6 @@ import type { PaperOverview } from './papers.ts';
 import ReviewPart from './ReviewPart.vue';
 import ScanPart from './ScanPart.vue';
 import SealsPart from './SealsPart.vue';
-import UnfinishedEntries from './UnfinishedEntries.vue';
 import { SEALS, TEXTS } from './words.ts';
 
 const { overview, isTeller } = defineProps<{ overview: PaperOverview; isTeller: boolean }>();
@@ -23,11 +22,7 @@ const isEmptyingBoxes = computed(() => overview.boxes.takes_entries);
 const confirmedBoxes = computed(() =>
   isEmptyingBoxes.value ? (overview.boxes.boxes ?? []).filter(({ seal }) => seal) : [],
 );
-// The service is lenient with polls that named no boxes, but the console still asks for them.
-const isBalanced = computed(
-  () => overview.boxes.balanced && confirmedBoxes.value.length >= Math.max(1, overview.boxes.boxes?.length ?? 0),
-);
-const awaitsSecondLook = ref(false);
+const isBalanced = computed(() => isEmptyingBoxes.value && overview.boxes.balanced);
 const canScan = computed(() => (isEmptyingBoxes.value ? confirmedBoxes.value.length > 0 : isTeller));
 </script>
 
@@ -46,20 +41,14 @@ const canScan = computed(() => (isEmptyingBoxes.value ? confirmedBoxes.value.len
   <p v-else class="panel">
     {{ t(overview.boxes.emptied_afterwards ? SEALS.sealBefore : TEXTS.recordBefore) }}<strong>{{ t(deadline(closeOf(overview.details) ?? '')) }}</strong>
   </p>
-  <UnfinishedEntries v-if="isEmptyingBoxes && isTeller" :path="path" @changed="$emit('changed')" />
   <p v-if="canScan && !isBalanced && overview.papers.own_outstanding" class="panel warn">
     {{ t(TEXTS.ownPapers(overview.papers.own_outstanding)) }}
   </p>
   <ScanPart v-if="canScan" :path="path" :boxes="confirmedBoxes" @recorded="$emit('changed')" />
-  <ReviewPart
-    :path="path"
-    :papers="overview.papers"
-    @changed="$emit('changed')"
-    @disputing="awaitsSecondLook = $event"
-  />
+  <ReviewPart :path="path" :papers="overview.papers" @changed="$emit('changed')" />
   <UnmatchedTicks v-if="isEmptyingBoxes" :path="path" :boxes="overview.boxes" />
   <BoxesPart
-    v-if="isBalanced && !awaitsSecondLook"
+    v-if="isBalanced"
     :poll="overview.details"
     :boxes="overview.boxes"
     can-record

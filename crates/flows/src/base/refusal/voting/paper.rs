@@ -37,15 +37,6 @@ refusal_table! {
             "First record which voter this paper ballot was issued to"
         ]
     ),
-    /// Only releases up to 0.5.0 return this. It stays listed for their clients.
-    PaperNotHandedOver => (
-        409,
-        "paper_not_handed_over",
-        [
-            "没有人登记过把这张纸质选票交给业主，请先登记",
-            "There is no record that this ballot was handed to the voter. Record that first"
-        ]
-    ),
     /// This voter already has a mandate: a proxy, a guardian or assisted voting.
     MandateExists => (
         409,
@@ -109,16 +100,7 @@ refusal_table! {
             "This person cannot be a proxy for any more owners. Withdraw any authorisations that expired unused, or ask the owner to choose someone else or cast their own vote"
         ]
     ),
-    /// The signed form is not uploaded.
-    OfflineFormMissing => (
-        409,
-        "offline_form_missing",
-        [
-            "请先上传两人签字的断网登记表，再补录",
-            "Upload the signed form before you enter its envelopes"
-        ]
-    ),
-    /// The time for entering envelopes from the offline form is over.
+    /// The log takes no envelopes now.
     EntriesEnded => (
         409,
         "entries_ended",
@@ -145,13 +127,33 @@ refusal_table! {
             "Voting has ended, so earlier ticks can no longer be removed. A wrong tick does not affect the count"
         ]
     ),
-    /// Some envelopes still need matching entries from two tellers.
+    /// A scanned envelope is not recorded yet.
     EntriesWaiting => (
         409,
         "entries_waiting",
         [
-            "还有断网时收的票只有一个人补录过，或者两人录的不一样；请把它们和票箱里的票一起清点、扫码，再开箱",
-            "Some ballots from an outage were entered by only one teller, or the two entries differ. Count and scan them with a box before you record the opening"
+            "还有扫过的票没有登记上。请两人更正票箱的个数，或者选对票箱，再扫一次。它不是票箱里的，请两人按原来的个数再确认一次",
+            "A ballot was scanned but is not recorded yet. Have two people correct its box's \
+             number, or choose the right box, and scan it again. If it was in no box, two \
+             people confirm the same number again"
+        ]
+    ),
+    CorrectionUnconfirmed => (
+        409,
+        "correction_unconfirmed",
+        [
+            "有票箱的更正还在等另一人确认。请先确认；更正不对的，请两人按原来的个数和时间再确认一次",
+            "A correction to a box is waiting for a second person. Confirm it first. If it is \
+             wrong, two people confirm the earlier number and time again"
+        ]
+    ),
+    FaultUnconfirmed => (
+        409,
+        "fault_unconfirmed",
+        [
+            "有一张票记下了问题，还没有第二个人看过。请先确认这个问题，或者确认票没有问题",
+            "A fault was reported in a ballot, and nobody else has looked at it. First confirm \
+             the fault, or confirm that the ballot is sound"
         ]
     ),
     /// Voting has ended, so two tellers must record the envelope.
