@@ -3,8 +3,8 @@
 use std::io::{self, Write};
 use std::path::Path;
 
-use encoding_rs::{Encoding, GB18030, UTF_16BE, UTF_16LE};
 use tempfile::NamedTempFile;
+use yepiao_assembly::encoding;
 use yepiao_election::language::Language;
 pub(super) use yepiao_platform::files::folder_of;
 use yepiao_platform::files::{persist_new, shared_temp_file_in};
@@ -29,18 +29,10 @@ pub(super) fn read(path: &Path, lang: Language) -> Result<Vec<u8>, CommandError>
 /// order mark. Binary data is returned unchanged.
 pub(super) fn as_utf8(bytes: Vec<u8>) -> zeroize::Zeroizing<Vec<u8>> {
     let bytes = zeroize::Zeroizing::new(bytes);
-    let (encoding, mark) = match (Encoding::for_bom(&bytes), bytes.as_slice()) {
-        (Some(marked), _) => marked,
-        (None, [1..=0x7f, 0, 1..=0x7f, 0, ..]) => (UTF_16LE, 0),
-        (None, [0, 1..=0x7f, 0, 1..=0x7f, ..]) => (UTF_16BE, 0),
-        (None, all) if std::str::from_utf8(all).is_err() => (GB18030, 0),
-        (None, _) => return bytes,
-    };
+    let (text, is_malformed) = encoding::decode(&bytes);
+    let decoded = zeroize::Zeroizing::new(text.into_owned().into_bytes());
 
-    let text = encoding
-        .decode_without_bom_handling_and_without_replacement(bytes.get(mark..).unwrap_or_default());
-    let decoded = text.map(|text| zeroize::Zeroizing::new(text.into_owned().into_bytes()));
-    decoded.unwrap_or(bytes)
+    if is_malformed { bytes } else { decoded }
 }
 
 /// Reads a text file and strips trailing newlines.

@@ -128,6 +128,13 @@ fn overflowing_references_are_reported_as_damage() {
 }
 
 #[test]
+fn a_file_of_one_character_is_read_in_each_encoding() {
+    for bytes in ["王".as_bytes(), b"\xcd\xf5", b"\xff\xfe\x8b\x73", b"\xfe\xff\x73\x8b"] {
+        assert_eq!(read_lines(bytes), ["王"], "{bytes:x?}");
+    }
+}
+
+#[test]
 fn a_stray_byte_harms_only_its_cell() {
     let text =
         format!("房号,面积,业主,身份证,备注\n101,80,张三,{ZHANG},有~\n102,70,李四~,{LI},\n\u{1a}");

@@ -51,6 +51,7 @@ pub mod convener;
 pub mod course;
 #[cfg(feature = "service")]
 pub mod duties;
+pub mod encoding;
 pub mod english;
 #[cfg(feature = "service")]
 mod enums;

@@ -1,7 +1,6 @@
 //! Delimited text: `.csv`, or what Excel saves as "Unicode text" (tabs, UTF-16).
 
-use encoding_rs::{Encoding, GB18030, UTF_8, UTF_16BE, UTF_16LE};
-
+use crate::encoding;
 use crate::roll_import::sheet::{
     BROKEN, Book, Bound, Cell, ImportRefusal, Line, MAX_CELLS, MAX_COLUMNS, MAX_LINES, Sheet,
     Unread,
@@ -58,16 +57,12 @@ pub(super) fn read(bytes: &[u8]) -> Result<Book, ImportRefusal> {
     Ok(Book { sheets: vec![Sheet::new(String::new(), lines, Unread::default())] })
 }
 
-/// Decodes UTF-8, UTF-16 (detected by BOM or zero bytes) or GB18030, which includes GBK and GB
-/// 2312. Returns `None` for anything else.
+/// Returns `None` if the file is not text.
 ///
 /// Old exporters truncate text mid-character. Such bytes become [`BROKEN`], and the row needs
 /// review if they affect its data.
 pub(super) fn decode(bytes: &[u8]) -> Option<String> {
-    let marked = Encoding::for_bom(bytes).or_else(|| Some((utf16_without_bom(bytes)?, 0)));
-    let (encoding, mark) =
-        marked.unwrap_or_else(|| (if is_mostly_utf8(bytes) { UTF_8 } else { GB18030 }, 0));
-    let text = encoding.decode_without_bom_handling(bytes.get(mark..)?).0;
+    let (text, _) = encoding::decode(bytes);
 
     // Strip padding and the DOS end-of-file marker.
     let text = text.trim_end_matches(['\0', '\u{1a}']);
@@ -75,30 +70,6 @@ pub(super) fn decode(bytes: &[u8]) -> Option<String> {
     let rows = || text.split(['\n', '\r']).filter(|line| line.contains(DELIMITERS)).count();
     // A file with more decoding errors than rows is probably binary.
     (faults == 0 || faults <= rows()).then(|| text.replace('\0', ""))
-}
-
-/// Detects UTF-8. Decoding GB18030 as UTF-8 yields more errors than three-byte (Han) characters.
-fn is_mostly_utf8(bytes: &[u8]) -> bool {
-    let faults = bytes.utf8_chunks().filter(|chunk| !chunk.invalid().is_empty()).count();
-    let wide = || {
-        bytes
-            .utf8_chunks()
-            .flat_map(|chunk| chunk.valid().chars())
-            .filter(|character| character.len_utf8() == 3)
-            .count()
-    };
-    faults == 0 || faults.saturating_mul(2) < wide()
-}
-
-fn utf16_without_bom(bytes: &[u8]) -> Option<&'static Encoding> {
-    let zeros = |odd: bool| {
-        bytes.iter().take(4096).skip(usize::from(odd)).step_by(2).filter(|byte| **byte == 0).count()
-    };
-    match (zeros(false), zeros(true)) {
-        (even, odd) if even.abs_diff(odd) < 4 => None,
-        (even, odd) if even > odd => Some(UTF_16BE),
-        _ => Some(UTF_16LE),
-    }
 }
 
 /// Returns the text after any `sep=;` line, the delimiter, and the number of lines skipped.
