@@ -1,7 +1,7 @@
 //! A table is read as it looks, and anything visible that was not read is pointed out.
 
 use rust_xlsxwriter::{Format, FormatScript, Shape, Workbook};
-use yepiao::assembly::roll_import::{Book, RowCode, read};
+use yepiao::assembly::roll_import::{Book, RowCode, Topic, read};
 
 use super::world::*;
 
@@ -55,6 +55,7 @@ fn ordinary_rolls_get_no_question_or_warning_about_their_appearance() {
         "sheet_hidden",
         "table_unread",
     ];
+    const ABOUT_NAMES: [Topic; 3] = [Topic::NameComma, Topic::NameLines, Topic::NamePicture];
     let cases = include_str!("../data/rolls/cases.tsv").lines().skip(1);
     let cases = cases.map(|line| format!("rolls/{}", line.split('\t').next().unwrap()));
     let others = [
@@ -66,11 +67,11 @@ fn ordinary_rolls_get_no_question_or_warning_about_their_appearance() {
 
     for name in cases.chain(others.map(str::to_owned)) {
         let file = data_file(&name);
-        let warned = preview_file(&file).unwrap();
-        let asked = preview_confirming(&read_asking(&file), &[]);
+        let preview = preview_file(&file).unwrap();
 
-        assert_eq!(asked.waiting, warned.waiting, "{name}");
-        let found = warnings(&warned);
+        let mut topics = preview.waiting.iter().filter_map(|wait| preview.topic(wait));
+        assert!(!topics.any(|topic| ABOUT_NAMES.contains(&topic)), "{name}");
+        let found = warnings(&preview);
         assert!(found.iter().all(|code| ABOUT_TABLES.contains(code)), "{name}: {found:?}");
     }
 }
@@ -204,15 +205,13 @@ fn a_workbook_reports_text_boxes_and_hidden_rows_and_asks_about_struck_owners() 
     sheet.insert_shape(5, 0, &Shape::textbox().set_text("401 邵明德 62.25")).unwrap();
     let file = book.save_to_buffer().unwrap();
 
-    let warned = preview_without_ids(&file);
-    assert_eq!(units(&warned), ["201", "301"]);
+    let preview = preview_confirming(&read_stored(&file), &[RowCode::IdMissing]);
+    assert_eq!(units(&preview), ["201"]);
     assert_eq!(
-        warnings(&warned),
+        warnings(&preview),
         ["objects_unread", "rows_hidden", "cells_struck", "superscript_unread"]
     );
-
-    let asked = preview_confirming(&read_asking(&file), &[RowCode::IdMissing]);
-    assert_eq!(waiting(&asked), [(3, RowCode::OwnerPlaceholder)]);
+    assert_eq!(waiting(&preview), [(3, RowCode::OwnerPlaceholder)]);
 }
 
 #[test]
@@ -222,4 +221,11 @@ fn cells_that_were_stored_without_formatting_still_open() {
     let file = xlsx(&[vec!["房号".into(), "#80".into()]]);
 
     assert_eq!(Book::of_bytes(stored.as_bytes()).unwrap(), read(&file).unwrap());
+}
+
+#[test]
+fn cells_that_were_stored_with_a_setting_for_doubts_still_open() {
+    let stored = r#"[["",[[1,["房号"]]],{},"warn","ask"]]"#;
+
+    assert_eq!(Book::of_bytes(stored.as_bytes()).unwrap(), read("房号".as_bytes()).unwrap());
 }

@@ -202,7 +202,7 @@ proptest! {
             ("Word", write_word(&rows, offset)),
             ("HTML", write_page(&rows)),
         ] {
-            let preview = preview_confirming(&read_asking(&file), &[RowCode::IdMissing]);
+            let preview = preview_confirming(&read_stored(&file), &[RowCode::IdMissing]);
 
             let mut expected = Vec::new();
             for (flat, room) in flats.iter().zip(101..) {

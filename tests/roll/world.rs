@@ -225,11 +225,9 @@ pub(crate) fn warnings(preview: &Preview) -> Vec<&'static str> {
     preview.notes().iter().filter(|note| note.check).map(|note| note.code).collect()
 }
 
-/// Reads a file as the staff console does, including the trip through the database.
-pub(crate) fn read_asking(bytes: &[u8]) -> Book {
-    let mut book = read(bytes).unwrap();
-    book.ask_about_doubts();
-    Book::of_bytes(&book.to_bytes().unwrap()).unwrap()
+/// Reads a file as the service does, including the trip through the database.
+pub(crate) fn read_stored(bytes: &[u8]) -> Book {
+    Book::of_bytes(&read(bytes).unwrap().to_bytes().unwrap()).unwrap()
 }
 
 /// Previews a workbook after confirming every problem with one of these codes.

@@ -79,7 +79,7 @@ impl<'s> Firm<'s> {
     }
 
     fn import(&self, file: &str, options: &Value) -> Answer {
-        let upload = self.client.request("POST", &self.path("imports?accept_without_ids=true"));
+        let upload = self.client.request("POST", &self.path("imports"));
         let import = upload.raw("application/octet-stream", file.as_bytes()).send().ok(201);
 
         let take = self.path(&format!("imports/{}/take", text(&import["id"])));

@@ -1,4 +1,4 @@
-//! Doubtful names are a warning for older clients, and one question for each kind in the console.
+//! An import asks about struck-out rows, and once about each kind of doubtful name.
 
 use crate::builders::rolls::build_roll_without_ids;
 use crate::prelude::*;
@@ -18,7 +18,6 @@ struct Import<'s> {
 }
 
 impl<'s> Import<'s> {
-    /// Uploads a file and confirms that it has no ID numbers.
     fn start(server: &'s Server, query: &str, file: &str) -> Self {
         let (id, chair) = create_community(server);
         let community = format!("/api/v1/communities/{id}");
@@ -26,12 +25,7 @@ impl<'s> Import<'s> {
         let request = chair.request("POST", &format!("{community}/roll/imports{query}"));
         let created = request.raw("application/octet-stream", file.as_bytes()).send().ok(201);
         let path = format!("{community}/roll/imports/{}", created["id"].as_str().unwrap());
-        let import = Self { chair, community, path };
-
-        let cause = &import.get("/causes")["causes"][0];
-        let actions = json!([{ "action": "confirm", "code": "id_missing" }]);
-        import.post("/causes/decisions", 1, &json!({ "cause": cause["id"], "actions": actions }));
-        import
+        Self { chair, community, path }
     }
 
     fn get(&self, path: &str) -> Value {
@@ -49,24 +43,31 @@ impl<'s> Import<'s> {
     }
 }
 
-fn doubtful_names_warn_an_older_client_without_stopping_it(server: &Server) {
-    let import = Import::start(server, "", FILE);
+fn a_struck_out_row_needs_a_decision(server: &Server) {
+    let page = "<table><tr><td>房号<td>业主<td>面积<td>身份证\
+        <tr><td>101<td><s>张三</s><td>80<td>990104194702218134\
+        <tr><td>102<td>李四<td>70<td>990104196705178472</table>";
+    let import = Import::start(server, "", page);
 
-    let notes = import.get("")["preview"]["notes"].clone();
-    let warnings = notes.as_array().unwrap().iter().filter(|note| note["check"] == true);
-    let codes: Vec<&str> = warnings.map(|note| note["code"].as_str().unwrap()).collect();
+    let take = import.chair.request("POST", &format!("{}/take", import.path));
+    take.header("If-Match", "\"1\"").json(&json!({})).send().problem(409, "rows_wait");
+    assert_eq!(import.get("/causes")["causes"][0]["topic"], "outdated");
+}
 
-    assert_eq!(codes, ["name_comma", "name_lines"]);
-    assert!(!notes.to_string().contains("David"), "{notes}");
-    assert_eq!(import.complete(2), 5);
+fn switches_that_are_always_on_are_accepted_and_ignored(server: &Server) {
+    let query = "?ask_doubts=true&accept_without_ids=true";
+    let import = Import::start(server, query, &build_roll_without_ids(2));
+
+    import.get("/changes?keep_corrections=true");
+    import.post("/take", 1, &json!({ "keep_corrections": true, "require_heirs": true }));
 }
 
 fn one_answer_settles_all_names_of_a_doubtful_kind(server: &Server) {
-    let import = Import::start(server, "?ask_doubts=true", FILE);
+    let import = Import::start(server, "", FILE);
 
     for (version, topic, answer, names) in [
-        (2, "name_comma", "apart", json!([["Lee", "David"], ["Berg", "Anna"]])),
-        (3, "name_lines", "whole", json!([["万科置业有限公司"], ["金地长春商贸有限公司"]])),
+        (1, "name_comma", "apart", json!([["Lee", "David"], ["Berg", "Anna"]])),
+        (2, "name_lines", "whole", json!([["万科置业有限公司"], ["金地长春商贸有限公司"]])),
     ] {
         let cause = &import.get("/causes")["causes"][0];
         assert_eq!(cause["topic"], topic);
@@ -79,12 +80,12 @@ fn one_answer_settles_all_names_of_a_doubtful_kind(server: &Server) {
         let rows = &import.get(&format!("/decisions?names=true&of={id}"))["items"];
         assert_eq!(json!([rows[0]["names"], rows[1]["names"]]), names);
     }
-    assert_eq!(import.complete(4), 5);
+    assert_eq!(import.complete(3), 5);
 }
 
 fn a_bilingual_name_is_found_by_either_half(server: &Server) {
-    let import = Import::start(server, "", FILE);
-    import.complete(2);
+    let import = Import::start(server, "", "楼栋,房号,业主,面积\n1,105,李大卫 Dave Lee,80\n");
+    import.complete(1);
 
     // The first query is 李大卫.
     for query in ["%E6%9D%8E%E5%A4%A7%E5%8D%AB", "dave%20lee"] {
@@ -110,11 +111,12 @@ fn one_file_without_id_numbers_gives_fifty_thousand_voters() {
     let server = Server::spawn_with(None, &["--log", "warn"]);
     let import = Import::start(&server, "", &build_roll_without_ids(50_000));
 
-    assert_eq!(import.complete(2), 50_000);
+    assert_eq!(import.complete(1), 50_000);
 }
 
 stories!(
-    doubtful_names_warn_an_older_client_without_stopping_it,
+    a_struck_out_row_needs_a_decision,
+    switches_that_are_always_on_are_accepted_and_ignored,
     one_answer_settles_all_names_of_a_doubtful_kind,
     a_bilingual_name_is_found_by_either_half,
     an_oversized_roll_is_refused_with_the_limit_that_it_exceeds,

@@ -278,7 +278,7 @@ fn a_check_survives_an_added_id_number(server: &Server) {
     open_home().problem(401, "owner_pass_ended");
 }
 
-fn announce_with_deceased_owner<'s>(server: &'s Server, options: &Value) -> Announced<'s> {
+fn announce_with_deceased_owner(server: &Server) -> Announced<'_> {
     let Community { chair, id: community, .. } =
         CommunityBuilder::new(server).name("棉纺厂宿舍").build();
     let import = chair.upload_roll(&community, ROLL.replace("王建国", "王建国（已故）").as_bytes());
@@ -291,14 +291,13 @@ fn announce_with_deceased_owner<'s>(server: &'s Server, options: &Value) -> Anno
         let actions = json!([{ "action": "confirm", "code": cause["code"] }]);
         post("causes/decisions", &json!({ "cause": cause["id"], "actions": actions }));
     }
-    let taken = post("take", options);
+    let taken = post("take", &json!({}));
     let version = taken["version"]["id"].as_str().unwrap();
     Announced::of(server, chair, community, version, 0, &json!([matter("是否续聘物业")]), &[])
 }
 
 fn a_deceased_owner_receives_nothing_and_his_widow_votes_on_paper(server: &Server) {
-    let options = json!({ "require_heirs": true });
-    let fixture = StaffedPoll::open(server, announce_with_deceased_owner(server, &options));
+    let fixture = StaffedPoll::open(server, announce_with_deceased_owner(server));
     let open = &fixture.open;
     let poll = &open.poll;
     let voter = &open.voters[0];
@@ -324,21 +323,8 @@ fn a_deceased_owner_receives_nothing_and_his_widow_votes_on_paper(server: &Serve
     assert_eq!(desk.open.turnout(), 1);
 }
 
-fn by_default_a_death_warns_staff_but_refuses_no_ballot(server: &Server) {
-    let fixture = StaffedPoll::open(server, announce_with_deceased_owner(server, &json!({})));
-    let poll = &fixture.open.poll;
-    let delivery = json!({ "serial": fixture.open.voters[0].serial, "how": "in_person" });
-    poll.chair.post(&format!("{}/slips/deliveries", poll.path), &delivery).ok(201);
-    let register = poll.chair.get(&format!("{}/doors/register", poll.path)).text;
-    assert!(register.contains("送到该户") && !register.contains("交给本人"));
-
-    assert!(fixture.look_up(0)["owner_note"]["zh"].as_str().unwrap().contains("已故"));
-    fixture.assert_votes(&fixture.check("101", "王建国"), 0);
-}
-
 fn the_register_cites_a_stairwell_list_without_naming_a_recipient(server: &Server) {
-    let options = json!({ "require_heirs": true });
-    let desk = Desk::of(Open::of(server, announce_with_deceased_owner(server, &options)));
+    let desk = Desk::of(Open::of(server, announce_with_deceased_owner(server)));
     desk.does(0, "", &json!({ "count": 4 })).ok(201);
     desk.does(0, "issue", &json!({ "building": "1" })).ok(200);
     desk.does(0, "hand-outs", &json!({ "building": "1", "stair": "1", "except": [4] })).ok(201);
@@ -355,8 +341,7 @@ fn the_register_cites_a_stairwell_list_without_naming_a_recipient(server: &Serve
 }
 
 fn a_false_report_of_death_can_be_corrected(server: &Server) {
-    let options = json!({ "require_heirs": true });
-    let fixture = StaffedPoll::open(server, announce_with_deceased_owner(server, &options));
+    let fixture = StaffedPoll::open(server, announce_with_deceased_owner(server));
     let poll = &fixture.open.poll;
     let owners = json!([{ "name": "王建国", "is_deceased": false }]);
     set_owners(&poll.chair, &poll.community, "101", &owners);
@@ -408,7 +393,6 @@ stories!(
     a_sale_does_not_split_a_vote,
     a_check_survives_an_added_id_number,
     a_deceased_owner_receives_nothing_and_his_widow_votes_on_paper,
-    by_default_a_death_warns_staff_but_refuses_no_ballot,
     the_register_cites_a_stairwell_list_without_naming_a_recipient,
     a_false_report_of_death_can_be_corrected,
     a_check_that_opens_no_ballot_is_reported_before_voting_begins,

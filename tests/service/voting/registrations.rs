@@ -230,7 +230,7 @@ fn an_old_file_without_id_numbers_keeps_later_buyers_and_co_owners(server: &Serv
     assert_eq!(fixture.list_newest_voters(), before);
 }
 
-fn an_old_file_keeps_corrected_owners_on_request(server: &Server) {
+fn an_old_file_keeps_corrected_owners(server: &Server) {
     let fixture = DisplayedRoll::new(server);
     let Announced { chair, community, .. } = &fixture.poll;
     fixture.register(101, "吴兰", "replaces");
@@ -240,18 +240,15 @@ fn an_old_file_keeps_corrected_owners_on_request(server: &Server) {
 
     // A correction that was taken back does not hold out against the file.
     let file = write_file(&OLD_ROWS).replace("王五", "陈新");
-    let changes = format!("{}/changes?keep_corrections=true", fixture.upload(&file));
+    let changes = format!("{}/changes", fixture.upload(&file));
     let preview = chair.get(&changes).ok(200);
     let warnings = preview["warnings"].as_array().unwrap();
     let codes: Vec<&Value> = warnings.iter().map(|warning| &warning["code"]).collect();
     assert_eq!(codes, ["registration_kept", "correction_kept"]);
 
-    let taken = fixture.import(&file, &json!({ "keep_corrections": true })).ok(201);
+    let taken = fixture.import(&file, &json!({})).ok(201);
     assert_eq!(taken["warnings"], preview["warnings"]);
     assert_eq!(fixture.list_newest_voters(), ["101 吴**", "102 郑**", "103 陈**"]);
-
-    fixture.import(&file, &json!({})).ok(201);
-    assert_eq!(fixture.list_newest_voters(), ["101 吴**", "102 李**", "103 陈**"]);
 }
 
 fn staff_can_undo_a_registration(server: &Server) {
@@ -278,7 +275,7 @@ fn undoing_a_frozen_registration_needs_a_second_person(server: &Server) {
 }
 
 stories!(
-    an_old_file_keeps_corrected_owners_on_request,
+    an_old_file_keeps_corrected_owners,
     importing_the_old_rows_again_keeps_the_registrations,
     the_published_roll_is_kept_with_its_corrections,
     a_correction_after_the_ignored_import_counts_too,

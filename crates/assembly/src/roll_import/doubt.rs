@@ -9,9 +9,8 @@ use super::code::{RowCode, RowPosition, Waiting};
 use super::draft::Owner;
 use super::field::Field;
 use super::preview::Preview;
-use super::sheet::OnDoubt;
 
-/// A more specific reason within a [`RowCode`], which is released and cannot get new variants.
+/// A more specific reason within a [`RowCode`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Topic {
@@ -77,19 +76,17 @@ impl Waiting {
 
 impl Preview {
     pub(super) fn open_row(&self, at: RowPosition) -> Option<&OpenRow> {
-        self.layouts.get(at.table)?.open_rows.get(&at.line)
+        self.open_rows.get(&at)
     }
 
     /// The specific reason for review, if the code covers several.
     pub fn topic(&self, wait: &Waiting) -> Option<Topic> {
         let doubts = &self.open_row(wait.at)?.doubts;
-        let on_doubt = self.layouts.get(wait.at.table)?.on_doubt;
-        let name_topic = doubts.name_topic.filter(|_| on_doubt == OnDoubt::Ask);
 
         match wait.code {
             _ if wait.is_outdated() => Some(Topic::Outdated),
             RowCode::UnitMissing if doubts.has_unusual_address => Some(Topic::OddPlace),
-            RowCode::TwoOwnersUnclear if name_topic.is_some() => name_topic,
+            RowCode::TwoOwnersUnclear if doubts.name_topic.is_some() => doubts.name_topic,
             RowCode::TwoOwnersUnclear if doubts.lone_number.is_some() => Some(Topic::OneNumber),
             RowCode::TwoOwnersUnclear if doubts.disputed_number.is_some() => {
                 Some(Topic::NumberTwice)

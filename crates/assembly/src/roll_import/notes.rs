@@ -4,7 +4,6 @@
 use serde::Serialize;
 use yepiao_election::language::Text;
 
-use super::doubt::Topic;
 use super::field::Field;
 use super::sheet::Markup;
 
@@ -197,31 +196,6 @@ impl Note {
                 format!("{zh}的字里夹着图片，图片没有读入。如果因此少了字，请补上再导入。"),
                 format!(
                     "A picture within the text in {en} was not read. If it stands for a character, type the character and import again."
-                ),
-            ),
-        }
-    }
-
-    pub(super) fn names_doubtful(topic: Topic, sheet: &str, lines: &[u32]) -> Self {
-        let [zh, en] = describe_lines(sheet, lines);
-        match topic {
-            Topic::NamePicture => Self::markup(Markup::Picture, sheet, lines),
-            Topic::NameComma => Self::warning(
-                "name_comma",
-                format!(
-                    "{zh}的外文姓名里有逗号或 &，按一位业主算。如果是几位，请用顿号（、）分开。"
-                ),
-                format!(
-                    "A name with a comma or & in {en} was read as one owner. If there are several, separate them with semicolons."
-                ),
-            ),
-            _ => Self::warning(
-                "name_lines",
-                format!(
-                    "{zh}的姓名分成几行写，看不准是几位业主。是一位的请写成一行，是几位的请用顿号（、）分开。"
-                ),
-                format!(
-                    "A line break in {en} could be within a name or between two owners. Remove it, or replace it with a semicolon."
                 ),
             ),
         }

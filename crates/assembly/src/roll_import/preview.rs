@@ -5,7 +5,7 @@
 //! This file compares rows about one unit or one number with each other; [`super::draft`] reads
 //! single rows.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::Date;
 use yepiao_election::roll::{
@@ -74,6 +74,9 @@ pub struct Preview {
     pub assumed: Vec<Field>,
     /// The roll built from the accepted rows.
     pub roll: Result<Roll, Vec<RollFault>>,
+    /// The positions in [`Self::taken`] of the owners whose death a reviewer has confirmed.
+    pub deceased: BTreeSet<usize>,
+    pub(super) open_rows: BTreeMap<RowPosition, OpenRow>,
 }
 
 /// Parses a workbook as a roll. `today` is the local date, used to identify minors. `estate` has
@@ -118,8 +121,6 @@ pub fn preview(
         layouts.iter().any(|layout| !layout.has(Field::AreaBasis)).then(Note::basis_assumed),
     );
 
-    reading.warn_about_names(&layouts);
-
     let Reading { mut drafts, mut skipped, left_out, notes, .. } = reading;
     skipped.sort_unstable();
     if let Some(first) = layouts.first_mut() {
@@ -135,16 +136,16 @@ pub fn preview(
 
     let mut corrected: Vec<Correction> = repeated;
     let mut taken = Vec::with_capacity(drafts.len());
+    let mut deceased = BTreeSet::new();
     let mut rows = Vec::new();
+    let mut open_rows = BTreeMap::new();
     for mut draft in drafts {
         fill_defaults(&mut draft, &layouts);
         let is_accepted = draft.problems.is_empty() && !held.contains(&draft.at);
         if is_accepted {
             for holder in list_holders(&draft) {
-                if draft.deceased.contains(&holder.row.name)
-                    && let Some(layout) = layouts.get_mut(draft.at.table)
-                {
-                    layout.deceased.insert(taken.len());
+                if draft.deceased.contains(&holder.row.name) {
+                    deceased.insert(taken.len());
                 }
                 taken.push(holder);
             }
@@ -157,9 +158,7 @@ pub fn preview(
                 remarks: draft.remarks,
                 doubts: draft.doubts,
             };
-            if let Some(layout) = layouts.get_mut(draft.at.table) {
-                layout.open_rows.insert(draft.at.line, row);
-            }
+            open_rows.insert(draft.at, row);
         }
         waiting.append(&mut draft.problems);
         corrected.append(&mut draft.corrections);
@@ -188,6 +187,8 @@ pub fn preview(
         unused,
         assumed,
         roll,
+        deceased,
+        open_rows,
     })
 }
 
@@ -203,11 +204,6 @@ impl Preview {
             .collect();
         notes.sort_by_key(|note| note.rank());
         notes
-    }
-
-    /// The positions in [`Self::taken`] of the owners whose death a reviewer has confirmed.
-    pub fn list_deceased(&self) -> BTreeSet<usize> {
-        self.layouts.iter().flat_map(|layout| &layout.deceased).copied().collect()
     }
 
     /// Returns a row's cells from this preview's workbook, or `None` if there is no such row.

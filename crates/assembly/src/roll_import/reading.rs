@@ -1,6 +1,6 @@
 //! Parses the rows of all tables, applying section titles and reviewers' decisions.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use jiff::civil::Date;
 
@@ -8,7 +8,6 @@ use super::cells::Cells;
 use super::code::{RowCode, RowPosition};
 use super::copies::Copies;
 use super::decision::DecisionsByRow;
-use super::doubt::Topic;
 use super::draft::{Draft, RowAbove, draft};
 use super::estate::{Estate, HIDDEN_NUMBER};
 use super::field::Field;
@@ -16,7 +15,7 @@ use super::habits::Conventions;
 use super::layout::{Layout, Mark};
 use super::lines::{LineKind, classify};
 use super::notes::Note;
-use super::sheet::{Book, Line, OnDoubt};
+use super::sheet::{Book, Line};
 use super::value::{identity, owner};
 use super::{omissions, without_ids};
 
@@ -196,23 +195,6 @@ impl Reading {
                 || (accepts_hidden && identity::is_hidden(&cells.text(Field::IdNumber)));
             confirmed.extend(needs_no_number.then_some(RowCode::IdMissing));
             self.drafts.push(draft(at, &cells, &mut above, confirmed, &section, today));
-        }
-    }
-
-    /// Adds one warning for each kind of doubtful name that nobody is asked about.
-    pub(super) fn warn_about_names(&mut self, layouts: &[Layout]) {
-        let mut lines: BTreeMap<(Topic, &str), Vec<u32>> = BTreeMap::new();
-        for draft in &self.drafts {
-            if let Some(topic) = draft.doubts.name_topic
-                && let Some(layout) = layouts.get(draft.at.table)
-                && layout.on_doubt == OnDoubt::Warn
-            {
-                lines.entry((topic, &layout.sheet)).or_default().push(draft.at.line);
-            }
-        }
-
-        for ((topic, sheet), lines) in lines {
-            self.notes.insert(Note::names_doubtful(topic, sheet, &lines));
         }
     }
 

@@ -117,13 +117,12 @@ pub struct Sheet {
     pub name: String,
     pub lines: Vec<Line>,
     pub(crate) unread: Unread,
-    pub(crate) on_doubt: OnDoubt,
     pub(crate) on_no_ids: OnNoIds,
 }
 
 impl Sheet {
     pub(super) const fn new(name: String, lines: Vec<Line>, unread: Unread) -> Self {
-        Self { name, lines, unread, on_doubt: OnDoubt::Warn, on_no_ids: OnNoIds::Ask }
+        Self { name, lines, unread, on_no_ids: OnNoIds::Ask }
     }
 
     pub(super) fn hidden(name: String) -> Self {
@@ -131,21 +130,11 @@ impl Sheet {
     }
 }
 
-/// What happens to a row that is struck out, or whose name can be read in two ways.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub(crate) enum OnDoubt {
-    /// It is accepted with a warning, because older clients do not expect these questions.
-    #[default]
-    Warn,
-    Ask,
-}
-
 /// What happens to the rows of a file that has no ID numbers at all.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum OnNoIds {
-    /// They wait for a decision, because older clients expect to make one.
+    /// They wait for a decision.
     #[default]
     Ask,
     Accept,
@@ -177,13 +166,6 @@ pub struct Book {
 }
 
 impl Book {
-    /// Holds doubtful names and struck-out rows for review, instead of warning about them.
-    pub fn ask_about_doubts(&mut self) {
-        for sheet in &mut self.sheets {
-            sheet.on_doubt = OnDoubt::Ask;
-        }
-    }
-
     /// Accepts the rows without asking for ID numbers, if the whole file has none.
     pub fn accept_without_ids(&mut self) {
         for sheet in &mut self.sheets {

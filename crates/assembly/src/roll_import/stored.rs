@@ -6,7 +6,7 @@ use std::borrow::Cow;
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
 
-use super::sheet::{Book, Cell, Kind, Line, Markup, OnDoubt, OnNoIds, Sheet, Unread};
+use super::sheet::{Book, Cell, Kind, Line, Markup, OnNoIds, Sheet, Unread};
 
 /// Name and lines of a sheet.
 #[derive(Serialize, Deserialize)]
@@ -14,7 +14,9 @@ struct StoredSheet<'b>(
     #[serde(borrow)] Cow<'b, str>,
     #[serde(borrow)] Vec<StoredLine<'b>>,
     #[serde(default)] Unread,
-    #[serde(default)] OnDoubt,
+    /// Unused. Stored imports have a value in this position.
+    #[serde(default)]
+    Option<String>,
     #[serde(default)] OnNoIds,
 );
 
@@ -64,7 +66,7 @@ impl Book {
                 Cow::Borrowed(&sheet.name),
                 sheet.lines.iter().map(line).collect(),
                 sheet.unread,
-                sheet.on_doubt,
+                None,
                 sheet.on_no_ids,
             )
         });
@@ -78,8 +80,7 @@ impl Book {
             number,
             cells: cells.into_iter().map(StoredCell::cell).collect(),
         };
-        let sheet = |StoredSheet(name, lines, unread, on_doubt, on_no_ids)| Sheet {
-            on_doubt,
+        let sheet = |StoredSheet(name, lines, unread, _, on_no_ids)| Sheet {
             on_no_ids,
             unread,
             name: name.into_owned(),

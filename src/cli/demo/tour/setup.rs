@@ -75,7 +75,7 @@ pub(super) fn import_roll(stage: &Stage<'_>, csv: &str) -> Result<(), CommandErr
     let imports = format!("{}/roll/imports", stage.community);
 
     let file = Some(("application/octet-stream", csv.as_bytes()));
-    let created = chair.request("POST", &format!("{imports}?accept_without_ids=true"), "", file)?;
+    let created = chair.request("POST", &imports, "", file)?;
     let import = format!("{imports}/{}", text(&stage.client.json(&created)?, "id"));
 
     confirm_rows(stage, &import)?;

@@ -67,7 +67,7 @@ test('imports a flat whose owner is unknown', async ({ clerk }) => {
   expect(await page.locator('.gives').innerText()).toMatch(/2 位业主.*170\.50/);
 });
 
-test('asks nothing about a file without ID numbers, but warns before it drops the roll’s', async ({ clerk }) => {
+test('asks nothing about a file without ID numbers, and keeps the roll’s', async ({ clerk }) => {
   const { page } = clerk;
   const withoutIds = Buffer.from('楼栋,房号,建筑面积,业主姓名\n1,101,90,丁建国\n1,102,80,王桂兰\n');
   const withOneId = Buffer.from(
@@ -95,7 +95,7 @@ test('asks nothing about a file without ID numbers, but warns before it drops th
   await useRoll();
 
   await upload(clerk, '旧的.csv', withoutIds);
-  expect(await useRoll()).toContain('名册里有 1 位业主的证件号码会被去掉');
+  await page.getByText('和现在的名册一样，没有要改的。').waitFor();
 });
 
 async function answerAll({ page }: Clerk, answer: RegExp): Promise<void> {

@@ -54,7 +54,7 @@ struct ImportCause {
     /// - `one_number`: several owners share one ID number.
     /// - `number_twice`: one ID number appears with different names.
     /// - `name_comma`, `name_lines`, `name_picture`: a name contains a comma, a line break or a
-    ///   picture. These occur only if the file was uploaded with `ask_doubts`.
+    ///   picture.
     #[serde(skip_serializing_if = "Option::is_none")]
     topic: Option<Topic>,
     /// The affected column, if exactly one is affected.

@@ -15,7 +15,7 @@ use yepiao_flows::{FieldError, Permission, Refusal};
 
 use crate::owners::rolls::imports::ImportPath;
 use crate::owners::rolls::rows::load_preview;
-use crate::owners::rolls::views::{ImportWarning, RollEffects, read_kept_changes};
+use crate::owners::rolls::views::{ImportWarning, RollEffects};
 
 /// Query parameters for listing an import's changes.
 #[derive(Debug, Deserialize, utoipa::IntoParams)]
@@ -25,8 +25,10 @@ struct ChangesQuery {
     /// Filters by kind of change: `added`, `removed` or `changed`. By default, all changes are
     /// listed.
     kind: Option<String>,
-    /// Previews an import that is taken with `keep_corrections`.
-    keep_corrections: Option<bool>,
+    /// Has no effect.
+    #[serde(rename = "keep_corrections")]
+    #[param(ignore)]
+    _keep_corrections: Option<bool>,
     /// The `next` value from the previous page. Omit it for the first page.
     #[param(max_length = 4000)]
     cursor: Option<String>,
@@ -115,8 +117,7 @@ async fn list_import_changes(
             return Err(Refusal::Field { field: "kind", reason: FieldError::Unknown }.into());
         }
 
-        let kept_changes = read_kept_changes(query.keep_corrections);
-        let diff = compare_with_latest(ctx, access, &preview, draft.counting, kept_changes)?;
+        let diff = compare_with_latest(ctx, access, &preview, draft.counting)?;
         let count = |kind_filter| {
             diff.changes.iter().filter(|change| change_kind(change) == kind_filter).count()
         };
@@ -129,9 +130,7 @@ async fn list_import_changes(
             .as_ref()
             .filter(|_| kind_filter.is_none() && after.is_empty())
         {
-            Some(base) => {
-                predict_import(ctx, base, &preview, draft.counting, keep_others, kept_changes)
-            }
+            Some(base) => predict_import(ctx, base, &preview, draft.counting, keep_others),
             None => Ok(None),
         };
         let effects = predict(false)?.map(RollEffects::from);

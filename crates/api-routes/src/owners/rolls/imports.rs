@@ -17,7 +17,6 @@ use yepiao_assembly::roll_import::{self, Note, Preview, RowPosition as Row};
 use yepiao_election::roll::Finding;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::program_tokens::Scope;
-use yepiao_flows::owners::rolls::Death;
 use yepiao_flows::owners::rolls::complete::{
     CheckedImport, CompletedImport, PreparedImport, ReplaceOptions,
 };
@@ -31,7 +30,7 @@ use yepiao_store::owners::roll_import::{Import, ImportStatus, ImportSummary};
 
 use crate::owners::rolls::decisions::CheckedChange;
 use crate::owners::rolls::versions::RollVersion;
-use crate::owners::rolls::views::{ColumnMapping, ImportWarning, Sheet, read_kept_changes};
+use crate::owners::rolls::views::{ColumnMapping, ImportWarning, Sheet};
 
 /// Path parameters of an import.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
@@ -42,21 +41,6 @@ pub(super) struct ImportPath {
     /// The import's id.
     #[param(value_type = String)]
     pub(super) import: ImportId,
-}
-
-/// Query parameters of an upload.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
-struct UploadQuery {
-    /// Whether ambiguous names and struck-out rows need a decision. By default, they are accepted
-    /// and reported in the preview's `notes`.
-    #[serde(default)]
-    ask_doubts: bool,
-    /// Whether a file that has no ID numbers at all is accepted as it is. By default, each row waits
-    /// with the code `id_missing`. Before you complete the import, check `effects.lost_id_numbers`
-    /// in its changes.
-    #[serde(default)]
-    accept_without_ids: bool,
 }
 
 /// An entry in the list of imports.
@@ -238,12 +222,14 @@ struct CompleteImportBody {
     /// request is refused and the problem's `errors` list them.
     #[schema(maximum = 100000)]
     most_removed: Option<usize>,
-    /// Whether to refuse secret ballots in the name of an owner whose death was confirmed, so that
-    /// the heirs must register first. By default, staff are only warned.
-    require_heirs: Option<bool>,
-    /// Whether owners that staff corrected directly stay if the file repeats the former ones. This
-    /// is recommended. By default, the file overwrites them.
-    keep_corrections: Option<bool>,
+    /// Has no effect.
+    #[serde(rename = "require_heirs")]
+    #[schema(deprecated)]
+    _require_heirs: Option<bool>,
+    /// Has no effect.
+    #[serde(rename = "keep_corrections")]
+    #[schema(deprecated)]
+    _keep_corrections: Option<bool>,
 }
 
 /// The result of an import.
@@ -283,7 +269,7 @@ pub(super) fn routes(router: &mut Router) {
     path = "/api/v1/communities/{community}/roll/imports",
     tag = "imports",
     operation_id = "begin",
-    params(CommunityPath, UploadQuery),
+    params(CommunityPath),
     request_body(
         content = Vec<u8>,
         content_type = "application/octet-stream",
@@ -299,22 +285,9 @@ pub(super) fn routes(router: &mut Router) {
 async fn create_import(
     call: StaffCall,
     path: PathParams<CommunityPath>,
-    query: QueryParams<UploadQuery>,
     payload: web::Payload,
 ) -> Answer {
-    let UploadQuery { ask_doubts, accept_without_ids } = query.into_inner();
-    let read = move |content: &[u8]| -> Result<upload::File> {
-        let mut file = upload::read(content)?;
-        if ask_doubts {
-            file.ask_about_doubts();
-        }
-        if accept_without_ids {
-            file.accept_without_ids();
-        }
-        Ok(file)
-    };
-
-    start_import(call, path, payload, read).await
+    start_import(call, path, payload, |content| Ok(upload::read(content)?)).await
 }
 
 /// Receives a roll, parses it with `read`, and stores it as a new import.
@@ -413,7 +386,7 @@ async fn show_import(call: StaffCall, path: PathParams<ImportPath>) -> Answer {
 /// deleted. Only the chair and members may do this.
 ///
 /// A confirmed claim survives if the file repeats the unit's former owners or omits a unit that the
-/// claim added. With `keep_corrections`, so do corrected owners. The response's `warnings` list
+/// claim added. So do corrected owners. The response's `warnings` list
 /// these units. Any other owner in the file applies.
 ///
 /// If you get `rows_wait`, list the problems with `GET …/imports/{import}/causes`, and resolve each
@@ -499,24 +472,12 @@ async fn prepare_import(
     let path = path.clone();
     let body = body.clone();
     call.query_value(move |ctx, access| {
-        let CompleteImportBody {
-            over: overwrites,
-            keep_others,
-            most_removed: max_removed,
-            require_heirs,
-            keep_corrections,
-            ..
-        } = body.read()?;
+        let CompleteImportBody { over: overwrites, keep_others, most_removed: max_removed, .. } =
+            body.read()?;
         let options = ReplaceOptions {
             overwritten_version_id: overwrites,
             keep_other_units: keep_others,
             max_removed_units: max_removed,
-            kept_changes: read_kept_changes(keep_corrections),
-            death: if require_heirs == Some(true) {
-                Death::HeirsMustRegister
-            } else {
-                Death::Noted
-            },
         };
         match complete::prepare_import(ctx, access, &path.import, &options, &checked) {
             Err(Error::Refused(refusal)) => Ok(CheckedChange::Refused(refusal)),

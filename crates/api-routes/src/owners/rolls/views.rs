@@ -10,7 +10,7 @@ use yepiao_assembly::roll_import::{Action, Column, Field, Layout, RowPosition};
 use yepiao_enums::inline_schemas;
 use yepiao_flows::owners::rolls::effects::Effects;
 use yepiao_flows::owners::rolls::import::RecordedDecision;
-use yepiao_flows::owners::rolls::registrations::{KeptChanges, KeptRegistration};
+use yepiao_flows::owners::rolls::registrations::KeptRegistration;
 
 /// The effects that a roll change would have on owners.
 #[derive(Serialize, ToSchema)]
@@ -40,13 +40,6 @@ impl From<Effects> for RollEffects {
             lost_registrations: Some(effects.lost_registrations).filter(|count| *count > 0),
             lost_id_numbers: Some(effects.lost_id_numbers).filter(|count| *count > 0),
         }
-    }
-}
-
-pub(super) const fn read_kept_changes(keep_corrections: Option<bool>) -> KeptChanges {
-    match keep_corrections {
-        Some(true) => KeptChanges::ClaimsAndCorrections,
-        Some(false) | None => KeptChanges::Claims,
     }
 }
 

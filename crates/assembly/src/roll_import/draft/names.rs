@@ -6,7 +6,7 @@ use crate::roll_import::code::RowCode;
 use crate::roll_import::doubt::Topic;
 use crate::roll_import::field::Field;
 use crate::roll_import::layout::Mark;
-use crate::roll_import::sheet::{Markup, OnDoubt};
+use crate::roll_import::sheet::Markup;
 use crate::roll_import::value::name_breaks::OtherReading;
 use crate::roll_import::value::{owner, width};
 
@@ -39,10 +39,8 @@ impl Draft {
         }
 
         self.doubts.name_topic = Some(topic);
-        if cells.layout.on_doubt == OnDoubt::Ask {
-            self.doubts.other_names = other_names;
-            self.flag_for_review(code, Some(Field::Name), &cells.text(Field::Name), Vec::new());
-        }
+        self.doubts.other_names = other_names;
+        self.flag_for_review(code, Some(Field::Name), &cells.text(Field::Name), Vec::new());
     }
 
     /// An owner who is marked as deceased cannot vote, so nobody is marked if the file leaves it

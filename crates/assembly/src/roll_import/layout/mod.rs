@@ -10,7 +10,7 @@ mod recognise;
 mod standing;
 mod tables;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -22,11 +22,10 @@ pub use self::recognise::recognise;
 #[cfg(feature = "service")]
 pub(super) use self::standing::identifies_new_owner;
 pub(super) use self::standing::{Mark, mentions_transfer, resolve_expiry_marks};
-use super::doubt::OpenRow;
 use super::field::Field;
 use super::notes::Note;
 use super::section::Section;
-use super::sheet::{Book, Line, MAX_COLUMNS, Markup, OnDoubt, Sheet};
+use super::sheet::{Book, Line, MAX_COLUMNS, Markup, Sheet};
 
 /// A person's assignment of columns to fields, by heading (`产权面积`) or by letter (`E`). Stored
 /// for a community's next file.
@@ -151,25 +150,15 @@ pub struct Layout {
     /// The rows that the file marks as no longer valid, by line.
     #[serde(skip)]
     pub(super) marks: BTreeMap<u32, Mark>,
-    /// The rows not yet accepted, by line. They are stored here because `Preview` is a released
-    /// struct and cannot get new fields.
-    #[serde(skip)]
-    pub(super) open_rows: BTreeMap<u32, OpenRow>,
-    /// The positions in `Preview::taken` of the owners who have died.
-    #[serde(skip)]
-    pub(super) deceased: BTreeSet<usize>,
-    #[serde(skip)]
-    pub(super) on_doubt: OnDoubt,
 }
 
 impl Layout {
     /// Whether a row needs review because its flat or owner is struck out.
     pub(super) fn asks_about_strikethrough(&self, line: &Line) -> bool {
-        self.on_doubt == OnDoubt::Ask
-            && self.columns.iter().zip(&line.cells).any(|(column, cell)| {
-                cell.markup == Some(Markup::Struck)
-                    && matches!(column.field, Some(Field::Name | Field::Room | Field::Address))
-            })
+        self.columns.iter().zip(&line.cells).any(|(column, cell)| {
+            cell.markup == Some(Markup::Struck)
+                && matches!(column.field, Some(Field::Name | Field::Room | Field::Address))
+        })
     }
 
     /// The heading of a field's first column; empty without one.

@@ -1,6 +1,6 @@
 //! Finds the tables of a file that hold a roll. Every other table with content is named in a note.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::assign::assign_fields;
@@ -82,7 +82,6 @@ fn build_layout(position: usize, sheet: &Sheet, table: Table, mapping: &Mapping)
 
     let name = sheet.name.clone();
     let marks = BTreeMap::new();
-    let open_rows = BTreeMap::new();
     let mut layout = Layout {
         sheet: name,
         heading_line,
@@ -93,9 +92,6 @@ fn build_layout(position: usize, sheet: &Sheet, table: Table, mapping: &Mapping)
         section,
         notes,
         marks,
-        open_rows,
-        deceased: BTreeSet::new(),
-        on_doubt: sheet.on_doubt,
     };
 
     // 车位号, 商铺号, 车位面积.

@@ -14,14 +14,14 @@ use crate::accounts::audit::{self, Action};
 use crate::accounts::program_tokens;
 use crate::owners::phone_changes::{self, Cause, PhoneUpdate};
 use crate::owners::rolls::contact::{GivenNumbers, GivenPhones};
-use crate::owners::rolls::content::{Death, Owner, Unit};
+use crate::owners::rolls::content::{Owner, Unit};
 use crate::owners::rolls::create::{
     NewVersion, NextVersion, ROWS_PER_BATCH, RemovalLimit, SavedVersion, prepare_version,
 };
 use crate::owners::rolls::identities::carry_identities;
 use crate::owners::rolls::import::ImportDraft;
 use crate::owners::rolls::omitted;
-use crate::owners::rolls::registrations::{KeptChanges, KeptRegistration, carry_registrations};
+use crate::owners::rolls::registrations::{KeptRegistration, carry_registrations};
 use crate::owners::rolls::version::{Version, latest, lock_latest_version};
 use crate::{CommunityAccess, Context, Refusal, Result};
 
@@ -44,9 +44,6 @@ pub struct ReplaceOptions {
     /// Maximum number of units that the roll may lose; `None` for the default limit
     /// ([`RemovalLimit::Default`]).
     pub max_removed_units: Option<usize>,
-    /// What to record for the owners who have died.
-    pub death: Death,
-    pub kept_changes: KeptChanges,
 }
 
 /// Checks that no row needs a decision. Slow, so it is called without a database connection.
@@ -125,17 +122,19 @@ pub(super) fn carry_decisions(
     units: &mut Vec<Unit>,
     phones: &mut GivenPhones,
     preview: &Preview,
-    kept_changes: KeptChanges,
 ) -> Result<Vec<KeptRegistration>> {
     if program_tokens::is_caller_limited(ctx)? {
         carry_identities(ctx, base, units, phones, |owner| owner.identity().is_some())?;
         omitted::fill_gaps(ctx, base, units, preview)?;
         phone_changes::drop_stale_numbers(ctx, &base.community_id, phones)?;
+    } else if preview.taken.iter().all(|holder| holder.row.identity.is_none()) {
+        // Nobody is asked about this file's missing ID numbers, so it must not drop any.
+        carry_identities(ctx, base, units, phones, |owner| owner.identity().is_some())?;
     } else {
         carry_identities(ctx, base, units, phones, Owner::is_merged)?;
     }
 
-    carry_registrations(ctx, base, units, phones, kept_changes)
+    carry_registrations(ctx, base, units, phones)
 }
 
 /// Computes the next version of the roll from a checked import. Writes nothing.
@@ -161,17 +160,12 @@ pub fn prepare_import(
 
     let preview = &checked.preview;
     let mut phones = collect_phones(ctx, community, &preview.taken);
-    let rows = preview.taken.iter().map(|holder| holder.row.clone());
-    let deceased = preview.list_deceased();
-    let mut units = Unit::from_rows(ctx.vault, community, rows, &deceased, options.death);
+    let mut units = Unit::from_preview(ctx.vault, community, preview);
     if let Some(previous) = previous.as_ref().filter(|_| options.keep_other_units) {
         add_other_units(ctx, previous, &mut units, |_| true)?;
     }
     let kept_registrations = match &previous {
-        Some(previous) => {
-            let kept_changes = options.kept_changes;
-            carry_decisions(ctx, previous, &mut units, &mut phones, preview, kept_changes)?
-        }
+        Some(previous) => carry_decisions(ctx, previous, &mut units, &mut phones, preview)?,
         None => Vec::new(),
     };
 

@@ -1,8 +1,9 @@
 //! The encrypted content of a unit, which is all of its data except the address.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
+use yepiao_assembly::roll_import::Preview;
 use yepiao_election::roll::{
     AreaBasis, Counting, DeveloperHolding, HolderRow, Identity, Roll, RollFault, UnitAddress,
     UnitUse,
@@ -62,14 +63,12 @@ pub struct Owner {
     pub death: Option<Death>,
 }
 
-/// What follows from an owner's death. In either case, no delivery to them is assumed.
-#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+/// What follows from an owner's death.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Death {
-    /// Staff are warned, but the flat can still vote under this name, as released clients expect.
-    #[default]
-    Noted,
-    /// No ballot is accepted in the owner's name.
+    /// No ballot is accepted in the owner's name, and no delivery to them is assumed.
+    #[serde(alias = "noted")]
     HeirsMustRegister,
 }
 
@@ -103,8 +102,8 @@ impl Owner {
         }
     }
 
-    pub(crate) fn has_left_vote_to_heirs(&self) -> bool {
-        self.death == Some(Death::HeirsMustRegister)
+    pub(crate) const fn has_left_vote_to_heirs(&self) -> bool {
+        self.death.is_some()
     }
 
     /// Whether the identity comes from an answer about namesakes instead of an ID number.
@@ -192,20 +191,18 @@ impl Unit {
     /// Groups an import's rows into units and hashes the ID numbers. A unit's data come from its
     /// first row, so the rows must have passed [`yepiao_election::roll::Roll::build`], which checks
     /// that they agree.
-    pub(super) fn from_rows(
+    pub(super) fn from_preview(
         vault: &Vault,
         community: &CommunityId,
-        rows: impl Iterator<Item = HolderRow>,
-        deceased_rows: &BTreeSet<usize>,
-        death: Death,
+        preview: &Preview,
     ) -> Vec<Self> {
         let mut units: BTreeMap<String, Self> = BTreeMap::new();
-        for (index, row) in rows.enumerate() {
+        for (index, row) in preview.taken.iter().map(|holder| holder.row.clone()).enumerate() {
             let mut owner = Owner::new(vault, community, row.name, row.identity.as_ref());
             owner.share = row.share;
             owner.certificate = row.certificate;
             owner.guardian = row.guardian;
-            owner.death = deceased_rows.contains(&index).then_some(death);
+            owner.death = preview.deceased.contains(&index).then_some(Death::HeirsMustRegister);
             let unit = units.entry(row.address.sort_key()).or_insert_with(|| Self {
                 address: row.address,
                 content: UnitContent {

@@ -7,9 +7,9 @@ use yepiao_election::roll::{Change, Counting};
 
 use crate::owners::rolls::complete::{add_other_units, carry_decisions, collect_phones};
 use crate::owners::rolls::contact::GivenPhones;
-use crate::owners::rolls::content::{Death, Unit};
+use crate::owners::rolls::content::Unit;
 use crate::owners::rolls::effects::{self, Effects};
-use crate::owners::rolls::registrations::{KeptChanges, KeptRegistration};
+use crate::owners::rolls::registrations::KeptRegistration;
 use crate::owners::rolls::unknown;
 use crate::owners::rolls::version::{Version, latest, load_roll};
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
@@ -33,7 +33,6 @@ pub fn compare_with_latest(
     access: &CommunityAccess,
     preview: &Preview,
     counting: Counting,
-    kept_changes: KeptChanges,
 ) -> Result<ImportChanges> {
     let community = access.community();
     let Some(base) = latest(ctx, community)? else {
@@ -42,15 +41,9 @@ pub fn compare_with_latest(
 
     // Hash the import's ID numbers, so that they can be compared with the keyed digests in the
     // stored roll.
-    let mut units = Unit::from_rows(
-        ctx.vault,
-        community,
-        preview.taken.iter().map(|holder| holder.row.clone()),
-        &preview.list_deceased(),
-        Death::default(),
-    );
+    let mut units = Unit::from_preview(ctx.vault, community, preview);
     let kept_registrations =
-        carry_decisions(ctx, &base, &mut units, &mut GivenPhones::new(), preview, kept_changes)?;
+        carry_decisions(ctx, &base, &mut units, &mut GivenPhones::new(), preview)?;
     let new = Unit::build_roll(&units, counting).map_err(|_| Refusal::RollContradicts)?;
     let old = load_roll(ctx, community, &base.id)?.1;
 
@@ -80,16 +73,9 @@ pub fn predict_import(
     preview: &Preview,
     counting: Counting,
     keep_other_units: bool,
-    kept_changes: KeptChanges,
 ) -> Result<Option<Effects>> {
     let community = &base.community_id;
-    let mut units = Unit::from_rows(
-        ctx.vault,
-        community,
-        preview.taken.iter().map(|holder| holder.row.clone()),
-        &preview.list_deceased(),
-        Death::default(),
-    );
+    let mut units = Unit::from_preview(ctx.vault, community, preview);
     let waiting_units = list_waiting_units(preview);
     if keep_other_units || !waiting_units.is_empty() {
         add_other_units(ctx, base, &mut units, |key| {
@@ -98,7 +84,7 @@ pub fn predict_import(
     }
 
     let mut phones = collect_phones(ctx, community, &preview.taken);
-    carry_decisions(ctx, base, &mut units, &mut phones, preview, kept_changes)?;
+    carry_decisions(ctx, base, &mut units, &mut phones, preview)?;
     match effects::predict(ctx, base, counting, units, phones) {
         Err(Error::Refused(Refusal::RollContradicts)) => Ok(None),
         predicted => predicted.map(Some),

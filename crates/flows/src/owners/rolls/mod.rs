@@ -52,7 +52,7 @@ pub mod words;
 pub use amend::amend;
 pub(crate) use amend::{Amendment, UnitChange};
 pub(crate) use contact::{SmsNumber, find_sms_number, list_phones, load_sms_numbers};
-pub use content::{Death, Owner, Unit, UnitContent};
+pub use content::{Owner, Unit, UnitContent};
 pub(crate) use erase::erase_unused_units;
 pub(crate) use rehearse::copy_for_rehearsal;
 pub use spelling::normalize_address;

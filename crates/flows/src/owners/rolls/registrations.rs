@@ -21,15 +21,6 @@ use crate::owners::rolls::succession::normalized_name;
 use crate::owners::rolls::version::Version;
 use crate::{Context, Result};
 
-/// Which changes of owner survive an outdated file.
-#[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub enum KeptChanges {
-    /// Released clients expect a file to overwrite direct corrections.
-    #[default]
-    Claims,
-    ClaimsAndCorrections,
-}
-
 /// A confirmed claim or a correction that changed the owners of a unit which is still on the roll.
 pub(crate) struct Registration {
     /// `None` for a correction.
@@ -311,13 +302,10 @@ pub(super) fn carry_registrations(
     base: &Version,
     units: &mut Vec<Unit>,
     phones: &mut GivenPhones,
-    kept_changes: KeptChanges,
 ) -> Result<Vec<KeptRegistration>> {
     // Claims are amendments too. They come first, so that their warnings have a claim number.
     let mut registrations = load_all(ctx, base)?;
-    if kept_changes == KeptChanges::ClaimsAndCorrections {
-        registrations.extend(load_corrections(ctx, base)?);
-    }
+    registrations.extend(load_corrections(ctx, base)?);
     if registrations.is_empty() {
         return Ok(Vec::new());
     }

@@ -255,7 +255,7 @@ fn to_correction(flat: &SyncedFlat, listed: &[Owner]) -> Result<Correction> {
     })
 }
 
-/// Adds the owner's index to a correction's error, whose released pointer has none.
+/// Adds the owner's index to a correction's error, whose pointer has none.
 fn point_to_owner(index: usize, refusal: Refusal) -> Error {
     let Refusal::Field { field, reason } = refusal else { return refusal.into() };
     let field = field.replacen("owners", &format!("owners/{index}"), 1);

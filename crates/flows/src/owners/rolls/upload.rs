@@ -29,18 +29,6 @@ pub struct File {
     source: Source,
 }
 
-impl File {
-    /// Holds doubtful names and struck-out rows for review, instead of warning about them.
-    pub fn ask_about_doubts(&mut self) {
-        self.workbook.ask_about_doubts();
-    }
-
-    /// Accepts the rows without asking for ID numbers, if the whole file has none.
-    pub fn accept_without_ids(&mut self) {
-        self.workbook.accept_without_ids();
-    }
-}
-
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Source {
     Spreadsheet,
@@ -49,12 +37,14 @@ enum Source {
 
 /// Reads a file. Slow, so it is called without a database connection.
 pub fn read(bytes: &[u8]) -> Result<File> {
-    let workbook = roll_import::read(bytes).map_err(Refusal::RollFile)?;
+    let mut workbook = roll_import::read(bytes).map_err(Refusal::RollFile)?;
+    workbook.accept_without_ids();
     check_columns(&workbook)?;
     Ok(File { digest: Digest::of(bytes), workbook, source: Source::Spreadsheet })
 }
 
-/// Like [`read`], for labelled rows that were parsed from `bytes`.
+/// Like [`read`], for labelled rows that were parsed from `bytes`. Missing ID numbers always need a
+/// decision here, because documented clients expect to make one.
 pub fn from_rows(bytes: &[u8], rows: &[Vec<(Field, String)>]) -> Result<File> {
     let workbook = roll_import::tabulate(rows).map_err(Refusal::RollFile)?;
     check_columns(&workbook)?;

@@ -24,10 +24,6 @@ impl UnitContent {
         owners.map(|owner| owner.name.clone()).collect()
     }
 
-    pub(crate) fn has_deceased_owner(&self) -> bool {
-        self.developer.is_none() && self.owners.iter().any(|owner| owner.death.is_some())
-    }
-
     pub(crate) fn awaits_heir(&self) -> bool {
         self.developer.is_none() && self.owners.iter().any(Owner::has_left_vote_to_heirs)
     }
@@ -121,7 +117,7 @@ pub(crate) fn list_bereaved_units(
     let number = load_number(ctx, community, version)?;
     let mut addresses = Vec::new();
     Unit::for_each_in_version(ctx, community, number, |_, unit| {
-        if unit.content.has_deceased_owner() {
+        if unit.content.awaits_heir() {
             addresses.push(unit.address);
         }
     })?;

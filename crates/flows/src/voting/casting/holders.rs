@@ -310,7 +310,7 @@ impl ExpectedOwners {
     }
 
     pub(crate) fn differs_from_roll(&self) -> bool {
-        self.has_changed() || self.frozen.has_deceased_owner() || self.frozen.is_owner_unknown()
+        self.has_changed() || self.frozen.awaits_heir() || self.frozen.is_owner_unknown()
     }
 
     /// Refuses if nobody is entitled to vote yet, because whoever has the slip may be a tenant.
@@ -390,15 +390,6 @@ impl ExpectedOwners {
         }
         if let Err(refusal) = self.check_known() {
             return Some(refusal.describe().text);
-        }
-
-        if !self.has_changed() && self.frozen.has_deceased_owner() && !self.frozen.awaits_heir() {
-            let text = [
-                "名册上记着这一户有业主已故。请核对投票的人是不是在世的业主或者继承人。",
-                "The roll says that an owner of this flat has died. Check that the voter is a \
-                 living owner or an heir.",
-            ];
-            return Some(text.map(str::to_owned));
         }
 
         let name = self.shown_name();

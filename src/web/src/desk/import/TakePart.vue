@@ -36,7 +36,7 @@ const page = (kind?: Kind) => (cursor?: string) =>
     api.GET('/api/v1/communities/{community}/roll/imports/{import}/changes', {
       params: {
         path,
-        query: { keep_corrections: true, ...(kind ? { kind } : { limit: 1 }), ...(cursor !== undefined && { cursor }) },
+        query: { ...(kind ? { kind } : { limit: 1 }), ...(cursor !== undefined && { cursor }) },
       },
     }),
   );
@@ -98,8 +98,6 @@ const applyImport = (): Promise<void> =>
       ...(base !== undefined && { over: base }),
       keep_others: missingFlatsChoice.value === 'keep',
       most_removed: missingFlatsChoice.value === 'drop' ? removed : 0,
-      require_heirs: true,
-      keep_corrections: true,
     };
 
     try {

@@ -19,7 +19,7 @@ export const sendRoll = (
 ): Promise<Versioned<Schema<'RollImport'>>> =>
   readVersion(
     api.POST('/api/v1/communities/{community}/roll/imports', {
-      params: { path: { community }, query: { ask_doubts: true, accept_without_ids: true }, header },
+      params: { path: { community }, header },
       headers: BINARY_HEADERS,
       // The generated types describe a binary body as a string.
       body: '',
