@@ -140,6 +140,7 @@ fn a_flats_link_survives_a_sale_and_an_import(server: &Server) {
     );
 
     firm.import(&build_roll().replace("89.56", "90.00"), &json!({})).ok(201);
+    assert_eq!(firm.client.get(link).ok(200)["names"], "王**");
     assert_eq!(firm.client.get(link).ok(200)["area_centi_m2"], 9000);
     firm.get("3/2/503").problem(404, "not_found");
 }
@@ -266,18 +267,21 @@ fn an_import_with_a_roll_token_cannot_undo_what_staff_corrected(server: &Server)
         .map(|line| format!("{line}\n"))
         .collect();
 
-    for (correction, file) in [
-        (json!({ "area_centi_m2": 9000 }), &whole),
-        (json!({ "leave_out": true }), &whole),
-        (owned_by(&["王五"]), &whole),
-        (owned_by(&["王五"]), &without_501),
-        (json!({ "area_centi_m2": 9000 }), &without_501),
+    let overwrite = json!({ "overwrite": [{ "building": "3", "stair": "2", "room": "501" }] });
+    let remove = json!({ "most_removed": 1 });
+
+    for (correction, file, options) in [
+        (json!({ "area_centi_m2": 9000 }), &whole, &overwrite),
+        (json!({ "leave_out": true }), &whole, &overwrite),
+        (owned_by(&["王五"]), &whole, &overwrite),
+        (owned_by(&["王五"]), &without_501, &remove),
+        (json!({ "area_centi_m2": 9000 }), &without_501, &remove),
     ] {
         let firm = Firm::new(server, &whole);
         firm.correct("3/2/501", correction);
+        assert_eq!(firm.import(&whole, &json!({})).ok(200)["changed"], false);
 
-        let problem =
-            firm.import(file, &json!({ "most_removed": 1 })).problem(409, "flat_outdated");
+        let problem = firm.import(file, options).problem(409, "flat_outdated");
         assert!(text(&problem["errors"][0]["detail"]).contains("501"), "{problem}");
 
         firm.import(&without_501.replace("70.10", "70.20"), &json!({ "keep_others": true }))
@@ -326,8 +330,8 @@ fn an_import_guesses_nothing_for_a_row_that_omits_what_others_state(server: &Ser
 
     assert_eq!(import("").ok(200)["changed"], false);
 
-    let problem = import("合同").problem(409, "flat_outdated");
-    assert!(text(&problem["errors"][0]["detail"]).ends_with("(area_basis)"), "{problem}");
+    let kept = import("合同").ok(200);
+    assert!(text(&kept["warnings"][0]["zh"]).contains("面积依据"), "{kept}");
 }
 
 fn an_import_keeps_one_voter_whose_name_it_respells(server: &Server) {
@@ -421,7 +425,8 @@ fn removing_a_flat_first_does_not_undo_its_corrected_area(server: &Server) {
     firm.chair.import_roll(&firm.community, build_roll().replace("89.56", "90.00").as_bytes());
     firm.delete("3/2/501").ok(204);
 
-    firm.import(&build_roll(), &json!({})).problem(409, "flat_outdated");
+    let overwrite = json!({ "overwrite": [{ "building": "3", "stair": "2", "room": "501" }] });
+    firm.import(&build_roll(), &overwrite).problem(409, "flat_outdated");
     firm.put("3/2/501", &json!({ "area_centi_m2": 9000, "owners": [{ "name": "张三" }] })).ok(201);
 }
 

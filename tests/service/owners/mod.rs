@@ -7,6 +7,7 @@ mod json_rows;
 mod large;
 mod messages;
 mod namesakes;
+mod old_files;
 mod one_roll;
 mod own_claims;
 mod phone_changes;

@@ -98,6 +98,31 @@ test('asks nothing about a file without ID numbers, and keeps the roll’s', asy
   await page.getByText('和现在的名册一样，没有要改的。').waitFor();
 });
 
+test('keeps a death that the file omits, unless the user prefers the file', async ({ clerk }) => {
+  const { page } = clerk;
+  const writeFile = (name: string): Buffer<ArrayBuffer> =>
+    Buffer.from(`楼栋,房号,建筑面积,业主姓名\n1,101,90,${name}\n1,102,80,王桂兰\n`);
+  const useRoll = async (): Promise<void> => {
+    await page.getByRole('button', { name: '采用这份名册' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: '采用这份名册' }).click();
+    await page.getByText(/^业主名册第 \d 版/).waitFor();
+  };
+
+  await upload(clerk, '新的.csv', writeFile('丁建国（已故）'));
+  await page.getByRole('radio', { name: /还没过户，先这样收/ }).check();
+  await page.getByRole('button', { name: /^记下/ }).click();
+  await useRoll();
+
+  await upload(clerk, '旧的.csv', writeFile('丁建国'));
+  await page.getByText('名册上记着业主已故，文件里没有写').waitFor();
+  await page.getByRole('checkbox', { name: /改用文件里的/ }).check();
+  await inspect(page, 'import-kept');
+  await useRoll();
+
+  await upload(clerk, '又一次.csv', writeFile('丁建国'));
+  await page.getByText('和现在的名册一样，没有要改的。').waitFor();
+});
+
 async function answerAll({ page }: Clerk, answer: RegExp): Promise<void> {
   await page.getByRole('radio', { name: answer }).check();
   await page.getByRole('checkbox', { name: /也这样/ }).check();

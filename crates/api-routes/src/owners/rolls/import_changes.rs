@@ -62,7 +62,7 @@ struct ImportChanges {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     effects_keeping_others: Option<RollEffects>,
-    /// The units that keep their current owners despite the file. Missing if there are none.
+    /// The units for which part of the file would be ignored. Missing if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     warnings: Vec<ImportWarning>,
@@ -157,7 +157,7 @@ async fn list_import_changes(
                 changed,
                 effects,
                 effects_keeping_others,
-                warnings: diff.kept_registrations.iter().map(ImportWarning::from).collect(),
+                warnings: diff.kept_units.iter().map(ImportWarning::from).collect(),
                 page,
             },
         )

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::problem::{Code, Problem};
 use yepiao_api::http::reply;
-use yepiao_api::views::rolls::Weights;
+use yepiao_api::views::rolls::{Unit, Weights};
 use yepiao_api::{
     Access, Answer, Body, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer,
     QueryParams, Result, Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
@@ -222,6 +222,10 @@ struct CompleteImportBody {
     /// request is refused and the problem's `errors` list them.
     #[schema(maximum = 100000)]
     most_removed: Option<usize>,
+    /// The units for which the file applies despite the warning `correction_kept`. Copy each `unit`
+    /// from the `warnings` in the import's list of changes.
+    #[serde(default)]
+    overwrite: Vec<Unit>,
     /// Has no effect.
     #[serde(rename = "require_heirs")]
     #[schema(deprecated)]
@@ -243,7 +247,7 @@ struct ImportResult {
     is_new_version: bool,
     /// The newest version of the roll.
     version: RollVersion,
-    /// The units that keep their registered owners despite the file. Missing if there are none.
+    /// The units for which part of the file was ignored. Missing if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     warnings: Vec<ImportWarning>,
@@ -385,9 +389,9 @@ async fn show_import(call: StaffCall, path: PathParams<ImportPath>) -> Answer {
 /// the upload, unless `over` is the id of the newest version. On success, the uploaded file is
 /// deleted. Only the chair and members may do this.
 ///
-/// A confirmed claim survives if the file repeats the unit's former owners or omits a unit that the
-/// claim added. So do corrected owners. The response's `warnings` list
-/// these units. Any other owner in the file applies.
+/// Confirmed claims, corrections and deaths survive if the file shows a unit as it was before them.
+/// The response's `warnings` list these units. Any other value in the file applies, except a phone
+/// number that its owner or staff removed.
 ///
 /// If you get `rows_wait`, list the problems with `GET …/imports/{import}/causes`, and resolve each
 /// with `POST …/causes/decisions`. Then try again with the `ETag` of the last decision.
@@ -437,7 +441,7 @@ async fn complete_import(
             has_changed_phones,
         )?;
 
-        let warnings = prepared.get()?.kept_registrations.iter().map(ImportWarning::from).collect();
+        let warnings = prepared.get()?.kept_units.iter().map(ImportWarning::from).collect();
         let is_new_version = matches!(saved, SavedVersion::Created(_));
         let roll = saved.version();
         let location = format!("/api/v1/communities/{}/roll/versions/{}", path.community, roll.id);
@@ -472,12 +476,18 @@ async fn prepare_import(
     let path = path.clone();
     let body = body.clone();
     call.query_value(move |ctx, access| {
-        let CompleteImportBody { over: overwrites, keep_others, most_removed: max_removed, .. } =
-            body.read()?;
+        let CompleteImportBody {
+            over: overwrites,
+            keep_others,
+            most_removed: max_removed,
+            overwrite,
+            ..
+        } = body.read()?;
         let options = ReplaceOptions {
             overwritten_version_id: overwrites,
             keep_other_units: keep_others,
             max_removed_units: max_removed,
+            overwritten_units: overwrite.into_iter().map(Into::into).collect(),
         };
         match complete::prepare_import(ctx, access, &path.import, &options, &checked) {
             Err(Error::Refused(refusal)) => Ok(CheckedChange::Refused(refusal)),

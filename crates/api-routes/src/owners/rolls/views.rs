@@ -4,13 +4,13 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_api::views::rolls::serde_name;
+use yepiao_api::views::rolls::{Address, serde_name};
 use yepiao_api::{Rfc3339, to_rfc3339};
 use yepiao_assembly::roll_import::{Action, Column, Field, Layout, RowPosition};
 use yepiao_enums::inline_schemas;
 use yepiao_flows::owners::rolls::effects::Effects;
 use yepiao_flows::owners::rolls::import::RecordedDecision;
-use yepiao_flows::owners::rolls::registrations::KeptRegistration;
+use yepiao_flows::owners::rolls::kept::KeptUnit;
 
 /// The effects that a roll change would have on owners.
 #[derive(Serialize, ToSchema)]
@@ -43,13 +43,15 @@ impl From<Effects> for RollEffects {
     }
 }
 
-/// A unit for which the file is ignored, because it predates a confirmed claim or a correction. If
-/// the file is right, reject the claim with `undo`, or correct the unit again.
+/// A unit for which part of the file is ignored, because it predates a confirmed claim, a correction
+/// or a death. If the file is right, reject the claim with `undo`. If there is no claim, send the
+/// unit in `overwrite` when you take the import.
 #[derive(Serialize, ToSchema)]
 pub(super) struct ImportWarning {
     /// `registration_kept` or `correction_kept`.
     #[schema(example = "registration_kept")]
     code: &'static str,
+    unit: Address,
     /// The claim's reference number. Missing for a correction.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -60,12 +62,13 @@ pub(super) struct ImportWarning {
     en: String,
 }
 
-impl From<&KeptRegistration> for ImportWarning {
-    fn from(kept: &KeptRegistration) -> Self {
+impl From<&KeptUnit> for ImportWarning {
+    fn from(kept: &KeptUnit) -> Self {
         let [zh, en] = kept.describe();
         let code =
             if kept.claim_number.is_some() { "registration_kept" } else { "correction_kept" };
-        Self { code, claim_number: kept.claim_number.clone(), zh, en }
+        let unit = kept.unit.clone().into();
+        Self { code, unit, claim_number: kept.claim_number.clone(), zh, en }
     }
 }
 

@@ -11,7 +11,7 @@ use zeroize::Zeroizing;
 use crate::owners::phone_changes::history::{History, digest_number};
 use crate::owners::phone_changes::notices::OldNumber;
 use crate::owners::phone_changes::{Arrival, PhoneUpdate};
-use crate::owners::rolls::contact::{BATCH_SIZE, Phones};
+use crate::owners::rolls::contact::{BATCH_SIZE, GivenNumbers, Phones};
 use crate::{Context, Result};
 
 /// A right holder's row, decrypted. The default is a holder without a row.
@@ -88,7 +88,7 @@ impl<'c> Batch<'c> {
 
     /// Returns the holder's record with the new numbers added. A holder whose lookup key changed
     /// keeps their existing numbers.
-    fn with_new_numbers(&self, update: &PhoneUpdate) -> Record {
+    fn with_new_numbers(&self, ctx: &Context<'_>, update: &PhoneUpdate) -> Record {
         let mut record = self.get(&update.holder);
         for arrival in &update.arrivals {
             if let Arrival::Continues(key) = arrival
@@ -97,14 +97,30 @@ impl<'c> Batch<'c> {
                 record.phones = self.get(key).phones;
             }
         }
-        if let Some(given) = &update.given {
+        if let Some(given) = &update.given
+            && !self.imports_removed_number(ctx, update)
+        {
             record.phones.add(given);
         }
         record
     }
 
-    pub(super) fn apply_first_roll(&mut self, update: &PhoneUpdate) {
-        let record = self.with_new_numbers(update);
+    /// Whether a file still has a number that the owner or staff removed. Its other numbers for
+    /// this holder are just as old, and may have been removed with it.
+    fn imports_removed_number(&self, ctx: &Context<'_>, update: &PhoneUpdate) -> bool {
+        let Some(GivenNumbers::Imported(numbers)) = &update.given else { return false };
+        let is_imported = |digest: &String| {
+            let to_digest = |number: &String| digest_number(ctx, self.community, Some(number));
+            numbers.iter().filter_map(to_digest).any(|imported| imported == *digest)
+        };
+
+        let predecessors = update.arrivals.iter().filter_map(Arrival::predecessor);
+        let records = predecessors.chain([&update.holder]).filter_map(|key| self.records.get(key));
+        records.flat_map(|record| record.history.list_removed()).any(is_imported)
+    }
+
+    pub(super) fn apply_first_roll(&mut self, ctx: &Context<'_>, update: &PhoneUpdate) {
+        let record = self.with_new_numbers(ctx, update);
         self.set(&update.holder, record);
     }
 
@@ -112,7 +128,7 @@ impl<'c> Batch<'c> {
     /// of the previous owners of their flats.
     pub(super) fn apply(&mut self, ctx: &Context<'_>, update: &PhoneUpdate, outcome: &mut Outcome) {
         let own = self.get(&update.holder);
-        let mut record = self.with_new_numbers(update);
+        let mut record = self.with_new_numbers(ctx, update);
         outcome.has_edited_numbers |= record.phones != own.phones;
 
         let load_predecessor =
@@ -140,11 +156,11 @@ impl<'c> Batch<'c> {
             }
             record.history.inherit(&other.history);
             if is_changed || earlier.len() > 1 {
-                record.history.add(
-                    other.changed_at,
-                    ctx.now,
-                    digest_number(ctx, self.community, other.phones.sms_number()),
-                );
+                let number = digest_number(ctx, self.community, other.phones.sms_number());
+                record.history.add(other.changed_at, ctx.now, number.clone());
+                if matches!(update.given, Some(GivenNumbers::Removed)) {
+                    record.history.mark_removed(number.as_deref());
+                }
             }
         }
 

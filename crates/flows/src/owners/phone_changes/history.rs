@@ -22,6 +22,9 @@ struct Period {
     until: Timestamp,
     /// The number's digest, or `None` if there was no number or the history was collapsed.
     number: Option<String>,
+    /// Whether the owner or staff removed the number, so that no file may bring it back.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    is_removed: bool,
 }
 
 /// The number history of a right holder and of their flats' previous owners. Periods can overlap.
@@ -52,7 +55,19 @@ impl History {
         until: Timestamp,
         number: Option<String>,
     ) {
-        self.insert(Period { from, until, number });
+        self.insert(Period { from, until, number, is_removed: false });
+    }
+
+    pub(super) fn mark_removed(&mut self, number: Option<&str>) {
+        for period in self.0.iter_mut().filter(|period| period.number.as_deref() == number) {
+            period.is_removed = true;
+        }
+    }
+
+    /// The digests of the numbers that were removed.
+    pub(super) fn list_removed(&self) -> impl Iterator<Item = &String> {
+        let removed = self.0.iter().filter(|period| period.is_removed);
+        removed.filter_map(|period| period.number.as_ref())
     }
 
     pub(super) fn inherit(&mut self, other: &Self) {
@@ -70,7 +85,7 @@ impl History {
         // collapse the history into one period with an unknown number.
         if self.0.len() > MAX_PERIODS {
             let until = self.0.iter().map(|period| period.until).max().unwrap_or_default();
-            self.0 = vec![Period { from: None, until, number: None }];
+            self.0 = vec![Period { from: None, until, number: None, is_removed: false }];
         }
     }
 

@@ -95,7 +95,7 @@ pub(super) fn save(
         let mut batch = Batch::load(ctx, community, updates)?;
         for update in updates {
             if matches!(cause, Cause::FirstRoll) {
-                batch.apply_first_roll(update);
+                batch.apply_first_roll(ctx, update);
             } else {
                 batch.apply(ctx, update, &mut outcome);
             }

@@ -1,10 +1,10 @@
 //! Ends an import: its rows become a version of the roll, or it is discarded. In both cases the
 //! uploaded file and all manual corrections are deleted.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use yepiao_assembly::roll_import::{ImportedHolder, Preview};
-use yepiao_election::roll::Counting;
+use yepiao_election::roll::{Counting, UnitAddress};
 use yepiao_store::StoreError;
 use yepiao_store::ids::{CommunityId, ImportId, OwnerId, RollId};
 use yepiao_store::owners::roll::RollOrigin;
@@ -20,8 +20,8 @@ use crate::owners::rolls::create::{
 };
 use crate::owners::rolls::identities::carry_identities;
 use crate::owners::rolls::import::ImportDraft;
+use crate::owners::rolls::kept::{KeptUnit, carry_changes};
 use crate::owners::rolls::omitted;
-use crate::owners::rolls::registrations::{KeptRegistration, carry_registrations};
 use crate::owners::rolls::version::{Version, latest, lock_latest_version};
 use crate::{CommunityAccess, Context, Refusal, Result};
 
@@ -44,6 +44,8 @@ pub struct ReplaceOptions {
     /// Maximum number of units that the roll may lose; `None` for the default limit
     /// ([`RemovalLimit::Default`]).
     pub max_removed_units: Option<usize>,
+    /// The units for which the file applies although it seems outdated.
+    pub overwritten_units: HashSet<UnitAddress>,
 }
 
 /// Checks that no row needs a decision. Slow, so it is called without a database connection.
@@ -76,7 +78,7 @@ pub struct PreparedImport {
     base: Option<RollId>,
     next: NextVersion,
     phones: Vec<PhoneUpdate>,
-    pub kept_registrations: Vec<KeptRegistration>,
+    pub kept_units: Vec<KeptUnit>,
 }
 
 /// The phone numbers of the right holders in a file.
@@ -114,15 +116,16 @@ pub(super) fn add_other_units(
     })
 }
 
-/// Applies to a file's units what staff have established since: registrations and merged namesakes.
-/// A limited token's import also keeps [what it omits](omitted).
+/// Applies to a file's units what staff have established since: [their changes](super::kept) and
+/// merged namesakes. A limited token's import also keeps [what it omits](omitted).
 pub(super) fn carry_decisions(
     ctx: &mut Context<'_>,
     base: &Version,
     units: &mut Vec<Unit>,
     phones: &mut GivenPhones,
     preview: &Preview,
-) -> Result<Vec<KeptRegistration>> {
+    overwritten: &HashSet<UnitAddress>,
+) -> Result<Vec<KeptUnit>> {
     if program_tokens::is_caller_limited(ctx)? {
         carry_identities(ctx, base, units, phones, |owner| owner.identity().is_some())?;
         omitted::fill_gaps(ctx, base, units, preview)?;
@@ -134,7 +137,7 @@ pub(super) fn carry_decisions(
         carry_identities(ctx, base, units, phones, Owner::is_merged)?;
     }
 
-    carry_registrations(ctx, base, units, phones)
+    carry_changes(ctx, base, units, phones, overwritten)
 }
 
 /// Computes the next version of the roll from a checked import. Writes nothing.
@@ -164,8 +167,11 @@ pub fn prepare_import(
     if let Some(previous) = previous.as_ref().filter(|_| options.keep_other_units) {
         add_other_units(ctx, previous, &mut units, |_| true)?;
     }
-    let kept_registrations = match &previous {
-        Some(previous) => carry_decisions(ctx, previous, &mut units, &mut phones, preview)?,
+    let kept_units = match &previous {
+        Some(previous) => {
+            let overwritten = &options.overwritten_units;
+            carry_decisions(ctx, previous, &mut units, &mut phones, preview, overwritten)?
+        }
         None => Vec::new(),
     };
 
@@ -188,7 +194,7 @@ pub fn prepare_import(
         base,
         next,
         phones,
-        kept_registrations,
+        kept_units,
     })
 }
 

@@ -1,6 +1,6 @@
 //! Previews the changes that an import would make to the roll.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 
 use yepiao_assembly::roll_import::Preview;
 use yepiao_election::roll::{Change, Counting};
@@ -9,7 +9,7 @@ use crate::owners::rolls::complete::{add_other_units, carry_decisions, collect_p
 use crate::owners::rolls::contact::GivenPhones;
 use crate::owners::rolls::content::Unit;
 use crate::owners::rolls::effects::{self, Effects};
-use crate::owners::rolls::registrations::KeptRegistration;
+use crate::owners::rolls::kept::KeptUnit;
 use crate::owners::rolls::unknown;
 use crate::owners::rolls::version::{Version, latest, load_roll};
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
@@ -24,7 +24,7 @@ pub struct ImportChanges {
     /// The changes, ordered by building, stairwell and room. A unit with an undecided row does not
     /// count as removed.
     pub changes: Vec<Change>,
-    pub kept_registrations: Vec<KeptRegistration>,
+    pub kept_units: Vec<KeptUnit>,
 }
 
 /// Compares an import with the newest version of the roll.
@@ -42,8 +42,8 @@ pub fn compare_with_latest(
     // Hash the import's ID numbers, so that they can be compared with the keyed digests in the
     // stored roll.
     let mut units = Unit::from_preview(ctx.vault, community, preview);
-    let kept_registrations =
-        carry_decisions(ctx, &base, &mut units, &mut GivenPhones::new(), preview)?;
+    let kept_units =
+        carry_decisions(ctx, &base, &mut units, &mut GivenPhones::new(), preview, &HashSet::new())?;
     let new = Unit::build_roll(&units, counting).map_err(|_| Refusal::RollContradicts)?;
     let old = load_roll(ctx, community, &base.id)?.1;
 
@@ -52,12 +52,7 @@ pub fn compare_with_latest(
     changes.retain(|change| {
         change.after.is_some() || !waiting_units.contains(&change.address.sort_key())
     });
-    Ok(ImportChanges {
-        base: Some(base),
-        units_before: old.units().len(),
-        changes,
-        kept_registrations,
-    })
+    Ok(ImportChanges { base: Some(base), units_before: old.units().len(), changes, kept_units })
 }
 
 /// The sort keys of the units that have an undecided row.
@@ -84,7 +79,7 @@ pub fn predict_import(
     }
 
     let mut phones = collect_phones(ctx, community, &preview.taken);
-    carry_decisions(ctx, base, &mut units, &mut phones, preview)?;
+    carry_decisions(ctx, base, &mut units, &mut phones, preview, &HashSet::new())?;
     match effects::predict(ctx, base, counting, units, phones) {
         Err(Error::Refused(Refusal::RollContradicts)) => Ok(None),
         predicted => predicted.map(Some),

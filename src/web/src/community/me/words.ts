@@ -100,9 +100,6 @@ export const ACTS = {
       ),
     ],
     done: bilingual('手机号已删除', 'Phone number removed'),
-    next: bilingual(
-      '想再登记，请找工作人员，或在小区主页申请。原来的名册文件里如果还有这个号码，下次导入会带回来，请让提供名册的人也删掉。',
-      'To add a number later, ask staff or apply on the community page. Ask whoever maintains the roll’s spreadsheet to remove your number too, or the next import will restore it.',
-    ),
+    next: bilingual('想再登记，请找工作人员，或在小区主页申请。', 'To add a number later, ask staff or apply on the community page.'),
   },
 };

@@ -57,6 +57,14 @@ const exclusions = useQuery(async () => {
   );
 });
 
+const chosenWarnings = ref<string[]>([]);
+/** The flats for which the user prefers the file to the roll's corrections. */
+const overwritten = computed(() =>
+  (changes.value?.warnings ?? [])
+    .filter(({ zh, claim_number }) => !claim_number && chosenWarnings.value.includes(zh))
+    .map(({ unit }) => unit),
+);
+
 const missingFlatsChoice = ref<'keep' | 'drop' | ''>('');
 const effects = computed(() =>
   missingFlatsChoice.value === 'keep' && changes.value?.removed
@@ -98,6 +106,7 @@ const applyImport = (): Promise<void> =>
       ...(base !== undefined && { over: base }),
       keep_others: missingFlatsChoice.value === 'keep',
       most_removed: missingFlatsChoice.value === 'drop' ? removed : 0,
+      overwrite: overwritten.value,
     };
 
     try {
@@ -136,7 +145,7 @@ const describeRemoved = (diff: Schema<'ImportChanges'>) =>
       </ul>
     </div>
     <AskedPart v-slot="{ value: diff }" :asked="changes">
-      <KeptPart v-if="diff.warnings" :community="path.community" :kept="diff.warnings" />
+      <KeptPart v-if="diff.warnings" v-model="chosenWarnings" :community="path.community" :kept="diff.warnings" />
       <p v-if="!diff.base">{{ t(TEXTS.firstRoll) }}</p>
       <p v-else-if="diff.items.length === 0 && diff.warnings">{{ t(TEXTS.sameOtherwise) }}</p>
       <p v-else-if="diff.items.length === 0">{{ t(effects?.changed_phones ? TEXTS.sameFlats : TEXTS.noChanges) }}</p>
@@ -194,7 +203,7 @@ const describeRemoved = (diff: Schema<'ImportChanges'>) =>
       <TakeDialog
         v-if="isConfirming"
         :lost="missingFlatsChoice === 'drop' ? diff.removed : 0"
-        :published="published && diff.items.length > 0"
+        :published="published && (diff.items.length > 0 || overwritten.length > 0)"
         :effects="effects"
         :warnings="warnings"
         :sending="sending"
