@@ -130,11 +130,11 @@ fn every_kind_of_phone_change_is_logged_and_revokes_the_owner_token(server: &Ser
     };
     let not_notified = json!({ "owners": 1, "told": 0 });
 
-    // Reimporting the file, re-entering the number or correcting an ID number is not a phone
-    // change.
+    // Reimporting the file, re-entering the number or correcting an ID number with the same
+    // phone is not a phone change.
     fixture.chair.import_roll(&fixture.community, roll(phone_of).as_bytes());
     fixture.correct(106, &json!({ "phone": phone_of(106) }));
-    fixture.correct(105, &json!({ "id_number": id_number(905) }));
+    fixture.correct(105, &json!({ "id_number": id_number(905), "phone": phone_of(105) }));
     assert_eq!(
         (
             fixture.read_owner(105)["phones"].clone(),
@@ -239,7 +239,7 @@ fn removing_a_flat_or_changing_an_id_number_does_not_hide_a_phone_change(server:
     fixture.read_own_response(&pass).problem(401, "owner_pass_ended");
 
     let changed_at = fixture.read_owner(101)["phone_changed_at"].clone();
-    fixture.correct(101, &json!({ "id_number": id_number(801) }));
+    fixture.correct(101, &json!({ "id_number": id_number(801), "phone": MEMBERS_PHONE }));
     assert!(changed_at.is_string() && fixture.read_owner(101)["phone_changed_at"] == changed_at);
 }
 

@@ -171,7 +171,7 @@ impl<'c> Batch<'c> {
         self.set(&update.holder, record);
 
         for arrival in &update.arrivals {
-            if let Arrival::Continues(key) = arrival
+            if let Arrival::Continues(key) | Arrival::Namesake(key) = arrival
                 && differs(&self.get(key))
             {
                 self.revoke_passes(key);

@@ -36,16 +36,18 @@ pub enum Arrival {
     Joins,
     /// The holder replaces someone with a different name, after a sale or a name correction.
     Replaces(OwnerId),
-    /// The holder has the same name but a new key, because their ID number was added, corrected or
-    /// removed.
+    /// The holder has the same name but a new key, because their ID number was added or removed.
     Continues(OwnerId),
+    /// The holder has the same name but another ID number. They may be a buyer, so they do not get
+    /// the previous holder's phone numbers.
+    Namesake(OwnerId),
 }
 
 impl Arrival {
     fn predecessor(&self) -> Option<&OwnerId> {
         match self {
             Self::Joins => None,
-            Self::Replaces(key) | Self::Continues(key) => Some(key),
+            Self::Replaces(key) | Self::Continues(key) | Self::Namesake(key) => Some(key),
         }
     }
 }

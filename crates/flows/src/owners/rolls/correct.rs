@@ -12,6 +12,7 @@ use crate::owners::rolls::amend::{Amendment, UnitChange, amend, apply_change};
 use crate::owners::rolls::contact::{GivenNumbers, GivenPhones};
 use crate::owners::rolls::content::{Death, Owner, Unit, UnitContent};
 use crate::owners::rolls::effects::{self, Effects};
+use crate::owners::rolls::registrations::{includes_all, is_same_person};
 use crate::owners::rolls::version::{Version, latest, lock_latest_version};
 use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 
@@ -168,13 +169,7 @@ pub(super) fn apply_correction(
 
         // If an owner was removed, the unit counts as sold. Clear the developer flag and the
         // owners' voting representative.
-        let is_still_owner = |owner: &Owner| {
-            new_content
-                .owners
-                .iter()
-                .any(|new_owner| typed::name(&new_owner.name) == typed::name(&owner.name))
-        };
-        if !old_owners.iter().all(is_still_owner) {
+        if !includes_all(&new_content.owners, &old_owners) {
             new_content.developer = None;
             new_content.representative = None;
         }
@@ -185,8 +180,8 @@ pub(super) fn apply_correction(
     Ok((new_content, phones))
 }
 
-/// Returns the existing right holder with this name, or a new one. If an ID number is given, it
-/// replaces the old one.
+/// Returns the existing right holder with this name, or a new one. Somebody with another ID number
+/// counts as a buyer.
 fn build_corrected_owner(
     ctx: &Context<'_>,
     community: &CommunityId,
@@ -211,7 +206,7 @@ fn build_corrected_owner(
         return Ok(same.clone());
     }
 
-    Ok(match existing {
+    Ok(match existing.filter(|existing| is_same_person(existing, &owner)) {
         Some(existing) => owner.with_documents_from(existing),
         None => owner,
     })

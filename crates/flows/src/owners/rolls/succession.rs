@@ -12,6 +12,7 @@ use crate::base::vault::Vault;
 use crate::owners::phone_changes::{Arrival, PhoneUpdate};
 use crate::owners::rolls::contact::GivenPhones;
 use crate::owners::rolls::content::{Owner, Unit};
+use crate::owners::rolls::registrations::is_same_person;
 
 /// Collects one update for each right holder whose number a new version can change.
 pub(super) struct Successions<'s> {
@@ -37,12 +38,9 @@ impl<'s> Successions<'s> {
         Self { vault, community, known, updates: BTreeMap::new() }
     }
 
-    /// The key and name of each right holder.
-    fn list_holders(&self, unit: &Unit) -> BTreeMap<OwnerId, String> {
-        let key_and_name = |owner: &Owner| {
-            (owner.key(self.vault, self.community, &unit.address), normalized_name(owner))
-        };
-        unit.content.owners.iter().map(key_and_name).collect()
+    fn list_holders<'u>(&self, unit: &'u Unit) -> BTreeMap<OwnerId, &'u Owner> {
+        let key = |owner: &Owner| owner.key(self.vault, self.community, &unit.address);
+        unit.content.owners.iter().map(|owner| (key(owner), owner)).collect()
     }
 
     fn update(&mut self, holder: &OwnerId) -> &mut PhoneUpdate {
@@ -75,24 +73,23 @@ impl<'s> Successions<'s> {
         incoming.retain(|key, _| outgoing.remove(key).is_none());
 
         let mut newcomers = Vec::new();
-        for (key, name) in incoming {
-            match outgoing
-                .iter()
-                .find(|(_, old_name)| **old_name == name)
-                .map(|(old_key, _)| old_key.clone())
-            {
-                Some(old_key) => {
-                    outgoing.remove(&old_key);
-                    // After a mistaken merge, the phone number may be the other person's.
-                    let arrival = if is_merge_undone(old, new, &name) {
-                        Arrival::Replaces(old_key)
-                    } else {
-                        Arrival::Continues(old_key)
-                    };
-                    self.add_arrival(&key, arrival);
-                }
-                None => newcomers.push(key),
-            }
+        for (key, owner) in incoming {
+            let name = normalized_name(owner);
+            let namesake = outgoing.extract_if(.., |_, old| normalized_name(old) == name).next();
+            let Some((old_key, old_owner)) = namesake else {
+                newcomers.push(key);
+                continue;
+            };
+
+            let arrival = if is_merge_undone(old, new, &name) {
+                // After a mistaken merge, the phone number may be the other person's.
+                Arrival::Replaces(old_key)
+            } else if is_same_person(old_owner, owner) {
+                Arrival::Continues(old_key)
+            } else {
+                Arrival::Namesake(old_key)
+            };
+            self.add_arrival(&key, arrival);
         }
 
         let mut outgoing = outgoing.into_keys();

@@ -34,8 +34,8 @@ const TEXTS = {
   area: bilingual('专有面积（平方米）', 'Area (m²)'),
   owners: bilingual('业主，一行一位', 'Owners, one per line'),
   ownersHint: bilingual(
-    '要写全这一户的每一位业主，没写的会从这一户去掉。姓名，证件号码，手机号，用逗号隔开；也可以只写姓名。去世了、继承人还没定的，姓名后加（已故）；记错了加（健在）。系统会和现在的业主核对，记作您看过一次。',
-    'List every owner. Anyone left out is removed from the flat. Enter the name, ID number and phone, separated by commas. The name alone is enough. Add (deceased) to a name if the heir is not known yet, or (living) to undo that. Your list is compared with the current owners, which is logged as access to personal data.',
+    '要写全这一户的每一位业主，没写的会从这一户去掉。姓名，证件号码，手机号，用逗号隔开；也可以只写姓名。证件号码和原来不同的，按换了业主算，请把手机号也写上。去世了、继承人还没定的，姓名后加（已故）；记错了加（健在）。系统会和现在的业主核对，记作您看过一次。',
+    'List every owner. Anyone left out is removed from the flat. Enter the name, ID number and phone, separated by commas. The name alone is enough. Another ID number counts as a new owner, so enter the phone too. Add (deceased) to a name if the heir is not known yet, or (living) to undo that. Your list is compared with the current owners, which is logged as access to personal data.',
   ),
   leaveOut: bilingual('这一户不该在名册上，去掉', 'Remove this flat from the roll'),
   reason: bilingual('依据', 'Supporting document'),
@@ -116,7 +116,8 @@ function correct(): Promise<void> | undefined {
         api.POST('/api/v1/communities/{community}/roll/units/{unit}/preview', { params, body }),
       );
       const removed = await findRemoved(people);
-      if (effects.lapsing_lines > 0 || removed.length > 0) {
+      const dropsPhone = people.some(({ id_number, phone }) => id_number && !phone) && effects.changed_phones > 0;
+      if (effects.lapsing_lines > 0 || removed.length > 0 || dropsPhone) {
         warning.value = { effects, removed };
         return;
       }
