@@ -867,9 +867,8 @@ fn an_import_shows_which_units_it_would_remove(server: &Server) {
         (&json!(4), &json!(23_500))
     );
 
-    // Clients that send neither option replace the whole roll, as in earlier releases.
     let import = chair.upload_roll(&community, file.as_bytes());
-    assert_eq!(take(&import, &json!({})).ok(201)["version"]["residential"], 2);
+    assert_eq!(take(&import, &json!({ "most_removed": 2 })).ok(201)["version"]["residential"], 2);
 }
 
 fn an_import_that_removes_most_flats_needs_confirmation_and_can_be_reverted(server: &Server) {

@@ -935,7 +935,7 @@ impl<'s> Person<'s> {
         let taken = self
             .request("POST", &format!("{import}/take"))
             .header("If-Match", "\"1\"")
-            .json(&json!({}))
+            .json(&json!({ "most_removed": 10 }))
             .send();
         assert!(matches!(taken.status, 200 | 201), "{}", taken.text);
         serde_json::from_str::<Value>(&taken.text).unwrap()["version"].clone()

@@ -177,7 +177,7 @@ fn a_correction_after_the_ignored_import_counts_too(server: &Server) {
 fn imports_that_cancel_out_do_not_stop_the_announcement(server: &Server) {
     let fixture = DisplayedRoll::new(server);
     fixture.import_unrelated_flat();
-    fixture.import(&write_file(&OLD_ROWS), &json!({})).ok(201);
+    fixture.import(&write_file(&OLD_ROWS), &json!({ "most_removed": 1 })).ok(201);
     fixture.register_both();
 
     fixture.assert_announces_both(&Value::Null);

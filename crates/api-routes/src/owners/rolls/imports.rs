@@ -218,10 +218,11 @@ struct CompleteImportBody {
     #[schema(default = false)]
     keep_others: bool,
     /// The maximum number of units that the import may remove. Send the number from its list of
-    /// changes. The default is ten, but at most half of all units. If more would be removed, the
-    /// request is refused and the problem's `errors` list them.
-    #[schema(maximum = 100000)]
-    most_removed: Option<usize>,
+    /// changes. If more would be removed, the request is refused and the problem's `errors` list
+    /// them.
+    #[serde(default)]
+    #[schema(default = 0, maximum = 100000)]
+    most_removed: usize,
     /// The units for which the file applies despite the warning `correction_kept`. Copy each `unit`
     /// from the `warnings` in the import's list of changes.
     #[serde(default)]

@@ -41,9 +41,8 @@ pub struct ReplaceOptions {
     /// Whether to keep units that are not in the file, because the file covers only part of the
     /// community.
     pub keep_other_units: bool,
-    /// Maximum number of units that the roll may lose; `None` for the default limit
-    /// ([`RemovalLimit::Default`]).
-    pub max_removed_units: Option<usize>,
+    /// Maximum number of units that the roll may lose.
+    pub max_removed_units: usize,
     /// The units for which the file applies although it seems outdated.
     pub overwritten_units: HashSet<UnitAddress>,
 }
@@ -183,9 +182,7 @@ pub fn prepare_import(
         counting: checked.counting,
         units,
         phones,
-        removal_limit: options
-            .max_removed_units
-            .map_or(RemovalLimit::Default, RemovalLimit::AtMost),
+        removal_limit: RemovalLimit::AtMost(options.max_removed_units),
     };
     let (next, phones) = prepare_version(ctx, access, new)?;
     Ok(PreparedImport {

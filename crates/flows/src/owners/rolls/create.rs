@@ -60,8 +60,6 @@ pub(super) struct NewVersion<'n> {
 /// all other buildings.
 #[derive(Clone, Copy)]
 pub(super) enum RemovalLimit {
-    /// At most ten units may be removed, and never more than half of the roll.
-    Default,
     /// At most this many units may be removed. The caller has confirmed the number.
     AtMost(usize),
     /// No limit, because the caller selected the units individually or selected a whole version.
@@ -69,9 +67,8 @@ pub(super) enum RemovalLimit {
 }
 
 impl RemovalLimit {
-    fn allows(self, removed: usize, units: usize) -> bool {
+    const fn allows(self, removed: usize) -> bool {
         match self {
-            Self::Default => removed <= units.div_euclid(2).min(10),
             Self::AtMost(max) => removed <= max,
             Self::Any => true,
         }
@@ -188,7 +185,6 @@ pub(super) fn create_version(
 
 /// How a list of units differs from a version.
 pub(super) struct Difference {
-    old_unit_count: usize,
     /// Ids of the rows that are removed or replaced.
     pub(super) ended_row_ids: Vec<UnitId>,
     pub(super) removed: Vec<UnitAddress>,
@@ -223,7 +219,6 @@ pub(super) fn compare_units(
         Successions::new(ctx.vault, community, old_units.iter().map(|(_, unit)| unit));
     let mut old_units: BTreeMap<String, (UnitId, Unit)> =
         old_units.into_iter().map(|(id, unit)| (unit.address.sort_key(), (id, unit))).collect();
-    let old_unit_count = old_units.len();
 
     let mut ended_row_ids = Vec::new();
     let mut added_units = Vec::new();
@@ -268,7 +263,6 @@ pub(super) fn compare_units(
     }
 
     Ok(Difference {
-        old_unit_count,
         ended_row_ids,
         removed,
         added_units,
@@ -289,7 +283,7 @@ pub(super) fn prepare_version(
 
     let difference =
         compare_units(ctx, access.community(), previous.as_ref(), new.units, new.phones)?;
-    if !new.removal_limit.allows(difference.removed.len(), difference.old_unit_count) {
+    if !new.removal_limit.allows(difference.removed.len()) {
         return Err(missing_units_error(difference.removed.iter()));
     }
     if let Some(previous) = &previous {
