@@ -2,8 +2,8 @@
 
 use crate::builders::nominations::id_number;
 use crate::builders::notices::begun;
-use crate::builders::rolls::{answer_first_question, list_questions};
-use crate::builders::{Stage, import_without_ids};
+use crate::builders::rolls::{answer_first_question, list_questions, set_owners};
+use crate::builders::{Stage, import_without_ids, later};
 use crate::prelude::*;
 
 /// A community with a draft poll.
@@ -49,13 +49,9 @@ impl<'s> DraftPoll<'s> {
         self.version()["without_parking"]["people"].as_u64().unwrap()
     }
 
-    fn has_warning(&self) -> bool {
+    fn is_held_up(&self) -> bool {
         let timeline = self.0.chair.get(&format!("{}/road", self.0.poll)).ok(200);
-        timeline["warnings"]
-            .as_array()
-            .unwrap()
-            .iter()
-            .any(|one| one["code"] == "namesakes_unanswered")
+        timeline.to_string().contains("namesakes_unanswered")
     }
 
     fn read_owner(&self, position: usize) -> Value {
@@ -66,9 +62,7 @@ impl<'s> DraftPoll<'s> {
     }
 }
 
-fn unresolved_namesakes_only_cause_a_warning_and_decisions_are_logged_and_published(
-    server: &Server,
-) {
+fn unanswered_namesakes_stop_publishing_and_answers_are_logged_and_published(server: &Server) {
     let rows = [
         "101,李秀英,,13900000001",
         "102,李秀英,,13900000002",
@@ -80,22 +74,25 @@ fn unresolved_namesakes_only_cause_a_warning_and_decisions_are_logged_and_publis
     ];
     let fixture = DraftPoll::new(server, &rows);
     let stage = &fixture.0;
-    assert!(fixture.has_warning());
+    assert!(fixture.is_held_up());
     assert!(fixture.get("tasks").to_string().contains("核对 2 组同名业主"));
 
     let names: Vec<Value> = fixture.questions().iter().map(|one| one["name"].clone()).collect();
     assert_eq!(names, ["王建国", "李秀英"], "a shared phone number comes first");
 
-    stage.step("publish-roll", &json!({ "roll_version": fixture.version()["id"] })).ok(200);
-    let voters = stage.public("/roll").ok(200)["voters"]["items"].clone();
-    assert_eq!(voters[4]["name"], "业主不详，请登记");
-    assert_eq!(voters[4]["is_owner_unknown"], true);
-    assert_eq!(voters[6]["name"], "待**", "a real name is not mistaken for the placeholder");
+    let publish =
+        || stage.step("publish-roll", &json!({ "roll_version": fixture.version()["id"] }));
+    for verdict in ["same", "different"] {
+        publish().problem(409, "namesakes_unanswered");
+        fixture.answer(verdict).ok(200);
+    }
+    assert!(!fixture.is_held_up());
+    publish().ok(200);
 
-    fixture.answer("same").ok(200);
-    assert!(fixture.has_warning());
-    fixture.answer("different").ok(200);
-    assert!(!fixture.has_warning());
+    let voters = stage.public("/roll").ok(200)["voters"]["items"].clone();
+    assert_eq!(voters[3]["name"], "业主不详，请登记");
+    assert_eq!(voters[3]["is_owner_unknown"], true);
+    assert_eq!(voters[5]["name"], "待**", "a real name is not mistaken for the placeholder");
     assert_eq!(stage.public("/roll").ok(200)["without_parking"]["people"], 6);
 
     let notice = begun(&stage.chair, &stage.poll, &json!({ "kind": "roll" })).1.to_string();
@@ -115,6 +112,36 @@ fn unresolved_namesakes_only_cause_a_warning_and_decisions_are_logged_and_publis
     assert!(!log.contains("王建国"));
 }
 
+fn unanswered_namesakes_stop_the_announcement(server: &Server) {
+    let (id, chair) = create_community(server);
+    let community = format!("/api/v1/communities/{id}");
+    let file = "楼栋,房号,业主,面积\n1,101,王建国,80\n1,102,王建国,80\n1,103,李秀英,80\n";
+    let version = import_without_ids(&chair, &id, file.as_bytes());
+    answer_first_question(&chair, &community, json!({ "verdict": "different" })).ok(200);
+
+    let draft = json!({ "title": "业主大会", "items": [matter("是否续聘物业")] });
+    let mut poll = Announced::draft(chair, id.clone(), &draft);
+    poll.step("publish-roll", &json!({ "roll_version": version }));
+    poll.wait(server, 13 * DAY);
+    let answer = |verdict: &str| {
+        answer_first_question(&poll.chair, &community, json!({ "verdict": verdict })).ok(200);
+    };
+    let announce = || {
+        let body = json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) });
+        let request = poll.chair.request("POST", &format!("{}/announce", poll.path));
+        request.header("If-Match", &poll.chair.get(&poll.path).etag()).json(&body).send()
+    };
+
+    answer("undo");
+    announce().problem(409, "namesakes_unanswered");
+    answer("different");
+
+    set_owners(&poll.chair, &id, "103", &json!([{ "name": "王建国" }]));
+    announce().problem(409, "namesakes_unanswered");
+    answer("different");
+    announce().ok(200);
+}
+
 fn namesake_decisions_survive_imports_until_a_new_namesake_appears(server: &Server) {
     let rows = ["101,王建国,,13900000001", "102,王建国,,", "103,王建国,,"];
     let fixture = DraftPoll::new(server, &rows);
@@ -123,17 +150,17 @@ fn namesake_decisions_survive_imports_until_a_new_namesake_appears(server: &Serv
 
     fixture.import(&["101,王建国,,13900000009", rows[1], rows[2], "104,李秀英,,"]);
     assert_eq!(fixture.count_voters(), 3);
-    assert!(!fixture.has_warning());
+    assert!(!fixture.is_held_up());
     assert_eq!(fixture.read_owner(1)["phones"], json!(["13900000009"]));
     assert_eq!(fixture.read_owner(1)["last_four"], Value::Null);
 
     fixture.import(&[rows[0], rows[1], rows[2], "104,王建国,,"]);
     assert_eq!(fixture.count_voters(), 3);
-    assert!(fixture.has_warning());
+    assert!(fixture.is_held_up());
 
     fixture.import(&[rows[0], "102,赵德华,,", rows[2], "104,李秀英,,"]);
     assert_eq!(fixture.count_voters(), 4, "a buyer does not inherit the merge");
-    assert!(!fixture.has_warning());
+    assert!(!fixture.is_held_up());
 }
 
 fn undoing_a_merge_restores_each_owners_name_and_phone(server: &Server) {
@@ -144,14 +171,14 @@ fn undoing_a_merge_restores_each_owners_name_and_phone(server: &Server) {
 
     fixture.answer("undo").ok(200);
     assert_eq!(fixture.count_voters(), 2);
-    assert!(fixture.has_warning());
+    assert!(fixture.is_held_up());
     assert_eq!(fixture.read_owner(0)["phones"], json!(["13900000001"]));
     assert_eq!(fixture.read_owner(1)["phones"], json!([]));
     assert_eq!(fixture.read_owner(1)["name"], "陳國華");
 
     fixture.answer("different").ok(200);
     fixture.answer("undo").ok(200);
-    assert!(fixture.has_warning());
+    assert!(fixture.is_held_up());
 }
 
 fn a_merge_can_include_only_one_id_number(server: &Server) {
@@ -184,7 +211,7 @@ fn many_owners_with_the_same_name_raise_a_single_question() {
 
     fixture.merge(&json!([[0, 299], [5, 6, 7]])).ok(200);
     assert_eq!(fixture.count_voters(), 297);
-    assert!(!fixture.has_warning());
+    assert!(!fixture.is_held_up());
 }
 
 /// A roll in which a tenth of the flats have one name, and another fifth are owned in pairs. Two
@@ -247,7 +274,8 @@ fn finding_namesakes_in_ten_times_the_flats_costs_at_most_twelve_times_as_much()
 }
 
 stories!(
-    unresolved_namesakes_only_cause_a_warning_and_decisions_are_logged_and_published,
+    unanswered_namesakes_stop_publishing_and_answers_are_logged_and_published,
+    unanswered_namesakes_stop_the_announcement,
     namesake_decisions_survive_imports_until_a_new_namesake_appears,
     undoing_a_merge_restores_each_owners_name_and_phone,
     a_merge_can_include_only_one_id_number,

@@ -389,7 +389,8 @@ fn a_blocker_names_the_call_that_removes_it(server: &Server) {
 #[test]
 fn every_code_that_can_block_a_step_has_a_call_that_removes_it() {
     const BLOCKERS: &str = "no_roll gaps_unfilled roll_counts_otherwise extent_empty \
-        overlaps_undecided poll_too_large objections_unanswered period_runs calendar \
+        namesakes_unanswered overlaps_undecided poll_too_large objections_unanswered period_runs \
+        calendar \
         notice_not_posted nominee_in_doubt nominations_undecided no_candidates nothing_asked \
         candidates_changed candidates_differ not_nominated no_election not_small too_few_offers \
         package_unsound roll_not_frozen roll_differs other_rules too_early too_late no_opening \

@@ -131,6 +131,11 @@ const HINTS: &[(&[&str], Text)] = &[
         "Import the roll again, and set `parking_as_area` in `POST …/imports/{import}/take` to \
          match the rules.",
     ]),
+    (&["namesakes_unanswered"], [
+        "用 `POST …/roll/namesakes/look` 列出，再用 `POST …/roll/namesakes/answers` 回答，然后用名册的最新版本。",
+        "List them with `POST …/roll/namesakes/look`, answer with `POST …/roll/namesakes/answers`, \
+         and then use the newest version of the roll.",
+    ]),
     (&["overlaps_undecided"], [
         "用 `GET …/versions/{version}/overlaps` 列出，再用 `POST …/overlaps/{pair}` 逐项填写 `reason`。",
         "List them with `GET …/versions/{version}/overlaps`, and send a `reason` for each to \

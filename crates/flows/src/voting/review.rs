@@ -152,16 +152,15 @@ fn find_scope_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Conce
     Ok(count_few_voters(ctx, poll)?.map(to_concern))
 }
 
-/// Warns while the roll can still be corrected if it may count one owner twice.
+/// Warns if namesakes have appeared on the published roll, because they will stop the announcement.
 fn find_namesake_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Concern>> {
-    if poll.phase() >= Phase::Announced {
+    if poll.phase() == Phase::Draft || poll.phase() >= Phase::Announced {
         return Ok(None);
     }
 
     let count = count_unanswered_namesakes(ctx, poll)?;
     let finding = Finding::NamesakesUnanswered(count);
-    let step = (poll.phase() != Phase::Draft).then_some(WarnedStep::Announce);
-    Ok((count > 0).then_some(Concern { finding, step, due: None, is_overdue: false }))
+    Ok((count > 0).then_some(Concern::for_step(WarnedStep::Announce, finding)))
 }
 
 /// Counts the unresolved cases of owners with the same name that affect this poll.

@@ -38,8 +38,8 @@ test('a poll is held with a roll that has no ID numbers', async ({ browser, prog
     await page.getByRole('link', { name: '下一步：核对同名业主' }).waitFor();
 
     await page.goto(`${program.url}/desk#/c/${stage.community}/p/${stage.poll}`);
-    await press('公布业主名册');
-    await page.getByRole('dialog').getByRole('link', { name: '先核对同名业主' }).click();
+    await page.getByText('先核对同名业主').first().waitFor();
+    await page.locator('main a[href$="/roll/namesakes"]').first().click();
 
     const wang = page.locator('.namesakes', { hasText: '王建国' });
     const li = page.locator('.namesakes', { hasText: '李秀英' });

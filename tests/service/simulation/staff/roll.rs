@@ -152,6 +152,7 @@ impl Run<'_> {
 
     pub(super) fn publish_roll(&mut self) -> Option<()> {
         self.before(Step::PublishRoll)?;
+        self.answer_namesakes();
 
         let versions = self.read_community("/roll/versions");
         let newest = text(&versions["items"][0]["id"]);

@@ -130,8 +130,8 @@ fn parse_answer(index: usize, answer: NamesakeAnswer) -> Result<namesakes::Answe
 
 /// List owners who have the same name and may be one person.
 ///
-/// There is one question for each name. Until it is answered, the owners count as different people
-/// and polls have the warning `namesakes_unanswered`. The access is recorded in the audit log.
+/// There is one question for each name. Until it is answered, a poll that includes these owners can
+/// neither publish its roll nor be announced. The access is recorded in the audit log.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/roll/namesakes/look",

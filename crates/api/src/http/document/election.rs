@@ -26,6 +26,7 @@ const PERIOD: ErrorCodes =
     &["notice_not_posted", "period_runs", "reason_missing", "reason_text", "calendar"];
 const ROLL: ErrorCodes = &[
     "roll_counts_otherwise",
+    "namesakes_unanswered",
     "overlaps_undecided",
     "extent_empty",
     "poll_too_large",

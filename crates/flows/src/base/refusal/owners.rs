@@ -201,6 +201,16 @@ refusal_table! {
         "no_roll",
         ["还没有名册，请先导入", "There is no roll yet. Import one first"]
     ),
+    /// The roll may count one person twice.
+    NamesakesUnanswered => (
+        409,
+        "namesakes_unanswered",
+        [
+            "名册上有同名的业主还没有核对，一个人可能被算成两票；请先在名册的“同名业主”里核对",
+            "Some owners have the same name and may be one person counted twice. Check them under \
+             Namesakes on the roll first"
+        ]
+    ),
     /// A question about namesakes already has an answer.
     NamesakesAnswered => (
         409,

@@ -40,6 +40,10 @@ pub fn announce(
 ) -> Result<()> {
     nominations::check_candidates(ctx, poll)?;
     roll::apply_corrections(ctx, access, poll, keep_version)?;
+    // An answer can be undone without a new version of the roll.
+    if let Some(version) = &poll.row.roll_version_id {
+        roll::check_namesakes(ctx, poll, version)?;
+    }
     offers::draw_offer_order(poll, ctx.now)?;
 
     let (action, package) = prepare_announcement(ctx, access, poll, meeting)?;

@@ -20,7 +20,7 @@ use crate::accounts::communities;
 use crate::base::column;
 use crate::owners::masked_lists::{self, MaskedList};
 use crate::owners::rolls::replay::{ImportEffect, Replay};
-use crate::owners::rolls::{self, StoredRoll, overlaps};
+use crate::owners::rolls::{self, StoredRoll, namesakes, overlaps};
 use crate::voting::memos;
 use crate::voting::polls::corrections::{Corrections, SkippedImports};
 use crate::voting::polls::holidays::add_missing_holidays;
@@ -104,9 +104,9 @@ fn add_new_holidays(
 
 /// Checks that a roll version can be published for a poll.
 ///
-/// The version must use the poll's counting rule and have no unresolved overlapping ownership. Its
-/// voters must fit in the poll's record. Publishing the roll makes the poll public, so the poll's
-/// wording must be complete too.
+/// The version must use the poll's counting rule and have no unresolved namesakes or overlapping
+/// ownership. Its voters must fit in the poll's record. Publishing the roll makes the poll public,
+/// so the poll's wording must be complete too.
 pub(crate) fn check_publishable(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -118,10 +118,18 @@ pub(crate) fn check_publishable(
         return Err(Refusal::RollCountsOtherwise.into());
     }
     check_parts_on_roll(poll, &stored.roll)?;
+    // Merging namesakes changes which voters overlap.
+    check_namesakes(ctx, poll, &stored.version.id)?;
     if overlaps::list(ctx, access, stored)?.iter().any(|overlap| overlap.decision.is_none()) {
         return Err(Refusal::OverlapsUndecided.into());
     }
     check_record_capacity(&[], stored, poll)
+}
+
+/// Refuses a roll version that may count one of the poll's voters twice.
+pub(super) fn check_namesakes(ctx: &mut Context<'_>, poll: &Poll, version: &RollId) -> Result<()> {
+    let summary = namesakes::summarize(ctx, &poll.row.community_id, version, &poll.scope)?;
+    if summary.unanswered.is_empty() { Ok(()) } else { Err(Refusal::NamesakesUnanswered.into()) }
 }
 
 /// Refuses a poll whose record would be too large to write, because the result cannot be proved

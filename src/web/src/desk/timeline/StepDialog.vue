@@ -23,7 +23,6 @@ import NoticeText from '../parts/NoticeText.vue';
 import SecrecyNote from '../parts/SecrecyNote.vue';
 import TimeField from '../parts/TimeField.vue';
 import { readResult } from '../result/result.ts';
-import { TEXTS as NAMESAKES } from '../roll/namesakes/words.ts';
 import { DESK_TEXTS, labelled } from '../words.ts';
 import { followStep } from './follow-ups.ts';
 import './timeline.css';
@@ -169,12 +168,6 @@ const warnings = computed(
   () => currentPreview.value?.warnings ?? timeline.warnings.filter(({ code }) => code !== HIDDEN_WARNINGS[next.action]),
 );
 const stepWarnings = computed(() => warnings.value.filter((warning) => speaksAgainst(warning, next.action)));
-/**
- * The API only warns, for compatibility with older clients. The staff console does not let the user skip this check.
- */
-const mustCheckNamesakes = computed(
-  () => next.action === 'publish_roll' && stepWarnings.value.some(({ code }) => code === 'namesakes_unanswered'),
-);
 
 /** Publishing the roll locks the voting method, so the dialog explains it. */
 const methodLines = computed(() =>
@@ -310,13 +303,7 @@ const submit = (): Promise<void> =>
           </p>
         </section>
       </div>
-      <div v-if="mustCheckNamesakes" class="actions">
-        <RouterLink class="button main" :to="linkTo('roll/namesakes', community)">
-          {{ t(NAMESAKES.checkFirst) }}
-        </RouterLink>
-        <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
-      </div>
-      <div v-else-if="mustChoosePaper" class="actions">
+      <div v-if="mustChoosePaper" class="actions">
         <RouterLink class="button main" :to="linkTo('items', community, poll)">{{ t(METHOD.chooseFirst) }}</RouterLink>
         <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
       </div>

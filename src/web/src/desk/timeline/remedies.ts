@@ -28,6 +28,11 @@ export const REMEDIES: Readonly<Record<string, Remedy>> = {
   no_roll: IMPORT,
   rows_waiting: { ...IMPORT, name: bilingual('先核对完导入的名册', 'Finish checking the roll') },
   roll_counts_otherwise: { ...IMPORT, name: bilingual('先重新导入业主名册', 'Import the roll again') },
+  namesakes_unanswered: {
+    of: 'community',
+    path: 'roll/namesakes',
+    name: bilingual('先核对同名业主', 'Check the namesakes'),
+  },
   overlaps_undecided: {
     of: 'community',
     path: 'roll/overlaps',

@@ -29,7 +29,6 @@ export const TEXTS = {
   more: bilingual('再看一些', 'Show more'),
   save: bilingual('保存核对结果', 'Save the answers'),
   saved: bilingual('核对结果已经保存。', 'The answers have been saved.'),
-  checkFirst: bilingual('先核对同名业主', 'Check the namesakes'),
 } satisfies Record<string, Bilingual>;
 
 export const nameGroup = (number: number): Bilingual => bilingual(`第 ${number} 组`, `Group ${number}`);
