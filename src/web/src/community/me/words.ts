@@ -100,6 +100,9 @@ export const ACTS = {
       ),
     ],
     done: bilingual('手机号已删除', 'Phone number removed'),
-    next: bilingual('想再登记，请找工作人员，或在小区主页申请。', 'To add a number later, ask staff or apply on the community page.'),
+    next: bilingual(
+      '想再登记，请找工作人员，或在小区主页申请。',
+      'To add a number later, ask staff or apply on the community page.',
+    ),
   },
 };
