@@ -67,7 +67,7 @@ test('imports a flat whose owner is unknown', async ({ clerk }) => {
   expect(await page.locator('.gives').innerText()).toMatch(/2 位业主.*170\.50/);
 });
 
-test('asks nothing about a file without ID numbers, but warns before it drops the roll’s', async ({ clerk }) => {
+test('asks nothing about a file without ID numbers, and keeps the roll’s', async ({ clerk }) => {
   const { page } = clerk;
   const withoutIds = Buffer.from('楼栋,房号,建筑面积,业主姓名\n1,101,90,丁建国\n1,102,80,王桂兰\n');
   const withOneId = Buffer.from(
@@ -95,7 +95,32 @@ test('asks nothing about a file without ID numbers, but warns before it drops th
   await useRoll();
 
   await upload(clerk, '旧的.csv', withoutIds);
-  expect(await useRoll()).toContain('名册里有 1 位业主的证件号码会被去掉');
+  await page.getByText('和现在的名册一样，没有要改的。').waitFor();
+});
+
+test('keeps a death that the file omits, unless the user prefers the file', async ({ clerk }) => {
+  const { page } = clerk;
+  const writeFile = (name: string): Buffer<ArrayBuffer> =>
+    Buffer.from(`楼栋,房号,建筑面积,业主姓名\n1,101,90,${name}\n1,102,80,王桂兰\n`);
+  const useRoll = async (): Promise<void> => {
+    await page.getByRole('button', { name: '采用这份名册' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: '采用这份名册' }).click();
+    await page.getByText(/^业主名册第 \d 版/).waitFor();
+  };
+
+  await upload(clerk, '新的.csv', writeFile('丁建国（已故）'));
+  await page.getByRole('radio', { name: /还没过户，先这样收/ }).check();
+  await page.getByRole('button', { name: /^记下/ }).click();
+  await useRoll();
+
+  await upload(clerk, '旧的.csv', writeFile('丁建国'));
+  await page.getByText('名册上记着业主已故，文件里没有写').waitFor();
+  await page.getByRole('checkbox', { name: /改用文件里的/ }).check();
+  await inspect(page, 'import-kept');
+  await useRoll();
+
+  await upload(clerk, '又一次.csv', writeFile('丁建国'));
+  await page.getByText('和现在的名册一样，没有要改的。').waitFor();
 });
 
 async function answerAll({ page }: Clerk, answer: RegExp): Promise<void> {

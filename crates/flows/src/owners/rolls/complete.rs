@@ -1,10 +1,10 @@
 //! Ends an import: its rows become a version of the roll, or it is discarded. In both cases the
 //! uploaded file and all manual corrections are deleted.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use yepiao_assembly::roll_import::{ImportedHolder, Preview};
-use yepiao_election::roll::Counting;
+use yepiao_election::roll::{Counting, UnitAddress};
 use yepiao_store::StoreError;
 use yepiao_store::ids::{CommunityId, ImportId, OwnerId, RollId};
 use yepiao_store::owners::roll::RollOrigin;
@@ -14,14 +14,14 @@ use crate::accounts::audit::{self, Action};
 use crate::accounts::program_tokens;
 use crate::owners::phone_changes::{self, Cause, PhoneUpdate};
 use crate::owners::rolls::contact::{GivenNumbers, GivenPhones};
-use crate::owners::rolls::content::{Death, Owner, Unit};
+use crate::owners::rolls::content::{Owner, Unit};
 use crate::owners::rolls::create::{
     NewVersion, NextVersion, ROWS_PER_BATCH, RemovalLimit, SavedVersion, prepare_version,
 };
 use crate::owners::rolls::identities::carry_identities;
 use crate::owners::rolls::import::ImportDraft;
+use crate::owners::rolls::kept::{KeptUnit, carry_changes};
 use crate::owners::rolls::omitted;
-use crate::owners::rolls::registrations::{KeptChanges, KeptRegistration, carry_registrations};
 use crate::owners::rolls::version::{Version, latest, lock_latest_version};
 use crate::{CommunityAccess, Context, Refusal, Result};
 
@@ -41,12 +41,10 @@ pub struct ReplaceOptions {
     /// Whether to keep units that are not in the file, because the file covers only part of the
     /// community.
     pub keep_other_units: bool,
-    /// Maximum number of units that the roll may lose; `None` for the default limit
-    /// ([`RemovalLimit::Default`]).
-    pub max_removed_units: Option<usize>,
-    /// What to record for the owners who have died.
-    pub death: Death,
-    pub kept_changes: KeptChanges,
+    /// Maximum number of units that the roll may lose.
+    pub max_removed_units: usize,
+    /// The units for which the file applies although it seems outdated.
+    pub overwritten_units: HashSet<UnitAddress>,
 }
 
 /// Checks that no row needs a decision. Slow, so it is called without a database connection.
@@ -79,7 +77,7 @@ pub struct PreparedImport {
     base: Option<RollId>,
     next: NextVersion,
     phones: Vec<PhoneUpdate>,
-    pub kept_registrations: Vec<KeptRegistration>,
+    pub kept_units: Vec<KeptUnit>,
 }
 
 /// The phone numbers of the right holders in a file.
@@ -117,25 +115,28 @@ pub(super) fn add_other_units(
     })
 }
 
-/// Applies to a file's units what staff have established since: registrations and merged namesakes.
-/// A limited token's import also keeps [what it omits](omitted).
+/// Applies to a file's units what staff have established since: [their changes](super::kept) and
+/// merged namesakes. A limited token's import also keeps [what it omits](omitted).
 pub(super) fn carry_decisions(
     ctx: &mut Context<'_>,
     base: &Version,
     units: &mut Vec<Unit>,
     phones: &mut GivenPhones,
     preview: &Preview,
-    kept_changes: KeptChanges,
-) -> Result<Vec<KeptRegistration>> {
+    overwritten: &HashSet<UnitAddress>,
+) -> Result<Vec<KeptUnit>> {
     if program_tokens::is_caller_limited(ctx)? {
         carry_identities(ctx, base, units, phones, |owner| owner.identity().is_some())?;
         omitted::fill_gaps(ctx, base, units, preview)?;
         phone_changes::drop_stale_numbers(ctx, &base.community_id, phones)?;
+    } else if preview.taken.iter().all(|holder| holder.row.identity.is_none()) {
+        // Nobody is asked about this file's missing ID numbers, so it must not drop any.
+        carry_identities(ctx, base, units, phones, |owner| owner.identity().is_some())?;
     } else {
         carry_identities(ctx, base, units, phones, Owner::is_merged)?;
     }
 
-    carry_registrations(ctx, base, units, phones, kept_changes)
+    carry_changes(ctx, base, units, phones, overwritten)
 }
 
 /// Computes the next version of the roll from a checked import. Writes nothing.
@@ -161,16 +162,14 @@ pub fn prepare_import(
 
     let preview = &checked.preview;
     let mut phones = collect_phones(ctx, community, &preview.taken);
-    let rows = preview.taken.iter().map(|holder| holder.row.clone());
-    let deceased = preview.list_deceased();
-    let mut units = Unit::from_rows(ctx.vault, community, rows, &deceased, options.death);
+    let mut units = Unit::from_preview(ctx.vault, community, preview);
     if let Some(previous) = previous.as_ref().filter(|_| options.keep_other_units) {
         add_other_units(ctx, previous, &mut units, |_| true)?;
     }
-    let kept_registrations = match &previous {
+    let kept_units = match &previous {
         Some(previous) => {
-            let kept_changes = options.kept_changes;
-            carry_decisions(ctx, previous, &mut units, &mut phones, preview, kept_changes)?
+            let overwritten = &options.overwritten_units;
+            carry_decisions(ctx, previous, &mut units, &mut phones, preview, overwritten)?
         }
         None => Vec::new(),
     };
@@ -183,9 +182,7 @@ pub fn prepare_import(
         counting: checked.counting,
         units,
         phones,
-        removal_limit: options
-            .max_removed_units
-            .map_or(RemovalLimit::Default, RemovalLimit::AtMost),
+        removal_limit: RemovalLimit::AtMost(options.max_removed_units),
     };
     let (next, phones) = prepare_version(ctx, access, new)?;
     Ok(PreparedImport {
@@ -194,7 +191,7 @@ pub fn prepare_import(
         base,
         next,
         phones,
-        kept_registrations,
+        kept_units,
     })
 }
 

@@ -36,7 +36,7 @@ const page = (kind?: Kind) => (cursor?: string) =>
     api.GET('/api/v1/communities/{community}/roll/imports/{import}/changes', {
       params: {
         path,
-        query: { keep_corrections: true, ...(kind ? { kind } : { limit: 1 }), ...(cursor !== undefined && { cursor }) },
+        query: { ...(kind ? { kind } : { limit: 1 }), ...(cursor !== undefined && { cursor }) },
       },
     }),
   );
@@ -56,6 +56,14 @@ const exclusions = useQuery(async () => {
     ({ actions, reason = '' }) => actions.some(({ action }) => action === 'leave_out') && !reason.endsWith(FLAT_STAYS),
   );
 });
+
+const chosenWarnings = ref<string[]>([]);
+/** The flats for which the user prefers the file to the roll's corrections. */
+const overwritten = computed(() =>
+  (changes.value?.warnings ?? [])
+    .filter(({ zh, claim_number }) => !claim_number && chosenWarnings.value.includes(zh))
+    .map(({ unit }) => unit),
+);
 
 const missingFlatsChoice = ref<'keep' | 'drop' | ''>('');
 const effects = computed(() =>
@@ -98,8 +106,7 @@ const applyImport = (): Promise<void> =>
       ...(base !== undefined && { over: base }),
       keep_others: missingFlatsChoice.value === 'keep',
       most_removed: missingFlatsChoice.value === 'drop' ? removed : 0,
-      require_heirs: true,
-      keep_corrections: true,
+      overwrite: overwritten.value,
     };
 
     try {
@@ -138,7 +145,7 @@ const describeRemoved = (diff: Schema<'ImportChanges'>) =>
       </ul>
     </div>
     <AskedPart v-slot="{ value: diff }" :asked="changes">
-      <KeptPart v-if="diff.warnings" :community="path.community" :kept="diff.warnings" />
+      <KeptPart v-if="diff.warnings" v-model="chosenWarnings" :community="path.community" :kept="diff.warnings" />
       <p v-if="!diff.base">{{ t(TEXTS.firstRoll) }}</p>
       <p v-else-if="diff.items.length === 0 && diff.warnings">{{ t(TEXTS.sameOtherwise) }}</p>
       <p v-else-if="diff.items.length === 0">{{ t(effects?.changed_phones ? TEXTS.sameFlats : TEXTS.noChanges) }}</p>
@@ -196,7 +203,7 @@ const describeRemoved = (diff: Schema<'ImportChanges'>) =>
       <TakeDialog
         v-if="isConfirming"
         :lost="missingFlatsChoice === 'drop' ? diff.removed : 0"
-        :published="published && diff.items.length > 0"
+        :published="published && (diff.items.length > 0 || overwritten.length > 0)"
         :effects="effects"
         :warnings="warnings"
         :sending="sending"
