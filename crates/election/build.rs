@@ -3,13 +3,8 @@
 use std::path::{Path, PathBuf};
 use std::{env, fs, io};
 
-#[path = "src/rules/text.rs"]
-#[expect(unreachable_pub, reason = "the library exports `widen`")]
-mod text;
-
 fn main() -> io::Result<()> {
     println!("cargo::rerun-if-changed=places");
-    println!("cargo::rerun-if-changed=src/rules/national.toml");
     let out = PathBuf::from(env::var_os("OUT_DIR").ok_or(io::ErrorKind::NotFound)?);
 
     let mut files = Vec::new();
@@ -20,13 +15,7 @@ fn main() -> io::Result<()> {
         }
     }
     files.sort();
-    fs::write(out.join("places.rs"), format!("&{files:?}"))?;
-
-    // The released `BuiltIn::text` is a constant, so this rule set cannot be merged at run time.
-    let national = fs::read_to_string("src/rules/national.toml")?;
-    let province = fs::read_to_string("places/jilin.toml")?;
-    let city = fs::read_to_string("places/jilin-changchun.toml")?;
-    fs::write(out.join("jilin-changchun.toml"), text::merge(&national, &[&province, &city]))
+    fs::write(out.join("places.rs"), format!("&{files:?}"))
 }
 
 fn find_id(path: &Path) -> Option<&str> {

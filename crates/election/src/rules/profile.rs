@@ -226,10 +226,10 @@ impl BuiltIn {
     pub const ALL: [Self; 2] = [Self::National, Self::JilinChangchun];
 
     /// The TOML text, which is hashed and copied into the record unchanged.
-    pub const fn text(self) -> &'static str {
+    pub fn text(self) -> &'static str {
         match self {
             Self::National => include_str!("national.toml"),
-            Self::JilinChangchun => include_str!(concat!(env!("OUT_DIR"), "/jilin-changchun.toml")),
+            Self::JilinChangchun => super::find_place("jilin-changchun").unwrap_or_default(),
         }
     }
 }

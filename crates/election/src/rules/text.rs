@@ -2,8 +2,6 @@
 //!
 //! A poll uses schema 1 whenever that gives the same result, so that released verifiers can check
 //! it. [`narrow`] turns whatever needs schema 2 into comments, and [`widen`] restores it.
-//!
-//! `build.rs` includes this file too, so it may use only the standard library.
 
 /// The most seats that schema 1 allows.
 pub(crate) const SCHEMA_1_MAX_SEATS: u16 = 11;
