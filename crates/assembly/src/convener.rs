@@ -35,17 +35,6 @@ impl Convener {
         }
     }
 
-    /// Whether a poll that this body convenes is the community's first meeting (首次业主大会会议). If
-    /// the poll does not say, its title decides.
-    pub fn holds_first_meeting(self, stated: Option<bool>, title: &str) -> bool {
-        let has_committee = matches!(self, Self::OwnersCommittee | Self::RenewalGroup);
-        stated.map_or_else(
-            || title.contains("首次") || title.contains("第一次"),
-            // The convener may have been corrected since the poll was created.
-            |is_first| is_first && !has_committee,
-        )
-    }
-
     /// The signature line for notices. Public bodies get a generic one, because their names are
     /// unknown.
     pub fn signature(self, community: &str) -> String {

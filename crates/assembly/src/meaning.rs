@@ -1,7 +1,6 @@
 //! Structured metadata about a poll and its items, independent of their wording.
 //!
-//! None of this is in the signed package. Polls from earlier releases and from older clients state
-//! nothing, so each field has a default that is guessed from the wording.
+//! None of this is in the signed package.
 
 use serde::{Deserialize, Serialize};
 use yepiao_election::outcome::Subject;
@@ -48,20 +47,6 @@ pub struct ItemMeaning {
 }
 
 impl ItemMeaning {
-    /// The defaults for an item, guessed from its wording. Fields that do not apply are `None`.
-    pub fn guess(item: &AgendaItem) -> Self {
-        let decision = match item {
-            AgendaItem::Matter(matter) => CompanyDecision::of_question(&matter.title),
-            AgendaItem::Choice(_) => CompanyDecision::Hire,
-            AgendaItem::Committee(_) => return Self::default(),
-        };
-        let has_agreement = list_annexes(item).iter().any(|annex| annex.title.contains("约定分摊"));
-        let basis = if has_agreement { ShareBasis::Agreement } else { ShareBasis::Area };
-
-        Self { company_decision: Some(decision), share_basis: Some(basis), recalled_member: None }
-            .limit_to(item.subject())
-    }
-
     /// Removes the fields that do not apply to this subject.
     #[must_use]
     pub fn limit_to(self, subject: Subject) -> Self {
@@ -82,10 +67,24 @@ impl ItemMeaning {
         }
     }
 
-    /// Returns the explicit metadata, with defaults for any missing fields.
+    /// Fills in the fields that a stored item lacks. Its ballots and notices were printed with what
+    /// its wording suggested.
     #[must_use]
     pub fn resolve(&self, item: &AgendaItem) -> Self {
-        self.clone().or(Self::guess(item))
+        let decision = match item {
+            AgendaItem::Matter(matter) => CompanyDecision::of_question(&matter.title),
+            AgendaItem::Choice(_) => CompanyDecision::Hire,
+            AgendaItem::Committee(_) => return Self::default(),
+        };
+        let has_agreement = list_annexes(item).iter().any(|annex| annex.title.contains("约定分摊"));
+        let basis = if has_agreement { ShareBasis::Agreement } else { ShareBasis::Area };
+
+        let worded = Self {
+            company_decision: Some(decision),
+            share_basis: Some(basis),
+            recalled_member: None,
+        };
+        self.clone().or(worded.limit_to(item.subject()))
     }
 }
 

@@ -41,13 +41,13 @@ test('a balance may be a deficit', () => {
 });
 
 test('only costs that owners pay are split, unless they agreed otherwise', () => {
-  const byArea = { effective_meaning: { share_basis: 'area' } };
+  const byArea = { meaning: { share_basis: 'area' } };
   const roof = { type: 'matter', amount: 100, annexes: [{ title: '未约定分摊的说明' }], ...byArea };
   const offers = { type: 'choice', offers: [{}, { amount: 5 }], ...byArea };
   const others = [
-    { ...roof, effective_meaning: {} },
+    { ...roof, meaning: {} },
     { ...roof, amount: null },
-    { ...roof, effective_meaning: { share_basis: 'agreement' } },
+    { ...roof, meaning: { share_basis: 'agreement' } },
   ];
   expect([roof, offers, ...others].map(hasShares)).toEqual([true, true, false, false, false]);
 });

@@ -52,11 +52,17 @@ fn decide<'s>(server: &'s Server, items: &[Value], voters: usize) -> Announced<'
     open.poll
 }
 
+fn company_matter(title: &str, decision: &str) -> Value {
+    let mut item = matter("property_company", title);
+    item["meaning"] = json!({ "company_decision": decision });
+    item
+}
+
 fn choosing_a_company_creates_contract_and_account_duties(server: &Server) {
     let mut fund = matter("use_of_fund", "是否用维修资金修屋顶");
     fund["amount"] = json!(900_000);
     let items = [
-        matter("property_company", "是否选聘安和物业"),
+        company_matter("是否选聘安和物业", "hire"),
         matter("management_rules", "是否修改管理规约"),
         fund,
     ];
@@ -103,7 +109,7 @@ fn choosing_a_company_creates_contract_and_account_duties(server: &Server) {
 }
 
 fn dismissing_a_company_creates_duties_to_notify_and_replace_it(server: &Server) {
-    let poll = decide(server, &[matter("property_company", "是否解聘绿园物业")], 3);
+    let poll = decide(server, &[company_matter("是否解聘绿园物业", "dismissal")], 3);
     assert_eq!(list_kinds(&poll.chair), ["choose_company", "notify_company", "report_decision"]);
 }
 

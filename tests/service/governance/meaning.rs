@@ -8,6 +8,7 @@ use crate::builders::{
     request_freeze, roll,
 };
 use crate::prelude::*;
+use crate::support::database::execute;
 use crate::support::pictures::PAPER;
 
 /// Every phrase that the service or the web app has ever looked for in a title or a name.
@@ -161,7 +162,6 @@ fn the_duties_after_a_recorded_vote_follow_its_stated_decision(server: &Server) 
     });
     let list = community.draft(&vote);
 
-    // An older client saves the draft without the field.
     vote.as_object_mut().unwrap().remove("company_decision");
     let path = community.path(&list);
     let saved = community.chair.put(&path, &community.chair.get(&path).etag(), &vote).ok(200);
@@ -186,27 +186,62 @@ fn a_repeated_poll_keeps_the_decision_types_of_its_items(server: &Server) {
     let poll = community.hold_poll(server, &items, 1);
 
     let repeat = step(&poll.chair, &poll.path, "begin-again", &json!({})).ok(201);
-    assert_eq!(repeat["items"][0]["effective_meaning"], json!({ "share_basis": "area" }));
+    assert_eq!(repeat["items"][0]["meaning"], json!({ "share_basis": "area" }));
 }
 
-fn an_older_client_neither_erases_nor_sets_an_items_decision_type(server: &Server) {
+fn an_items_decision_type_is_kept_but_never_read_from_its_title(server: &Server) {
     let community = Community::new(server, "jilin");
     let mut item = matter("property_company", "是否续聘绿园物业");
     let poll = community.publish(&json!({ "title": "业主大会", "items": [item] }));
-    let save = |item: &Value| {
-        community.save_item(&poll, item).ok(200)["items"][0]["effective_meaning"].take()
-    };
-
-    item = community.chair.get(&poll).ok(200)["items"][0].take();
-    item.as_object_mut().unwrap().remove("majority");
-    item["title"] = json!("是否解聘绿园物业");
-    assert_eq!(save(&item), json!({ "company_decision": "dismissal" }));
-
-    item["meaning"] = json!({ "company_decision": "other", "share_basis": "agreement" });
+    let save =
+        |item: &Value| community.save_item(&poll, item).ok(200)["items"][0]["meaning"].take();
     assert_eq!(save(&item), json!({ "company_decision": "other" }));
+
+    item["meaning"] = json!({ "company_decision": "renewal", "share_basis": "agreement" });
+    assert_eq!(save(&item), json!({ "company_decision": "renewal" }));
 
     item.as_object_mut().unwrap().remove("meaning");
+    assert_eq!(save(&item), json!({ "company_decision": "renewal" }));
+
+    item["title"] = json!("是否解聘绿园物业");
     assert_eq!(save(&item), json!({ "company_decision": "other" }));
+}
+
+fn an_item_with_an_attachment_must_say_how_its_cost_is_shared(server: &Server) {
+    let community = Community::new(server, "jilin");
+    let mut item = matter("use_of_fund", "修屋顶");
+    let poll = community.publish(&json!({ "title": "业主大会", "items": [item] }));
+
+    item["annexes"] = json!([community.attach("各户出资表")]);
+    let refusal = community.save_item(&poll, &item).problem(422, "field_invalid");
+    assert_eq!(refusal["errors"][0]["pointer"], "/items/0/meaning/share_basis");
+}
+
+fn stored_items_keep_the_meaning_that_their_wording_gave_them(server: &Server) {
+    let community = Community::new(server, "jilin");
+    let items = [
+        matter("property_company", "是否解聘绿园物业"),
+        repair("修屋顶", &community.attach("约定分摊表"), "area"),
+    ];
+    let poll = community.publish(&json!({ "title": "业主大会", "items": items }));
+    execute(
+        server,
+        &format!("UPDATE polls SET meaning = '{{}}' WHERE community_id = '{}';", community.id),
+    );
+
+    let items = community.chair.get(&poll).ok(200)["items"].take();
+    assert_eq!(items[0]["meaning"], json!({ "company_decision": "dismissal" }));
+    assert_eq!(items[1]["meaning"], json!({ "share_basis": "agreement" }));
+}
+
+fn a_new_poll_takes_its_convener_from_the_committee(server: &Server) {
+    let (id, chair) = create_community(server);
+    let body = json!({ "title": "业主大会", "items": [matter("other_major", "是否更换门禁")] });
+    let create = || chair.post(&format!("/api/v1/communities/{id}/polls"), &body).ok(201);
+    assert_ne!(create()["convener"], "owners_committee");
+
+    TermCommunity::new(server, &chair, &id, &SEVEN, &[], 400);
+    assert_eq!(create()["convener"], "owners_committee");
 }
 
 fn agreed_cost_shares_are_refused_without_an_attachment(server: &Server) {
@@ -224,9 +259,13 @@ fn only_a_first_meeting_cites_the_articles_on_first_meetings(server: &Server) {
     let community = Community::new(server, "shanghai");
     let items = json!([matter("other_major", "是否更换门禁")]);
 
-    for (title, is_first) in [(TRIGGERS, false), ("成立大会", true)] {
-        let poll = community
-            .publish(&json!({ "title": title, "items": items, "first_meeting": is_first }));
+    for (mut body, is_first) in [
+        (json!({ "title": "成立大会" }), true),
+        (json!({ "title": TRIGGERS, "first_meeting": false }), false),
+        (json!({ "title": "今年第一次临时会议", "convener": "residents_committee" }), false),
+    ] {
+        body["items"] = items.clone();
+        let poll = community.publish(&body);
         let meeting = json!({ "opens": later(0, 40), "closes": later(0, 50), "override_reason": "业主都已核对名册" });
         step(&community.chair, &poll, "announce", &meeting).ok(200);
 
@@ -331,7 +370,10 @@ stories!(
     keywords_in_user_text_do_not_affect_verdicts_duties_or_cost_shares,
     the_duties_after_a_recorded_vote_follow_its_stated_decision,
     a_repeated_poll_keeps_the_decision_types_of_its_items,
-    an_older_client_neither_erases_nor_sets_an_items_decision_type,
+    an_items_decision_type_is_kept_but_never_read_from_its_title,
+    an_item_with_an_attachment_must_say_how_its_cost_is_shared,
+    stored_items_keep_the_meaning_that_their_wording_gave_them,
+    a_new_poll_takes_its_convener_from_the_committee,
     agreed_cost_shares_are_refused_without_an_attachment,
     only_a_first_meeting_cites_the_articles_on_first_meetings,
     restarting_a_poll_changes_only_the_number_appended_to_its_title,

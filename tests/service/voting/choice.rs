@@ -425,7 +425,7 @@ fn an_undecided_run_off_has_no_third_round(server: &Server) {
     vote_and_publish(&mut open, &[first, second, third]);
 
     let run_off = create_run_off(&open.poll).ok(201);
-    assert_eq!(run_off["items"][0]["effective_meaning"], plan["meaning"]);
+    assert_eq!(run_off["items"][0]["meaning"], plan["meaning"]);
 
     let mut round_two = open_draft(server, &open.poll, &run_off);
     announce(server, &mut round_two);

@@ -294,6 +294,7 @@ fn the_cost_of_each_bid_is_split_across_all_flats_unless_shares_were_agreed(serv
     let file = upload.raw("application/pdf", PAPER.as_bytes()).send().ok(201);
     agreed["annexes"] =
         json!([{ "title": "3栋约定分摊表", "sha256": file["sha256"], "bytes": file["bytes"] }]);
+    agreed["meaning"] = json!({ "share_basis": "agreement" });
     let mut lawsuit = roof();
     lawsuit["subject"] = json!("other_major");
     for item in [agreed, lawsuit] {

@@ -13,13 +13,13 @@ use yepiao_assembly::meaning;
 pub struct ItemMeaning {
     /// For `property_company`: what is decided if the item passes, which determines the committee's
     /// duties. `plan` settles only how a company will be chosen. The default is `hire` for a
-    /// choice, and is guessed from the title for a matter.
+    /// choice. For a matter it is `other`, which leaves the follow-up to the committee.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     company_decision: Option<CompanyDecision>,
     /// For `use_of_fund`, `raising_of_fund` and `rebuilding`: how the cost is divided. `agreement`
-    /// requires an attachment, and no shares are calculated. The default is `area`, unless the
-    /// title of one of the item's attachments contains 约定分摊.
+    /// requires an attachment, and no shares are calculated. This field is required if the item has
+    /// attachments, and is `area` by default otherwise.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     share_basis: Option<ShareBasis>,

@@ -10,15 +10,15 @@ use crate::notice::{Kind, Known};
 /// The marker in a rule's source that introduces articles specific to the first meeting.
 const FIRST_MEETING: &str = "首次会议另见";
 
-/// The citations for a notice of the poll with this title.
-pub(super) fn cite(kind: Kind, rules: &Rules, title: &str, known: &Known) -> String {
+/// The citations for a notice.
+pub(super) fn cite(kind: Kind, rules: &Rules, known: &Known) -> String {
     let national = if known.convener == Convener::PreparatoryGroup {
         kind.legal_basis()
     } else {
         cite_for_later_meeting(kind)
     };
 
-    let is_first = known.concerns_first_meeting(title);
+    let is_first = known.is_first_meeting;
     let articles: BTreeSet<(&str, u8)> = list_sources(kind, rules)
         .into_iter()
         .flatten()
@@ -115,29 +115,25 @@ mod tests {
 
     #[test]
     fn a_notice_cites_the_applicable_local_articles() {
-        let local = |text: &str, kind: Kind, title: &str| {
-            let cited = cite(
-                kind,
-                RuleSet::parse(text.as_bytes()).unwrap().rules(),
-                title,
-                &Known::default(),
-            );
+        let local = |text: &str, kind: Kind, is_first_meeting: bool| {
+            let known = Known { is_first_meeting, ..Known::default() };
+            let cited = cite(kind, RuleSet::parse(text.as_bytes()).unwrap().rules(), &known);
             cited.strip_prefix(kind.legal_basis()).unwrap().to_owned()
         };
 
         let jilin = find_place("jilin").unwrap();
         assert_eq!(
-            local(jilin, Kind::Meeting, ""),
+            local(jilin, Kind::Meeting, false),
             "；《吉林省物业管理条例》第三十七条、第三十八条"
         );
-        assert_eq!(local(jilin, Kind::Roll, ""), "；《吉林省物业管理条例》第二十八条、第三十二条");
+        assert_eq!(
+            local(jilin, Kind::Roll, false),
+            "；《吉林省物业管理条例》第二十八条、第三十二条"
+        );
 
         let shanghai = find_place("shanghai").unwrap();
-        assert_eq!(
-            local(shanghai, Kind::Meeting, "首次业主大会"),
-            "；《上海市住宅物业管理规定》第十九条"
-        );
-        assert_eq!(local(shanghai, Kind::Meeting, "临时会议"), "");
+        assert_eq!(local(shanghai, Kind::Meeting, true), "；《上海市住宅物业管理规定》第十九条");
+        assert_eq!(local(shanghai, Kind::Meeting, false), "");
 
         // Shandong's period is an assumption, so its article is not cited.
         assert_eq!(local(find_place("shandong").unwrap(), Kind::Candidates, ""), "");

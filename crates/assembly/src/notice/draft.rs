@@ -149,7 +149,7 @@ fn draft_part(
     match part {
         Part::Title => format!("{community}{}", kind.names()[0]),
         Part::Salutation => "全体业主：".into(),
-        Part::LegalBasis => cite(kind, facts.rules, &facts.package.title, known),
+        Part::LegalBasis => cite(kind, facts.rules, known),
         Part::Matter => describe_subject(kind, facts, known),
         Part::TimeWindow => describe_time(kind, facts, window),
         Part::PlaceAndWay => describe_location(kind, facts, known),

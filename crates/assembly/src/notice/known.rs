@@ -31,8 +31,8 @@ pub struct Known {
     pub min_tellers: Option<u8>,
     /// Whether each flat's choice will be posted with the result.
     pub posts_choices: bool,
-    /// Whether the poll is the community's first meeting. If `None`, the title decides.
-    pub is_first_meeting: Option<bool>,
+    /// Whether the poll is the community's first meeting.
+    pub is_first_meeting: bool,
     /// How many winners make a committee.
     pub formation: yepiao_election::rules::Formation,
     /// The day on which the preparatory group was formed.
@@ -78,11 +78,6 @@ impl Known {
             format!("第 {} 项", numbers.join("、"))
         };
         format!("下列{items}在“{last}”上没有形成决定，现在重新表决；上次投过票的，也请再投一次。")
-    }
-
-    /// Whether the poll with this title is the community's first meeting (首次业主大会会议).
-    pub(super) fn concerns_first_meeting(&self, title: &str) -> bool {
-        self.convener.holds_first_meeting(self.is_first_meeting, title)
     }
 }
 

@@ -14,15 +14,15 @@ use yepiao_store::ids::{AccountId, PollId, RollId};
 use yepiao_store::upkeep::erasure;
 use yepiao_store::voting::trustee;
 
+use crate::accounts::communities;
 use crate::accounts::community_rules::{self, StartingRules};
 use crate::accounts::roles::Role;
-use crate::accounts::{committee, communities};
 use crate::owners::rolls;
 use crate::voting::disclosure::caveats;
 use crate::voting::notices;
 use crate::voting::opening::service_key;
 use crate::voting::polls::{self, LockedPoll, Poll, PollContent};
-use crate::{CommunityAccess, Context, Error, Permission, Refusal, Result};
+use crate::{CommunityAccess, Context, Error, Permission, Result};
 
 /// The settings that a new poll inherits from an earlier one, apart from the contact details.
 pub struct Handover {
@@ -88,6 +88,7 @@ pub fn begin(
     content: PollContent,
 ) -> Result<LockedPoll> {
     let convener = content.convener.map_or_else(|| propose_convener(ctx, last), Ok)?;
+    let content = PollContent { convener: Some(convener), ..content };
     let poll = polls::create(ctx, access, content, Some(last))?;
 
     polls::record_origin(ctx, last, &poll.row.id, convener)?;
@@ -106,11 +107,8 @@ pub(super) fn propose_convener(ctx: &mut Context<'_>, last: &Poll) -> Result<Con
         return Ok(last.origin.convener);
     }
 
-    match committee::require_current(ctx, &last.row.community_id) {
-        Ok(_) => return Ok(Convener::OwnersCommittee),
-        Err(Error::Refused(Refusal::TermEnded)) => return Ok(Convener::ResidentsCommittee),
-        Err(Error::Refused(Refusal::NoTerm)) => {}
-        Err(error) => return Err(error),
+    if let Some(convener) = polls::find_term_convener(ctx, &last.row.community_id)? {
+        return Ok(convener);
     }
 
     // An election whose result is public but not final has no term yet.

@@ -247,7 +247,7 @@ pub(super) fn begin(
         .iter()
         .enumerate()
         .filter(|(position, _)| repeatable.contains(position))
-        .map(|(position, item)| (to_new_item(item), last.meaning.of_item(position).clone()))
+        .map(|(position, item)| (to_new_item(item), last.meaning.of_item(position).resolve(item)))
         .unzip();
 
     // Owners will have slips and notices from both polls, so the titles must differ.
@@ -261,7 +261,12 @@ pub(super) fn begin(
     let content = PollContent {
         convener: None,
         title,
-        meaning: PollMeaning { title_number, items: meanings, ..last.meaning },
+        meaning: PollMeaning {
+            is_first_meeting: Some(last.is_first_meeting()),
+            title_number,
+            items: meanings,
+            ..last.meaning
+        },
         text: last.row.text.clone(),
         items,
         scope: last.scope.clone(),

@@ -12,7 +12,7 @@ export function money(fen: number): Bilingual {
 interface ItemWithCost {
   readonly type: string;
   readonly amount?: number | null;
-  readonly effective_meaning?: { readonly share_basis?: string };
+  readonly meaning?: { readonly share_basis?: string };
   readonly offers?: readonly { readonly amount?: number | null }[];
 }
 
@@ -22,4 +22,4 @@ export const isShared = (subject: string | undefined): boolean =>
 
 /** Whether the service splits a cost of this item over the units. */
 export const hasShares = (item: ItemWithCost): boolean =>
-  item.effective_meaning?.share_basis === 'area' && [item, ...(item.offers ?? [])].some(({ amount }) => !!amount);
+  item.meaning?.share_basis === 'area' && [item, ...(item.offers ?? [])].some(({ amount }) => !!amount);

@@ -105,7 +105,8 @@ impl<'s> Simulation<'s> {
                     "type": "matter",
                     "subject": "property_company",
                     "title": "是否选聘安和物业",
-                    "text": "合同五年。"
+                    "text": "合同五年。",
+                    "meaning": { "company_decision": "hire" }
                 });
                 let poll = json!({
                     "title": "选聘物业",

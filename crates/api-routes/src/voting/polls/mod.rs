@@ -47,8 +47,9 @@ use yepiao_store::ids::NamedListId;
 #[schema(as = AboutPoll)]
 struct PollBody {
     /// The body that convenes the meeting and signs its notices. If omitted, an existing poll keeps
-    /// its convener, a new poll defaults to `preparatory_group`, and a poll created with `…/next`
-    /// uses the suggested convener.
+    /// its convener. A new poll gets `owners_committee` during a committee's term,
+    /// `residents_committee` after it, and `preparatory_group` if there has been none. A poll
+    /// created with `…/next` uses the suggested convener.
     #[serde(default)]
     convener: Option<Convener>,
     /// The poll's title, as printed on the ballot.
@@ -73,7 +74,8 @@ struct PollBody {
     #[schema(value_type = Option<String>)]
     petition: Option<NamedListId>,
     /// Whether this is the community's first meeting, whose notices cite additional local articles.
-    /// If omitted, a poll keeps its value. The default is true if the title contains 首次 or 第一次.
+    /// If omitted, a poll keeps its value. A new poll is a first meeting if the community has never
+    /// had a committee, and either the preparatory group convenes it or no other poll is public.
     first_meeting: Option<bool>,
     /// The number that you appended to make the title unique, as in `（第2次）`, or 1 if you did not
     /// append one. When the poll is repeated, only this number is replaced. If omitted, the current
@@ -167,8 +169,6 @@ enum NewItem {
         /// unchanged.
         #[serde(default)]
         meaning: ItemMeaning,
-        #[serde(default, rename = "effective_meaning")]
-        _effective_meaning: IgnoredField,
     },
     /// A choice between several options. Voters can pick one, reject them all (都不同意) or abstain
     /// (弃权).
@@ -196,8 +196,6 @@ enum NewItem {
         /// unchanged.
         #[serde(default)]
         meaning: ItemMeaning,
-        #[serde(default, rename = "effective_meaning")]
-        _effective_meaning: IgnoredField,
     },
 }
 

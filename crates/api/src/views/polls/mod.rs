@@ -139,14 +139,10 @@ pub enum PollItem {
         #[serde(skip_serializing_if = "Vec::is_empty")]
         #[schema(required = false)]
         annexes: Vec<Annex>,
-        /// The item's effect, as explicitly set by staff.
+        /// The item's effect.
         #[serde(skip_serializing_if = "Option::is_none")]
         #[schema(nullable = false)]
         meaning: Option<ItemMeaning>,
-        /// The same as `meaning`, with defaults filled in for missing fields.
-        #[serde(skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
-        effective_meaning: Option<ItemMeaning>,
     },
     /// A choice of one of several offers. The possible answers are the offers, 都不同意 and 弃权.
     Choice {
@@ -166,23 +162,15 @@ pub enum PollItem {
         #[serde(skip_serializing_if = "Vec::is_empty")]
         #[schema(required = false)]
         annexes: Vec<Annex>,
-        /// The item's effect, as explicitly set by staff.
+        /// The item's effect.
         #[serde(skip_serializing_if = "Option::is_none")]
         #[schema(nullable = false)]
         meaning: Option<ItemMeaning>,
-        /// The same as `meaning`, with defaults filled in for missing fields.
-        #[serde(skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
-        effective_meaning: Option<ItemMeaning>,
     },
 }
 
 fn item_view(poll: &polls::Poll, position: usize, poll_item: &AgendaItem) -> PollItem {
-    // Defaults go into a separate field, so that they are not saved as explicit values when a
-    // client sends the item back.
-    let stated = poll.meaning.of_item(position);
-    let meaning = ItemMeaning::new(stated);
-    let effective_meaning = ItemMeaning::new(&stated.resolve(poll_item));
+    let meaning = ItemMeaning::new(&poll.meaning.of_item(position).resolve(poll_item));
 
     match poll_item {
         AgendaItem::Committee(item) => PollItem::Committee {
@@ -205,7 +193,6 @@ fn item_view(poll: &polls::Poll, position: usize, poll_item: &AgendaItem) -> Pol
             amount: item.amount,
             annexes: convert_all(&item.annexes),
             meaning,
-            effective_meaning,
         },
         AgendaItem::Choice(item) => PollItem::Choice {
             subject: item.subject,
@@ -216,7 +203,6 @@ fn item_view(poll: &polls::Poll, position: usize, poll_item: &AgendaItem) -> Pol
             offers: convert_all(&item.offers),
             annexes: convert_all(&item.annexes),
             meaning,
-            effective_meaning,
         },
     }
 }

@@ -48,7 +48,7 @@ pub(super) fn collect_prefill(
     let mut prefill = Known {
         formation: poll.rules.formation(),
         convener: poll.origin.convener,
-        is_first_meeting: poll.meaning.is_first_meeting,
+        is_first_meeting: poll.is_first_meeting(),
         access: find_owner_access(ctx),
         is_paper_only: poll.is_paper_only(),
         ballot: poll.ballot(),

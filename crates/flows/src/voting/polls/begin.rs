@@ -10,8 +10,10 @@ use yepiao_election::package::{
     Part, Scope,
 };
 use yepiao_election::rules::fit_rules;
+use yepiao_store::base::cursor::TimeCursor;
+use yepiao_store::governance::term;
 use yepiao_store::ids::{CommunityId, NamedListId, PollId};
-use yepiao_store::voting::poll::Poll as Row;
+use yepiao_store::voting::poll::{self, Poll as Row};
 
 use crate::Result;
 use crate::accounts::audit::{self, Action as Entry};
@@ -179,10 +181,15 @@ pub fn create(
     let last_rules = last.map(|last| last.row.rules.as_str());
     let rules = community_rules::load_starting_rules(ctx, &community, last_rules)?.text;
 
-    let convener = content.convener;
+    let convener = match content.convener {
+        Some(convener) => Some(convener),
+        None => super::origin::find_term_convener(ctx, &community.id)?,
+    };
     let row = new_poll_row(ctx, community.id.clone(), rules)?;
     let petition = content.petition.clone();
     let mut poll = Poll::from_row(row)?;
+    poll.meaning.is_first_meeting =
+        Some(is_first_meeting(ctx, &community.id, convener.unwrap_or_default())?);
     set_content(ctx, access, &mut poll, content)?;
 
     let mut poll = LockedPoll::insert(ctx, poll)?;
@@ -198,6 +205,24 @@ pub fn create(
         &[("rules", poll.rules.digest().to_string().into())],
     )?;
     Ok(poll)
+}
+
+/// Whether a new poll is the community's first meeting (首次业主大会会议).
+fn is_first_meeting(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    convener: Convener,
+) -> Result<bool> {
+    if !term::page(ctx.conn, community, i64::MAX, 1)?.is_empty() {
+        return Ok(false);
+    }
+    // A preparatory group may need several attempts at the first meeting.
+    if convener == Convener::PreparatoryGroup {
+        return Ok(true);
+    }
+
+    let earlier = poll::page(ctx.conn, community, true, TimeCursor::START, i64::MAX)?;
+    Ok(earlier.iter().all(|row| matches!(row.state, Phase::Draft | Phase::Cancelled)))
 }
 
 /// Changes texts or questions. Refused once the meeting is announced.

@@ -64,7 +64,7 @@ pub use locked::{LockedPoll, lock, lock_at_version};
 pub(crate) use locked::{lock_as_system, lock_public};
 pub use open::notice_posted_since;
 pub(crate) use open::waive_notice_period;
-pub(crate) use origin::{find_in_lineage, record_origin};
+pub(crate) use origin::{find_in_lineage, find_term_convener, record_origin};
 pub use paper_only::VotingMethod;
 pub(crate) use petition::link_petition;
 pub(crate) use place::{follow_place, move_drafts};

@@ -3,18 +3,32 @@
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::relay::Enterer;
-use yepiao_store::ids::PollId;
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::voting::poll_origin::{self, Origin};
 
-use crate::accounts::relay;
+use crate::accounts::{committee, relay};
 use crate::voting::polls::{Context, LockedPoll, Poll};
-use crate::{CommunityAccess, Result};
+use crate::{CommunityAccess, Error, Refusal, Result};
 
 impl Poll {
     /// Returns who entered the poll on the convener's behalf (代录). Version 0.3.0 did not store
     /// this, so it is inferred for older polls.
     pub fn relayed_by(&self) -> Option<Enterer> {
         self.origin.relayed_by.or_else(|| Enterer::assume(self.origin.convener))
+    }
+}
+
+/// Returns the owners' committee during its term, and the residents' committee after it. `None` if
+/// the community has had no committee.
+pub(crate) fn find_term_convener(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+) -> Result<Option<Convener>> {
+    match committee::require_current(ctx, community) {
+        Ok(_) => Ok(Some(Convener::OwnersCommittee)),
+        Err(Error::Refused(Refusal::TermEnded)) => Ok(Some(Convener::ResidentsCommittee)),
+        Err(Error::Refused(Refusal::NoTerm)) => Ok(None),
+        Err(error) => Err(error),
     }
 }
 

@@ -1,5 +1,6 @@
 //! How a poll follows the law of its place.
 
+use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::PhoneVotes;
 use yepiao_assembly::place::{Place, PostsChoices, Tellers};
@@ -35,7 +36,10 @@ impl Poll {
 
     /// Whether the poll is the community's first meeting, to which some local articles are limited.
     pub fn is_first_meeting(&self) -> bool {
-        self.origin.convener.holds_first_meeting(self.meaning.is_first_meeting, &self.row.title)
+        // The convener may have been corrected since the poll was created.
+        let has_committee =
+            matches!(self.origin.convener, Convener::OwnersCommittee | Convener::RenewalGroup);
+        self.meaning.is_first_meeting == Some(true) && !has_committee
     }
 
     /// Cites the article that prescribes the official platform, if the poll takes phone votes

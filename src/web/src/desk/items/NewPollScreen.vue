@@ -172,10 +172,6 @@ function addTemplateQuestion({ name, subject, companyDecision, wording, needs }:
   isTemplateListOpen.value = false;
 }
 
-/** A preparatory group may need several attempts at the first meeting. */
-const isFirstMeeting = ({ convener }: PollText): boolean =>
-  !history.value?.hasCommittee && (!history.value?.hasMet || convener === 'preparatory_group');
-
 const create = (text: PollText): Promise<void> =>
   send(async () => {
     if (needsContact.value && !isPhone(draft.fields.helper.phone))
@@ -184,7 +180,6 @@ const create = (text: PollText): Promise<void> =>
 
     const body = {
       ...bodyOf(text),
-      first_meeting: isFirstMeeting(text),
       ...history.value?.method,
       title_number: draft.fields.titleNumber,
       ...(draft.fields.petition ? { petition: draft.fields.petition } : {}),

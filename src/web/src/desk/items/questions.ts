@@ -97,8 +97,8 @@ export function textOf(poll: Schema<'Poll'>): PollText {
     if (item.type === 'committee')
       return { ...question, scope: item.scope, seats: item.seats, alternates: item.alternates };
 
-    question.companyDecision = item.effective_meaning?.company_decision ?? question.companyDecision;
-    question.shareBasis = item.effective_meaning?.share_basis ?? question.shareBasis;
+    question.companyDecision = item.meaning?.company_decision ?? question.companyDecision;
+    question.shareBasis = item.meaning?.share_basis ?? question.shareBasis;
 
     const annexes = item.annexes ?? [];
     if (item.type === 'matter') return { ...question, annexes, amount: item.amount ?? null };
