@@ -108,7 +108,7 @@ pub(super) fn apply_answer(
         Some(stated) => stated,
         None if !is_upheld => Finding::default(),
         None if is_settled || (was_upheld && !starts_dispute(row, answer)) => earlier.clone(),
-        None => infer(ctx, poll, row, decision, answer)?,
+        None => find_default(ctx, poll, row, decision, answer)?,
     };
 
     // Once the totals can be known, it takes two people to dismiss a doubt.
@@ -184,41 +184,37 @@ fn starts_dispute(row: &Objection, answer: &Answer) -> bool {
     was_undisputed && answer.disputed.is_some_and(|weight| weight != Weight::ZERO)
 }
 
-/// Infers the finding from the objection's topic, because older clients cannot state one.
-fn infer(
+/// Returns the finding of an upheld objection whose answer states none, or asks for one.
+fn find_default(
     ctx: &mut Context<'_>,
     poll: &Poll,
     row: &Objection,
     decision: ObjectionDecision,
     answer: &Answer,
 ) -> Result<Finding> {
-    let is_fully_upheld = decision == ObjectionDecision::Upheld;
+    let is_undisputed = answer.disputed == Some(Weight::ZERO);
 
-    let mut finding = Finding::default();
     match row.about {
         // An objection to the result can also be about something harmless, such as a wrong date.
-        ObjectionTopic::Result => {
-            let disputes_votes =
-                answer.disputed.map_or(is_fully_upheld, |weight| weight != Weight::ZERO);
-            finding.miscount = disputes_votes && paper::has_counted_papers(ctx, poll)?;
+        ObjectionTopic::Result if !is_undisputed && paper::has_counted_papers(ctx, poll)? => {
+            let messages =
+                ["请选择纸质选票是不是数错了", "Say whether the paper ballots were miscounted"];
+            Err(fields::invalid_field("miscount", "empty", messages))
         }
-        ObjectionTopic::Ballot if !is_fully_upheld && answer.disputed == Some(Weight::ZERO) => {}
-        ObjectionTopic::Ballot => {
+        ObjectionTopic::Ballot if !is_undisputed || decision == ObjectionDecision::Upheld => {
             let flat = objections::find_disputed_flat(ctx, row)?;
-            finding.voters = list_voters_of(ctx, poll, &flat)?;
-
-            // Older clients always send `disputed`, and could not act on this error.
-            if finding.voters.is_empty() && answer.disputed.is_none() {
+            let voters = list_voters_of(ctx, poll, &flat)?;
+            if voters.is_empty() {
                 let messages = [
                     "名册上找不到异议里写的房号，请选出是哪一户的票",
                     "The flat in this objection is not on the roll. Choose the voter whose ballot is disputed",
                 ];
                 return Err(fields::invalid_field("voters", "empty", messages));
             }
+            Ok(Finding { voters, miscount: false })
         }
-        ObjectionTopic::Roll | ObjectionTopic::Candidates | ObjectionTopic::Notice => {}
+        _ => Ok(Finding::default()),
     }
-    Ok(finding)
 }
 
 fn list_voters_of(ctx: &mut Context<'_>, poll: &Poll, flat: &UnitAddress) -> Result<BTreeSet<i64>> {

@@ -48,9 +48,7 @@ impl Run<'_> {
             Some(Grievance::Miscount) if self.entered().is_miscounted => {
                 body["miscount"] = json!(true);
             }
-            Some(Grievance::Ballot(room)) => {
-                body["voters"] = json!([self.find_voter_number(*room)?]);
-            }
+            Some(Grievance::Ballot(_)) => {}
             // The service itself objects on behalf of an owner who registers too late.
             None if !self.round().omitted.is_empty() => {}
             _ => body["decision"] = json!("rejected"),

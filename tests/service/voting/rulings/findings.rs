@@ -15,7 +15,7 @@ fn an_answer_that_disputes_no_votes_admits_no_miscount(server: &Server) {
     for (about, answer) in [
         ("result", dispute("partly", 0)),
         ("result", dispute("upheld", 0)),
-        ("result", json!({ "decision": "partly" })),
+        ("result", json!({ "decision": "partly", "miscount": false })),
         ("ballot", dispute("partly", 0)),
     ] {
         open.answer_with(open.raise_objection(about), &answer).ok(200);
@@ -28,13 +28,25 @@ fn an_answer_that_disputes_no_votes_admits_no_miscount(server: &Server) {
     verify_record(&desk.open);
 }
 
+fn upholding_an_objection_to_a_paper_count_must_say_whether_it_was_wrong(server: &Server) {
+    let (desk, _) = publish_miscount(server);
+    let open = &desk.open;
+    let objection = open.raise_objection("result");
+
+    for answer in [json!({ "decision": "partly" }), json!({}), dispute("upheld", 2)] {
+        let refusal = open.answer_with(objection, &answer).problem(422, "field_invalid");
+        assert_eq!(refusal["errors"][0]["pointer"], "/miscount", "{answer}");
+    }
+}
+
 fn the_response_says_that_an_admitted_miscount_still_needs_a_ruling(server: &Server) {
     let (desk, _) = publish_miscount(server);
     let open = &desk.open;
     let objection = open.raise_objection("result");
     assert_eq!(open.answer_with(objection, &dispute("partly", 0)).ok(200)["miscount"], false);
 
-    for answer in [dispute("partly", 2), json!({ "miscount": false }), dispute("partly", 0)] {
+    for answer in [json!({ "miscount": true }), json!({ "miscount": false }), dispute("partly", 0)]
+    {
         let response = open.answer_with(objection, &answer).ok(200);
         assert_eq!(response["miscount"], true, "{answer}");
         assert_eq!(response["awaiting"], "ruling", "{answer}");
@@ -61,6 +73,7 @@ fn answering_again_does_not_erase_a_disputed_figure(server: &Server) {
 }
 
 stories!(
+    upholding_an_objection_to_a_paper_count_must_say_whether_it_was_wrong,
     answering_again_does_not_erase_a_disputed_figure,
     an_answer_that_disputes_no_votes_admits_no_miscount,
     the_response_says_that_an_admitted_miscount_still_needs_a_ruling

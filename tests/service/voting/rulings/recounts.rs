@@ -14,9 +14,9 @@ fn an_admitted_miscount_is_recounted_and_both_tallies_stay_readable(server: &Ser
     let first_files =
         ["record", "certificate.jws"].map(|name| (name, download(desk.open.path(name))));
 
-    // This is all that a client of version 0.5.0 sends.
-    let typed = json!({ "disputed": { "people": 2, "area_centi_m2": 16_000 } });
-    desk.open.answer_with(desk.open.raise_objection("result"), &typed).ok(200);
+    desk.open
+        .answer_with(desk.open.raise_objection("result"), &json!({ "miscount": true }))
+        .ok(200);
     wait(&mut desk, 45 * DAY);
     let open = &desk.open;
     let chair = &open.poll.chair;

@@ -250,10 +250,11 @@ struct NewAnswer {
     /// the figure of an upheld objection.
     disputed: Option<DisputedWeight>,
     /// The numbers of the voters whose votes are in doubt. If they could change the outcome, the
-    /// result waits for a ruling.
+    /// result waits for a ruling. For an objection to a ballot, the default is that flat's voters.
     #[schema(max_items = 1000)]
     voters: Option<Vec<i64>>,
-    /// Whether the paper ballots were miscounted. If so, the result waits for a ruling.
+    /// Whether the paper ballots were miscounted. If so, the result waits for a ruling. To uphold
+    /// an objection to a paper count, you must send this, `voters` or a `disputed` of zero.
     miscount: Option<bool>,
 }
 
