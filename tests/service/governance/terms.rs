@@ -16,9 +16,8 @@ fn duties(term: &Value) -> Vec<&str> {
     open.map(|duty| duty["duty"].as_str().unwrap()).collect()
 }
 
-/// Only the console suggests paper, because released clients go on to print slips.
 #[test]
-fn a_committees_poll_is_not_paper_only_by_default_even_on_a_laptop() {
+fn a_committees_poll_is_paper_only_by_default_on_a_laptop() {
     let server = Server::spawn_with(None, &["--test-without=public-url"]);
     let (id, chair) = create_community(&server);
     chair.import_roll(&id, file(&[]).as_bytes());
@@ -26,7 +25,7 @@ fn a_committees_poll_is_not_paper_only_by_default_even_on_a_laptop() {
 
     let poll = community.begin(&chair, &json!({ "purpose": "renewal" })).ok(201);
 
-    assert_ne!(poll["paper_only"], true, "{poll}");
+    assert_eq!(poll["paper_only"], true, "{poll}");
 }
 
 fn staff_access_follows_the_handover_and_later_membership_changes(server: &Server) {

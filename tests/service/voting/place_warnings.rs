@@ -61,6 +61,7 @@ fn every_listed_place_can_be_chosen_and_hold_a_poll(server: &Server) {
         let fields =
             json!({ "rules": place["rules"], "unsupported_place": place["unsupported_place"] });
         save_community(&stage, &fields);
+        choose_method(&stage, false, "secret");
 
         assert_eq!(stage.seen()["rules"]["id"], place["rules"], "the draft follows its community");
         assert_eq!(place["supported"], place["unsupported_place"].is_null(), "{place}");
@@ -105,10 +106,22 @@ fn each_warning_ends_when_its_advice_is_taken(server: &Server) {
 
 fn changchun_warns_of_phone_votes_only_once(server: &Server) {
     let stage = draft_in(server, "jilin-changchun");
+    choose_method(&stage, false, "secret");
     assert!(list_warnings(&stage).contains(&"official_platform".to_owned()));
 
     stage.publishes(ROLL);
     assert_eq!(list_warnings(&stage), ["named_votes"]);
+}
+
+fn a_draft_takes_the_method_of_a_corrected_place_unless_staff_chose_one(server: &Server) {
+    let stage = draft_in(server, "guangdong");
+    assert_eq!(stage.seen()["ballot"], "signed");
+    save_community(&stage, &json!({ "rules": "jilin" }));
+    assert_ne!(stage.seen()["paper_only"], true);
+
+    choose_method(&stage, true, "signed");
+    save_community(&stage, &json!({ "rules": "tianjin" }));
+    assert_eq!(stage.seen()["ballot"], "signed");
 }
 
 fn only_drafts_follow_a_corrected_place_and_they_keep_lawful_choices(server: &Server) {
@@ -190,6 +203,7 @@ fn an_existing_community_gets_one_task_if_its_law_has_changed(server: &Server) {
 }
 
 stories!(
+    a_draft_takes_the_method_of_a_corrected_place_unless_staff_chose_one,
     every_listed_place_can_be_chosen_and_hold_a_poll,
     changchun_is_told_its_own_law,
     each_warning_ends_when_its_advice_is_taken,

@@ -264,6 +264,8 @@ pub(super) fn begin(
         meaning: PollMeaning {
             is_first_meeting: Some(last.is_first_meeting()),
             title_number,
+            is_paper_only: Some(last.is_paper_only()),
+            ballot: Some(last.ballot()),
             items: meanings,
             ..last.meaning
         },

@@ -82,8 +82,7 @@ fn abandon_other_poll(scene: &Scene<'_>) -> Option<()> {
     let community = scene.community_as(Chair);
     let roll = community.post_empty("/roll/namesakes/look")?;
     let item = json!({ "type": "matter", "title": "是否续聘物业", "subject": "property_company" });
-    let is_paper_only = scene.poll_as(Chair).get("")?["paper_only"] == true;
-    let draft = json!({ "title": "临时业主大会", "items": [item], "paper_only": is_paper_only });
+    let draft = json!({ "title": "临时业主大会", "items": [item] });
     let created = scene.poll_as(Chair).post("/next", &draft)?;
     let poll = community.child("/polls", &created["id"]);
     poll.latest().put("/rules", &json!({ "changes": [] }));

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use crate::simulation::client::{Actor, Reply, Stage, items, names, text, time};
 use crate::simulation::ledger::PollLedger;
 use crate::simulation::names::Named as _;
-use crate::simulation::plan::{Host, Occasion, Rules, SecondItem, Sequel};
+use crate::simulation::plan::{Occasion, Rules, SecondItem, Sequel};
 use crate::simulation::run::Run;
 use crate::simulation::step::Step;
 use crate::simulation::waiting::{DAY, HOUR};
@@ -14,11 +14,11 @@ use crate::simulation::world::round::{OFFERS, Question, Round};
 impl Run<'_> {
     pub(super) fn draft_first_poll(&mut self) -> Option<()> {
         let occasion = self.setting.occasion;
-        let (scope, convener) = if occasion == Occasion::First {
-            ("whole", "preparatory_group")
+        let scope = if occasion == Occasion::First {
+            "whole"
         } else {
             self.enter_incumbents()?;
-            ("vacancies", "owners_committee")
+            "vacancies"
         };
 
         let election = json!({
@@ -43,16 +43,11 @@ impl Run<'_> {
                 "offers": OFFERS.map(|name| json!({ "name": name, "cells": ["三年"] }))
             }),
         };
-        let body = json!({
-            "title": "业主大会",
-            "convener": convener,
-            "items": [election, second_item],
-            "paper_only": !self.setting.has_phones(),
-            "ballot": self.setting.ballot.name()
-        });
+        let body = json!({ "title": "业主大会", "items": [election, second_item] });
 
-        let poll =
-            self.client.post(Actor::Chair, &self.community_path("/polls"), &body).accepted()?;
+        let created = self.client.post(Actor::Chair, &self.community_path("/polls"), &body);
+        self.choose_method(&created, body);
+        let poll = created.accepted()?;
         self.entered_mut().id = text(&poll["id"]).to_owned();
         Some(())
     }
@@ -151,26 +146,30 @@ impl Run<'_> {
             return None;
         }
 
-        // The console chooses paper on a laptop. On a server, the chair has to switch to it.
-        let mut body = json!({ "purpose": "by_election" });
-        if self.setting.host == Host::Laptop {
-            body["paper_only"] = true.into();
-        }
+        let body = json!({ "purpose": "by_election" });
         let created = self.client.post(Actor::Chair, &self.term_path("/polls"), &body);
 
-        if created.is_ok() && self.setting.host == Host::Server && !self.setting.has_phones() {
-            self.choose_paper(&created);
-        }
-        self.take_up(created)
-    }
-
-    fn choose_paper(&self, created: &Reply) {
         let draft = &created.body;
         let fields = ["type", "title", "scope", "seats", "alternates"];
         let election: Value =
             fields.into_iter().map(|key| (key, draft["items"][0][key].clone())).collect();
-        let body = json!({ "title": draft["title"], "items": [election], "paper_only": true });
+        self.choose_method(&created, json!({ "title": draft["title"], "items": [election] }));
+        self.take_up(created)
+    }
 
+    /// Edits a new draft if the chair wants another voting method than the default.
+    fn choose_method(&self, created: &Reply, mut body: Value) {
+        let draft = &created.body;
+        let is_paper_only = !self.setting.has_phones();
+        let ballot = self.setting.ballot.name();
+        let is_as_wanted = (draft["paper_only"] == true) == is_paper_only
+            && draft["ballot"].as_str().unwrap_or("secret") == ballot;
+        if !created.is_ok() || is_as_wanted {
+            return;
+        }
+
+        body["paper_only"] = is_paper_only.into();
+        body["ballot"] = ballot.into();
         let path = self.community_path(&format!("/polls/{}", text(&draft["id"])));
         self.client.request(Actor::Chair, "PUT", &path).version(&created.etag).json(&body).send();
     }

@@ -62,7 +62,7 @@ fn assert_suits_signed_ballots(text: &str) {
 }
 
 fn signed_ballots_need_a_paper_only_draft(server: &Server) {
-    let poll = create_draft(server, "jilin-changchun", &json!({}));
+    let poll = create_draft(server, "jilin", &json!({}));
     assert_eq!(read_method(&poll.chair.get(&poll.path).ok(200)), (false, "secret"));
 
     let refusal = edit(&poll, &json!({ "ballot": "signed" })).problem(422, "field_invalid");
@@ -77,20 +77,29 @@ fn signed_ballots_need_a_paper_only_draft(server: &Server) {
     assert_eq!(read_method(&edit(&poll, &signed()).ok(200)), (true, "signed"));
 }
 
-fn an_older_client_keeps_signed_ballots_until_it_allows_phones(server: &Server) {
-    let poll = create_draft(server, "guangxi", &signed());
-    assert_eq!(read_method(&edit(&poll, &json!({ "paper_only": true })).ok(200)), (true, "signed"));
-
-    let stored = poll.chair.get(&poll.path).ok(200);
-    assert_eq!(stored["posts_choices"], true);
-    let echo = json!({ "paper_only": false, "ballot": stored["ballot"], "posts_choices": true });
-
-    for settings in [echo, json!({ "paper_only": false })] {
-        edit(&poll, &signed()).ok(200);
-        let changed = edit(&poll, &settings).ok(200);
-        assert_eq!(read_method(&changed), (false, "secret"));
-        assert_eq!(changed.get("posts_choices"), None);
+fn a_new_poll_has_the_method_of_its_place_unless_it_asks_otherwise(server: &Server) {
+    for (place, settings, expected) in [
+        ("guangdong", json!({}), (true, "signed")),
+        ("jilin-changchun", json!({}), (true, "signed")),
+        ("jilin-changchun", json!({ "ballot": "secret" }), (true, "secret")),
+        ("jilin-changchun", json!({ "paper_only": false }), (false, "secret")),
+        ("beijing", json!({}), (true, "secret")),
+        ("shanghai", json!({}), (false, "secret")),
+    ] {
+        let poll = create_draft(server, place, &settings);
+        assert_eq!(read_method(&edit(&poll, &json!({})).ok(200)), expected, "{place} {settings}");
     }
+}
+
+fn ballots_stay_signed_until_phones_are_allowed(server: &Server) {
+    let poll = create_draft(server, "guangxi", &signed());
+    let kept = edit(&poll, &json!({ "paper_only": true })).ok(200);
+    assert_eq!((read_method(&kept), &kept["posts_choices"]), ((true, "signed"), &json!(true)));
+
+    edit(&poll, &json!({ "paper_only": false, "ballot": "signed" })).problem(422, "field_invalid");
+    let changed = edit(&poll, &json!({ "paper_only": false })).ok(200);
+    assert_eq!(read_method(&changed), (false, "secret"));
+    assert_eq!(changed.get("posts_choices"), None);
     assert_eq!(read_method(&edit(&poll, &json!({ "paper_only": true })).ok(200)), (true, "secret"));
 }
 
@@ -179,7 +188,7 @@ fn a_signed_election_never_mentions_envelopes_or_secrecy(server: &Server) {
 }
 
 fn five_tellers_can_sign_the_tally_sheet_for_secret_ballots_too(server: &Server) {
-    let mut team = announce(server, "jilin-changchun", &json!({ "paper_only": true }));
+    let mut team = announce(server, "jilin-changchun", &json!({ "ballot": "secret" }));
     assert!(print_ballots(&team).contains("剪下贴在信封上"));
 
     team.begin_voting();
@@ -194,7 +203,8 @@ fn five_tellers_can_sign_the_tally_sheet_for_secret_ballots_too(server: &Server)
 
 stories!(
     signed_ballots_need_a_paper_only_draft,
-    an_older_client_keeps_signed_ballots_until_it_allows_phones,
+    a_new_poll_has_the_method_of_its_place_unless_it_asks_otherwise,
+    ballots_stay_signed_until_phones_are_allowed,
     later_polls_keep_signed_ballots_unless_asked_otherwise,
     owners_are_told_if_their_choices_will_be_posted,
     a_signed_election_never_mentions_envelopes_or_secrecy,

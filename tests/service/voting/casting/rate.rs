@@ -39,7 +39,7 @@ fn connections() -> usize {
 fn announce_reference_poll(server: &Server, voters: u32) -> Announced<'_> {
     // Earlier releases, which this benchmark can also run, do not know the default place.
     let Community { id: community, chair, .. } =
-        CommunityBuilder::new(server).place("jilin-changchun").build();
+        CommunityBuilder::new(server).place("national").build();
     let members = [chair.add_staff(&community, "member"), chair.add_staff(&community, "member")];
     let version = chair.import_version(&community, &roll(voters));
 

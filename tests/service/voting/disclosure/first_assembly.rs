@@ -130,7 +130,7 @@ fn the_national_rules_do_not_make_the_assembly_depend_on_its_rules(server: &Serv
 
 fn a_committee_elected_without_rules_of_procedure_has_a_warning(server: &Server) {
     let items = [election(), proposal("rules_of_procedure", "第一份文件")];
-    let body = json!({ "title": "业主大会", "items": items, "first_meeting": true });
+    let body = json!({ "title": "业主大会", "items": items, "paper_only": false });
     let mut poll = publish_in(server, "liaoning", &write_owners(), &body, &[]);
     publish_candidates(server, &mut poll);
 

@@ -75,7 +75,7 @@ fn a_paper_only_result_is_complete(server: &Server) {
 }
 
 fn a_partial_election_warns_before_its_term_and_on_it(server: &Server) {
-    let body = json!({ "title": "业主大会", "items": [election()] });
+    let body = json!({ "title": "业主大会", "items": [election()], "paper_only": false });
     let mut poll = publish_in(server, "beijing", &write_owners(), &body, &[]);
     publish_candidates(server, &mut poll);
 

@@ -11,7 +11,7 @@ use crate::support::database::alter;
 const WARNING: &str = "网上表决要用政府的平台，这些票可能不被认可";
 
 fn publish<'s>(server: &'s Server, place: &str) -> Announced<'s> {
-    let body = json!({ "title": "业主大会", "items": [proposal("property_company", "续聘")] });
+    let body = json!({ "title": "业主大会", "items": [proposal("property_company", "续聘")], "paper_only": false });
     publish_in(server, place, &write_roll(3), &body, &[])
 }
 

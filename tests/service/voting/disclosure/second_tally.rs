@@ -14,7 +14,8 @@ fn publish<'s>(server: &'s Server, place: &str, roll: &str, items: &[Value]) -> 
     let rule = json!({
         "key": "non_response", "value": "follows_majority", "basis": "S", "source": "议事规则第九条"
     });
-    publish_in(server, place, roll, &json!({ "title": "业主大会", "items": items }), &[rule])
+    let body = json!({ "title": "业主大会", "items": items, "paper_only": false });
+    publish_in(server, place, roll, &body, &[rule])
 }
 
 /// Opens a poll on one proposal among twelve owners.

@@ -201,10 +201,10 @@ struct NewTermPoll {
     #[serde(default)]
     #[schema(max_items = 25)]
     recalls: Vec<NewRecall>,
-    /// Whether owners vote only on paper. You can change this in the draft.
+    /// Whether owners vote only on paper. The default is the same as for any new poll.
     paper_only: Option<bool>,
     /// Whether paper ballots are `secret` or `signed` (记名), which needs `paper_only`. If omitted,
-    /// they are signed if those of the community's last poll were.
+    /// they are signed if local law asks for it, or if those of the community's last poll were.
     ballot: Option<BallotKind>,
 }
 

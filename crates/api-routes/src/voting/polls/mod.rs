@@ -83,12 +83,13 @@ struct PollBody {
     title_number: Option<u32>,
     /// Whether owners vote only on paper. Requests for slips and voting sessions then fail with
     /// `paper_only`. This cannot be changed once the roll is published. If omitted, the current
-    /// value is kept, which is false for a new poll.
+    /// value is kept. A new poll uses only paper if its ballots are signed by default, if local law
+    /// prescribes the official platform, or if the service has no public address.
     paper_only: Option<bool>,
     /// Whether paper ballots are `secret`, or `signed` (记名) on the same sheet as the marks. Signed
     /// ballots need `paper_only`, and turning that off makes them secret again. This cannot be
-    /// changed once the roll is published. If omitted, the current value is kept, which is `secret`
-    /// for a new poll. `…/next` keeps signed ballots unless you ask for something else.
+    /// changed once the roll is published. If omitted, the current value is kept. A new poll has
+    /// signed ballots if local law asks for them, and `…/next` keeps those of the earlier poll.
     ballot: Option<BallotKind>,
 
     #[serde(default, rename = "began_from")]

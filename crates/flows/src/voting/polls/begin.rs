@@ -170,13 +170,9 @@ pub(crate) fn add_title_suffix(title: &str, suffix: &str) -> String {
 pub fn create(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    mut content: PollContent,
+    content: PollContent,
     last: Option<&Poll>,
 ) -> Result<LockedPoll> {
-    if let Some(last) = last {
-        super::paper_only::inherit_signed_ballots(&mut content.meaning, last);
-    }
-
     let community = communities::get(ctx, access)?;
     let last_rules = last.map(|last| last.row.rules.as_str());
     let rules = community_rules::load_starting_rules(ctx, &community, last_rules)?.text;
@@ -188,6 +184,8 @@ pub fn create(
     let row = new_poll_row(ctx, community.id.clone(), rules)?;
     let petition = content.petition.clone();
     let mut poll = Poll::from_row(row)?;
+    let inherited = last.filter(|last| last.has_signed_ballots()).map(Poll::method);
+    poll.set_method(inherited.unwrap_or_else(|| poll.find_default_method(ctx)));
     poll.meaning.is_first_meeting =
         Some(is_first_meeting(ctx, &community.id, convener.unwrap_or_default())?);
     set_content(ctx, access, &mut poll, content)?;

@@ -5,13 +5,13 @@
 
 use yepiao_assembly::ballot_kind::BallotKind;
 use yepiao_assembly::course::Phase;
-use yepiao_assembly::meaning::PollMeaning;
+use yepiao_assembly::place::{BallotLaw, Place};
 
 use crate::voting::polls::Poll;
-use crate::{Error, Refusal, Result};
+use crate::{Context, Error, Refusal, Result};
 
 /// How owners vote. A request leaves out what it does not change.
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct VotingMethod {
     pub is_paper_only: Option<bool>,
     pub ballot: Option<BallotKind>,
@@ -38,6 +38,27 @@ impl Poll {
         self.meaning.ballot.unwrap_or_default()
     }
 
+    pub(super) fn method(&self) -> VotingMethod {
+        VotingMethod { is_paper_only: Some(self.is_paper_only()), ballot: Some(self.ballot()) }
+    }
+
+    pub(super) const fn set_method(&mut self, method: VotingMethod) {
+        self.meaning.is_paper_only = method.is_paper_only;
+        self.meaning.ballot = method.ballot;
+    }
+
+    /// Returns the method that the poll's place calls for. Phones cannot reach a laptop.
+    pub(super) fn find_default_method(&self, ctx: &Context<'_>) -> VotingMethod {
+        let place = self.place();
+        if place.is_some_and(|place| place.ballot.value == BallotLaw::Signed) {
+            return VotingMethod { is_paper_only: Some(true), ballot: Some(BallotKind::Signed) };
+        }
+
+        let is_paper_only =
+            !ctx.has_public_address || place.is_some_and(Place::suggests_paper_only);
+        VotingMethod { is_paper_only: Some(is_paper_only), ballot: Some(BallotKind::Secret) }
+    }
+
     /// Whether each flat's choice will be posted, which is possible only with signed ballots.
     pub fn posts_choices(&self) -> bool {
         self.has_signed_ballots() && self.find_duty_to_post_choices().is_some()
@@ -62,16 +83,17 @@ impl Poll {
 /// Returns the voting method after an edit. Like the rules, it is fixed when the roll is published.
 pub(super) fn merge(poll: &Poll, stated: VotingMethod) -> Result<VotingMethod> {
     let is_paper_only = stated.is_paper_only.unwrap_or_else(|| poll.is_paper_only());
-    let new_ballot = stated.ballot.filter(|ballot| *ballot != poll.ballot());
+    let kept_ballot = if is_paper_only { poll.ballot() } else { BallotKind::Secret };
+    let ballot = stated.ballot.unwrap_or(kept_ballot);
 
     if is_paper_only != poll.is_paper_only() {
         check_is_draft(poll, "/paper_only")?;
     }
-    if new_ballot.is_some() {
+    if ballot != poll.ballot() {
         check_is_draft(poll, "/ballot")?;
     }
 
-    if new_ballot == Some(BallotKind::Signed) && !is_paper_only {
+    if ballot == BallotKind::Signed && !is_paper_only {
         let messages = [
             "记名选票只能用于只用纸质选票的表决",
             "Signed ballots need a poll that uses only paper ballots",
@@ -79,9 +101,7 @@ pub(super) fn merge(poll: &Poll, stated: VotingMethod) -> Result<VotingMethod> {
         return Err(Error::field("/ballot", "not_paper_only", messages));
     }
 
-    // An older client that allows phones again either omits `ballot` or sends it back unchanged.
-    let ballot = new_ballot.or(poll.meaning.ballot).filter(|_| is_paper_only);
-    Ok(VotingMethod { is_paper_only: stated.is_paper_only.or(poll.meaning.is_paper_only), ballot })
+    Ok(VotingMethod { is_paper_only: Some(is_paper_only), ballot: Some(ballot) })
 }
 
 fn check_is_draft(poll: &Poll, pointer: &'static str) -> Result<()> {
@@ -94,14 +114,4 @@ fn check_is_draft(poll: &Poll, pointer: &'static str) -> Result<()> {
         "The voting method is fixed once the roll is published. Return to the draft to change it",
     ];
     Err(Error::field(pointer, "fixed", messages))
-}
-
-/// Gives a new poll the signed ballots of the `last` one, unless it asks for something else.
-pub(super) fn inherit_signed_ballots(meaning: &mut PollMeaning, last: &Poll) {
-    let asks_otherwise =
-        meaning.is_paper_only == Some(false) || meaning.ballot == Some(BallotKind::Secret);
-    if last.has_signed_ballots() && !asks_otherwise {
-        meaning.is_paper_only = Some(true);
-        meaning.ballot = Some(BallotKind::Signed);
-    }
 }

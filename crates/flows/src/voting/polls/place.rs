@@ -93,7 +93,8 @@ pub(crate) fn move_drafts(ctx: &mut Context<'_>, access: &CommunityAccess) -> Re
     Ok(())
 }
 
-/// Gives a draft the rules of its community's place, unless it has them already.
+/// Gives a draft the rules of its community's place, unless it has them already. Its voting method
+/// follows too, unless staff have chosen another.
 pub(crate) fn follow_place(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -106,9 +107,15 @@ pub(crate) fn follow_place(
         return Ok(());
     }
 
+    let has_default_method = poll.method() == poll.find_default_method(ctx);
     poll.row.rules = community_rules::move_rules(ctx, &poll.row.rules, &place)?;
     poll.fit_rules()?;
     poll.set_voting_method();
+    if has_default_method {
+        let method = poll.find_default_method(ctx);
+        poll.set_method(method);
+        poll.row.meaning = column::to_json("polls.meaning", &poll.meaning)?;
+    }
     save(ctx, poll)?;
 
     let details = [("rules", poll.rules.digest().to_string().into()), ("place", place.into())];

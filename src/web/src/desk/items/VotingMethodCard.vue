@@ -9,7 +9,7 @@ import { hasPublicAddress } from '../../base/service.ts';
 import { t, type Bilingual } from '../../i18n/index.ts';
 import { api, type Versioned } from '../client.ts';
 import { loadWork } from '../work.ts';
-import { suggestMethod, type VotingMethod } from './place-method.ts';
+import { expectsSignedBallots, type VotingMethod } from './place-method.ts';
 import { bodyOf, textOf } from './questions.ts';
 import { explainMethod, METHOD } from './voting-method.ts';
 
@@ -22,8 +22,8 @@ const isSigned = computed(() => poll.value.ballot === 'signed');
 const lines = computed(() => explainMethod(isPaperOnly.value, isSigned.value));
 const canChange = computed(() => mayEdit && poll.value.state === 'draft');
 
-const suggestion = useQuery<VotingMethod>(async () => (canChange.value ? suggestMethod(poll.value.community) : {}));
-const isSignedExpected = computed(() => suggestion.value?.ballot === 'signed');
+const signedQuery = useQuery(async () => canChange.value && expectsSignedBallots(poll.value.community));
+const isSignedExpected = computed(() => signedQuery.value === true);
 
 const SIGNED: VotingMethod = { paper_only: true, ballot: 'signed' };
 

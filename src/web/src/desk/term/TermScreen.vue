@@ -9,7 +9,6 @@ import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import PrintButton from '../board/PrintButton.vue';
 import { api, read } from '../client.ts';
-import { suggestMethod } from '../items/place-method.ts';
 import { linkTo } from '../link.ts';
 import { session } from '../session.ts';
 import { tell } from '../told.ts';
@@ -82,8 +81,7 @@ function isAllowed(kind: Action['kind']): boolean {
   return hasRole('chair', 'supervisor');
 }
 
-async function createPoll(request: Schema<'NewTermPoll'>, idempotencyHeader: Form['key']): Promise<void> {
-  const body = { ...request, ...(await suggestMethod(community)) };
+async function createPoll(body: Schema<'NewTermPoll'>, idempotencyHeader: Form['key']): Promise<void> {
   const params = { path: { community, term: currentTerm.value?.id ?? '' }, header: idempotencyHeader(body) };
   const poll = await read(api.POST('/api/v1/communities/{community}/terms/{term}/polls', { params, body }));
   await loadWork();
