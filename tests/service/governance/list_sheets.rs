@@ -18,19 +18,19 @@ fn a_survey_form_has_the_same_qr_code_as_its_notice(server: &Server) {
     assert_eq!(find_code(&form), find_code(&notice));
 }
 
-fn a_recorded_vote_in_an_unsupported_place_has_a_warning(server: &Server) {
+fn a_recorded_vote_in_an_unsupported_place_is_refused_or_has_a_warning(server: &Server) {
     let mut community = ListCommunity::new(server);
     let community_path = format!("/api/v1/communities/{}", community.id);
-    let details = json!({
-        "name": "湖光小区",
-        "address": "湖光路1号",
-        "rules": "national",
-        "unsupported_place": "sichuan"
-    });
-    community
-        .chair
-        .put(&community_path, &community.chair.get(&community_path).etag(), &details)
-        .ok(200);
+    let save_place = |chair: &Person<'_>, place: Option<&str>| {
+        let details = json!({
+            "name": "湖光小区",
+            "address": "湖光路1号",
+            "rules": "national",
+            "unsupported_place": place
+        });
+        chair.put(&community_path, &chair.get(&community_path).etag(), &details).ok(200);
+    };
+    save_place(&community.chair, Some("sichuan"));
 
     let list = community.draft(&json!({
         "purpose": "signed_vote",
@@ -43,7 +43,12 @@ fn a_recorded_vote_in_an_unsupported_place_has_a_warning(server: &Server) {
     let warning = draft["place_warning"]["zh"].as_str().unwrap();
     assert!(warning.contains("四川"), "{warning}");
 
+    community.step(&list, "publish").problem(409, "place_unsupported");
+
+    // A vote that is already public can finish.
+    save_place(&community.chair, None);
     community.step(&list, "publish").ok(200);
+    save_place(&community.chair, Some("sichuan"));
     community.wait_days(27);
     community.step(&list, "close").ok(200);
     let notice = community.chair.get(&community.path(&format!("{list}/sheets/notice"))).text;
@@ -52,5 +57,5 @@ fn a_recorded_vote_in_an_unsupported_place_has_a_warning(server: &Server) {
 
 stories!(
     a_survey_form_has_the_same_qr_code_as_its_notice,
-    a_recorded_vote_in_an_unsupported_place_has_a_warning
+    a_recorded_vote_in_an_unsupported_place_is_refused_or_has_a_warning
 );

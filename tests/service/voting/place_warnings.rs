@@ -155,8 +155,9 @@ fn only_drafts_follow_a_corrected_place_and_they_keep_lawful_choices(server: &Se
 
 fn a_poll_under_national_rules_stays_warned_when_its_city_gets_its_own(server: &Server) {
     let stage = Stage::new(server, &[matter("是否续聘")]);
-    save_community(&stage, &json!({ "rules": "national", "unsupported_place": "guangzhou" }));
+    save_community(&stage, &json!({ "rules": "national" }));
     stage.publishes(ROLL);
+    save_community(&stage, &json!({ "unsupported_place": "guangzhou" }));
 
     save_community(&stage, &json!({ "rules": "guangdong-guangzhou" }));
     let timeline = stage.chair.get(&format!("{}/road", stage.poll));

@@ -51,18 +51,17 @@ pub(crate) struct CommunityBody {
     /// Changing it also changes the rules of the community's drafts.
     #[schema(example = "jilin-changchun")]
     rules: String,
-    /// IANA name of the time zone.
-    #[serde(default = "default_time_zone")]
-    #[schema(default = "Asia/Shanghai")]
-    time_zone: String,
+    /// IANA name of the time zone. If omitted, the current value is kept, which is `Asia/Shanghai`
+    /// for a new community.
+    time_zone: Option<String>,
     /// The day on which the preparatory group 筹备组 was formed; `null` if unknown. If omitted, the
     /// value is not changed.
     #[serde(default, deserialize_with = "deserialize_nullable")]
     #[schema(value_type = Option<String>, format = Date)]
     group_formed_on: Option<Option<String>>,
-    /// The community's place, if Yepiao has no rule set for it. Polls and results then carry a
-    /// warning. It is ignored unless `rules` is `national`. Omit it to keep the current value, or
-    /// send `null` to clear it.
+    /// The community's place, if Yepiao has no rule set for it. `rules` must then be `national`, and
+    /// new polls fail with `place_unsupported`. A new community takes it from `address` by default.
+    /// Omit it to keep the current value, or send `null` to clear it.
     #[serde(default, deserialize_with = "deserialize_nullable")]
     #[schema(value_type = Option<UnsupportedPlace>)]
     unsupported_place: Option<Option<UnsupportedPlace>>,
@@ -83,10 +82,6 @@ fn deserialize_nullable<'de, D: serde::Deserializer<'de>, T: Deserialize<'de>>(
     value: D,
 ) -> Result<Option<Option<T>>, D::Error> {
     Option::deserialize(value).map(Some)
-}
-
-fn default_time_zone() -> String {
-    "Asia/Shanghai".into()
 }
 
 /// A community.

@@ -1,5 +1,6 @@
 //! Communities (小区): create, read and change them.
 
+use yepiao_assembly::place::Place;
 use yepiao_assembly::unsupported_place::UnsupportedPlace;
 use yepiao_election::rules::{RuleSet, find_place};
 use yepiao_store::accounts::community::{self, Community, Filter};
@@ -12,7 +13,9 @@ use crate::accounts::audit::{self, Action};
 use crate::accounts::place_news;
 use crate::accounts::{community_search, offices, rehearsal};
 use crate::base::fields;
-use crate::{Context, Error, FieldError, InternalError, OptionExt, Refusal, Result, reactions};
+use crate::{
+    Context, Error, Explanation, FieldError, InternalError, OptionExt, Refusal, Result, reactions,
+};
 
 /// The community details entered by an operator, an office's staff or the community's chair.
 #[derive(Debug)]
@@ -22,8 +25,8 @@ pub struct CommunityInput {
     pub address: String,
     /// Id of a built-in rule set.
     pub rules: String,
-    /// The IANA name of the community's time zone.
-    pub time_zone: String,
+    /// The IANA name of the community's time zone. `None` keeps the stored value.
+    pub time_zone: Option<String>,
     /// The day on which the preparatory group was formed. `None` keeps the stored value;
     /// `Some(None)` clears it.
     pub group_formed_on: Option<Option<String>>,
@@ -74,6 +77,22 @@ pub fn find_unsupported_place(
     Ok(community::by_id(ctx.conn, id)?.and_then(|community| community.unsupported_place))
 }
 
+/// Refuses to start a binding vote that Yepiao cannot count by local law. Rehearsals are allowed.
+pub(crate) fn check_place_supported(ctx: &mut Context<'_>, id: &CommunityId) -> Result<()> {
+    let community = community::get(ctx.conn, id)?;
+    let Some(place) = community.unsupported_place.filter(|_| community.rehearsal_of.is_none())
+    else {
+        return Ok(());
+    };
+
+    let refusal = Refusal::PlaceUnsupported;
+    let [reason_zh, reason_en] = place.describe();
+    let [zh, en] = refusal.describe().text;
+    let messages = [format!("{reason_zh}。{zh}"), format!("{reason_en}. {en}")];
+    let explanation = Explanation { messages, latest: None, fields: Vec::new() };
+    Err(Error::Explained(refusal, Box::new(explanation)))
+}
+
 fn rules(community: &Community) -> Result<RuleSet> {
     let rule_set =
         find_place(&community.rules).and_then(|text| RuleSet::parse(text.as_bytes()).ok());
@@ -111,7 +130,7 @@ struct CheckedInput {
     name: String,
     address: String,
     rules: String,
-    time_zone: String,
+    time_zone: Option<String>,
     group_formed_on: Option<Option<StoredDate>>,
     unsupported_place: Option<Option<UnsupportedPlace>>,
 }
@@ -124,7 +143,7 @@ impl CommunityInput {
             Err(fields::refuse_choice("rules", &self.rules))
         };
         let time_zone = Some(self.time_zone)
-            .filter(|zone| TIME_ZONES.iter().any(|(name, _)| name == zone))
+            .filter(|zone| zone.iter().all(|zone| TIME_ZONES.iter().any(|(name, _)| name == zone)))
             .ok_or(Refusal::Field { field: "time_zone", reason: FieldError::Unknown });
         let parse_day = |text: String| text.parse::<jiff::civil::Date>().map(StoredDate::from);
         let group_formed_on =
@@ -135,9 +154,17 @@ impl CommunityInput {
         let address = fields::line("address", &self.address, 200);
         fields::accept_all!(rules, time_zone, group_formed_on, name, address);
 
-        // An older client sends back the place that it read, even when it chooses local rules.
-        let unsupported_place =
-            if rules == "national" { self.unsupported_place } else { Some(None) };
+        let unsupported_place = match self.unsupported_place {
+            place if rules == "national" => place,
+            None | Some(None) => Some(None),
+            Some(Some(_)) => {
+                let messages = [
+                    "这个地方暂不支持，只能用全国的规定（national）。小区不在那里的，请把 unsupported_place 写成 null",
+                    "An unsupported place needs the `national` rules. If the community is elsewhere, send null",
+                ];
+                return Err(fields::invalid_field("unsupported_place", "unknown", messages));
+            }
+        };
         Ok(CheckedInput { name, address, rules, time_zone, group_formed_on, unsupported_place })
     }
 }
@@ -164,8 +191,10 @@ fn insert(
     ctx: &mut Context<'_>,
     caller: &Caller,
     office_id: Option<OfficeId>,
-    input: CommunityInput,
+    mut input: CommunityInput,
 ) -> Result<Community> {
+    let addressed = Place::find_by_address(&input.address).filter(|place| !place.is_supported());
+    input.unsupported_place.get_or_insert(addressed.and_then(|place| place.unsupported_place));
     let CheckedInput { name, address, rules, time_zone, group_formed_on, unsupported_place } =
         input.validate()?;
 
@@ -177,7 +206,7 @@ fn insert(
         name,
         address,
         rules,
-        time_zone,
+        time_zone: time_zone.unwrap_or_else(|| "Asia/Shanghai".to_owned()),
         created_at: ctx.now,
         group_formed_on,
         rehearsal_of: None,
@@ -285,7 +314,7 @@ pub fn update(
         name,
         address,
         rules,
-        time_zone,
+        time_zone: time_zone.unwrap_or(current.time_zone),
         group_formed_on,
         unsupported_place: unsupported_place.unwrap_or(current.unsupported_place),
         ..current

@@ -317,7 +317,9 @@ fn build_publish_roll_step(
         Ok(()) => {
             build_chair_step(ctx, poll, Action::PublishRoll { roll: roll.digest, waiting_rows: 0 })
         }
-        Err(Error::Refused(refusal)) => build_blocked_step(ACTION, refusal),
+        Err(Error::Refused(refusal) | Error::Explained(refusal, _)) => {
+            build_blocked_step(ACTION, refusal)
+        }
         Err(error) => return Err(error),
     };
     Ok(UpcomingStep { roll_version: Some(version.id), ..next })

@@ -1,8 +1,9 @@
 //! Tests the warnings for a community whose local rules are not implemented.
 
 use super::{cast_all, open_poll};
-use crate::builders::drafts::ROLL;
+use crate::builders::drafts::{ROLL, create_draft};
 use crate::builders::notices::begun;
+use crate::builders::polls::step;
 use crate::builders::{Stage, read_sheet};
 use crate::prelude::*;
 use crate::support::assertions::assert_contains;
@@ -21,29 +22,60 @@ fn save(chair: &Person<'_>, path: &str, mut fields: Value) -> Value {
     chair.get(path).ok(200)["unsupported_place"].clone()
 }
 
-fn the_chair_is_warned_before_the_roll_and_the_announcement(server: &Server) {
-    let stage = Stage::new(server, &[matter("是否续聘")]);
-    let find_warning = || {
-        let timeline = stage.chair.get(&format!("{}/road", stage.poll)).ok(200);
-        let warnings = timeline["warnings"].as_array().unwrap();
-        warnings.iter().find(|warning| warning["code"] == "unsupported_place").cloned()
+fn a_new_poll_is_refused_with_the_reason(server: &Server) {
+    let operator = server.operator();
+    let details = json!({ "name": "锦江小区", "address": "成都市锦江路1号", "rules": "national" });
+    let community = operator.post("/api/v1/communities", &details).created();
+    let chair = operator.add_staff(&community, "chair");
+    let publish = |community: &str| {
+        let path = format!("/api/v1/communities/{community}");
+        let draft = create_draft(&chair, &path, &[matter("是否续聘")]);
+        let poll = format!("{path}/polls/{}", draft["id"].as_str().unwrap());
+        let roll = json!({ "roll_version": chair.import_version(community, ROLL) });
+        (step(&chair, &poll, "publish-roll", &roll), chair.get(&format!("{poll}/road")).ok(200))
     };
-    assert_eq!(find_warning(), None);
 
-    save(&stage.chair, &stage.community, sichuan());
-    assert_contains(&find_warning().unwrap().to_string(), &[WARNING]);
+    let (refused, timeline) = publish(&community);
+    assert_contains(&refused.problem(409, "place_unsupported").to_string(), &[WARNING, "小区资料"]);
+    assert_eq!(timeline["next"]["blockers"][0]["code"], "place_unsupported");
 
-    stage.publishes(ROLL);
-    assert_eq!(find_warning().unwrap()["step"], "announce");
+    let path = format!("/api/v1/communities/{community}/rehearsal");
+    publish(&chair.request("POST", &path).send().created()).0.ok(200);
 }
 
-fn an_older_client_keeps_the_place_unless_it_chooses_local_rules(server: &Server) {
+fn a_public_poll_goes_on_with_a_warning(server: &Server) {
+    let mut stage = Stage::new(server, &[matter("是否续聘")]);
+    stage.publishes(ROLL);
+    save(&stage.chair, &stage.community, sichuan());
+
+    let timeline = stage.chair.get(&format!("{}/road", stage.poll)).ok(200);
+    let mut warnings = timeline["warnings"].as_array().unwrap().iter();
+    let warning = warnings.find(|warning| warning["code"] == "unsupported_place").unwrap();
+    assert_contains(&warning.to_string(), &[WARNING]);
+    assert_eq!(warning["step"], "announce");
+
+    stage.wait_for("roll");
+    stage.step("announce", &stage.voting_dates()).ok(200);
+}
+
+fn an_edit_keeps_the_place_and_time_zone_that_it_omits(server: &Server) {
     let stage = Stage::new(server, &[matter("是否续聘")]);
     let send = |fields: Value| save(&stage.chair, &stage.community, fields);
-    send(sichuan());
+    send(
+        json!({ "rules": "national", "unsupported_place": "sichuan", "time_zone": "Asia/Urumqi" }),
+    );
 
     assert_eq!(send(json!({ "rules": "national" })), "sichuan");
-    assert_eq!(send(json!({ "rules": "chongqing", "unsupported_place": "sichuan" })), Value::Null);
+    assert_eq!(stage.chair.get(&stage.community).ok(200)["time_zone"], "Asia/Urumqi");
+    assert_eq!(send(json!({ "rules": "chongqing" })), Value::Null);
+}
+
+fn a_city_without_rules_cannot_take_those_of_its_province(server: &Server) {
+    let details = json!({ "name": "南山小区", "address": "深圳市南山路1号", "rules": "guangdong" });
+
+    let refused = server.operator().post("/api/v1/communities", &details);
+
+    assert_eq!(refused.problem(422, "field_invalid")["errors"][0]["pointer"], "/unsupported_place");
 }
 
 fn the_result_has_a_warning_that_the_chair_cannot_remove_unnoticed(server: &Server) {
@@ -69,7 +101,9 @@ fn the_result_has_a_warning_that_the_chair_cannot_remove_unnoticed(server: &Serv
 }
 
 stories!(
-    the_chair_is_warned_before_the_roll_and_the_announcement,
-    an_older_client_keeps_the_place_unless_it_chooses_local_rules,
+    a_new_poll_is_refused_with_the_reason,
+    a_public_poll_goes_on_with_a_warning,
+    an_edit_keeps_the_place_and_time_zone_that_it_omits,
+    a_city_without_rules_cannot_take_those_of_its_province,
     the_result_has_a_warning_that_the_chair_cannot_remove_unnoticed
 );

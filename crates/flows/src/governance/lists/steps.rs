@@ -9,7 +9,7 @@ use yepiao_store::accounts::community;
 use yepiao_store::governance::named_list::StoredListState;
 
 use crate::accounts::audit::Action;
-use crate::accounts::{committee, community_rules, relay};
+use crate::accounts::{committee, communities, community_rules, relay};
 use crate::base::clock;
 use crate::governance::lists::lines::RankedLine;
 use crate::governance::lists::signed_end::{self, SignedCount};
@@ -64,6 +64,7 @@ pub fn publish_list(
     clock::check(ctx)?;
     draft::check_is_draft(list)?;
     if list.row.purpose == Purpose::SignedVote {
+        communities::check_place_supported(ctx, access.community())?;
         committee::check_may_convene(
             ctx,
             access,

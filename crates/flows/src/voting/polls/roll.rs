@@ -113,6 +113,10 @@ pub(crate) fn check_publishable(
     poll: &Poll,
     stored: &StoredRoll,
 ) -> Result<()> {
+    // A poll that is under way may finish, with its second round, and its result has a warning.
+    if poll.phase() == Phase::Draft && poll.revote_of.is_none() && poll.follows.is_none() {
+        communities::check_place_supported(ctx, access.community())?;
+    }
     super::check_no_gaps(poll)?;
     if stored.version.parking_as_area != poll.rules.rules().parking_as_area.value {
         return Err(Refusal::RollCountsOtherwise.into());

@@ -37,7 +37,7 @@ const { sending, problem, wrong, send } = useForm();
 const submit = (): Promise<void> =>
   send(async () => {
     // The form shows the place's rules, so saving it ends the task of checking them.
-    const body = { ...bodyOf(draft.fields, own.value.time_zone), place_checked: true };
+    const body = { ...bodyOf(draft.fields), place_checked: true };
     await save(async (version) =>
       toVersionedFields(
         await readVersion(

@@ -23,14 +23,10 @@ export const fieldsOf = ({
   formed,
 });
 
-export const bodyOf = (
-  { name, address, place, formed }: CommunityFields,
-  zone = 'Asia/Shanghai',
-): Schema<'AboutCommunity'> => ({
+export const bodyOf = ({ name, address, place, formed }: CommunityFields): Schema<'AboutCommunity'> => ({
   name: name.trim(),
   address: address.trim(),
   rules: place.rules,
   unsupported_place: place.unsupportedPlace,
-  time_zone: zone,
   group_formed_on: formed || null,
 });

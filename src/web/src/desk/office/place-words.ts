@@ -9,8 +9,8 @@ export const PLACE_TEXTS = {
   ),
   choose: bilingual('请选择', 'Choose a place'),
   unsupported: bilingual(
-    '本系统没有这里的规则，请不要用它正式表决。小区会按全国规定建立，可以用来整理名册、受理报名、起草公告和彩排；天数和表决办法请问街道。',
-    'Yepiao has no rules for this place, so do not use it for an official poll. The community will use the national rules, and you can prepare the roll, take nominations, draft notices and rehearse. Ask the subdistrict office about deadlines and voting methods.',
+    '本系统没有这里的规则，不能正式表决。小区会按全国规定建立，可以用来整理名册、起草公告和彩排；天数和表决办法请问街道。',
+    'Yepiao has no rules for this place, so it cannot hold an official poll. The community will use the national rules, and you can prepare the roll, draft notices and rehearse. Ask the subdistrict office about deadlines and voting methods.',
   ),
 } satisfies Record<string, Bilingual>;
 

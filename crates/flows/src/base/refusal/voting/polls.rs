@@ -7,6 +7,15 @@ refusal_table! {
         "newer_roll",
         ["公示以后又收进了另一份名册", "A new roll has been imported since this one was published"]
     ),
+    /// The community does not use the rules of its place, so a count could be wrong there.
+    PlaceUnsupported => (
+        409,
+        "place_unsupported",
+        [
+            "这个小区用的不是当地的规定，不能正式表决。请到“小区资料”重新选所在的地方；写着暂不支持的，请问街道怎么表决",
+            "This community does not use its local rules, so it cannot hold an official vote. Choose its place again under “Community details”. If the place is not supported, ask the subdistrict office how to vote"
+        ]
+    ),
     /// The poll has not reached the state that the notice announces.
     NoticeTooEarly => (
         409,
