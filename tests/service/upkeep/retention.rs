@@ -49,6 +49,28 @@ fn cancelled_poll(server: &Server) -> Open<'_> {
     open
 }
 
+/// Whether the erasure of a poll is announced, once the retention job has run.
+fn is_poll_due<'s>(server: &'s Server, chair: &mut Person<'s>, community: &str) -> bool {
+    wait_for_timer(server, chair, community);
+    let retention = chair.get(&format!("/api/v1/communities/{community}/retention")).ok(200);
+    retention["upcoming"].as_array().unwrap().iter().any(|one| one["kind"] == "poll")
+}
+
+/// The poll's frozen rules say three years, like those of a poll from before the city's were known.
+fn polls_in_changchun_and_jinan_are_kept_for_five_years(server: &Server) {
+    for place in ["jilin-changchun", "shandong-jinan"] {
+        let Announced { mut chair, community, .. } = cancelled_poll(server).poll;
+        let path = format!("/api/v1/communities/{community}");
+        let details = json!({ "name": "湖光小区", "address": "湖光路1号", "rules": place });
+        chair.put(&path, &chair.get(&path).etag(), &details).ok(200);
+
+        wait_days(server, &mut chair, 3 * 365 - 45);
+        assert!(!is_poll_due(server, &mut chair, &community), "{place}");
+        wait_days(server, &mut chair, 2 * 365 - 30);
+        assert!(is_poll_due(server, &mut chair, &community), "{place}");
+    }
+}
+
 /// A download token as 0.3.0 wrote it, with the demo's lookup key.
 fn write_released_token(poll: &str, unit: &str, until: i64) -> String {
     let key = digest::digest(&digest::SHA256, b"yepiao/demo/not-a-secret/lookup");
@@ -299,6 +321,7 @@ fn erasure_is_announced_first_and_skips_data_on_hold_or_in_use(server: &Server) 
 }
 
 stories!(
+    polls_in_changchun_and_jinan_are_kept_for_five_years,
     the_record_is_restricted_to_staff_and_owners_after_30_days,
     erasure_is_announced_first_and_skips_data_on_hold_or_in_use
 );

@@ -232,7 +232,8 @@ const DIFFERENCES: [(&str, &str); 8] = [
          candidate_publish 7 L28, notice 15 L37, result_publish 7 L39, result_comment 7 A42, \
          filing 30 L46, seats 5-11/0 L42, alternates as_many_as_seats L45, ranking \
          people_then_area A45, tie lot L45, parking_as_area false A32, merge_owner identical_sets \
-         L32, channel electronic_and_paper A24, proxy_cap 3 A38, proxy_ban property_staff A38",
+         L32, channel electronic_and_paper A24, proxy_cap 3 A38, proxy_ban property_staff A38, \
+         retention_years {after_result:5,after_term:3} S23",
     ),
     (
         "shaanxi-xian",

@@ -11,7 +11,7 @@ pub(crate) use changes::apply_changes;
 pub(crate) use region::{built_in_rules, holiday_table_error, load_region_rules, rules_for_region};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use yepiao_election::rules::{Adjustment, Basis, cited, list_choices};
+use yepiao_election::rules::{Adjustment, Basis, cited, find_place, list_choices};
 use yepiao_store::accounts::community::{self, Community};
 use yepiao_store::accounts::community_rule;
 
@@ -99,6 +99,12 @@ fn apply_allowed(base: String, wanted: Vec<Adjustment>) -> Result<StartingRules>
 pub(crate) fn counts_parking(ctx: &mut Context<'_>, community: &Community) -> Result<bool> {
     let text = load_starting_rules(ctx, community, None)?.text;
     Ok(parse_rules(&text)?.rules().parking_as_area.value)
+}
+
+/// Returns for how many years the law of a place requires ballots to be kept after a result.
+pub(crate) fn find_retention_years(place: &str) -> Result<i64> {
+    let Some(text) = find_place(place) else { return Ok(0) };
+    Ok(parse_rules(text)?.rules().retention_years.value.after_result.into())
 }
 
 /// Saves the community's rules, replacing any that were saved before.

@@ -25,6 +25,7 @@ use yepiao_store::voting::{poll, voter};
 use yepiao_store::{StoreError, Timestamp};
 
 use crate::accounts::audit::{self, Action};
+use crate::accounts::community_rules;
 use crate::accounts::{idempotency, known_browsers, sign_in_log};
 use crate::base::expiry::{
     ERASURE_NOTICE_DAYS, IMPORT_RETENTION_DAYS, LIST_RETENTION_YEARS, ROLL_RETENTION_YEARS,
@@ -83,6 +84,8 @@ fn list_expiries(
         expiry_by_id.insert(row.id.into(), Expiry { kind: Kind::Poll, at, depends_on: Vec::new() });
     }
 
+    let place = community::get(ctx.conn, community)?.rules;
+    let vote_years = community_rules::find_retention_years(&place)?.max(LIST_RETENTION_YEARS);
     for row in named_list::list_by_community(ctx.conn, community)? {
         // An unsubmitted petition expires years before its roll version, so the version's expiry
         // date does not reveal that the petition exists.
@@ -91,6 +94,7 @@ fn list_expiries(
                 petitions::erasure::find_expiry(&row)
             }
             (Purpose::Petition, _) | (_, None) => continue,
+            (Purpose::SignedVote, Some(ended_at)) => add_years(ended_at, vote_years),
             (_, Some(ended_at)) => add_years(ended_at, LIST_RETENTION_YEARS),
         };
         if let Some(version) = row.roll_id {

@@ -81,16 +81,16 @@ impl RetentionLimit {
                 let committee_years = MAX_TERM_YEARS.saturating_add(DEFAULT_YEARS);
                 [
                     format!(
-                        "结果生效或表决取消后 {DEFAULT_YEARS} 年；选举业委会的 {committee_years} 年。表决规则另有年限的，按表决规则"
+                        "结果生效或表决取消后 {DEFAULT_YEARS} 年；选举业委会的 {committee_years} 年。当地或表决规则规定得更长的，按规定"
                     ),
                     format!(
-                        "{DEFAULT_YEARS} years after the result is final or the poll cancelled ({committee_years} for a committee election), unless the poll's rules say otherwise"
+                        "{DEFAULT_YEARS} years after the result is final or the poll cancelled ({committee_years} for a committee election), unless local law or the poll's rules require longer"
                     ),
                 ]
             }
             Self::List => [
-                format!("结束后 {LIST_RETENTION_YEARS} 年"),
-                format!("{LIST_RETENTION_YEARS} years after the consultation ends"),
+                format!("结束后 {LIST_RETENTION_YEARS} 年；记名表决，当地规定得更长的，按规定"),
+                format!("{LIST_RETENTION_YEARS} years after the consultation ends, or longer for a recorded vote if local law requires it"),
             ],
             Self::Petition => [
                 format!(

@@ -3,8 +3,10 @@
 
 use yepiao_assembly::course::Phase;
 use yepiao_store::Timestamp;
+use yepiao_store::accounts::community;
 use yepiao_store::voting::poll_step;
 
+use crate::accounts::community_rules::find_retention_years;
 use crate::base::expiry::{MAX_TERM_YEARS, RECORD_PUBLIC_DAYS, add_days, add_years};
 use crate::voting::polls::Poll;
 use crate::{Context, Refusal, Result};
@@ -31,8 +33,14 @@ pub fn retention_deadlines(
     let Some(ended_at) = poll_step::ended_at(ctx.conn, &poll.row.id)? else { return Ok(None) };
 
     let years = poll.rules.rules().retention_years.value;
+    // A poll's own rules are frozen, and may be older than what is known about its place.
+    let place = community::get(ctx.conn, &poll.row.community_id)?.rules;
+    let after_result = i64::from(years.after_result)
+        .max(find_retention_years(&poll.rules.rules().id)?)
+        .max(find_retention_years(&place)?);
+
     let record = add_days(ended_at, RECORD_PUBLIC_DAYS);
-    let mut erasure = add_years(ended_at, years.after_result.into());
+    let mut erasure = add_years(ended_at, after_result);
     let mut candidates = record;
     if poll.election().is_some() && poll.phase() != Phase::Cancelled {
         candidates = add_years(ended_at, MAX_TERM_YEARS);
