@@ -182,7 +182,8 @@ fn record_term(stage: &Stage<'_>) -> Result<(), CommandError> {
     let seat = list(&term, "members").first().map(|member| text(member, "id")).unwrap_or_default();
     let (account, _) = director.get("api/v1/me")?;
     let link = json!({ "name": NEIGHBOUR.name, "account": text(&account, "id") });
-    director.send("PUT", &format!("{terms}/{}/members/{seat}", text(&term, "id")), "", &link)?;
+    let path = format!("{terms}/{}/members/{seat}", text(&term, "id"));
+    director.send("PUT", &path, "\"1\"", &link)?;
 
     Ok(())
 }

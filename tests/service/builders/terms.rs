@@ -141,3 +141,10 @@ pub(crate) fn term_body(
     let [starts_on, ends_on] = [days.start, days.end].map(|days| day(server, days));
     json!({ "starts_on": starts_on, "ends_on": ends_on, "seats": seats, "members": members })
 }
+
+/// Corrects the member at this path, who is in the latest term.
+pub(crate) fn update_member(person: &Person<'_>, member: &str, body: &Value) -> Answer {
+    let (terms, _) = member.split_once("/terms/").unwrap();
+    let version = person.get(&format!("{terms}/terms")).ok(200)["items"][0]["version"].take();
+    person.put(member, &format!("\"{version}\""), body)
+}

@@ -81,7 +81,11 @@ fn a_chair_facing_recall_cannot_change_the_roll_or_the_property_company(server: 
         ),
         director.post(&format!("{path}/claims/{claim}/confirm"), &json!({})),
         director.put(&path, &director.get(&path).etag(), &about),
-        director.request("PUT", &format!("{path}/rules")).json(&json!({ "changes": [] })).send(),
+        director.put(
+            &format!("{path}/rules"),
+            &director.get(&path).etag(),
+            &json!({ "changes": [] }),
+        ),
     ] {
         answer.problem(403, "own_recall");
     }

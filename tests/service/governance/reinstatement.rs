@@ -1,5 +1,6 @@
 //! Tests that a mistake on the roll does not cost a committee member the seat.
 
+use crate::builders::terms::update_member;
 use crate::builders::terms::{current, member, names};
 use crate::builders::{TermCommunity, find_task, import_without_ids, list_kinds, read_list};
 use crate::prelude::*;
@@ -86,7 +87,7 @@ fn a_director_cannot_pass_the_seat_to_the_buyer_alone(server: &Server) {
     let id = community.member_id("张三");
     let seat = format!("{}/members/{}", community.term, id.as_str().unwrap());
     let buyer = json!({ "name": "吴兰", "unit": { "building": "1", "stair": "1", "room": "101" } });
-    director.request("PUT", &seat).json(&buyer).send().ok(202);
+    update_member(&director, &seat, &buyer).ok(202);
     assert_eq!(names(&current(&director, &community.id), "sitting"), MEMBERS);
 }
 

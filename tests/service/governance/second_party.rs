@@ -2,6 +2,7 @@
 //! confirms it.
 
 use crate::builders::approvals::{decide, enter, proposals, set};
+use crate::builders::terms::update_member;
 use crate::builders::terms::{day, names};
 use crate::builders::{SEVEN, TermCommunity, Working, offices};
 use crate::prelude::*;
@@ -70,7 +71,7 @@ fn the_subdistrict_office_cannot_dismantle_a_committee_step_by_step(server: &Ser
     working.set(supervisor, "ends_on", json!(day(server, -1))).ok(202);
     let seat =
         format!("{}/members/{}", community.term, community.member_id("王小明").as_str().unwrap());
-    supervisor.request("PUT", &seat).json(&json!({ "name": "冯十" })).send().ok(202);
+    update_member(&supervisor, &seat, &json!({ "name": "冯十" })).ok(202);
 
     // Resignations need no approval unless they would dissolve the committee.
     for name in ["赵六", "孙七"] {
@@ -94,10 +95,7 @@ fn the_subdistrict_office_cannot_dismantle_a_committee_step_by_step(server: &Ser
     working.set(&caretaker, "director", community.member_id("王小明")).ok(202);
     let directors_seat =
         format!("{}/members/{}", community.term, community.member_id("张三").as_str().unwrap());
-    caretaker
-        .request("PUT", &directors_seat)
-        .json(&json!({ "name": "张三", "account": caretaker.id }))
-        .send()
+    update_member(&caretaker, &directors_seat, &json!({ "name": "张三", "account": caretaker.id }))
         .ok(202);
     let invitations = format!("{}/invitations", community.term);
     caretaker
@@ -133,7 +131,7 @@ fn a_supervisor_cannot_replace_a_chair_whose_account_is_not_linked_to_a_seat(ser
     let seat =
         format!("{}/members/{}", community.term, community.member_id("张三").as_str().unwrap());
     let link = |to: &Person<'_>| {
-        supervisor.request("PUT", &seat).json(&json!({ "name": "张三", "account": to.id })).send()
+        update_member(&supervisor, &seat, &json!({ "name": "张三", "account": to.id }))
     };
     link(&helper).ok(202);
     set(&supervisor, &community_id, "director", community.member_id("李四")).ok(202);
@@ -233,7 +231,7 @@ fn a_chair_cannot_add_members_alone_and_roll_edits_cannot_dissolve_the_committee
     director.post(&format!("{}/members", community.term), &json!({ "name": "冯十" })).ok(202);
     let seat =
         format!("{}/members/{}", community.term, community.member_id("赵六").as_str().unwrap());
-    director.request("PUT", &seat).json(&json!({ "name": "褚林" })).send().ok(202);
+    update_member(&director, &seat, &json!({ "name": "褚林" })).ok(202);
     assert_eq!(names(&working.term(), "sitting"), ["张三", "李四", "王小明", "赵六"]);
 
     for (room, name, person) in [("104", "甲一", 204), ("103", "乙二", 203)] {

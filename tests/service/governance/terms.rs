@@ -3,6 +3,7 @@
 
 use crate::builders::polls::step;
 use crate::builders::rolls::number;
+use crate::builders::terms::update_member;
 use crate::builders::terms::{current, day, file, member, names};
 use crate::builders::{SEVEN, TermCommunity, later, roll, rulings};
 use crate::prelude::*;
@@ -110,7 +111,9 @@ fn staff_access_follows_the_handover_and_later_membership_changes(server: &Serve
 
     let corrected =
         format!("{}/members/{}", community.term, community.member_id("王小明").as_str().unwrap());
-    director.request("PUT", &corrected).json(&json!({ "name": "汪晓明" })).send().ok(200);
+    let outdated = format!("\"{}\"", now(&director)["version"]);
+    update_member(&director, &corrected, &json!({ "name": "汪晓明" })).ok(200);
+    director.put(&corrected, &outdated, &json!({ "name": "王小明" })).problem(412, "stale");
     assert!(!director.get("/api/v1/work").text.contains("members_in_doubt"));
 
     // A member's correction does not unseat the chair.
@@ -249,7 +252,7 @@ fn a_member_cannot_manage_their_own_recall_and_loses_the_seat_if_it_passes(serve
         format!("{}/members/{}", community.term, community.member_id("孙七").as_str().unwrap());
     let give_seat = |by: &Person<'_>, to: &Person<'_>| {
         let body = json!({ "name": "孙七", "account": to.get("/api/v1/me").ok(200)["id"] });
-        by.request("PUT", &seat).json(&body).send()
+        update_member(by, &seat, &body)
     };
     give_seat(&director, &earlier).ok(200);
     give_seat(&supervisor, &successor).problem(403, "no_caretaker_needed");

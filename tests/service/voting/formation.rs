@@ -158,10 +158,6 @@ fn a_new_poll_is_offered_the_seats_of_its_place(server: &Server) {
     let rules = effective["rules"].as_array().unwrap();
     let seats = rules.iter().find(|rule| rule["key"] == "seats").unwrap();
     assert_eq!((&effective["id"], &seats["value"]["max"]), (&json!("tianjin"), &json!(15)));
-
-    // A released client sends back the fields that it does not know.
-    let body = json!({ "changes": [], "effective": effective });
-    chair.request("PUT", &path).json(&body).send().ok(200);
 }
 
 /// Enters a committee in Tianjin, where it can have 15 seats. Returns the chair, and the paths of

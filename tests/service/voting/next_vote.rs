@@ -184,12 +184,8 @@ fn every_new_poll_starts_from_the_community_rules(server: &Server) {
     let (community_path, chair, _) = set_up(server);
     let create =
         || path_of(&chair.post(&format!("{community_path}/polls"), &renewal("业主大会")).ok(201));
-    let save = |changes: &Value| {
-        chair
-            .request("PUT", &format!("{community_path}/rules"))
-            .json(&json!({ "changes": changes }))
-            .send()
-    };
+    let save =
+        |changes: &Value| change(&chair, &community_path, "/rules", &json!({ "changes": changes }));
 
     let before = create();
     let usual = read_rule_value(&chair, &before, "roll_publish_days");
@@ -241,6 +237,35 @@ fn every_new_poll_starts_from_the_community_rules(server: &Server) {
     assert_eq!(read_rule_value(&chair, &create(), "roll_publish_days"), usual);
 }
 
+fn an_outdated_copy_cannot_replace_the_community_rules(server: &Server) {
+    let (community_path, chair, _) = set_up(server);
+    let path = format!("{community_path}/rules");
+    let outdated = chair.get(&community_path).etag();
+    let changes = json!([roll_display_rule(12)]);
+    let saved = chair.put(&path, &outdated, &json!({ "changes": changes }));
+
+    chair.put(&path, &outdated, &json!({ "changes": [] })).problem(412, "stale");
+
+    let current = chair.get(&path);
+    assert_eq!((current.etag(), &current.ok(200)["changes"]), (saved.etag(), &changes));
+}
+
+fn an_outdated_copy_cannot_replace_the_minutes(server: &Server) {
+    let stage = crate::builders::Stage::new(server, &[matter("是否续聘")]);
+    let filing = format!("{}/filing", stage.poll);
+    let save = |version: &str, host: &str| {
+        let minutes = json!({ "host": host, "recorder": "乙", "guests": "", "remarks": "" });
+        stage.chair.put(&format!("{filing}/minutes"), version, &minutes)
+    };
+    save("\"1\"", "甲").ok(204);
+
+    save("\"1\"", "丙").problem(412, "stale");
+
+    let stored = stage.chair.get(&filing).ok(200);
+    assert_eq!((&stored["minutes"]["host"], &stored["minutes_version"]), (&json!("甲"), &json!(2)));
+    save("\"2\"", "丙").ok(204);
+}
+
 fn rules_that_the_jurisdiction_forbids_are_dropped(server: &Server) {
     let operator = server.operator();
     let community = operator.create_community_with_rules("湖光小区", "national");
@@ -252,11 +277,13 @@ fn rules_that_the_jurisdiction_forbids_are_dropped(server: &Server) {
         "basis": "S",
         "source": "议事规则第十条"
     });
-    chair
-        .request("PUT", &format!("{community_path}/rules"))
-        .json(&json!({ "changes": [roll_display_rule(3), parking] }))
-        .send()
-        .ok(200);
+    change(
+        &chair,
+        &community_path,
+        "/rules",
+        &json!({ "changes": [roll_display_rule(3), parking] }),
+    )
+    .ok(200);
 
     let own = chair.get(&community_path).ok(200);
     let moved = json!({
@@ -386,6 +413,8 @@ fn two_polls_of_a_community_can_be_open_at_once(server: &Server) {
 }
 
 stories!(
+    an_outdated_copy_cannot_replace_the_community_rules,
+    an_outdated_copy_cannot_replace_the_minutes,
     the_convener_signs_notices_and_forms,
     a_new_poll_inherits_settings_from_the_previous_one,
     every_new_poll_starts_from_the_community_rules,

@@ -139,11 +139,7 @@ mod tests {
         assert_eq!(local(find_place("shandong").unwrap(), Kind::Candidates, ""), "");
         for kind in Kind::ALL {
             assert_eq!(
-                local(
-                    include_str!("../../../election/src/rules/national.toml"),
-                    kind,
-                    "首次业主大会"
-                ),
+                local(include_str!("../../../election/src/rules/national.toml"), kind, true),
                 ""
             );
         }

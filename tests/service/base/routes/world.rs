@@ -235,6 +235,7 @@ impl<'s> World<'s> {
         // Assigning the community to its office increased its version.
         if template.contains("{decision}")
             || template == "/api/v1/communities/{community}"
+            || template == "/api/v1/communities/{community}/rules"
             || [
                 "/freeze",
                 "/extend",

@@ -16,7 +16,9 @@ pub(super) const ERRANDS: &[Errand] = &[
 fn write_minutes(scene: &Scene<'_>) -> Option<()> {
     let minutes = json!({ "host": "主持人", "recorder": "记录人", "guests": "", "remarks": "" });
 
-    scene.poll_as(Member).put("/filing/minutes", &minutes)?;
+    let poll = scene.poll_as(Member);
+    let version = format!("\"{}\"", poll.get("/filing")?["minutes_version"]);
+    poll.with_header("If-Match", &version).put("/filing/minutes", &minutes)?;
     Some(())
 }
 

@@ -47,7 +47,7 @@ fn pick(object: &Value, fields: &[&str]) -> Value {
 fn save_rules(scene: &Scene<'_>) -> Option<()> {
     let poll = scene.poll_as(Chair).get("")?;
 
-    scene.community_as(Chair).put("/rules", &json!({ "changes": poll["overrides"] }))?;
+    scene.community_as(Chair).latest().put("/rules", &json!({ "changes": poll["overrides"] }))?;
     Some(())
 }
 

@@ -134,7 +134,9 @@ impl Run<'_> {
 
         let path = self.term_path(&format!("/members/{}", text(&member["id"])));
         let body = json!({ "name": self.world.name(person), "unit": address(room) });
-        self.client.request(Actor::Chair, "PUT", &path).json(&body).send().done()?;
+        let version = format!("\"{}\"", self.read_term()["version"]);
+        let request = self.client.request(Actor::Chair, "PUT", &path);
+        request.version(&version).json(&body).send().done()?;
 
         self.approve_term_changes();
         Some(())

@@ -271,7 +271,7 @@ fn an_election_runs_from_a_messy_roll_file_to_a_final_result(server: &Server) {
         "owners_committee"
     );
     let rules = format!("/api/v1/communities/{}/rules", voting.open.poll.community);
-    chair.request("PUT", &rules).json(&json!({ "changes": [] })).send().ok(200);
+    chair.put(&rules, &chair.get(&rules).etag(), &json!({ "changes": [] })).ok(200);
 
     // This community now has every kind of data, so it is the best test of whether deleting a
     // rehearsal leaves anything behind.

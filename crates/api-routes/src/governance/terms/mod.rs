@@ -429,7 +429,11 @@ fn add_member(
     put,
     path = "/api/v1/communities/{community}/terms/{term}/members/{member}",
     tag = "terms",
-    params(CommunityPath, MemberPath),
+    params(
+        CommunityPath,
+        MemberPath,
+        ("If-Match" = String, Header, description = "The term's latest ETag")
+    ),
     request_body = TermMemberUpdate,
     responses(
         (status = 200, description = "The term", body = Term, headers(("ETag" = String))),
@@ -446,8 +450,13 @@ fn update_member(
     path: PathParams<MemberPath>,
     body: Body<TermMemberUpdate>,
 ) -> PendingAnswer {
+    let version = call.if_match_version();
     call.write(body.raw_bytes(), move |ctx, access| {
         let mut stored_term = committee::lock_term(ctx, access, &path.term)?;
+        if stored_term.version != version? {
+            return Err(Error::from(Refusal::Stale).into());
+        }
+
         let TermMemberUpdate { name, unit, account, .. } = body.read()?;
         let new_member = NewMember { name, unit: unit.map(Into::into), office: Office::default() };
         let submission = terms::update_member(

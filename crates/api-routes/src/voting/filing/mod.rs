@@ -61,6 +61,8 @@ struct Filing {
     /// checklist.
     warnings: Vec<FilingItem>,
     minutes: Minutes,
+    /// The version of `minutes`. Put it in quotation marks when you send it in `If-Match`.
+    minutes_version: i64,
     /// Contacts with the filing office, in the order in which they were recorded.
     dealings: Vec<OfficeContactView>,
     /// The number of files in the folder `answer`: the office's receipts and written answers.
@@ -245,6 +247,7 @@ fn show_filing(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
                 gaps,
                 warnings,
                 minutes,
+                minutes_version: filing::find_minutes_version(ctx, &poll)?,
                 dealings,
                 answer_files,
                 lacks_box_photos,
@@ -261,7 +264,10 @@ fn show_filing(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     put,
     path = "/api/v1/communities/{community}/polls/{poll}/filing/minutes",
     tag = "filing",
-    params(PollPath),
+    params(
+        PollPath,
+        ("If-Match" = String, Header, description = "The filing's `minutes_version`, in quotes")
+    ),
     request_body = Minutes,
     responses((status = 204, description = "Stored"))
 )]
@@ -270,13 +276,16 @@ fn write_minutes(
     path: PathParams<PollPath>,
     body: Body<Minutes>,
 ) -> PendingAnswer {
+    let version = call.if_match_version();
     call.write(body.raw_bytes(), move |ctx, access| {
         let poll = polls::lock(ctx, access, &path.poll)?;
+        let version = version?;
         let Minutes { host, recorder, guests, remarks } = body.read()?;
         filing::write_minutes(
             ctx,
             access,
             &poll,
+            version,
             &filing::Minutes { host, recorder, guests, remarks },
         )?;
         Ok(reply::no_content())

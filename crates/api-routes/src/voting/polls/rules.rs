@@ -12,9 +12,10 @@ use yepiao_api::{
 };
 use yepiao_assembly::pasted::clean_text;
 use yepiao_election::rules::{Adjustment, Basis, Cited, RuleSet, cited, widen_rules};
+use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::{communities, community_rules};
 use yepiao_flows::voting::polls;
-use yepiao_flows::{OptionExt, Permission};
+use yepiao_flows::{CommunityAccess, Context, OptionExt, Permission};
 use yepiao_store::ids::{CommunityId, Entity};
 
 use crate::voting::polls::lock_for_update;
@@ -190,19 +191,22 @@ pub(super) fn routes(router: &mut Router) {
     tag = "polls",
     operation_id = "show_estate_rules",
     params(CommunityPath),
-    responses((status = 200, description = "The saved changes", body = CommunityRules))
+    responses((
+        status = 200,
+        description = "The saved changes",
+        body = CommunityRules,
+        headers(("ETag" = String))
+    ))
 )]
 fn show_community_rules(call: StaffCall) -> PendingAnswer {
-    call.query(move |ctx, access| {
-        let community = communities::get(ctx, access)?;
-        reply::json(
-            200,
-            &CommunityRules::new(
-                &community.id,
-                community_rules::load_starting_rules(ctx, &community, None)?,
-            )?,
-        )
-    })
+    call.query(community_rules_reply)
+}
+
+fn community_rules_reply(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Reply> {
+    let community = communities::get(ctx, access)?;
+    let rules = community_rules::load_starting_rules(ctx, &community, None)?;
+    let body = CommunityRules::new(&community.id, rules)?;
+    Ok(reply::with_version(reply::json(200, &body)?, community.version))
 }
 
 /// Save the rules that the community has adopted.
@@ -215,26 +219,22 @@ fn show_community_rules(call: StaffCall) -> PendingAnswer {
     path = "/api/v1/communities/{community}/rules",
     tag = "polls",
     operation_id = "save_estate_rules",
-    params(CommunityPath),
+    params(CommunityPath, ("If-Match" = String, Header, description = "The last ETag you received")),
     request_body = RuleOverridesBody,
-    responses((status = 200, description = "Saved", body = CommunityRules))
+    responses((
+        status = 200,
+        description = "Saved",
+        body = CommunityRules,
+        headers(("ETag" = String))
+    ))
 )]
 fn save_community_rules(call: StaffCall, body: Body<RuleOverridesBody>) -> PendingAnswer {
+    let version = call.if_match_version();
     call.write(body.raw_bytes(), move |ctx, access| {
-        community_rules::save_community_rules(
-            ctx,
-            access,
-            body.read()?.changes.into_iter().map(Adjustment::from).collect(),
-        )?;
-
-        let community = communities::get(ctx, access)?;
-        reply::json(
-            200,
-            &CommunityRules::new(
-                &community.id,
-                community_rules::load_starting_rules(ctx, &community, None)?,
-            )?,
-        )
+        let version = version?;
+        let changes = body.read()?.changes.into_iter().map(Adjustment::from).collect();
+        community_rules::save_community_rules(ctx, access, version, changes)?;
+        community_rules_reply(ctx, access)
     })
 }
 

@@ -122,7 +122,7 @@ const OPERATIONS: &[(&str, &[ErrorCodes], ErrorCodes)] = &[
         "wrong_state", "opening_prepared", "trustees_began", "team_member_twice", "name_twice",
         "conflict_of_interest", "candidate_serves",
     ]),
-    ("polls_publish_roll", &[STEP, ROLL], &["rows_waiting", "same_as_published"]),
+    ("polls_publish_roll", &[STEP, ROLL], &["rows_waiting", "same_as_published", "place_unsupported"]),
     ("notices_begin", &[], &["no_such_notice", "notice_too_early", "not_counted", "not_published"]),
     ("notices_change", &[], &["notice_frozen"]),
     ("notices_freeze", &[], &["notice_frozen", "notice_twice", "gaps_unfilled"]),

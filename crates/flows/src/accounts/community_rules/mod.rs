@@ -18,7 +18,7 @@ use yepiao_store::accounts::community_rule;
 use crate::accounts::audit::{self, Action as Entry};
 use crate::accounts::{committee, communities};
 use crate::base::column;
-use crate::{CommunityAccess, Context, Error, InternalError, Result};
+use crate::{CommunityAccess, Context, Error, InternalError, Refusal, Result};
 
 const CHANGES_COLUMN: &str = "community_rules.changes";
 /// Communities do not choose their holidays, and a saved table would hide those of later years.
@@ -107,10 +107,12 @@ pub(crate) fn find_retention_years(place: &str) -> Result<i64> {
     Ok(parse_rules(text)?.rules().retention_years.value.after_result.into())
 }
 
-/// Saves the community's rules, replacing any that were saved before.
+/// Saves the community's rules, unless somebody else changed the community since `version`. The
+/// rules share its version, because they also depend on its place.
 pub fn save_community_rules(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
+    version: i64,
     changes: Vec<Adjustment>,
 ) -> Result<()> {
     if !community::lock(ctx.conn, access.community())? {
@@ -118,7 +120,11 @@ pub fn save_community_rules(
     }
     committee::check_not_under_recall(ctx, access)?;
 
-    let community = communities::get(ctx, access)?;
+    let community = Community { version, ..communities::get(ctx, access)? };
+    if !community::update(ctx.conn, &community)? {
+        return Err(Refusal::Stale.into());
+    }
+
     let base = rules_for_region(ctx, &community.rules)?;
     apply_changes(&base, &changes)?;
 

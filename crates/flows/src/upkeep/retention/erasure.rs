@@ -25,8 +25,7 @@ use yepiao_store::voting::{poll, voter};
 use yepiao_store::{StoreError, Timestamp};
 
 use crate::accounts::audit::{self, Action};
-use crate::accounts::community_rules;
-use crate::accounts::{idempotency, known_browsers, sign_in_log};
+use crate::accounts::{community_rules, idempotency, known_browsers, sign_in_log};
 use crate::base::expiry::{
     ERASURE_NOTICE_DAYS, IMPORT_RETENTION_DAYS, LIST_RETENTION_YEARS, ROLL_RETENTION_YEARS,
     add_days, add_years,

@@ -208,13 +208,24 @@ pub fn read_minutes(ctx: &mut Context<'_>, poll: &Poll) -> Result<Minutes> {
     Ok(memos::list(ctx, poll)?.pop().map(|memo| memo.content).unwrap_or_default())
 }
 
-/// Stores the minutes. Earlier versions are kept.
+/// The version of the minutes, which is 1 until they are first saved.
+pub fn find_minutes_version(ctx: &mut Context<'_>, poll: &Poll) -> Result<i64> {
+    let saved: Vec<Memo<Minutes>> = memos::list(ctx, poll)?;
+    Ok(i64::try_from(saved.len())?.saturating_add(1))
+}
+
+/// Stores the minutes, unless somebody else changed them since `version`. Earlier versions are kept.
 pub fn write_minutes(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &LockedPoll,
+    version: i64,
     new: &Minutes,
 ) -> Result<()> {
+    if find_minutes_version(ctx, poll)? != version {
+        return Err(Refusal::Stale.into());
+    }
+
     let host = fields::line("host", &new.host, fields::MAX_NAME_LEN);
     let recorder = fields::line("recorder", &new.recorder, fields::MAX_NAME_LEN);
     let guests = fields::text_or_empty("guests", &new.guests, 500);

@@ -221,6 +221,7 @@ async function onMinutesSaved(): Promise<void> {
       v-if="minutesPurpose"
       v-bind="path"
       :minutes="filing.minutes"
+      :version="filing.minutes_version"
       @close="minutesPurpose = undefined"
       @changed="onMinutesSaved"
     />

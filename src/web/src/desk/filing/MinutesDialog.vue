@@ -10,13 +10,18 @@ import { tell } from '../told.ts';
 import { DESK_TEXTS } from '../words.ts';
 import { TEXTS } from './words.ts';
 
-const { community, poll, minutes } = defineProps<{ community: string; poll: string; minutes: Schema<'Minutes'> }>();
+const { community, poll, minutes, version } = defineProps<{
+  community: string;
+  poll: string;
+  minutes: Schema<'Minutes'>;
+  version: number;
+}>();
 const emit = defineEmits<{ close: []; changed: [] }>();
 const { fields, clear } = useDraft(`minutes/${poll}`, minutes);
 
 async function save(): Promise<void> {
   await api.PUT('/api/v1/communities/{community}/polls/{poll}/filing/minutes', {
-    params: { path: { community, poll } },
+    params: { path: { community, poll }, header: { 'If-Match': `"${version}"` } },
     body: fields,
   });
 

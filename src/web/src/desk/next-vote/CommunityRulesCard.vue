@@ -4,20 +4,23 @@ import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api, readVersion } from '../client.ts';
 import { tell } from '../told.ts';
 import RuleChanges from './RuleChanges.vue';
 import { TEXTS } from './words.ts';
 
 const { community, changes } = defineProps<{ community: string; changes: readonly Schema<'Variant'>[] }>();
 const params = { path: { community } };
-const savedRulesQuery = useQuery(() => read(api.GET('/api/v1/communities/{community}/rules', { params })));
+const savedRulesQuery = useQuery(() => readVersion(api.GET('/api/v1/communities/{community}/rules', { params })));
 const { sending, problem, wrong, send } = useForm();
 
 const save = (): Promise<void> =>
   send(async () => {
-    await read(api.PUT('/api/v1/communities/{community}/rules', { params, body: { changes: [...changes] } }));
-    await savedRulesQuery.again();
+    const header = { 'If-Match': savedRulesQuery.value?.version ?? '' };
+    // After a conflict, the card shows the rules that a colleague has saved.
+    await api
+      .PUT('/api/v1/communities/{community}/rules', { params: { ...params, header }, body: { changes: [...changes] } })
+      .finally(() => savedRulesQuery.again());
     tell(TEXTS.rulesStored);
   });
 </script>
@@ -26,9 +29,9 @@ const save = (): Promise<void> =>
   <section class="card">
     <h2>{{ t(TEXTS.communityRules) }}</h2>
     <p class="soft">{{ t(TEXTS.communityRulesNote) }}</p>
-    <RuleChanges v-if="savedRulesQuery.value?.saved" :rules="savedRulesQuery.value" />
+    <RuleChanges v-if="savedRulesQuery.value?.value.saved" :rules="savedRulesQuery.value.value" />
     <FormProblem :problem="problem" />
     <p v-for="(message, field) in wrong" :key="field" class="complaint">✗ {{ message }}</p>
-    <button type="button" class="button" :disabled="sending" @click="save">{{ t(TEXTS.saveRules) }}</button>
+    <button type="button" class="button" :disabled="sending || !savedRulesQuery.value" @click="save">{{ t(TEXTS.saveRules) }}</button>
   </section>
 </template>

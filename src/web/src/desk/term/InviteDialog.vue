@@ -54,7 +54,7 @@ const linkAccount = ({ id, name, unit, in_doubt }: Member): Promise<void> =>
   send(async () => {
     const body = { name, account: account.value, ...(unit && !in_doubt && { unit }) };
     await api.PUT('/api/v1/communities/{community}/terms/{term}/members/{member}', {
-      params: { path: { community, term: term.id, member: id } },
+      params: { path: { community, term: term.id, member: id }, header: { 'If-Match': `"${term.version}"` } },
       body,
     });
     emit('done');

@@ -10,7 +10,7 @@ import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import DayField from './DayField.vue';
 import FormDialog from '../parts/FormDialog.vue';
-import type { Member } from './term.ts';
+import type { Member, Term } from './term.ts';
 import { TEXTS } from './words.ts';
 
 const {
@@ -18,7 +18,7 @@ const {
   term,
   today,
   member = undefined,
-} = defineProps<{ community: string; term: string; today: string; member?: Member | undefined }>();
+} = defineProps<{ community: string; term: Term; today: string; member?: Member | undefined }>();
 const name = ref(member?.name ?? '');
 const unit = reactive({ building: '', stair: '', room: '', ...member?.unit });
 const day = ref(today);
@@ -26,13 +26,14 @@ const day = ref(today);
 function submit(key: Form['key']): Promise<unknown> {
   const person = { name: name.value, ...(unit.room.trim() !== '' && { unit }) };
   if (member) {
-    const path = { community, term, member: member.id };
-    return api.PUT('/api/v1/communities/{community}/terms/{term}/members/{member}', { params: { path }, body: person });
+    const path = { community, term: term.id, member: member.id };
+    const params = { path, header: { 'If-Match': `"${term.version}"` } };
+    return api.PUT('/api/v1/communities/{community}/terms/{term}/members/{member}', { params, body: person });
   }
 
   const body = { ...person, day: day.value };
   return api.POST('/api/v1/communities/{community}/terms/{term}/members', {
-    params: { path: { community, term }, header: key(body) },
+    params: { path: { community, term: term.id }, header: key(body) },
     body,
   });
 }

@@ -59,11 +59,11 @@ const withdraw = (event: string) => (): Promise<unknown> =>
   <MemberDialog
     v-else-if="action.kind === 'edit'"
     :community="community"
-    :term="term.id"
+    :term="term"
     :today="outlook.today"
     :member="action.member"
   />
-  <MemberDialog v-else-if="action.kind === 'add'" :community="community" :term="term.id" :today="outlook.today" />
+  <MemberDialog v-else-if="action.kind === 'add'" :community="community" :term="term" :today="outlook.today" />
   <EventDialog
     v-else-if="action.kind === 'leave'"
     :community="community"

@@ -26,6 +26,7 @@ const OPENING: Remedy = { of: 'poll', path: 'opening', name: bilingual('做好�
 /** Maps each blocker code to the screen where it can be resolved. */
 export const REMEDIES: Readonly<Record<string, Remedy>> = {
   no_roll: IMPORT,
+  place_unsupported: { of: 'community', path: 'settings', name: bilingual('先核对小区所在的地方', 'Check the place') },
   rows_waiting: { ...IMPORT, name: bilingual('先核对完导入的名册', 'Finish checking the roll') },
   roll_counts_otherwise: { ...IMPORT, name: bilingual('先重新导入业主名册', 'Import the roll again') },
   overlaps_undecided: {
