@@ -173,10 +173,10 @@ struct NewTermPoll {
     #[serde(default)]
     #[schema(max_items = 25)]
     recalls: Vec<NewRecall>,
-    /// Whether owners vote only on paper. You can change this in the draft.
+    /// Whether owners vote only on paper. The default is the same as for any new poll.
     paper_only: Option<bool>,
     /// Whether paper ballots are `secret` or `signed` (记名), which needs `paper_only`. If omitted,
-    /// they are signed if those of the community's last poll were.
+    /// they are signed if local law asks for it, or if those of the community's last poll were.
     ballot: Option<BallotKind>,
 }
 
@@ -401,7 +401,11 @@ fn add_member(
     put,
     path = "/api/v1/communities/{community}/terms/{term}/members/{member}",
     tag = "terms",
-    params(CommunityPath, MemberPath),
+    params(
+        CommunityPath,
+        MemberPath,
+        ("If-Match" = String, Header, description = "The term's latest ETag")
+    ),
     request_body = TermMemberUpdate,
     responses(
         (status = 200, description = "The term", body = Term, headers(("ETag" = String))),
@@ -418,8 +422,13 @@ fn update_member(
     path: PathParams<MemberPath>,
     body: Body<TermMemberUpdate>,
 ) -> PendingAnswer {
+    let version = call.if_match_version();
     call.write(body.raw_bytes(), move |ctx, access| {
         let mut stored_term = committee::lock_term(ctx, access, &path.term)?;
+        if stored_term.version != version? {
+            return Err(Error::from(Refusal::Stale).into());
+        }
+
         let TermMemberUpdate { name, unit, account } = body.read()?;
         let new_member = NewMember { name, unit: unit.map(Into::into), office: Office::default() };
         let submission = terms::update_member(

@@ -45,8 +45,9 @@ use yepiao_store::ids::NamedListId;
 #[schema(as = AboutPoll)]
 struct PollBody {
     /// The body that convenes the meeting and signs its notices. If omitted, an existing poll keeps
-    /// its convener, a new poll defaults to `preparatory_group`, and a poll created with `…/next`
-    /// uses the suggested convener.
+    /// its convener. A new poll gets `owners_committee` during a committee's term,
+    /// `residents_committee` after it, and `preparatory_group` if there has been none. A poll
+    /// created with `…/next` uses the suggested convener.
     #[serde(default)]
     convener: Option<Convener>,
     /// The poll's title, as printed on the ballot.
@@ -71,7 +72,8 @@ struct PollBody {
     #[schema(value_type = Option<String>)]
     petition: Option<NamedListId>,
     /// Whether this is the community's first meeting, whose notices cite additional local articles.
-    /// If omitted, a poll keeps its value. The default is true if the title contains 首次 or 第一次.
+    /// If omitted, a poll keeps its value. A new poll is a first meeting if the community has never
+    /// had a committee, and either the preparatory group convenes it or no other poll is public.
     first_meeting: Option<bool>,
     /// The number that you appended to make the title unique, as in `（第2次）`, or 1 if you did not
     /// append one. When the poll is repeated, only this number is replaced. If omitted, the current
@@ -79,12 +81,13 @@ struct PollBody {
     title_number: Option<u32>,
     /// Whether owners vote only on paper. Requests for slips and voting sessions then fail with
     /// `paper_only`. This cannot be changed once the roll is published. If omitted, the current
-    /// value is kept, which is false for a new poll.
+    /// value is kept. A new poll uses only paper if its ballots are signed by default, if local law
+    /// prescribes the official platform, or if the service has no public address.
     paper_only: Option<bool>,
     /// Whether paper ballots are `secret`, or `signed` (记名) on the same sheet as the marks. Signed
     /// ballots need `paper_only`, and turning that off makes them secret again. This cannot be
-    /// changed once the roll is published. If omitted, the current value is kept, which is `secret`
-    /// for a new poll. `…/next` keeps signed ballots unless you ask for something else.
+    /// changed once the roll is published. If omitted, the current value is kept. A new poll has
+    /// signed ballots if local law asks for them, and `…/next` keeps those of the earlier poll.
     ballot: Option<BallotKind>,
 }
 

@@ -11,14 +11,14 @@ pub(crate) use changes::apply_changes;
 pub(crate) use region::{built_in_rules, holiday_table_error, load_region_rules, rules_for_region};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use yepiao_election::rules::{Adjustment, Basis, cited, list_choices};
+use yepiao_election::rules::{Adjustment, Basis, cited, find_place, list_choices};
 use yepiao_store::accounts::community::{self, Community};
 use yepiao_store::accounts::community_rule;
 
 use crate::accounts::audit::{self, Action as Entry};
 use crate::accounts::{committee, communities};
 use crate::base::column;
-use crate::{CommunityAccess, Context, Error, InternalError, Result};
+use crate::{CommunityAccess, Context, Error, InternalError, Refusal, Result};
 
 const CHANGES_COLUMN: &str = "community_rules.changes";
 /// Communities do not choose their holidays, and a saved table would hide those of later years.
@@ -101,10 +101,18 @@ pub(crate) fn counts_parking(ctx: &mut Context<'_>, community: &Community) -> Re
     Ok(parse_rules(&text)?.rules().parking_as_area.value)
 }
 
-/// Saves the community's rules, replacing any that were saved before.
+/// Returns for how many years the law of a place requires ballots to be kept after a result.
+pub(crate) fn find_retention_years(place: &str) -> Result<i64> {
+    let Some(text) = find_place(place) else { return Ok(0) };
+    Ok(parse_rules(text)?.rules().retention_years.value.after_result.into())
+}
+
+/// Saves the community's rules, unless somebody else changed the community since `version`. The
+/// rules share its version, because they also depend on its place.
 pub fn save_community_rules(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
+    version: i64,
     changes: Vec<Adjustment>,
 ) -> Result<()> {
     if !community::lock(ctx.conn, access.community())? {
@@ -112,7 +120,11 @@ pub fn save_community_rules(
     }
     committee::check_not_under_recall(ctx, access)?;
 
-    let community = communities::get(ctx, access)?;
+    let community = Community { version, ..communities::get(ctx, access)? };
+    if !community::update(ctx.conn, &community)? {
+        return Err(Refusal::Stale.into());
+    }
+
     let base = rules_for_region(ctx, &community.rules)?;
     apply_changes(&base, &changes)?;
 

@@ -10,8 +10,10 @@ use yepiao_election::package::{
     Part, Scope,
 };
 use yepiao_election::rules::fit_rules;
+use yepiao_store::base::cursor::TimeCursor;
+use yepiao_store::governance::term;
 use yepiao_store::ids::{CommunityId, NamedListId, PollId};
-use yepiao_store::voting::poll::Poll as Row;
+use yepiao_store::voting::poll::{self, Poll as Row};
 
 use crate::Result;
 use crate::accounts::audit::{self, Action as Entry};
@@ -168,21 +170,24 @@ pub(crate) fn add_title_suffix(title: &str, suffix: &str) -> String {
 pub fn create(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    mut content: PollContent,
+    content: PollContent,
     last: Option<&Poll>,
 ) -> Result<LockedPoll> {
-    if let Some(last) = last {
-        super::paper_only::inherit_signed_ballots(&mut content.meaning, last);
-    }
-
     let community = communities::get(ctx, access)?;
     let last_rules = last.map(|last| last.row.rules.as_str());
     let rules = community_rules::load_starting_rules(ctx, &community, last_rules)?.text;
 
-    let convener = content.convener;
+    let convener = match content.convener {
+        Some(convener) => Some(convener),
+        None => super::origin::find_term_convener(ctx, &community.id)?,
+    };
     let row = new_poll_row(ctx, community.id.clone(), rules)?;
     let petition = content.petition.clone();
     let mut poll = Poll::from_row(row)?;
+    let inherited = last.filter(|last| last.has_signed_ballots()).map(Poll::method);
+    poll.set_method(inherited.unwrap_or_else(|| poll.find_default_method(ctx)));
+    poll.meaning.is_first_meeting =
+        Some(is_first_meeting(ctx, &community.id, convener.unwrap_or_default())?);
     set_content(ctx, access, &mut poll, content)?;
 
     let mut poll = LockedPoll::insert(ctx, poll)?;
@@ -198,6 +203,24 @@ pub fn create(
         &[("rules", poll.rules.digest().to_string().into())],
     )?;
     Ok(poll)
+}
+
+/// Whether a new poll is the community's first meeting (首次业主大会会议).
+fn is_first_meeting(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    convener: Convener,
+) -> Result<bool> {
+    if !term::page(ctx.conn, community, i64::MAX, 1)?.is_empty() {
+        return Ok(false);
+    }
+    // A preparatory group may need several attempts at the first meeting.
+    if convener == Convener::PreparatoryGroup {
+        return Ok(true);
+    }
+
+    let earlier = poll::page(ctx.conn, community, true, TimeCursor::START, i64::MAX)?;
+    Ok(earlier.iter().all(|row| matches!(row.state, Phase::Draft | Phase::Cancelled)))
 }
 
 /// Changes texts or questions. Refused once the meeting is announced.

@@ -1,5 +1,6 @@
 //! How a poll follows the law of its place.
 
+use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::PhoneVotes;
 use yepiao_assembly::place::{Place, PostsChoices, Tellers};
@@ -35,7 +36,10 @@ impl Poll {
 
     /// Whether the poll is the community's first meeting, to which some local articles are limited.
     pub fn is_first_meeting(&self) -> bool {
-        self.origin.convener.holds_first_meeting(self.meaning.is_first_meeting, &self.row.title)
+        // The convener may have been corrected since the poll was created.
+        let has_committee =
+            matches!(self.origin.convener, Convener::OwnersCommittee | Convener::RenewalGroup);
+        self.meaning.is_first_meeting == Some(true) && !has_committee
     }
 
     /// Cites the article that prescribes the official platform, if the poll takes phone votes
@@ -89,7 +93,8 @@ pub(crate) fn move_drafts(ctx: &mut Context<'_>, access: &CommunityAccess) -> Re
     Ok(())
 }
 
-/// Gives a draft the rules of its community's place, unless it has them already.
+/// Gives a draft the rules of its community's place, unless it has them already. Its voting method
+/// follows too, unless staff have chosen another.
 pub(crate) fn follow_place(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -102,9 +107,15 @@ pub(crate) fn follow_place(
         return Ok(());
     }
 
+    let has_default_method = poll.method() == poll.find_default_method(ctx);
     poll.row.rules = community_rules::move_rules(ctx, &poll.row.rules, &place)?;
     poll.fit_rules()?;
     poll.set_voting_method();
+    if has_default_method {
+        let method = poll.find_default_method(ctx);
+        poll.set_method(method);
+        poll.row.meaning = column::to_json("polls.meaning", &poll.meaning)?;
+    }
     save(ctx, poll)?;
 
     let details = [("rules", poll.rules.digest().to_string().into()), ("place", place.into())];

@@ -31,7 +31,7 @@ import { DESK_TEXTS } from '../words.ts';
 import { checkMobile, isPhone, saveHelper, type Helper } from './contact.ts';
 import HelperFields from './HelperFields.vue';
 import { MODELS } from './models.ts';
-import { suggestMethod } from './place-method.ts';
+import { expectsSignedBallots } from './place-method.ts';
 import PollForm from './PollForm.vue';
 import { bodyOf, emptyPoll, firstAssembly, newChoice, newQuestion, type PollText } from './questions.ts';
 import { readCommitteeLimits, type CommitteeLimits } from './rules.ts';
@@ -73,7 +73,7 @@ const history = useQuery(async () => {
     hasCommittee,
     last,
     handover,
-    method: await suggestMethod(community),
+    isSigned: await expectsSignedBallots(community),
     limits: await loadLimits(handover?.rules),
   };
 });
@@ -172,10 +172,6 @@ function addTemplateQuestion({ name, subject, companyDecision, wording, needs }:
   isTemplateListOpen.value = false;
 }
 
-/** A preparatory group may need several attempts at the first meeting. */
-const isFirstMeeting = ({ convener }: PollText): boolean =>
-  !history.value?.hasCommittee && (!history.value?.hasMet || convener === 'preparatory_group');
-
 const create = (text: PollText): Promise<void> =>
   send(async () => {
     if (needsContact.value && !isPhone(draft.fields.helper.phone))
@@ -184,8 +180,6 @@ const create = (text: PollText): Promise<void> =>
 
     const body = {
       ...bodyOf(text),
-      first_meeting: isFirstMeeting(text),
-      ...history.value?.method,
       title_number: draft.fields.titleNumber,
       ...(draft.fields.petition ? { petition: draft.fields.petition } : {}),
     };
@@ -214,7 +208,7 @@ const create = (text: PollText): Promise<void> =>
 
 <template>
   <h1>{{ t(TEXTS.newHeading) }}</h1>
-  <AskedPart v-slot="{ value: { hasMet, titles, handover, limits, method } }" :asked="history">
+  <AskedPart v-slot="{ value: { hasMet, titles, handover, limits, isSigned } }" :asked="history">
     <TemplateForm
       v-if="template"
       v-model="draft.fields.values"
@@ -226,7 +220,7 @@ const create = (text: PollText): Promise<void> =>
     <form v-else-if="draft.fields.begun" @submit.prevent="create(draft.fields)">
       <FormProblem :problem="problem" />
       <p v-if="draft.fields.petition" class="panel warn">{{ t(PETITION.checkQuestion) }}</p>
-      <PollForm v-model="draft.fields" :wrong="wrong" :limits="limits" :has-signed-ballots="method.ballot === 'signed'">
+      <PollForm v-model="draft.fields" :wrong="wrong" :limits="limits" :has-signed-ballots="isSigned">
         <button
           type="button"
           class="button"
