@@ -79,7 +79,7 @@ pub(crate) struct CommunityBody {
 }
 
 /// Distinguishes a field that is `null` from one that is missing.
-fn deserialize_nullable<'de, D: serde::Deserializer<'de>, T: Deserialize<'de>>(
+pub(crate) fn deserialize_nullable<'de, D: serde::Deserializer<'de>, T: Deserialize<'de>>(
     value: D,
 ) -> Result<Option<Option<T>>, D::Error> {
     Option::deserialize(value).map(Some)

@@ -43,6 +43,11 @@ pub fn number(typed: &str) -> Option<Identity> {
     }
 }
 
+/// Whether this is the 18-character number of an ID card, with a valid birth date and check digit.
+pub fn is_id_card(typed: &str) -> bool {
+    identity::is_card(&identity::written(typed))
+}
+
 /// Finds the phone numbers in a text as an import does, which leaves out what it cannot read. Also
 /// returns whether the whole text was understood.
 pub fn phones(typed: &str) -> (Vec<String>, bool) {
