@@ -51,9 +51,9 @@ struct NewNotice {
     /// Otherwise, leave it out to announce the password resets that no colleague has confirmed.
     #[schema(value_type = Option<String>)]
     corrects: Option<Digest>,
-    /// Whether posting the notice counts as delivering ballots to the flats that it lists. The
-    /// default is true if its title contains 送达公告.
-    delivery: Option<bool>,
+    /// Whether posting the notice counts as delivering ballots to the flats that it lists.
+    #[serde(default)]
+    delivery: bool,
 
     #[serde(default, rename = "relayed_by")]
     _relayed_by: IgnoredField,

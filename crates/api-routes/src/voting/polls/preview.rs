@@ -166,7 +166,7 @@ fn preview_step(
             }
         };
 
-        let request = notices::DraftRequest { kind, corrects: None, is_delivery: Some(false) };
+        let request = notices::DraftRequest { kind, corrects: None, is_delivery: false };
         let notice = notices::create(ctx, access, &poll, request, host(service.public_url()))?;
 
         let warnings = findings.into_iter().map(StepWarning::from).collect();

@@ -112,7 +112,7 @@ pub fn draft_notice(
 
     let package = polls::package(ctx, poll)?;
     let office = poll.contact.as_ref().map_or(GAP, |contact| &contact.place);
-    let request = DraftRequest { kind: Kind::Reminder, corrects: None, is_delivery: Some(true) };
+    let request = DraftRequest { kind: Kind::Reminder, corrects: None, is_delivery: true };
     let draft = notices::create(ctx, access, poll, request, host)?;
 
     let mut parts = draft.text.parts.clone();

@@ -43,10 +43,10 @@ impl CommitteePlaces {
 }
 
 impl NoticeMeaning {
-    pub(super) fn new(poll: &Poll, kind: Kind, is_delivery: Option<bool>) -> Self {
+    pub(super) fn new(poll: &Poll, kind: Kind, is_delivery: bool) -> Self {
         let places = CommitteePlaces::for_notice(poll, kind);
         Self {
-            is_delivery,
+            is_delivery: Some(is_delivery),
             lists_participants: false,
             places,
             frozen_places: None,
@@ -59,7 +59,7 @@ impl NoticeMeaning {
 
 impl Notice {
     /// Whether posting this notice counts as delivering ballots to the flats that it lists (公告送达).
-    /// If the author did not specify this, it is inferred from the title.
+    /// A stored notice may not say so, in which case its title decides.
     pub fn is_delivery(&self) -> bool {
         self.meaning.is_delivery.unwrap_or_else(|| self.part_text(Part::Title).contains("送达公告"))
     }

@@ -10,14 +10,13 @@ use yepiao_crypto::hash::Digest;
 
 use crate::accounts::audit::{self, Action as Entry};
 use crate::base::{column, fields};
-use crate::voting::check_offer;
 use crate::voting::notices::meaning::{CommitteePlaces, NoticeMeaning};
 use crate::voting::notices::places::{MAX_PLACES, list_default_places};
 use crate::voting::notices::prefill::{collect_prefill, copy_voting_place};
 use crate::voting::notices::{
     CommunityAccess, Context, Error, Notice, Poll, disclosed, notice, resets, rows, seats,
 };
-use crate::voting::polls;
+use crate::voting::{check_offer, nominations, polls};
 use crate::{Faults, FieldError, InvalidField, Refusal, Result, ResultExt as _};
 
 /// Maximum length of a place's name, in characters.
@@ -30,7 +29,7 @@ pub struct DraftRequest {
     /// For a correction: the digest of the notice that it corrects.
     pub corrects: Option<Digest>,
     /// See [`Notice::is_delivery`].
-    pub is_delivery: Option<bool>,
+    pub is_delivery: bool,
 }
 
 /// The editable parts of a draft.
@@ -273,8 +272,7 @@ pub fn discard(
     audit::record_in_community(ctx, access, Entry::NoticeDiscarded, &notice.row.id, &[])
 }
 
-/// Validates a draft. Returns its text with the poll's current digests, and all problems that
-/// prevent freezing it.
+/// Validates a draft. Returns its refreshed text, and all problems that prevent freezing it.
 fn validate(
     ctx: &mut Context<'_>,
     poll: &Poll,
@@ -287,25 +285,11 @@ fn validate(
     })?;
 
     let mut errors = Vec::new();
-    match digests {
-        Some(digests) => text.names = digests,
-        None => errors.push(InvalidField {
-            pointer: String::new(),
-            code: "too_early",
-            messages: ["表决还没有走到这一步".into(), "the vote has not reached this stage".into()],
-        }),
-    }
+    errors.extend(find_publication_fault(ctx, poll, &text, digests)?);
 
     seats::refresh(poll, notice, &mut text);
     resets::add_to_notice(&notice.meaning.resets, &mut text);
     disclosed::refresh(ctx, poll, notice, &mut text)?;
-    if disclosed::is_superseded(ctx, poll, notice)? {
-        let messages = [
-            "起草以后结果更正了，请删掉这份草稿，重新起草".into(),
-            "the result has been corrected, so discard this draft and start a new one".into(),
-        ];
-        errors.push(InvalidField { pointer: String::new(), code: "superseded", messages });
-    }
 
     if kind.is_about_voting() && text.window != window {
         let messages =
@@ -322,6 +306,37 @@ fn validate(
     let unfinished = text.parts.iter().filter(|part| part.text.contains(polls::GAP_START));
     errors.extend(unfinished.map(|part| to_field_error(&NoticeFault::Gap(part.part), &text)));
     Ok((text, errors))
+}
+
+/// Checks that the roll, list or result for which a draft was written is still the right one. Its
+/// text repeats their names and figures, and staff may have reworded it, so it cannot be refreshed.
+fn find_publication_fault(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    draft: &notice::Notice,
+    current: Option<Vec<Digest>>,
+) -> Result<Option<InvalidField>> {
+    let (code, messages) = match current {
+        None => ("too_early", ["表决还没有走到这一步", "the vote has not reached this stage"]),
+        Some(digests) if digests != draft.names => (
+            "superseded",
+            [
+                "起草以后，要公示的内容变了。请删掉这份草稿，重新起草",
+                "what this notice publishes has changed, so discard this draft and start a new one",
+            ],
+        ),
+        Some(_) if draft.kind == Kind::Candidates && nominations::is_list_outdated(ctx, poll)? => (
+            "candidates_changed",
+            [
+                "候选人有变动，或者和名册对不上。请先在“候选人”里核对，有变动的要重新公布",
+                "a candidate has changed or does not match the roll, so resolve this under \
+                 “Candidates” and publish the list again if it differs",
+            ],
+        ),
+        Some(_) => return Ok(None),
+    };
+
+    Ok(Some(InvalidField { pointer: String::new(), code, messages: messages.map(str::to_owned) }))
 }
 
 /// Converts a problem in the notice text to a field error with a JSON pointer into the request.

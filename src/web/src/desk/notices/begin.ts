@@ -10,7 +10,7 @@ export async function draftNotice(
   const draft = await read(
     api.POST('/api/v1/communities/{community}/polls/{poll}/notices', {
       params: { path },
-      body: { ...body, delivery: false },
+      body,
     }),
   );
   void loadWork();
