@@ -620,8 +620,7 @@ fn a_poll_requested_by_petition_inherits_the_petitions_duty_and_deadline(server:
             && read_public("days_late").is_null()
     );
 
-    let again =
-        fixture.chair.request("POST", &format!("{poll}/begin-again?new_title=true")).send().ok(201);
+    let again = fixture.chair.request("POST", &format!("{poll}/begin-again")).send().ok(201);
     let old_title = fixture.chair.get(&poll).ok(200)["title"].take();
     assert_eq!(again["title"], format!("{}（第2次）", old_title.as_str().unwrap()));
     let again = fixture.path(&format!("polls/{}", id(&again)));

@@ -244,7 +244,7 @@ fn restarting_a_poll_changes_only_the_number_appended_to_its_title(server: &Serv
 
     for number in [2, 3] {
         step(chair, &poll, "cancel", &json!({ "reason": "名册有误" })).ok(200);
-        let next = step(chair, &poll, "begin-again?new_title=true", &json!({})).ok(201);
+        let next = step(chair, &poll, "begin-again", &json!({})).ok(201);
         assert_eq!(next["title"], format!("{TRIGGERS}（第{number}次）"));
 
         poll = community.poll_path(&next);
@@ -275,15 +275,15 @@ fn only_the_entry_that_announces_a_cancellation_completes_its_task(server: &Serv
     assert!(!has_task());
 }
 
-fn delivery_is_inferred_from_a_notice_title_only_when_not_stated(server: &Server) {
+fn delivery_is_never_inferred_from_a_notice_title(server: &Server) {
     let community = Community::new(server, "jilin");
     let poll = community
         .publish(&json!({ "title": "业主大会", "items": [matter("other_major", "是否更换门禁")] }));
     let is_delivery = |body: Value| begun(&community.chair, &poll, &body).1["delivery"] == true;
 
     // The title starts with the community's name.
-    assert!(is_delivery(json!({ "kind": "roll" })));
-    assert!(!is_delivery(json!({ "kind": "roll", "delivery": false })));
+    assert!(!is_delivery(json!({ "kind": "roll" })));
+    assert!(is_delivery(json!({ "kind": "roll", "delivery": true })));
 }
 
 fn a_changed_seat_count_is_detected_however_the_call_for_candidates_is_worded(server: &Server) {
@@ -336,7 +336,7 @@ stories!(
     only_a_first_meeting_cites_the_articles_on_first_meetings,
     restarting_a_poll_changes_only_the_number_appended_to_its_title,
     only_the_entry_that_announces_a_cancellation_completes_its_task,
-    delivery_is_inferred_from_a_notice_title_only_when_not_stated,
+    delivery_is_never_inferred_from_a_notice_title,
     a_changed_seat_count_is_detected_however_the_call_for_candidates_is_worded,
     a_recall_does_not_transfer_to_a_namesake_when_the_member_resigns
 );

@@ -19,12 +19,7 @@ use crate::{CommunityAccess, Context, Refusal, Result};
 
 /// Creates a new poll from a cancelled one. If the cancelled poll was a re-vote or a run-off, the
 /// new one is created from the first round. A poll that was counted can only be [repeated](repeat).
-pub fn restart(
-    ctx: &mut Context<'_>,
-    access: &CommunityAccess,
-    last: &LockedPoll,
-    wants_new_title: bool,
-) -> Result<Poll> {
+pub fn restart(ctx: &mut Context<'_>, access: &CommunityAccess, last: &LockedPoll) -> Result<Poll> {
     if last.phase() != Phase::Cancelled {
         let refusal = Refusal::Course(CourseRefusal::WrongPhase(last.phase()));
         return repeat::begin(ctx, access, last)?.ok_or_else(|| refusal.into());
@@ -45,13 +40,13 @@ pub fn restart(
     // Unlike the loaded items, the stored ones lack the candidates, whose data must stay erasable.
     let items: Vec<AgendaItem> = column::from_json("polls.items", &last.row.items)?;
     let mut row = polls::copy_poll_row(ctx, last, &items)?;
-    if wants_new_title {
-        let (title, title_number) =
-            polls::find_free_title(ctx, access.community(), &row.title, last.meaning.title_number)?;
-        let meaning = PollMeaning { title_number, ..last.meaning.clone() };
-        row.title = title;
-        row.meaning = column::to_json("polls.meaning", &meaning)?;
-    }
+
+    // Under the same title, owners would think that the cancellation applies to the new poll.
+    let (title, title_number) =
+        polls::find_free_title(ctx, access.community(), &row.title, last.meaning.title_number)?;
+    let meaning = PollMeaning { title_number, ..last.meaning.clone() };
+    row.title = title;
+    row.meaning = column::to_json("polls.meaning", &meaning)?;
 
     poll::add(ctx.conn, &row)?;
     polls::record_origin(ctx, last, &row.id, last.origin.convener)?;

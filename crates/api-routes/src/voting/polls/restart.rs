@@ -1,22 +1,12 @@
 //! Creates a new poll from one that was cancelled, or has left questions undecided.
 
-use serde::Deserialize;
 use yepiao_api::http::reply;
 use yepiao_api::views::polls::{Poll, poll_reply};
 use yepiao_api::{
-    Access, NO_BODY, PathParams, PendingAnswer, PollPath, QueryParams, Router, StaffCall,
-    add_routes,
+    Access, NO_BODY, PathParams, PendingAnswer, PollPath, Router, StaffCall, add_routes,
 };
 use yepiao_flows::Permission;
 use yepiao_flows::voting::{polls, restart};
-
-#[derive(Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
-struct RestartQuery {
-    /// Whether to append a number to the title if owners have already seen it, so that they do not
-    /// think the cancellation notice applies to the new poll.
-    new_title: Option<bool>,
-}
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, {
@@ -28,7 +18,8 @@ pub(super) fn routes(router: &mut Router) {
 ///
 /// Creates a draft with the same texts, questions, rules and contact, and all nominations that were
 /// neither rejected nor withdrawn. The community's roll is published again, and all periods
-/// restart. A re-vote starts again with all of the tied candidates. Only the chair may do this.
+/// restart. If owners have already seen the title, a number is appended to it. A re-vote starts
+/// again with all of the tied candidates. Only the chair may do this.
 ///
 /// If the result has been published, the draft contains only the undecided questions. It always
 /// gets a new title, and inherits the same settings as a poll created with `…/next`. The timeline's
@@ -38,7 +29,7 @@ pub(super) fn routes(router: &mut Router) {
     path = "/api/v1/communities/{community}/polls/{poll}/begin-again",
     tag = "polls",
     operation_id = "begin_again",
-    params(PollPath, RestartQuery),
+    params(PollPath),
     responses((
         status = 201,
         description = "A draft",
@@ -46,16 +37,12 @@ pub(super) fn routes(router: &mut Router) {
         headers(("Location" = String), ("ETag" = String))
     ))
 )]
-fn restart_poll(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    query: QueryParams<RestartQuery>,
-) -> PendingAnswer {
+fn restart_poll(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         polls::load(ctx, access, &path.poll)?;
         let last = polls::lock(ctx, access, &path.poll)?;
 
-        let poll = restart::restart(ctx, access, &last, query.new_title == Some(true))?;
+        let poll = restart::restart(ctx, access, &last)?;
         let location = format!("/api/v1/communities/{}/polls/{}", path.community, poll.row.id);
         Ok(reply::with_header(poll_reply(201, &poll)?, "Location", location))
     })

@@ -156,7 +156,7 @@ const beginAgain = (): Promise<void> =>
   send(async () => {
     const created = await read(
       api.POST('/api/v1/communities/{community}/polls/{poll}/begin-again', {
-        params: { path: { community, poll }, query: { new_title: true }, header: key('') },
+        params: { path: { community, poll }, header: key('') },
       }),
     );
 
