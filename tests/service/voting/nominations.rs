@@ -889,7 +889,53 @@ fn nominations_are_refused_outside_the_nomination_period(server: &Server) {
         .problem(404, "not_found");
 }
 
+fn a_reviewer_sees_no_verdict_before_giving_their_own(server: &Server) {
+    let election = Election::nominating(server);
+    let supervisor = server.operator().add_staff(&election.community, "supervisor");
+    let [first, second] = &election.members;
+    let nominee = election.nominate("103", &form());
+    let look = format!("{}/nominations/{}/look", election.path(), nominee.id);
+    let read_first_review = |reader: &Person<'_>| {
+        let review = reader.request("POST", &look).send().ok(200)["nominee"]["reviews"][0].take();
+        assert!(review["by"].is_string(), "{review}");
+        json!([review["accepts"], review["reasons"], review["note"]])
+    };
+    let read_log_details = |action: &str| {
+        let log = format!("/api/v1/communities/{}/audit?limit=200", election.community);
+        let log = election.chair.get(&log).ok(200);
+        let mut entries = log["items"].as_array().unwrap().iter();
+        entries.find(|entry| entry["action"] == action).unwrap()["details"].clone()
+    };
+    let hidden = json!([null, [], ""]);
+    let shown = json!([false, ["owes_property_fee"], "欠费两年"]);
+
+    let rejection =
+        json!({ "verdict": "reject", "reasons": ["owes_property_fee"], "note": "欠费两年" });
+    election.does(first, &nominee, "reviews", &rejection).ok(200);
+    assert_eq!(read_first_review(second), hidden);
+    assert_eq!(read_first_review(first), shown);
+    assert_eq!(read_first_review(&supervisor), shown);
+    assert_eq!(
+        read_log_details("nomination.reviewed"),
+        json!({ "poll": election.poll, "standing": "in_review" })
+    );
+
+    // The two disagree, so the chair has yet to decide.
+    election.does(second, &nominee, "reviews", &json!({ "verdict": "accept" })).ok(200);
+    assert_eq!(read_first_review(second), shown);
+    assert_eq!(read_first_review(&election.chair), hidden);
+
+    election.does(&election.chair, &nominee, "reopen", &json!({})).ok(200);
+    assert_eq!(read_log_details("nomination.reopened")["discarded_rejections"], 1);
+
+    for member in [first, second] {
+        election.does(member, &nominee, "reviews", &rejection).ok(200);
+    }
+    assert_eq!(read_first_review(&election.chair), shown);
+}
+
 stories!(
+    a_reviewer_sees_no_verdict_before_giving_their_own,
     an_owner_can_self_nominate_with_a_code_and_become_a_candidate,
     missing_fields_are_reported_before_the_code_is_used_up,
     a_code_is_invalid_for_another_owner_or_after_five_attempts,

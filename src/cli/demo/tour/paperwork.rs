@@ -85,8 +85,7 @@ pub(super) fn review_for_visitor(stage: &Stage<'_>, id: &str) -> Result<Review, 
 
     let nominee = details.get("nominee").unwrap_or(&Value::Null);
     let reviews = list(nominee, "reviews");
-    let chair = text(&stage.chair()?.get("api/v1/me")?.0, "id");
-    let (colleague, model) = match reviews.iter().find(|review| text(review, "by") == chair) {
+    let (colleague, model) = match find_chairs_review(stage, &path, reviews)? {
         Some(own_review) => (second, Some(own_review)),
         None if reviews.is_empty() => (first, None),
         None => return Ok(Review::Done),
@@ -105,6 +104,22 @@ pub(super) fn review_for_visitor(stage: &Stage<'_>, id: &str) -> Result<Review, 
 
     colleague.send("POST", &format!("{path}/reviews"), &etag, &review)?;
     Ok(Review::Done)
+}
+
+/// Reads the review as the chair, because a colleague who has yet to review cannot see its verdict.
+fn find_chairs_review(
+    stage: &Stage<'_>,
+    path: &str,
+    reviews: &[Value],
+) -> Result<Option<Value>, CommandError> {
+    let chair = stage.chair()?;
+    let account = text(&chair.get("api/v1/me")?.0, "id");
+    let Some(position) = reviews.iter().position(|review| text(review, "by") == account) else {
+        return Ok(None);
+    };
+
+    let (details, _) = chair.look(path)?;
+    Ok(details.pointer(&format!("/nominee/reviews/{position}")).cloned())
 }
 
 /// Enters a rival's nomination, and returns its id. Returns `None` if the owner is already

@@ -80,24 +80,37 @@ struct ReviewView {
     /// The reviewer's account.
     by: String,
     at: Rfc3339,
-    accepts: bool,
+    /// While the nomination is undecided, the chair and members see this only once they have given
+    /// their own review. Until then, `reasons` and `note` are empty too.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    accepts: Option<bool>,
     /// Reasons for a rejection.
     reasons: Vec<Reason>,
     note: String,
 }
 
-impl From<&Review> for ReviewView {
-    fn from(review: &Review) -> Self {
+impl ReviewView {
+    fn without_verdict(review: &Review) -> Self {
+        Self {
+            by: review.by.0.clone(),
+            at: to_rfc3339(Timestamp::from_millis(review.at)),
+            accepts: None,
+            reasons: Vec::new(),
+            note: String::new(),
+        }
+    }
+
+    fn with_verdict(review: &Review) -> Self {
         let reasons = match &review.verdict {
             Verdict::Accept => Vec::new(),
             Verdict::Reject(reasons) => reasons.clone(),
         };
         Self {
-            by: review.by.0.clone(),
-            at: to_rfc3339(Timestamp::from_millis(review.at)),
-            accepts: review.verdict == Verdict::Accept,
+            accepts: Some(review.verdict == Verdict::Accept),
             reasons,
             note: review.note.clone(),
+            ..Self::without_verdict(review)
         }
     }
 }
@@ -171,7 +184,11 @@ impl Nominee {
         content: Content,
         phone_changed_at: Option<Timestamp>,
         registration: Option<Approval>,
+        hides_verdicts: bool,
     ) -> Self {
+        let to_view =
+            if hides_verdicts { ReviewView::without_verdict } else { ReviewView::with_verdict };
+
         Self {
             form: content.nomination.form().into(),
             phone: content.phone,
@@ -183,7 +200,7 @@ impl Nominee {
             phone_changed_at: phone_changed_at.map(to_rfc3339),
             registration: registration.map(NomineeRegistration::from),
             identified_by: content.identified.by_document.into_iter().map(String::from).collect(),
-            reviews: content.nomination.reviews().iter().map(ReviewView::from).collect(),
+            reviews: content.nomination.reviews().iter().map(to_view).collect(),
         }
     }
 }
@@ -409,7 +426,12 @@ fn show_nomination(call: StaffCall, path: PathParams<NominationPath>) -> Pending
         let view = NominationDetails {
             nomination: details.stored.row.into(),
             nominee: details.stored.content.map(|content| {
-                Nominee::new(content, details.phone_changed_at, details.registration)
+                Nominee::new(
+                    content,
+                    details.phone_changed_at,
+                    details.registration,
+                    details.hides_verdicts,
+                )
             }),
             photos: photos.collect(),
             offices: details.offices,

@@ -31,7 +31,7 @@ use crate::voting::nominations::offices::{
 };
 use crate::voting::nominations::{Content, StoredNomination, convert_refusal, load, load_all};
 use crate::voting::polls;
-use crate::{CommunityAccess, Context, FieldError, Refusal, Result};
+use crate::{CommunityAccess, Context, FieldError, Permission, Refusal, Result};
 
 /// A page of a poll's nominations without personal data, oldest first.
 pub fn page(
@@ -95,6 +95,8 @@ pub fn find_own_review(
 /// A nomination with all the information needed to review it.
 pub struct NominationDetails {
     pub stored: StoredNomination,
+    /// Whether the caller must not learn the verdicts yet, because reviewers decide independently.
+    pub hides_verdicts: bool,
     /// The positions that the nominee currently holds and must give up. They are found by phone
     /// number and by seat.
     pub offices: Vec<Office>,
@@ -179,7 +181,12 @@ pub fn get_details(
     let form_state = classify_form(ctx, &poll, &stored, &nominations)?;
     let has_other_submission = duplicates::has_other_submission(ctx, &poll, &stored, &nominations)?;
 
+    let hides_verdicts = stored.row.standing == NominationStatus::InReview
+        && access.has_permission(Permission::ReviewNominations)
+        && find_own_review(ctx, access, &stored.row)? != Some(OwnReview::Given);
+
     Ok(NominationDetails {
+        hides_verdicts,
         form_state,
         has_other_submission,
         stored,
@@ -318,7 +325,9 @@ pub fn review(
         messages::notify_of_decision(ctx, access.community(), decision, &phone, &[])?;
     }
 
-    let details = [("poll", poll.row.id.as_str().into()), ("accepts", accepts.into())];
+    // The verdict is left out, because the chair reads the audit log and may be the next reviewer.
+    let details =
+        [("poll", poll.row.id.as_str().into()), ("standing", stored.row.standing.as_str().into())];
     audit::record_in_community(ctx, access, Action::NominationReviewed, &stored.row.id, &details)?;
     Ok(stored)
 }
@@ -334,6 +343,9 @@ pub fn reset_reviews(
 ) -> Result<StoredNomination> {
     let (mut stored, poll) = lock(ctx, access, poll, id, version)?;
     let mut content = stored.content()?;
+    let reviews = content.nomination.reviews().iter();
+    let rejections = reviews.filter(|review| review.verdict != Verdict::Accept).count();
+
     content.nomination = content.nomination.reopen(poll.phase()).map_err(convert_refusal)?;
     content.removal = None;
     stored.save_content(ctx, content)?;
@@ -343,7 +355,7 @@ pub fn reset_reviews(
         access,
         Action::NominationReopened,
         &stored.row.id,
-        &[("poll", poll.row.id.as_str().into())],
+        &[("poll", poll.row.id.as_str().into()), ("discarded_rejections", rejections.into())],
     )?;
     Ok(stored)
 }

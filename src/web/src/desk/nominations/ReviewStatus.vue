@@ -39,7 +39,7 @@ const listReasons = (reasons: readonly string[]): Bilingual => listed(reasons.fl
 </script>
 
 <template>
-  <ul v-if="reviews.length > 0 && state !== 'barred'" class="lines">
+  <ul v-if="reviews.some(({ accepts }) => accepts !== undefined)" class="lines">
     <li v-for="review in reviews" :key="review.by">
       <span lang="zh-CN">{{ names?.get(review.by) ?? '…' }}</span>{{ t(COLON) }}<strong>{{ t(review.accepts ? TEXTS.accept : TEXTS.reject) }}</strong>
       <small>{{ t(moment(review.at)) }}</small>
