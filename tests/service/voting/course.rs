@@ -144,7 +144,7 @@ fn a_late_photo_of_the_notice_does_not_have_to_shorten_the_voting_period(server:
 }
 
 fn a_delayed_voting_period_must_be_opened_manually(server: &Server) {
-    let (mut poll, notice) = prepare_poll(server, &json!({}));
+    let (mut poll, notice) = prepare_poll(server, &json!({ "extend_until": null }));
     poll.wait(server, 10 * DAY);
     post_notice(&poll, &notice, BOARDS[1]);
 
@@ -174,7 +174,7 @@ fn a_delayed_voting_period_must_be_opened_manually(server: &Server) {
         (&json!("open"), &json!("vote_window"))
     );
 
-    // No extension limit was set, and the error names the missing field.
+    // An extension was ruled out, and the error names the field that did so.
     let refused = try_step(&poll, "extend", &json!({ "until": later(poll.waited, 6) }))
         .problem(409, "no_extension");
     assert!(refused["detail"].as_str().unwrap().contains("最晚可以延到哪天"), "{refused}");
@@ -445,7 +445,17 @@ fn restarting_a_cancelled_poll_copies_its_contents(server: &Server) {
     assert_eq!(standing, ["accepted"], "{listed}");
 }
 
+fn voting_can_be_extended_as_far_as_the_rules_allow_by_default(server: &Server) {
+    let open = Open::new(server, 3);
+    let closes = open.poll.chair.get(&open.poll.path).ok(200)["meeting"]["closes"].take();
+    let latest = time(closes.as_str().unwrap()) + 15 * MILLIS;
+
+    let until = jiff::Timestamp::from_millisecond(latest).unwrap().to_string();
+    try_step(&open.poll, "extend", &json!({ "until": until })).ok(200);
+}
+
 stories!(
+    voting_can_be_extended_as_far_as_the_rules_allow_by_default,
     voting_can_open_without_a_reason_once_a_delayed_notice_period_has_ended,
     cancelling_a_poll_preserves_its_notice_period,
     a_late_photo_of_the_notice_does_not_have_to_shorten_the_voting_period,

@@ -69,7 +69,7 @@ fn a_paper_only_poll_is_counted_without_a_key_file_even_after_a_restart() {
     let server = Server::spawn(None);
     let poll = announce_paper_poll(&server, 1);
     assert!(!has_task(&poll, "name_trustees"));
-    assert_eq!(poll.prepare_with(&service_key())["service_key"], true);
+    assert_eq!(poll.prepares()["service_key"], true);
 
     let Announced { chair, community, poll, path, waited } = poll;
     let login = chair.login;
@@ -119,13 +119,12 @@ fn a_restarted_poll_that_takes_phone_votes_gets_no_service_key(server: &Server) 
 
 fn the_service_replaces_trustees_only_on_request_and_before_they_have_keys(server: &Server) {
     let poll = announce_paper_poll(server, 1);
-    assert_eq!(poll.chair.post(&format!("{}/opening", poll.path), &json!({})).status, 409);
-
     make_key(server, &poll);
     request_service_key(&poll).problem(409, "trustees_began");
 
     let trustees = format!("{}/trustees", poll.path);
     poll.chair.post(&trustees, &json!({ "singles": TRUSTEES, "anew": true })).ok(201);
+    poll.chair.post(&format!("{}/opening", poll.path), &json!({})).problem(409, "trustees_missing");
     request_service_key(&poll).ok(201);
     let listed = poll.chair.get(&trustees).ok(200);
     assert_eq!(listed["trustees"], json!([{ "place": 1, "name": "本系统" }]));

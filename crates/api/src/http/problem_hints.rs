@@ -321,9 +321,9 @@ const HINTS: &[(&[&str], Text)] = &[
         "To start again, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`.",
     ]),
     (&["no_extension", "extension_not_allowed"], [
-        "只有规则允许，并且在 `POST …/polls/{poll}/opening` 中填写了规则范围内的 `extend_until`，才能延期。",
-        "Voting can be extended only if `POST …/polls/{poll}/opening` sets an `extend_until` that \
-         the rules allow.",
+        "最多只能延期到 `POST …/polls/{poll}/opening` 的 `extend_until`。不填这一项，就是规则允许的最晚时间。",
+        "Voting can be extended only up to the `extend_until` of `POST …/polls/{poll}/opening`. \
+         Omit that field to get the latest time that the rules allow.",
     ]),
     (&["no_slips", "slip_sent"], [
         "用 `POST …/voters/{number}/slip` 补发。",

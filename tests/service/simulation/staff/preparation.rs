@@ -8,7 +8,6 @@ use crate::simulation::disturbances::Quirk;
 use crate::simulation::plan::KeyHolder;
 use crate::simulation::run::Run;
 use crate::simulation::step::Step;
-use crate::simulation::waiting::DAY;
 use crate::simulation::world::round::BOXES;
 use crate::simulation::world::{Room, room_at};
 
@@ -17,7 +16,7 @@ const STOCK: usize = 30;
 
 impl Run<'_> {
     pub(super) fn prepare_voting(&mut self) -> Option<()> {
-        let end = self.round().closes_at?;
+        self.round().closes_at?;
         let has_service_key = self.setting.key_holder == KeyHolder::Service;
         if !has_service_key && self.trustees.is_empty() {
             return self.make_key();
@@ -30,9 +29,7 @@ impl Run<'_> {
         }
 
         self.before(Step::LockOpening)?;
-        let latest_end = (end + 3 * DAY).to_string();
-        let body = json!({ "service_key": has_service_key, "extend_until": latest_end });
-        self.post(Actor::Chair, "/opening", &body).done()
+        self.post(Actor::Chair, "/opening", &json!({})).done()
     }
 
     /// Starts a vote that did not start by itself. Staff wait out the notice period if they can.

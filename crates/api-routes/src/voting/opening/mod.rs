@@ -20,19 +20,23 @@ use yepiao_api::{
 };
 use yepiao_crypto::hash::Digest;
 use yepiao_flows::voting::opening::schedule;
-use yepiao_flows::voting::{opening, polls};
+use yepiao_flows::voting::{opening, polls, timeline};
 use yepiao_flows::{Context, Error, Permission};
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::opening::Opening as Row;
 use yepiao_store::voting::timer::TimerAction;
 
+use crate::accounts::communities::deserialize_nullable;
+
 /// The chair's settings for opening the voting.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewOpening {
-    /// The latest time to which the voting may be extended. If omitted, it cannot be extended.
-    #[schema(format = DateTime, max_length = 40)]
-    extend_until: Option<String>,
+    /// The latest time to which the voting may be extended. The default is the latest that the
+    /// rules allow. Send `null` to rule out an extension.
+    #[serde(default, deserialize_with = "deserialize_nullable")]
+    #[schema(value_type = Option<String>, format = DateTime, max_length = 40)]
+    extend_until: Option<Option<String>>,
     /// Independent parties that are expected to cosign the public log. The service does not collect
     /// cosignatures, so verifying the record produces a note for each party listed here.
     #[serde(default)]
@@ -40,8 +44,8 @@ struct NewOpening {
     cosigners: Vec<NewCosigner>,
     /// Makes the service the only trustee, so that nobody needs a key file. This is allowed only in
     /// a paper-only poll. It replaces any appointed trustees, unless they have begun their keys.
-    #[serde(default)]
-    service_key: bool,
+    /// The default is true for a paper-only poll that has no trustees.
+    service_key: Option<bool>,
 }
 
 /// A cosigner who monitors the log and signs in the C2SP cosignature/v1 format.
@@ -164,12 +168,17 @@ fn prepare_opening(
         let poll = polls::lock(ctx, access, &path.poll)?;
 
         let NewOpening { extend_until, cosigners, service_key } = body.read()?;
+        let extend_until = match extend_until {
+            Some(until) => {
+                until.map(|until| parse_time_field("extend_until", &until)).transpose()?
+            }
+            // The opening is signed, so the option to extend cannot be added when it is needed.
+            None => timeline::list_extension_ends(&poll).pop(),
+        };
         let options = opening::OpeningOptions {
             host: service.host(),
             uses_service_key: service_key,
-            extend_until: extend_until
-                .map(|until| parse_time_field("extend_until", &until))
-                .transpose()?,
+            extend_until,
             cosigners: cosigners
                 .into_iter()
                 .map(|cosigner| (cosigner.name, cosigner.key))

@@ -144,8 +144,8 @@ fn to_invitation(service: &Service, place: i64, link: &InvitationLink) -> TeamIn
 /// `office` for the subdistrict office or residents' committee, or `owners`.
 ///
 /// `key_holders` selects the trustees: `team` for any two of the three, `chair` for the chair alone
-/// in a paper-only poll, or `others` if you appoint them separately or will prepare the opening
-/// with `service_key`. Only the chair may do this, until the opening is prepared or, if the
+/// in a paper-only poll, or `others` if you appoint them separately or leave the key of a paper-only
+/// poll to the service. Only the chair may do this, until the opening is prepared or, if the
 /// service holds the key, until voting opens.
 #[utoipa::path(
     post,

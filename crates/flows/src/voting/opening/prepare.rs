@@ -44,8 +44,9 @@ pub struct OpeningOptions {
     pub extend_until: Option<Timestamp>,
     /// The names and base64 Ed25519 keys of the cosigners, who monitor the log.
     pub cosigners: Vec<(String, String)>,
-    /// Whether the service is to be the only trustee.
-    pub uses_service_key: bool,
+    /// Whether the service is to be the only trustee. By default, it is if the poll is paper-only
+    /// and has no trustees.
+    pub uses_service_key: Option<bool>,
 }
 
 /// The parsed opening of a poll, without its [credential lists](load_credentials).
@@ -204,7 +205,8 @@ pub fn prepare(
     }
 
     let list = voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
-    if plan.uses_service_key {
+    let has_trustees = trustee::find_ceremony(ctx.conn, id)?.is_some();
+    if plan.uses_service_key.unwrap_or(poll.is_paper_only() && !has_trustees) {
         service_key::create(ctx, access, poll)?;
     }
 

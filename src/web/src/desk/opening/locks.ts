@@ -27,7 +27,7 @@ export const proposeExtension = ({ timeline }: Preparation): string => timeline.
 
 export async function lockSetup(preparation: Preparation, extendUntil: string, key?: Form['key']): Promise<void> {
   const { community, id: poll } = preparation.poll;
-  const body = { service_key: usesServiceKey(preparation), ...(extendUntil && { extend_until: extendUntil }) };
+  const body = { service_key: usesServiceKey(preparation), extend_until: extendUntil || null };
   const params = { path: { community, poll }, header: key?.(body) ?? {} };
   await read(api.POST('/api/v1/communities/{community}/polls/{poll}/opening', { params, body }));
 }
