@@ -709,7 +709,24 @@ fn staff_who_can_undo_a_take_down_can_preview_the_removed_text(server: &Server) 
     fixture.supervisor.get(&text_path).problem(409, "take_down_stays");
 }
 
+fn an_entry_cannot_publish_an_id_number(server: &Server) {
+    let community = ListCommunity::new(server);
+    let post = |text: &str| {
+        let entry = json!({ "kind": "notice", "title": "通知", "text": text });
+        community.chair.post(&community.path("board"), &entry)
+    };
+
+    for number in ["990104196002010120", "990104 19600201 0120", "11010519491231002x"] {
+        let refused =
+            post(&format!("欠费业主，身份证{number}，请速交费。")).problem(422, "field_invalid");
+        assert_eq!(refused["errors"][0]["code"], "id_number", "{number}");
+    }
+
+    post("身份证990104********0120。电话 13904319876，账号 220501378636000001。").ok(201);
+}
+
 stories!(
+    an_entry_cannot_publish_an_id_number,
     staff_who_can_undo_a_take_down_can_preview_the_removed_text,
     the_preview_of_an_entry_points_out_phone_numbers,
     undoing_a_take_down_restores_the_entry_and_is_shown_publicly,

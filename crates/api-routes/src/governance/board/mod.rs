@@ -282,8 +282,8 @@ fn post_entry(
 
 /// Find the phone, ID and bank card numbers in a text before it is posted.
 ///
-/// Nothing is stored. These numbers never prevent posting, because a notice may legitimately
-/// include an office's phone number.
+/// Nothing is stored. Only an ID card number prevents posting, because a notice may legitimately
+/// include an office's phone number or bank account.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/board/preview",

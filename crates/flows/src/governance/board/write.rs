@@ -7,6 +7,8 @@ use yepiao_assembly::notice::Window;
 use yepiao_assembly::notice::draft::spoken;
 use yepiao_assembly::pasted::{clean_document, clean_line};
 use yepiao_assembly::relay::Enterer;
+use yepiao_assembly::roll_import::typed;
+use yepiao_assembly::spelling::mention::Person;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::package::Annex;
 use yepiao_store::TimeDelta;
@@ -222,7 +224,24 @@ pub fn post_staff_entry(
     {
         return Err(Refusal::BoardDayFull.into());
     }
+    check_no_id_number("title", &entry.title)?;
+    check_no_id_number("text", &entry.text)?;
+
     post_entry(ctx, access.community(), Some(&access.caller().account), entry)
+}
+
+/// A notice may have to give an office's phone or bank account, but never anybody's ID number.
+fn check_no_id_number(field: &str, text: &str) -> Result<()> {
+    let found = Person::default().find_in(text);
+    if found.into_iter().filter_map(|(_, bytes)| text.get(bytes)).any(typed::is_id_card) {
+        let messages = [
+            "这里有身份证号码，不能公开。请删掉，或者把中间几位改成星号",
+            "This contains an ID card number. Remove it, or replace its middle digits with asterisks",
+        ];
+        return Err(invalid_field(field, "id_number", messages));
+    }
+
+    Ok(())
 }
 
 /// Checks that the entry `id` can be corrected, and returns its number.

@@ -105,8 +105,8 @@ export const TEXTS = {
     ),
   hasNumbers: (numbers: readonly string[]): Bilingual =>
     bilingual(
-      `公告里有像电话、证件或银行卡的号码：${numbers.join('、')}。是业主个人的，请回去删掉；是办公电话或者本人同意公开的，可以发布。`,
-      `These look like phone, ID or card numbers: ${numbers.join(', ')}. Remove any that belong to an owner. Office phone numbers are fine.`,
+      `公告里有像电话、证件或银行卡的号码：${numbers.join('、')}。是业主个人的，请回去删掉；是办公电话或者本人同意公开的，可以发布。身份证号码一律不能发布。`,
+      `These look like phone, ID or card numbers: ${numbers.join(', ')}. Remove any that belong to an owner. Office phone numbers are fine, but ID card numbers are never accepted.`,
     ),
   previewEntry: bilingual('看一遍再发布', 'Preview before posting'),
   permanentWarning: bilingual(
