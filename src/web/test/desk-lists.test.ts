@@ -11,9 +11,9 @@ it('dates a paper response at the end of its day, but never after the consultati
   const after = Date.parse('2026-03-12T02:00:00Z');
   expect(findSigningDays(period, during)).toEqual({ first: '2026-03-02', last: '2026-03-05' });
   expect(findSigningDays(period, after).last).toBe('2026-03-09');
-  expect(findSigningTime('2026-03-05', period, during)).toBeUndefined();
-  expect(findSigningTime('2026-03-04', period, during)).toBe('2026-03-04T15:59:59.000Z');
-  expect(findSigningTime('2026-03-09', period, after)).toBe('2026-03-09T15:59:59.000Z');
+  expect(findSigningTime('2026-03-05', period)).toBe('2026-03-05T15:59:59.000Z');
+  expect(findSigningTime('2026-03-04', period)).toBe('2026-03-04T15:59:59.000Z');
+  expect(findSigningTime('2026-03-09', period)).toBe('2026-03-09T15:59:59.000Z');
 });
 
 it('shows no time for a paper response, since only its date is known', () => {

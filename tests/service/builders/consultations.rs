@@ -195,8 +195,9 @@ impl<'s> ListCommunity<'s> {
         let pass = self.pass("3", 101, 101);
         let response = json!({ "answers": [0], "comment": { "text": remark } });
         self.answer(&list, &pass, &response).ok(200);
-        let mandate =
-            merge(response, &json!({ "way": "mandate", "scan": self.scan(&list), "agent": agent }));
+        let at = self.server.now().to_string();
+        let proof = json!({ "way": "mandate", "scan": self.scan(&list), "agent": agent, "at": at });
+        let mandate = merge(response, &proof);
         self.enter(&self.chair, &list, &self.line(&list, "3", 101, &mandate)).ok(200);
         self.step(&list, "close").ok(200);
         let shown = [

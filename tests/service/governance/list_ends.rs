@@ -403,7 +403,10 @@ fn declared_entry_mistakes_are_reported_separately_from_conflicting_responses(se
             .enter(
                 &vote.community.chair,
                 &vote.list,
-                &merge(line, &json!({ "way": "paper", "scan": scan })),
+                &merge(
+                    line,
+                    &json!({ "way": "paper", "scan": scan, "at": server.now().to_string() }),
+                ),
             )
             .ok(200);
     };

@@ -122,7 +122,13 @@ fn every_response_has_a_receipt_and_the_full_evidence_can_be_recounted(server: &
     };
     assert_eq!(is_replaced(&first), Some(false));
 
-    let by_proxy = json!({ "answers": [0], "way": "mandate", "scan": community.scan(&list), "agent": "司马代" });
+    let by_proxy = json!({
+        "answers": [0],
+        "way": "mandate",
+        "scan": community.scan(&list),
+        "agent": "司马代",
+        "at": server.now().to_string()
+    });
     let entered = enter(&community, &list, 101, &by_proxy);
     assert!(entered.get("line").is_none());
     assert_eq!([is_replaced(&first), is_replaced(&entered)], [Some(true), Some(false)]);

@@ -6,6 +6,7 @@ use yepiao::crypto::hash::Digest;
 use crate::builders::consultations::{
     SIGNATURE, counted, id_number, name_of, phone_of, roll, rooms, survey,
 };
+use crate::builders::terms::TermCommunity;
 use crate::builders::{ListCommunity, assert_evidence_passes, attach, received_messages};
 use crate::prelude::*;
 use crate::support::database::tables;
@@ -89,10 +90,11 @@ fn a_survey_counts_each_owners_latest_response_and_has_no_verdict(server: &Serve
         .problem(403, "forbidden");
 
     let scan = community.scan(&list);
+    let at = server.now().to_string();
     for unproven in [
         json!({ "signature": null }),
-        json!({ "way": "paper" }),
-        json!({ "way": "mandate", "scan": scan }),
+        json!({ "way": "paper", "at": at }),
+        json!({ "way": "mandate", "scan": scan, "at": at }),
         json!({ "way": "phone" }),
     ] {
         let line = community.line(&list, "3", 101, &merge(json!({ "answers": [0] }), &unproven));
@@ -100,8 +102,11 @@ fn a_survey_counts_each_owners_latest_response_and_has_no_verdict(server: &Serve
     }
 
     for (room, line) in [
-        (101, json!({ "way": "paper", "scan": scan, "answers": [0, 1] })),
-        (604, json!({ "way": "mandate", "scan": scan, "agent": "司马代", "answers": [0, 0] })),
+        (101, json!({ "way": "paper", "scan": scan, "at": at, "answers": [0, 1] })),
+        (
+            604,
+            json!({ "way": "mandate", "scan": scan, "at": at, "agent": "司马代", "answers": [0, 0] }),
+        ),
         (102, json!({ "answers": [1, 1] })),
         (102, json!({ "withdraw": true })),
     ] {
@@ -536,7 +541,7 @@ fn staff_can_correct_a_mistyped_paper_form_but_not_an_owners_own_response(server
     let counts =
         |line: &Value| community.enter(&community.chair, &list, line).ok(200)["counts"] == true;
 
-    assert!(counts(&paper(101, json!({ "answers": [0] }))));
+    assert!(counts(&paper(101, json!({ "answers": [0], "at": server.now().to_string() }))));
     assert!(!counts(&paper(101, json!({ "answers": [1], "at": earlier }))));
     let correction = |room| paper(room, json!({ "answers": [1], "at": earlier, "corrects": true }));
     let sent_twice = correction(101);
@@ -554,7 +559,54 @@ fn staff_can_correct_a_mistyped_paper_form_but_not_an_owners_own_response(server
     );
 }
 
+fn an_undated_paper_form_does_not_replace_an_owners_response(server: &Server) {
+    let community = ListCommunity::new(server);
+    let list = community.draft(&survey());
+    community.step(&list, "publish").ok(200);
+    let signed_at = server.now().to_string();
+    server.wait(60);
+    community.answer(&list, &community.pass("3", 101, 101), &json!({ "answers": [0] })).ok(200);
+
+    let form = json!({ "way": "paper", "scan": community.scan(&list), "answers": [1] });
+    let undated = community.line(&list, "3", 101, &form);
+    let refused = community.enter(&community.chair, &list, &undated).problem(422, "field_invalid");
+    assert_eq!(refused["errors"][0]["pointer"], "/at");
+
+    let dated = merge(undated, &json!({ "at": signed_at }));
+    assert_eq!(community.enter(&community.chair, &list, &dated).ok(200)["counts"], false);
+}
+
+fn a_consultation_with_a_placeholder_cannot_be_published(server: &Server) {
+    let community = ListCommunity::new(server);
+    let list = community.draft(&merge(survey(), &json!({ "text": "预算【请填写：金额】元" })));
+
+    let refused = community.step(&list, "publish").problem(422, "field_invalid");
+    assert_eq!(refused["errors"][0]["code"], "gap");
+
+    let filled = merge(survey(), &json!({ "text": "预算三万元" }));
+    community.chair.put(&community.path(&list), "\"1\"", &filled).ok(200);
+    community.step(&list, "publish").ok(200);
+}
+
+fn a_committee_in_office_is_the_default_convener(server: &Server) {
+    let community = ListCommunity::new(server);
+    let chair = &community.chair;
+    let create = || chair.post(&community.path("lists"), &survey()).ok(201);
+    assert_eq!(create()["convener"], "preparatory_group");
+
+    let members = ["赵一", "钱二", "孙三", "李四", "周五"];
+    TermCommunity::new(server, chair, &community.id, &members, &[], 400);
+    let draft = create();
+    assert_eq!(draft["convener"], "owners_committee");
+
+    let path = community.path(&format!("lists/{}", draft["id"].as_str().unwrap()));
+    assert_eq!(chair.put(&path, "\"1\"", &survey()).ok(200)["convener"], "owners_committee");
+}
+
 stories!(
+    a_committee_in_office_is_the_default_convener,
+    a_consultation_with_a_placeholder_cannot_be_published,
+    an_undated_paper_form_does_not_replace_an_owners_response,
     staff_can_correct_a_mistyped_paper_form_but_not_an_owners_own_response,
     a_survey_counts_each_owners_latest_response_and_has_no_verdict,
     a_recorded_vote_opens_after_its_notice_period_and_excludes_a_sellers_response,

@@ -19,7 +19,8 @@ fn publish_survey(community: &ListCommunity<'_>) -> String {
 
 /// Enters a paper form for a flat in Building 3 and returns the household.
 fn enter_paper(community: &ListCommunity<'_>, list: &str, room: u32, more: &Value) -> Value {
-    let paper = merge(json!({ "way": "paper", "scan": community.scan(list) }), more);
+    let at = community.server.now().to_string();
+    let paper = merge(json!({ "way": "paper", "scan": community.scan(list), "at": at }), more);
     community.enter(&community.chair, list, &community.line(list, "3", room, &paper)).ok(200)["household"]
         .take()
 }

@@ -159,11 +159,12 @@ for (const engine of ENGINES) {
     const path = `${estate.path}/lists/${list.id}`;
     const { id: scan } = await estate.chair.ok<{ id: string }>('POST', `${path}/scans`, { raw: SCAN.buffer });
     const { items: homes } = await estate.chair.ok<{ items: Household[] }>('GET', `${path}/households`);
+    const at = new Date(await program.now()).toISOString();
     for (const [index, { voter }] of homes
       .filter(({ answered, units }) => !answered && units[0]?.room !== '204')
       .entries())
       await estate.chair.ok('POST', `${path}/lines`, {
-        body: { id: String(index).padStart(32, '0'), voter, way: 'paper', scan, answers: [0] },
+        body: { id: String(index).padStart(32, '0'), voter, way: 'paper', scan, at, answers: [0] },
       });
 
     await press(page, '刷新');

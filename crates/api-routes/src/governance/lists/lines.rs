@@ -23,7 +23,7 @@ use yepiao_flows::governance::lists::lines::{
     self, Evidence, LineContent, LineDetails, NewLine, OwnerComment, RankedLine, Response,
 };
 use yepiao_flows::governance::lists::{self, scans};
-use yepiao_flows::{Error, Permission};
+use yepiao_flows::{Error, FieldError, Permission, Refusal};
 use yepiao_store::Timestamp;
 use yepiao_store::base::file::{File, StoredMediaType};
 use yepiao_store::ids::{FileId, NamedListId};
@@ -80,7 +80,8 @@ struct NewListLine {
     /// including withdrawals, can be corrected. Comments on a draft cannot be corrected.
     #[serde(default)]
     corrects: bool,
-    /// When the owner signed. A voter's most recently signed response is the one that counts. If
+    /// When the owner signed. A voter's most recently signed response is the one that counts, so
+    /// this is required for `paper` and `mandate`: send the end of the day written on the form. If
     /// omitted or in the future, the current time is used.
     #[schema(format = DateTime, max_length = 40)]
     at: Option<String>,
@@ -121,7 +122,14 @@ impl NewListLine {
             ..
         } = self;
 
-        let at = at.map_or(Ok(now), |at| parse_time_field("at", &at))?;
+        let at = match at {
+            Some(at) => parse_time_field("at", &at)?,
+            // Dated today, an old form would replace whatever the owner has answered since.
+            None if matches!(way, Way::Paper | Way::Mandate) => {
+                return Err(Refusal::Field { field: "at", reason: FieldError::Empty }.into());
+            }
+            None => now,
+        };
         let answers = parse_answers(answers, choices)?;
         let statement =
             Response { answers, comment: comment.map(OwnerComment::from), is_withdrawal: withdraw };

@@ -59,7 +59,8 @@ struct NewNamedList {
     /// For `property_company`: what is decided if the proposal passes. The default is guessed from
     /// the title. If omitted, a draft keeps its value as long as its title stays the same.
     company_decision: Option<CompanyDecision>,
-    /// The body that asks the owners. The default is `preparatory_group`.
+    /// The body that asks the owners. The default is `owners_committee` while a committee is in
+    /// office, and otherwise `preparatory_group`. If omitted, a draft keeps its value.
     convener: Option<Convener>,
     /// The number of full days during which owners can respond. The default is 7.
     #[schema(minimum = 1, maximum = 90)]
@@ -86,7 +87,7 @@ struct NewNamedList {
 }
 
 impl NewNamedList {
-    fn into_parts(self) -> (Purpose, Content) {
+    fn into_parts(self, default_convener: Convener) -> (Purpose, Content) {
         let Self {
             purpose,
             title,
@@ -104,7 +105,7 @@ impl NewNamedList {
         let scope = convert_all(scope);
         let annexes = convert_all(annexes);
         let questions = convert_all(questions);
-        let convener = convener.unwrap_or_default();
+        let convener = convener.unwrap_or(default_convener);
         let days = days.unwrap_or(DEFAULT_DAYS);
 
         (
@@ -222,7 +223,8 @@ async fn list_lists(call: StaffCall, path: PathParams<CommunityPath>) -> Answer 
 )]
 fn create_list(call: StaffCall, body: Body<NewNamedList, LARGE_BODY_LIMIT>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
-        let (purpose, content) = body.read()?.into_parts();
+        let convener = draft::find_default_convener(ctx, access.community())?;
+        let (purpose, content) = body.read()?.into_parts(convener);
         let list = draft::create_draft(ctx, access, purpose, content)?;
         respond_with_list(ctx, 201, &list)
     })
@@ -269,7 +271,7 @@ fn update_list(
             return Err(Refusal::Stale.into());
         }
 
-        let (purpose, content) = body.read()?.into_parts();
+        let (purpose, content) = body.read()?.into_parts(list.content.convener);
         draft::update_draft(ctx, access, &mut list, purpose, content)?;
         respond_with_list(ctx, 200, &list)
     })

@@ -1,5 +1,6 @@
 //! Drafts of named lists. The staff can change or delete a list until it is published.
 
+use yepiao_assembly::convener::Convener;
 use yepiao_assembly::english::english_part;
 use yepiao_assembly::list::{Content, Purpose, Question};
 use yepiao_assembly::pasted::clean_document;
@@ -11,6 +12,7 @@ use yepiao_store::governance::named_list::{self, StoredListState};
 use yepiao_store::ids::CommunityId;
 
 use crate::accounts::audit::Action;
+use crate::accounts::committee;
 use crate::base::fields;
 use crate::base::limits::MAX_UNFINISHED_LISTS;
 use crate::governance::lists::voters::Electorate;
@@ -29,6 +31,15 @@ const MAX_OPTIONS: usize = 9;
 const MAX_OPTION_LEN: usize = 60;
 const MAX_SCOPE_PARTS: usize = 200;
 const MAX_DAYS: u16 = 90;
+
+/// The committee asks the owners while it is in office.
+pub fn find_default_convener(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Convener> {
+    match committee::require_current(ctx, community) {
+        Ok(_) => Ok(Convener::OwnersCommittee),
+        Err(Error::Refused(Refusal::NoTerm | Refusal::TermEnded)) => Ok(Convener::PreparatoryGroup),
+        Err(error) => Err(error),
+    }
+}
 
 pub fn create_draft(
     ctx: &mut Context<'_>,

@@ -10,11 +10,12 @@ use yepiao_store::governance::named_list::StoredListState;
 
 use crate::accounts::audit::Action;
 use crate::accounts::{committee, community_rules, relay};
-use crate::base::clock;
+use crate::base::{clock, fields};
 use crate::governance::lists::lines::RankedLine;
 use crate::governance::lists::signed_end::{self, SignedCount};
 use crate::governance::lists::voters::Electorate;
 use crate::governance::lists::{NamedList, draft, ending, lines, table, trace};
+use crate::voting::polls::GAP_START;
 use crate::{CommunityAccess, Context, Error, Faults, Refusal, Result, ResultExt as _};
 
 /// Returns the times at which a list opens and closes. For a draft, it assumes that the list is
@@ -63,6 +64,13 @@ pub fn publish_list(
 ) -> Result<()> {
     clock::check(ctx)?;
     draft::check_is_draft(list)?;
+    if list.content.text.contains(GAP_START) {
+        let messages = [
+            "正文里还有标着“请填写”的地方，请先修改草稿",
+            "The text still has blanks in brackets. Edit the draft to fill them in",
+        ];
+        return Err(fields::invalid_field("text", "gap", messages));
+    }
     if list.row.purpose == Purpose::SignedVote {
         committee::check_may_convene(
             ctx,

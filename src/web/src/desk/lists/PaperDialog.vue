@@ -152,12 +152,11 @@ const submitForm = (): Promise<void> =>
     if (!file || !signer) return;
 
     statusMessages.value = [];
-    const at = findSigningTime(day.value, list, serviceNow());
     const evidence = {
       way: agent ? ('mandate' as const) : ('paper' as const),
       scan: await uploadScan(file),
       ...(agent && { agent }),
-      ...(at && { at }),
+      at: findSigningTime(day.value, list),
     };
     const body = { id: fields.line, voter: signer.voter, corrects: fields.corrects, ...evidence, ...readAnswers() };
     const { counts: isCounted, told: isOwnerNotified } = await read(

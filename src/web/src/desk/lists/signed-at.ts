@@ -7,8 +7,8 @@ interface Period {
 }
 
 const toLocalDay = (millis: number): string => toLocal(new Date(millis).toISOString()).day;
-const latestSigningTime = ({ closes_at: until }: Period, now: number): number =>
-  Math.min(now, Date.parse(until) - 1000);
+const latestSigningTime = ({ closes_at: until }: Period, limit: number): number =>
+  Math.min(limit, Date.parse(until) - 1000);
 
 /** Returns the first and the last possible date of a signature. */
 export const findSigningDays = (period: Period, now: number): { first: string; last: string } => ({
@@ -18,9 +18,9 @@ export const findSigningDays = (period: Period, now: number): { first: string; l
 
 /**
  * Returns the end of `day`, limited to the list's period, so a paper form overrides another response from the same day.
- * Returns `undefined` for today while the list is open; the service then uses its own clock.
+ * If that is still to come, the service uses its own clock.
  */
-export function findSigningTime(day: string, period: Period, now: number): string | undefined {
-  const moment = Math.min(Date.parse(fromLocal({ day, minutes: 1440 })) - 1000, latestSigningTime(period, now));
-  return moment === now ? undefined : new Date(moment).toISOString();
+export function findSigningTime(day: string, period: Period): string {
+  const endOfDay = Date.parse(fromLocal({ day, minutes: 1440 })) - 1000;
+  return new Date(latestSigningTime(period, endOfDay)).toISOString();
 }
