@@ -63,7 +63,7 @@ x-yepiao: &yepiao
     # Messages to phones (docs/operate/sms.md). Without a provider or an address none are sent. A provider's keys are in secrets/yepiao.toml.
     YEPIAO_SMS_PROVIDER:
     YEPIAO_SMS_SIGNATURE: ${YEPIAO_SMS_SIGNATURE:-业主大会}
-    YEPIAO_SMS_TEMPLATES: ${YEPIAO_SMS_TEMPLATES:-1}
+    YEPIAO_SMS_TEMPLATES: ${YEPIAO_SMS_TEMPLATES:-4}
     YEPIAO_SMS_TEMPLATE_IDS:
     YEPIAO_SMS_APP_ID:
     YEPIAO_SMS_REGION:

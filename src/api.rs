@@ -1,8 +1,6 @@
 //! Runs the REST service inside another program.
 
-pub use yepiao_api::{
-    Keys, Rates, Running, Settings, Sms, SmsTemplates, StartFault, Time, Way, check_identity,
-};
+pub use yepiao_api::{Keys, Rates, Running, Settings, Sms, StartFault, Time, Way, check_identity};
 use yepiao_api_routes::ROUTES;
 pub use yepiao_api_routes::openapi;
 use yepiao_flows::voting::log::continuity::Replication;
@@ -25,12 +23,6 @@ impl Service {
     /// free port.
     pub fn start(self, listen_address: &str) -> Result<Running, StartFault> {
         self.0.start(listen_address, ROUTES)
-    }
-
-    /// Sets the SMS templates. The default is [`SmsTemplates::First`].
-    #[must_use]
-    pub fn with_sms_templates(self, templates: SmsTemplates) -> Self {
-        Self(self.0.with_sms_templates(templates))
     }
 
     /// Sets the memory limit for the caches, in bytes. Their temporary files may use eight times as

@@ -178,7 +178,7 @@ impl<'w> Context<'w> {
             vault,
             holidays: None,
             cache,
-            sms: owners::messages::Coverage::Notices,
+            sms: owners::messages::Coverage::Everything,
             has_public_address: true,
             budgets: base::budgets::Limits::DEFAULT,
             checked_permissions: Vec::new(),

@@ -22,7 +22,7 @@ pub(super) fn codes_by_phone(
 
     let mut codes: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for Message { phone, template, text } in outbox {
-        if template == "code" {
+        if template.starts_with("otp_") {
             let code = text.split(|c: char| !c.is_ascii_digit()).find(|digits| digits.len() == 6);
             codes.entry(phone).or_default().extend(code.map(str::to_owned));
         }

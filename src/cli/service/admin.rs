@@ -129,7 +129,8 @@ pub(super) fn command(lang: Language) -> Command {
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let Some((name, matches)) = matches.subcommand() else { return Ok(Exit::Good) };
     if name == "sms-templates" {
-        print(&format_templates(matches, sms::parse_provider(matches, lang)?, lang), lang)?;
+        let (provider, set) = sms::parse_provider_and_set(matches, lang)?;
+        print(&format_templates(matches, provider, set, lang), lang)?;
         return Ok(Exit::Good);
     }
     if name == "alert-test" {
@@ -195,10 +196,14 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     Ok(Exit::Good)
 }
 
-/// Formats the SMS template sets, newest first. If set 3 or 4 is in use, lists only that set. The
-/// texts are in the format that the provider's console expects. Lines that start with `#` are
-/// explanations.
-fn format_templates(matches: &ArgMatches, provider: Provider, lang: Language) -> String {
+/// Lists the SMS templates in the format that the provider's console expects. Lines that start with
+/// `#` are explanations.
+fn format_templates(
+    matches: &ArgMatches,
+    provider: Provider,
+    set: TemplateSet,
+    lang: Language,
+) -> String {
     if provider.is_codes_only() {
         return String::from(lang.pick(
             "# 阿里云短信认证不用申请模板。请从阿里云赠送的模板里选一个，例如 --sms-template-ids code=100001\n",
@@ -207,67 +212,32 @@ fn format_templates(matches: &ArgMatches, provider: Provider, lang: Language) ->
         ));
     }
 
-    let sms = options::sms(matches);
-    let public_url = options::public_url(matches);
-    let sets = match options::sms_templates(matches) {
-        set if set.includes_third() => vec![set],
-        _ => vec![TemplateSet::Fourth, TemplateSet::Second, TemplateSet::First],
-    };
-
-    let list = |set: TemplateSet| {
-        let mut text = format!("# {}\n", describe_set(set, lang));
-        for template in sms.registrations(set, public_url) {
-            if let Some(rule) = template.rule {
-                text.push_str(&format!("# {}\n", lang.select(rule)));
-            }
-            if let Some(advice) = provider.advise_on_variables(&template) {
-                text.push_str(&format!("# {}\n", lang.select(advice)));
-            }
-            text.push_str(&format!(
-                "{}: {}\n",
-                template.name,
-                provider.format_template(&template.words)
-            ));
-        }
-        text
-    };
-    sets.into_iter().map(list).collect::<Vec<_>>().join("\n")
-}
-
-fn describe_set(set: TemplateSet, lang: Language) -> &'static str {
-    match set {
-        TemplateSet::Fourth => lang.pick(
-            "第 4 套：新报备用这一套。批准以后，服务加上 --sms-templates 4。带链接的那一条不批准，请改用 --sms-templates 4-no-link",
-            "Set 4: register these templates. Once they are approved, run the service with \
-             --sms-templates 4. If the one with a link is rejected, use --sms-templates 4-no-link",
-        ),
-        TemplateSet::FourthWithoutLink => lang.pick(
-            "第 4 套，不带链接。批准以后，服务加上 --sms-templates 4-no-link",
-            "Set 4 without a link. Once they are approved, run the service with --sms-templates \
+    let heading = match set {
+        TemplateSet::WithLink => lang.pick(
+            "请报备下面的模板。带链接的那一条不批准，请改用 --sms-templates 4-no-link",
+            "Register these templates. If the one with a link is rejected, use --sms-templates \
              4-no-link",
         ),
-        TemplateSet::Third => lang.pick(
-            "第 3 套：加 --sms-templates 3 时用。没有问题和申请的答复通知、手机号更改通知、工作人员验证码和故障提醒；要用，请加上 --sms-templates 4，补报多出来的模板",
-            "Set 3: used with --sms-templates 3. It has no templates for replies, phone number \
-             changes, staff sign-in codes or alerts. To send those, register the templates that \
-             --sms-templates 4 adds",
+        TemplateSet::WithoutLink => lang.pick(
+            "请报备下面不带链接的模板。批准以后，服务加上 --sms-templates 4-no-link",
+            "Register these templates, which have no link. Once they are approved, run the \
+             service with --sms-templates 4-no-link",
         ),
-        TemplateSet::ThirdWithoutLink => lang.pick(
-            "第 3 套，不带链接。没有问题和申请的答复通知、手机号更改通知、工作人员验证码和故障提醒；要用，请加上 --sms-templates 4-no-link，补报多出来的模板",
-            "Set 3 without a link. It has no templates for replies, phone number changes, staff \
-             sign-in codes or alerts. To send those, register the templates that --sms-templates \
-             4-no-link adds",
-        ),
-        TemplateSet::Second => lang.pick(
-            "第 2 套：加 --sms-templates 2 时用。已经报备的一直有效",
-            "Set 2: used with --sms-templates 2. Registered templates remain valid",
-        ),
-        TemplateSet::First => lang.pick(
-            "第 1 套：第一版的模板，不加 --sms-templates 时用。已经报备的一直有效；新报备多半不批准",
-            "Set 1: the original templates, used when --sms-templates is not set. Registered \
-             templates remain valid, but carriers rarely approve new registrations",
-        ),
+    };
+
+    let mut text = format!("# {heading}\n");
+    for template in options::sms(matches).registrations(set, options::public_url(matches)) {
+        text.push_str(&format!("# {}\n", lang.select(template.rule)));
+        if let Some(advice) = provider.advise_on_variables(&template) {
+            text.push_str(&format!("# {}\n", lang.select(advice)));
+        }
+        text.push_str(&format!(
+            "{}: {}\n",
+            template.name,
+            provider.format_template(&template.words)
+        ));
     }
+    text
 }
 
 /// Runs `yepiao admin resume`: checks each poll's log against the given checkpoints, and resumes

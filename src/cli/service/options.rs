@@ -6,7 +6,6 @@ use std::time::{SystemTime, UNIX_EPOCH};
 use clap::parser::ValueSource;
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 use yepiao_api::{BackupFolder, Keys, Rates, Service, Settings, Site, Sms, Time};
-use yepiao_assembly::message::set::TemplateSet;
 use yepiao_election::language::Language;
 use yepiao_election::rules::{HolidayTable, RulesFault};
 use yepiao_flows::base::secrets::Secrets;
@@ -111,20 +110,6 @@ fn define_service_options(command: Command, lang: Language) -> Command {
                 .help(lang.pick(
                     "在运营商登记的短信签名，【】里的字",
                     "the registered SMS signature (the sender name inside 【】)",
-                )),
-        )
-        .arg(
-            Arg::new("sms-templates")
-                .long("sms-templates")
-                .env("YEPIAO_SMS_TEMPLATES")
-                .value_name("1|2|3|4|3-no-link|4-no-link")
-                .value_parser(TemplateSet::WORDS)
-                .hide_possible_values(true)
-                .default_value("1")
-                .help(lang.pick(
-                    "用第几套短信模板，见 yepiao admin sms-templates；新报备的用 4-no-link",
-                    "the SMS template set (see yepiao admin sms-templates); new installations \
-                     should use 4-no-link",
                 )),
         )
         .arg(
@@ -520,14 +505,6 @@ pub(super) fn open_with_settings(
 pub(super) fn sms(matches: &ArgMatches) -> Sms {
     let text = |name| matches.get_one::<String>(name).filter(|text| !text.is_empty()).cloned();
     Sms { url: text("sms-url"), signature: text("sms-signature").unwrap_or_default() }
-}
-
-/// The set of SMS templates in use.
-pub(super) fn sms_templates(matches: &ArgMatches) -> TemplateSet {
-    matches
-        .get_one::<String>("sms-templates")
-        .and_then(|word| TemplateSet::parse(word))
-        .unwrap_or(TemplateSet::First)
 }
 
 /// The website's operator and filing numbers. An empty value counts as unset.

@@ -94,7 +94,7 @@ fn connect_sms(
     matches: &ArgMatches,
     lang: Language,
 ) -> Result<Service, CommandError> {
-    sms::connect_provider(service.with_template_set(options::sms_templates(matches)), matches, lang)
+    sms::connect_provider(service, matches, lang)
 }
 
 fn find_account(

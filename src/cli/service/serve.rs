@@ -207,10 +207,9 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     let service = super::restore::check_startup(opened, options::database(matches), lang)?;
     drop(folder_lock);
 
-    let service = apply_test_without(service, matches)
-        .with_template_set(options::sms_templates(matches))
-        .with_site(options::site(matches));
+    let service = apply_test_without(service, matches).with_site(options::site(matches));
     let service = super::sms::connect_provider(service, matches, lang)?;
+    super::sms::warn_of_missing_templates(service.sms(), lang);
     let service = service
         .with_backup_folder(options::backup_folder(matches))
         .with_https_ca_file(options::https_ca_file(matches));

@@ -4,6 +4,7 @@ use std::io::{BufRead as _, IsTerminal as _, Read as _};
 
 use clap::{Arg, ArgMatches, Command};
 use yepiao_api::{Keys, Provider, ProviderSettings, Service, SmsError, SmsSender, StartFault, Way};
+use yepiao_assembly::message::set::TemplateSet;
 use yepiao_election::language::Language;
 use zeroize::Zeroizing;
 
@@ -28,6 +29,14 @@ pub(super) fn with_provider(command: Command, lang: Language) -> Command {
             "短信公司：aliyun、aliyun-verify（只发验证码）、tencent；不写就是 webhook，即 --sms-url",
             "the SMS provider: aliyun, aliyun-verify (codes only), tencent, or webhook (the \
              default, which uses --sms-url)",
+        ),
+        option(
+            "sms-templates",
+            "YEPIAO_SMS_TEMPLATES",
+            "4|4-no-link",
+            "短信模板，见 yepiao admin sms-templates；不写就是 4，运营商不让带链接就用 4-no-link",
+            "the SMS templates (see yepiao admin sms-templates): 4, the default, or 4-no-link if \
+             the carriers block links",
         ),
         option(
             "sms-template-ids",
@@ -80,6 +89,7 @@ pub(super) fn provider_settings(matches: &ArgMatches) -> ProviderSettings {
         provider: text("sms-provider"),
         endpoint: text("sms-endpoint"),
         ca_file: text("sms-ca-file"),
+        templates: text("sms-templates"),
         template_ids: text("sms-template-ids"),
         app_id: text("sms-app-id"),
         region: text("sms-region"),
@@ -95,16 +105,28 @@ fn to_settings_error(error: &SmsError, lang: Language) -> CommandError {
     describe_start_fault(&StartFault::Sms(describe_sms_fault(error, lang)), lang)
 }
 
-/// Parses the provider selected by `--sms-provider`.
-pub(super) fn parse_provider(
+/// Parses `--sms-provider` and `--sms-templates`.
+pub(super) fn parse_provider_and_set(
     matches: &ArgMatches,
     lang: Language,
-) -> Result<Provider, CommandError> {
-    provider_settings(matches).parse_provider().map_err(|fault| to_settings_error(&fault, lang))
+) -> Result<(Provider, TemplateSet), CommandError> {
+    let settings = provider_settings(matches);
+    let describe = |fault: SmsError| to_settings_error(&fault, lang);
+    Ok((
+        settings.parse_provider().map_err(describe)?,
+        settings.parse_templates().map_err(describe)?,
+    ))
 }
 
-/// Configures the service's SMS provider from the options. The service's template set must be set
-/// first.
+/// Tells the operator which templates are missing. They do not stop the service, because an
+/// election goes on without their messages.
+pub(super) fn warn_of_missing_templates(sender: &SmsSender, lang: Language) {
+    for finding in sender.check_templates() {
+        tracing::warn!("{}", lang.select(finding.words.each_ref().map(String::as_str)));
+    }
+}
+
+/// Configures the service's SMS provider from the options.
 pub(super) fn connect_provider(
     service: Service,
     matches: &ArgMatches,
@@ -123,7 +145,6 @@ pub(super) fn build_sender(
 ) -> Result<SmsSender, CommandError> {
     let mut sender = SmsSender::open(&options::sms(matches), keys, options::public_url(matches))
         .map_err(|fault| describe_start_fault(&fault, lang))?;
-    sender.set_templates(options::sms_templates(matches));
     sender
         .set_provider(&provider_settings(matches))
         .map_err(|fault| to_settings_error(&fault, lang))?;
@@ -161,11 +182,7 @@ pub(super) fn run_test(
     matches: &ArgMatches,
     lang: Language,
 ) -> Result<Exit, CommandError> {
-    let service = connect_provider(
-        service.with_template_set(options::sms_templates(matches)),
-        matches,
-        lang,
-    )?;
+    let service = connect_provider(service, matches, lang)?;
     let not_sent =
         |why: &str| CommandError(format!("{}{why}", lang.pick("没有发出：", "not sent: ")));
     if service.sms().way() == Way::Outbox {

@@ -24,8 +24,6 @@ async function renderBoth(
       codes_only: isCodesOnly,
       slip_has_link: true,
       phone_change_notices: 0,
-      tells_decisions: false,
-      tells_replies: false,
     };
     pages.push(await renderToString(createSSRApp(part.default as Component, props)));
   }
@@ -62,8 +60,6 @@ it('promises no reminder or code, and tells the chair, when there is no SMS prov
       codes_only: false,
       slip_has_link: true,
       phone_change_notices: 0,
-      tells_decisions: false,
-      tells_replies: false,
     };
     const page = await renderToString(createSSRApp(reminder.default));
 

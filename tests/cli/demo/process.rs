@@ -105,8 +105,11 @@ impl Demo {
 
     pub(super) fn codes(&self) -> Vec<String> {
         let messages = self.json("api/test-outbox");
-        let codes =
-            messages.as_array().unwrap().iter().filter(|message| message["template"] == "code");
+        let codes = messages
+            .as_array()
+            .unwrap()
+            .iter()
+            .filter(|message| message["template"].as_str().unwrap().starts_with("otp_"));
         codes.map(|message| message["text"].as_str().unwrap().to_owned()).collect()
     }
 

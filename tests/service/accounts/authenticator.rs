@@ -151,13 +151,13 @@ fn locks_end_when_a_clock_that_was_ahead_is_corrected() {
 
 #[test]
 fn an_app_replaces_sms_codes_until_the_operator_removes_it() {
-    let server = Server::spawn_with(None, &["--sms-templates", "4"]);
+    let server = Server::spawn(None);
     let user = server.operator();
     let issue_code = || {
         let (_, printed) = admin(&server, &["sign-in-code", &user.login], "");
         printed.lines().next().unwrap().to_owned()
     };
-    assert_eq!(admin(&server, &["second-factor", "on", "--sms-templates", "4"], "").0, 0);
+    assert_eq!(admin(&server, &["second-factor", "on"], "").0, 0);
 
     user.post(PATH, &new_app(KEY, &current_code(&server))).problem(403, "sign_in_code_required");
     let code = issue_code();

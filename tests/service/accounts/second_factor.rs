@@ -2,36 +2,16 @@
 //! prevented.
 
 use crate::prelude::*;
-use crate::support::cluster::Database;
+use crate::support::gateway::Gateway;
 use crate::support::operator::{admin, rotate_vault_key};
 use crate::support::server::secret;
+use crate::support::sms_mock::add_keys;
 
 /// The phone number of every account created by [`Server::accept_invitation`].
 const PHONE: &str = "13804312345";
 const NEW_PHONE: &str = "13904310002";
 const OTHER_PASSWORD: &str = "秋天的湖光也好看2021";
 const SWITCH: &str = "/api/v1/system/second-factor";
-const FOURTH_SET: [&str; 2] = ["--sms-templates", "4"];
-
-/// Like `stories!`, but with template set 4, which includes the messages for staff.
-macro_rules! tests_with_fourth_set {
-    ($($name:ident),+) => {$(
-        mod $name {
-            use super::{Database, FOURTH_SET, Server};
-
-            #[test]
-            fn sqlite() {
-                super::$name(&Server::spawn_with(None, &FOURTH_SET));
-            }
-
-            #[test]
-            #[ignore = "needs PostgreSQL"]
-            fn postgres() {
-                super::$name(&Server::spawn_with(Some(Database::migrated()), &FOURTH_SET));
-            }
-        }
-    )+};
-}
 
 /// Returns the phone number and text of each message sent with this template, oldest first.
 fn sent_messages(server: &Server, template: &str) -> Vec<(String, String)> {
@@ -309,7 +289,7 @@ fn enabling_the_second_factor_cannot_lock_the_operator_out(server: &Server) {
     server.sign_in(&operator.login, PASSWORD);
 }
 
-tests_with_fourth_set!(
+stories!(
     a_new_browser_needs_a_code_and_is_remembered_for_thirty_days,
     links_do_not_bypass_the_code_and_the_member_is_notified_of_a_reset,
     changing_a_phone_number_requires_codes_from_the_old_and_new_numbers,
@@ -321,7 +301,7 @@ tests_with_fourth_set!(
 fn a_cli_sign_in_code_works_when_the_phone_number_cannot_be_decrypted() {
     let server = Server::spawn(None);
     let login = server.operator().login;
-    assert_eq!(admin(&server, &["second-factor", "on", "--sms-templates", "4"], "").0, 0);
+    assert_eq!(admin(&server, &["second-factor", "on"], "").0, 0);
     rotate_vault_key(&server)();
     let server = server.restarted();
 
@@ -366,7 +346,7 @@ fn a_powershell_script_is_listed_as_an_api_client() {
 #[test]
 fn community_staff_cannot_exhaust_the_code_quota_of_supervisors_and_operators() {
     // This daily quota allows 200 staff codes.
-    let server = Server::spawn_with(None, &["--sms-templates", "4", "--sms-per-day", "1000"]);
+    let server = Server::spawn_with(None, &["--sms-per-day", "1000"]);
     let operator = server.operator();
     let community = operator.create_community("湖光小区");
     let [chair, supervisor] =
@@ -395,19 +375,23 @@ fn community_staff_cannot_exhaust_the_code_quota_of_supervisors_and_operators() 
     ask(&operator).ok(201);
 }
 
-/// The server uses template set 1, so it cannot send staff codes.
 #[test]
 fn the_cli_restores_access_when_no_code_can_be_sent() {
-    let server = Server::spawn(None);
+    let server = Server::spawn_with(None, &["--test-without", "sms"]);
     let operator = server.operator();
     assert!(operator.get(SWITCH).ok(200)["obstacle"]["zh"].is_string());
     set_second_factor(&operator, &json!({ "is_on": true, "code": "000000" }))
         .problem(409, "staff_code_not_sent");
-    let (code, printed) = admin(&server, &["second-factor", "on"], "");
-    assert!(code == 2 && printed.contains("--sms-templates 4"), "{printed}");
+    // The provider has no id for the template of staff codes.
+    add_keys(&server.folder().join("secrets.toml"));
+    let provider = Gateway::new();
+    let turn_on =
+        ["second-factor", "on", "--sms-provider", "aliyun", "--sms-endpoint", provider.origin()];
+    let (code, printed) = admin(&server, &turn_on, "");
+    assert!(code == 2 && printed.contains("otp_staff"), "{printed}");
     server.sign_in(&operator.login, PASSWORD);
 
-    let (code, printed) = admin(&server, &["second-factor", "on", "--sms-templates", "4"], "");
+    let (code, printed) = admin(&server, &["second-factor", "on"], "");
     assert!(code == 0 && printed.contains("sign-in-code"), "{printed}");
     let body = json!({ "login": operator.login, "password": PASSWORD });
     server.post("/api/v1/sessions/codes", &body).problem(409, "staff_code_not_sent");

@@ -111,10 +111,7 @@ impl<'s> ListCommunity<'s> {
     }
 
     fn list_codes(&self, phone: &str) -> Vec<String> {
-        ["code", "code_estate", "otp_estate"]
-            .iter()
-            .flat_map(|template| received_messages(self.server, phone, template))
-            .collect()
+        received_messages(self.server, phone, "otp_estate")
     }
 
     /// Signs an owner in with this flat and returns the owner token.

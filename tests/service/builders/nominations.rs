@@ -252,9 +252,7 @@ impl Nominee {
 /// Returns the verification codes sent to a phone, oldest first.
 pub(crate) fn codes(server: &Server, phone: &str) -> Vec<String> {
     let outbox = server.get("/api/test-outbox").ok(200);
-    let is_code = |message: &Value| {
-        matches!(message["template"].as_str(), Some("code" | "otp_vote" | "otp_owner"))
-    };
+    let is_code = |message: &Value| message["template"].as_str().unwrap().starts_with("otp_");
     let messages = outbox
         .as_array()
         .unwrap()

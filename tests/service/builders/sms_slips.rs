@@ -30,14 +30,21 @@ pub(crate) fn next_message(server: &Server, template: &str, before: usize) -> St
 /// Returns the serial of the next SMS slip, skipping the first `before`.
 #[track_caller]
 pub(crate) fn next_serial(server: &Server, before: usize) -> String {
-    extract_serial(&next_message(server, "slip_sent", before))
+    extract_serial(&next_message(server, "slip_with_link", before))
 }
 
 /// Extracts the serial from an SMS slip, asserting that its URL contains no secret.
 #[track_caller]
 pub(crate) fn extract_serial(text: &str) -> String {
     assert!(text.contains(" vote.example.cn/r ") && !text.contains('#'), "{text}");
-    text.split_once("编号是 ").unwrap().1.split_once('。').unwrap().0.to_owned()
+    read_serial(text)
+}
+
+/// Joins the halves of the serial in a message about a slip.
+#[track_caller]
+pub(crate) fn read_serial(text: &str) -> String {
+    let half = |label| text.split_once(label).unwrap().1.get(..4).unwrap();
+    format!("{}-{}", half("前四位 "), half("后四位 "))
 }
 
 pub(crate) fn asks(server: &Server, serial: &str) -> Answer {

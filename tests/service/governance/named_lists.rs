@@ -564,7 +564,7 @@ stories!(
 
 #[test]
 fn a_comments_author_is_notified_only_of_the_first_reply() {
-    let server = Server::spawn_with(None, &["--sms-templates", "4", "--sms-signature", "湖光社区"]);
+    let server = Server::spawn_with(None, &["--sms-signature", "湖光社区"]);
     server.wait_until(12);
     let community = ListCommunity::new(&server);
     let list = community
@@ -603,36 +603,27 @@ fn a_comments_author_is_notified_only_of_the_first_reply() {
 }
 
 #[test]
-fn an_owner_is_notified_of_a_staff_entered_response_if_the_templates_support_it() {
-    for (templates, is_notified) in [("2", false), ("3", true)] {
-        let server = Server::spawn_with(
-            None,
-            &["--sms-templates", templates, "--sms-signature", "湖光社区"],
-        );
-        server.wait_until(12);
-        let community = ListCommunity::new(&server);
-        let list = community.draft(&survey());
-        assert_eq!(community.step(&list, "publish").ok(200)["tells_owner"], is_notified);
-        let line = community.line(&list, "3", 101, &json!({ "answers": [0] }));
-        assert_eq!(
-            [0, 1].map(|_| community.enter(&community.chair, &list, &line).ok(200)["told"].clone()),
-            [is_notified, false]
-        );
-        assert_eq!(
-            community.own(&list, &community.pass("3", 101, 101)).ok(200)["line"]["way"],
-            "door"
-        );
-        wait_for("the message", || {
-            received_messages(&server, &phone_of(101), "line_entered").len()
-                == usize::from(is_notified)
-        });
-        let hold = "'line_entered', 'line_entered', 'template', '', 0, 9000000000000";
-        crate::support::database::alter(
-            &server,
-            &format!(
-                "INSERT INTO sms_holds (template, topic, reason, code, since, retry_at) VALUES ({hold})"
-            ),
-        );
-        assert_eq!(server.get(&community.public(&list)).ok(200)["tells_owner"], false);
-    }
+fn an_owner_is_notified_of_a_staff_entered_response() {
+    let server = Server::spawn(None);
+    server.wait_until(12);
+    let community = ListCommunity::new(&server);
+    let list = community.draft(&survey());
+    assert_eq!(community.step(&list, "publish").ok(200)["tells_owner"], true);
+    let line = community.line(&list, "3", 101, &json!({ "answers": [0] }));
+    assert_eq!(
+        [0, 1].map(|_| community.enter(&community.chair, &list, &line).ok(200)["told"].clone()),
+        [true, false]
+    );
+    assert_eq!(community.own(&list, &community.pass("3", 101, 101)).ok(200)["line"]["way"], "door");
+    wait_for("the message", || {
+        received_messages(&server, &phone_of(101), "line_entered").len() == 1
+    });
+    let hold = "'line_entered', 'line_entered', 'template', '', 0, 9000000000000";
+    crate::support::database::alter(
+        &server,
+        &format!(
+            "INSERT INTO sms_holds (template, topic, reason, code, since, retry_at) VALUES ({hold})"
+        ),
+    );
+    assert_eq!(server.get(&community.public(&list)).ok(200)["tells_owner"], false);
 }

@@ -220,42 +220,31 @@ stories!(
 );
 
 #[test]
-fn replies_trigger_an_sms_if_the_templates_support_it() {
-    for (templates, notices) in [("3", 0), ("4", 3)] {
-        let server = Server::spawn_with(
-            None,
-            &["--sms-templates", templates, "--sms-signature", "湖光社区"],
-        );
-        server.wait_until(12);
-        let sms = server.get("/api/v1/public/service").ok(200)["sms"].clone();
-        assert_eq!(
-            json!([sms["tells_decisions"], sms["tells_replies"]]),
-            json!([true, notices > 0])
-        );
+fn replies_trigger_an_sms() {
+    let server = Server::spawn(None);
+    server.wait_until(12);
 
-        let election = Election::nominating(&server);
-        let issue = Owner::sign_in(&election, 0).raise(&json!({ "text": "楼道渗水" }));
-        assign(&election.chair, &issue, "owners_committee").ok(200);
-        change_number(&election, "13900008888");
-        for _ in 0..5 {
-            election
-                .chair
-                .post(&format!("{}/replies", issue.path), &json!({ "text": "正在修" }))
-                .ok(200);
-        }
-
-        let listed = election.chair.get(&staff_path(&election, "messages")).ok(200);
-        let queued = listed["items"]
-            .as_array()
-            .unwrap()
-            .iter()
-            .filter(|message| message["template"] == "issue_answered");
-        assert_eq!(queued.count(), notices, "three a day at most");
-        if notices > 0 {
-            wait_for("the notice to the new number", || {
-                !received_messages(&server, "13900008888", "issue_answered").is_empty()
-            });
-            assert!(received_messages(&server, OWNERS[0].2, "issue_answered").is_empty());
-        }
+    let election = Election::nominating(&server);
+    let issue = Owner::sign_in(&election, 0).raise(&json!({ "text": "楼道渗水" }));
+    assign(&election.chair, &issue, "owners_committee").ok(200);
+    change_number(&election, "13900008888");
+    for _ in 0..5 {
+        election
+            .chair
+            .post(&format!("{}/replies", issue.path), &json!({ "text": "正在修" }))
+            .ok(200);
     }
+
+    let listed = election.chair.get(&staff_path(&election, "messages")).ok(200);
+    let queued = listed["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|message| message["template"] == "issue_answered");
+    assert_eq!(queued.count(), 3, "three a day at most");
+
+    wait_for("the notice to the new number", || {
+        !received_messages(&server, "13900008888", "issue_answered").is_empty()
+    });
+    assert!(received_messages(&server, OWNERS[0].2, "issue_answered").is_empty());
 }

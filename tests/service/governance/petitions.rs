@@ -406,7 +406,7 @@ stories!(
 
 #[test]
 fn an_owner_is_notified_of_a_paper_signature_and_can_withdraw_it() {
-    let server = Server::spawn_with(None, &["--sms-templates", "3", "--sms-signature", "湖光社区"]);
+    let server = Server::spawn_with(None, &["--sms-signature", "湖光社区"]);
     let community = PetitionCommunity::new(&server);
     community.chair.import_roll(&community.id, roll("3", phone_of).as_bytes());
     let petition =

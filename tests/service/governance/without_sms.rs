@@ -119,7 +119,7 @@ fn a_check_is_fresh_for_an_hour_and_can_sign_out_everywhere(server: &Server) {
 
 #[test]
 fn a_number_that_is_removed_after_a_check_is_notified() {
-    let server = Server::spawn_with(None, &["--sms-templates", "4"]);
+    let server = Server::spawn(None);
     server.wait_until(12);
     let community = ListCommunity::new(&server);
     let teller = Witness::invite(&community.chair, &community.id, "teller");

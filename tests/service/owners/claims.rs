@@ -526,7 +526,7 @@ fn confirm_newest(chair: &Person<'_>, community: &str, mut decision: Value) -> V
 
 #[test]
 fn an_owner_without_a_mainland_mobile_registers_and_gets_no_sms() {
-    let server = Server::spawn_with(None, &["--sms-templates", "3", "--sms-signature", "湖光社区"]);
+    let server = Server::spawn_with(None, &["--sms-signature", "湖光社区"]);
     let (community, chair) = create_community(&server);
     chair.import_roll(&community, ROLL.as_bytes());
     let count_notices = || {

@@ -74,8 +74,8 @@ fn decide_everything(server: &Server) -> Vec<String> {
 }
 
 #[test]
-fn template_set_3_sends_one_notice_for_each_decision() {
-    let server = Server::spawn_with(None, &["--sms-templates", "3", "--sms-signature", "湖光社区"]);
+fn each_decision_sends_one_notice() {
+    let server = Server::spawn_with(None, &["--sms-signature", "湖光社区"]);
     let expected = [
         ("13904310001", "claim_confirmed"),
         ("13904310002", "claim_rejected"),
@@ -93,9 +93,4 @@ fn template_set_3_sends_one_notice_for_each_decision() {
         ["【湖光社区】您提出的第 1 号异议已有答复，请到业主大会的公开页查看。"]
     );
     assert!(received_messages(&server, "13900000001", "otp_owner")[0].contains("用于候选人报名"));
-}
-
-#[test]
-fn older_template_sets_send_no_decision_notices() {
-    assert_eq!(decide_everything(&Server::on_sqlite()), [""; 0]);
 }

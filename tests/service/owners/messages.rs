@@ -77,12 +77,12 @@ gateway_tests! {
         assert_eq!(received.head[0], "POST /send?app=hg HTTP/1.1");
         assert_eq!(received.header("content-type"), "application/json");
         assert_eq!(received.id(), queued["id"].as_str().unwrap());
-        let text = "【业主大会】这是一条测试短信，收到它说明短信能送到您的手机。业主表决的网址是 vote.example.cn 。";
+        let text = "【业主大会】您的手机可以收到业主大会的短信通知，不用回复。";
         assert_eq!(
             received.json(),
             json!({
                 "id": queued["id"],
-                "template": "trial",
+                "template": "phone_reached",
                 "phone": PHONE,
                 "values": {},
                 "text": text
@@ -412,22 +412,6 @@ fn a_message_is_resent_with_the_same_id_after_a_power_cut_postgres() {
 }
 
 #[test]
-fn template_set_2_is_used_when_configured() {
-    let gateway = Gateway::new();
-    let server = Server::spawn_with(None, &["--sms-url", &gateway.url, "--sms-templates", "2"]);
-    server.wait_until(12);
-    let (community, chair) = create_community(&server);
-
-    send_test_message(&chair, &community);
-    let received = gateway.next().json();
-    assert_eq!(
-        (&received["template"], &received["values"]),
-        (&json!("phone_confirmed"), &json!({}))
-    );
-    assert_eq!(received["text"], "【业主大会】您的手机可以收到业主大会的短信通知，不用回复。");
-}
-
-#[test]
 fn without_a_gateway_messages_stay_in_a_list_that_only_tests_can_read() {
     let server = Server::on_sqlite();
     server.wait_until(12);
@@ -526,32 +510,24 @@ fn a_gateway_that_is_not_safe_or_has_no_key_is_refused() {
         "https://vote.example.cn",
     ])
     .ok();
-    assert!(templates.contains("code: 【湖光业主】验证码 {code}，用于{purpose}"), "{templates}");
-    assert!(templates.contains("业主表决的网址是 vote.example.cn 。"), "{templates}");
-    let second = "code_vote: 【湖光业主】验证码 {code}，用于业主大会投票";
-    assert!(
-        templates.contains(second) && templates.contains("slip_number: 【湖光业主】"),
-        "{templates}"
-    );
-    assert!(
-        templates.starts_with("# Set 4") && templates.contains("\nslip_with_link: 【湖光业主】"),
-        "{templates}"
-    );
+    for line in [
+        "otp_vote: 【湖光业主】验证码 {code}，用于业主大会投票",
+        "slip_with_link: 【湖光业主】",
+        "phone_changed: ",
+        "otp_staff: ",
+    ] {
+        assert!(templates.contains(&format!("\n{line}")), "{templates}");
+    }
+    assert!(templates.contains("请打开 vote.example.cn/r "), "{templates}");
 
-    let third = program(&["admin", "sms-templates", "--sms-templates", "3"]).ok();
-    assert!(
-        templates.contains("\nphone_changed: ") && !third.contains("\nphone_changed: "),
-        "{third}"
-    );
-    let linkless = program(&["admin", "sms-templates", "--sms-templates", "3-no-link"]).ok();
+    let linkless = program(&["admin", "sms-templates", "--sms-templates", "4-no-link"]).ok();
     assert!(
         linkless.contains("\nslip_without_link: ") && !linkless.contains("localhost"),
         "{linkless}"
     );
 
-    let for_console = |provider: &str| {
-        program(&["admin", "sms-templates", "--sms-templates", "3", "--sms-provider", provider])
-    };
+    let for_console =
+        |provider: &str| program(&["admin", "sms-templates", "--sms-provider", provider]);
     for (provider, expected) in [
         ("aliyun", "\nslip_void: 您的投票通知单已作废，编号前四位 ${first}，后四位 ${second}。"),
         ("tencent", "\nslip_void: 您的投票通知单已作废，编号前四位 {1}，后四位 {2}。"),
@@ -562,6 +538,5 @@ fn a_gateway_that_is_not_safe_or_has_no_key_is_refused() {
     }
     assert!(for_console("aliyun").ok().contains("变量属性 of each variable, choose 其他号码"));
     assert_eq!(for_console("tencent").ok().matches("may not allow variables").count(), 3);
-    assert!(templates.contains("\notp_staff: ") && !third.contains("\notp_staff: "), "{third}");
     assert!(for_console("huawei").expect_error().contains("there is no \"huawei\""));
 }

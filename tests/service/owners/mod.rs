@@ -20,3 +20,4 @@ mod rolls_kept;
 mod sign_in;
 mod sms_outages;
 mod sms_providers;
+mod sms_templates;

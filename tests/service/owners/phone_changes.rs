@@ -519,45 +519,35 @@ fn large_roll_id_number(serial: u32) -> String {
     with_check_digit(&digits)
 }
 
-fn serve_with_templates(set: &str) -> Server {
-    Server::spawn_with(None, &["--sms-templates", set, "--sms-signature", "湖光社区"])
-}
-
 #[test]
-fn the_old_phone_number_is_notified_once_a_day_and_only_with_template_set_4() {
-    for (set, quota, notices) in [("3", 0, 0), ("4", 200, 3)] {
-        let server = serve_with_templates(set);
-        let fixture = OpenSurvey::new(&server, &roll(phone_of));
-        assert_eq!(
-            server.get("/api/v1/public/service").ok(200)["sms"]["phone_change_notices"],
-            quota
-        );
-        for _ in 0..3 {
-            fixture.correct(101, &json!({ "phone": MEMBERS_PHONE }));
-            fixture.correct(101, &json!({ "phone": phone_of(101) }));
-        }
-        fixture.correct(
-            102,
-            &json!({ "name": "上官一", "id_number": id_number(902), "phone": MEMBERS_PHONE }),
-        );
-        assert_eq!((fixture.list_logged().len(), fixture.count_notices()), (7, notices));
-        if notices > 0 {
-            wait_for("the notice", || {
-                received_messages(&server, &phone_of(101), "phone_changed").len() == 1
-            });
-            assert!(
-                received_messages(&server, &phone_of(101), "phone_changed")[0]
-                    .contains("手机号已被工作人员更改或删除")
-            );
-            is_told_of(&server, &phone_of(102), "phone_changed");
-        }
+fn the_old_phone_number_is_notified_once_a_day() {
+    let server = Server::spawn(None);
+    let fixture = OpenSurvey::new(&server, &roll(phone_of));
+    assert_eq!(server.get("/api/v1/public/service").ok(200)["sms"]["phone_change_notices"], 200);
+    for _ in 0..3 {
+        fixture.correct(101, &json!({ "phone": MEMBERS_PHONE }));
+        fixture.correct(101, &json!({ "phone": phone_of(101) }));
     }
+    fixture.correct(
+        102,
+        &json!({ "name": "上官一", "id_number": id_number(902), "phone": MEMBERS_PHONE }),
+    );
+    assert_eq!((fixture.list_logged().len(), fixture.count_notices()), (7, 3));
+
+    wait_for("the notice", || {
+        received_messages(&server, &phone_of(101), "phone_changed").len() == 1
+    });
+    assert!(
+        received_messages(&server, &phone_of(101), "phone_changed")[0]
+            .contains("手机号已被工作人员更改或删除")
+    );
+    is_told_of(&server, &phone_of(102), "phone_changed");
 }
 
 #[test]
 #[ignore = "tests scale"]
 fn bulk_phone_change_notifications_are_capped_without_blocking_individual_ones() {
-    let server = serve_with_templates("4");
+    let server = Server::spawn(None);
     let fixture = OpenSurvey::new(&server, &roll(phone_of));
     let take = |prefix: &str| {
         let row = |serial: u32| {

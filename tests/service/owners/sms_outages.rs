@@ -113,10 +113,8 @@ fn refused_codes_are_reported_as_an_outage_until_a_test_message_succeeds(
 fn recovery_from_an_outage_clears_the_warning_and_notifies_the_webhook() {
     let gateway = Gateway::new();
     let webhook = Gateway::new();
-    let server = Server::spawn_with(
-        None,
-        &["--sms-url", &gateway.url, "--sms-templates", "4", "--alert-url", &webhook.url],
-    );
+    let server =
+        Server::spawn_with(None, &["--sms-url", &gateway.url, "--alert-url", &webhook.url]);
     let fixture = set_up(&server);
 
     // The gateway refuses eight codes and the alert.
@@ -275,11 +273,11 @@ fn one_concurrent_gateway_call_is_reserved_for_codes() {
             .send()
             .ok(202);
     }
-    assert_eq!(gateway.next().json()["template"], "trial");
+    assert_eq!(gateway.next().json()["template"], "phone_reached");
 
     fixture.ask_for_codes(0..1);
     assert_eq!(
         [(); 3].map(|()| gateway.next().json()["template"].clone()),
-        ["code", "trial", "trial"]
+        ["otp_estate", "phone_reached", "phone_reached"]
     );
 }

@@ -71,7 +71,6 @@ impl SmsService {
             ["--sms-provider", provider],
             ["--sms-endpoint", &mock.url],
             ["--sms-signature", SIGNATURE],
-            ["--sms-templates", "3"],
             ["--sms-template-ids", ids],
             ["--sms-app-id", "1400006666"],
         ];
@@ -301,7 +300,7 @@ fn codes_stay_queued_until_a_retired_aliyun_verify_signature_is_replaced() {
 
 #[test]
 #[ignore = "needs the SMS providers' SDKs"]
-fn aliyun_verify_sends_staff_codes_without_template_set_4() {
+fn aliyun_verify_sends_staff_codes_with_its_shared_template() {
     let fixture = SmsService::new("aliyun-verify", None);
     let operator = fixture.server.operator();
     fixture.run(&["admin", "second-factor", "on"], "").ok();
@@ -801,25 +800,6 @@ fn an_expired_sms_signature_is_detected_when_a_poll_is_announced() {
 
 #[test]
 #[ignore = "needs the SMS providers' SDKs"]
-fn older_template_sets_work_with_a_built_in_provider() {
-    for (set, ids) in [("1", "code=SMS_7"), ("2", "code_vote=SMS_7")] {
-        let fixture = SmsService::new("aliyun", None);
-        let replace = |option: &String| match option.as_str() {
-            "3" => set.to_owned(),
-            old if old.starts_with("otp_vote=") => ids.to_owned(),
-            other => other.to_owned(),
-        };
-        let fixture =
-            SmsService { options: fixture.options.iter().map(replace).collect(), ..fixture };
-        let printed = fixture.send_test().ok();
-        let sent = fixture.mock.messages();
-        assert_eq!(sent[0]["template"], "SMS_7");
-        assert!(printed.trim().ends_with(sent[0]["values"]["code"].as_str().unwrap()), "{printed}");
-    }
-}
-
-#[test]
-#[ignore = "needs the SMS providers' SDKs"]
 fn vault_key_rotation_preserves_provider_keys_and_pending_delivery_reports() {
     let fixture = SmsService::new("aliyun", None);
     fixture.mock.script(&json!({ "report": "none" }));
@@ -922,8 +902,8 @@ fn a_wrong_setting_is_explained_in_both_languages() {
         (
             &real,
             mock("aliyun", "--sms-template-ids cod=SMS_1"),
-            "没有 cod，只有：code",
-            "no template cod, only: code",
+            "没有 cod，只有：otp_vote",
+            "no template cod, only: otp_vote",
         ),
         (
             &real,

@@ -232,7 +232,9 @@ impl Client {
         self.run_jobs(&json!({}));
 
         let outbox = self.get(Actor::Visitor, "/api/test-outbox").body;
-        let message = items(&outbox).iter().rfind(|message| message["phone"] == phone)?;
+        let message = items(&outbox).iter().rfind(|message| {
+            message["phone"] == phone && text(&message["template"]).starts_with("otp_")
+        })?;
         let mut numbers = text(&message["text"]).split(|letter: char| !letter.is_ascii_digit());
         numbers.find(|number| number.len() == 6).map(str::to_owned)
     }

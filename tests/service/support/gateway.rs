@@ -134,6 +134,11 @@ pub(crate) struct Gateway {
 }
 
 impl Gateway {
+    /// The address without its path, for use as a provider's endpoint.
+    pub(crate) fn origin(&self) -> &str {
+        self.url.rsplit_once('/').unwrap().0
+    }
+
     /// Starts a gateway that accepts every message by default.
     pub(crate) fn new() -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();

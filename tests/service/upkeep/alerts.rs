@@ -85,14 +85,7 @@ fn an_alert_is_sent_once_a_day_postgres() {
 fn a_failed_webhook_is_reported_and_retried_without_repeating_the_sms() {
     let webhook = Gateway::new();
     let folder = tempfile::tempdir().unwrap();
-    let settings = [
-        "--alert-url",
-        &webhook.url,
-        "--backup-dir",
-        folder.path().to_str().unwrap(),
-        "--sms-templates",
-        "4",
-    ];
+    let settings = ["--alert-url", &webhook.url, "--backup-dir", folder.path().to_str().unwrap()];
     let server = Server::spawn_with(None, &settings);
     let operator = server.operator();
 
@@ -115,13 +108,13 @@ fn a_failed_webhook_is_reported_and_retried_without_repeating_the_sms() {
 
 #[test]
 fn the_operator_is_told_when_no_alert_can_arrive() {
-    let server = Server::on_sqlite();
+    let server = Server::spawn_with(None, &["--test-without", "sms"]);
     let report = server.operator().get("/api/v1/system/checks").ok(200);
     let [by_sms, by_webhook] =
         ["alerts by SMS", "alerts by webhook"].map(|subject| find(&report, subject));
     assert!(
         by_sms["level"] == "note"
-            && by_sms["advice"]["en"].as_str().unwrap().contains("--sms-templates 4"),
+            && by_sms["advice"]["en"].as_str().unwrap().contains("YEPIAO_SMS_PROVIDER"),
         "{by_sms}"
     );
     assert!(

@@ -603,20 +603,12 @@ fn a_nearly_full_disk_accepts_a_tally_sheet_but_refuses_a_roll_restore(server: &
 #[test]
 fn an_unsent_staff_code_does_not_count_towards_the_quota() {
     let gateway = Gateway::new();
-    let server = Server::spawn_with(None, &["--sms-url", &gateway.url, "--sms-templates", "4"]);
+    let server = Server::spawn_with(None, &["--sms-url", &gateway.url]);
     let operator = server.operator();
     // Queue spare failures, because an operator alert may consume one.
     gateway.answers([422; 10].map(Reply::Status));
     let chair = operator.add_staff(&operator.create_community("湖光小区"), "chair");
-    assert_eq!(
-        crate::support::operator::admin(
-            &server,
-            &["second-factor", "on", "--sms-templates", "4"],
-            ""
-        )
-        .0,
-        0
-    );
+    assert_eq!(crate::support::operator::admin(&server, &["second-factor", "on"], "").0, 0);
 
     chair.post("/api/v1/me/codes", &json!({})).problem(409, "staff_code_not_sent");
     let parts = operator.get(USAGE).ok(200)["today"].clone();

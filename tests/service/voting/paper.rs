@@ -148,7 +148,7 @@ fn a_paper_ballot_overrides_an_electronic_one_if_the_rules_say_so(server: &Serve
     assert!(received["said"]["zh"].as_str().unwrap().contains("以纸质选票为准"), "{received}");
 
     // The service notifies the voter directly, rather than relying on the teller.
-    is_told_of(server, "13804310000", "paper_received");
+    is_told_of(server, "13804310000", "paper_accepted");
     // Later electronic ballots are rejected.
     open.cast(&token, &open.ballot(&open.voters[0], 1, 2), None).problem(409, "voted_on_paper");
     assert_eq!(open.turnout(), 1, "nobody counts twice");

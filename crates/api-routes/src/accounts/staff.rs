@@ -263,8 +263,8 @@ fn show_phone(
 
 /// Create a password reset link for a staff member.
 ///
-/// The caller must be allowed to grant every role that the account has. If the service uses SMS
-/// template set 4, the account holder is notified by SMS.
+/// The caller must be allowed to grant every role that the account has. The account holder is
+/// notified by SMS.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/staff/{account}/reset",

@@ -5,9 +5,8 @@ use actix_web::HttpResponse;
 use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_api::{Answer, Call, Public, Rfc3339, Router, add_routes, to_rfc3339};
-use yepiao_assembly::message::set::Decision;
 use yepiao_flows::accounts::invite;
-use yepiao_flows::owners::messages::{Coverage, Topic};
+use yepiao_flows::owners::messages::Coverage;
 use yepiao_flows::owners::phone_changes::notices;
 
 /// Information about the service.
@@ -37,7 +36,6 @@ struct ServiceInfo {
 
 /// How the service sends SMS.
 #[derive(Serialize, ToSchema)]
-#[allow(clippy::struct_excessive_bools, reason = "independent facts, as the pages ask for them")]
 struct SmsInfo {
     /// Whether an SMS provider is configured. If not, no code or other message will arrive.
     available: bool,
@@ -49,13 +47,8 @@ struct SmsInfo {
     /// Whether the message with a slip's serial number includes a link to the page for entering it.
     slip_has_link: bool,
     /// The daily limit per community on notifications to phone numbers that were replaced by
-    /// imports or by corrections. It is 0 if the provider or the registered templates do not
-    /// support these notifications.
+    /// imports or by corrections. It is 0 if the provider cannot send them.
     phone_change_notices: i64,
-    /// Whether owners are notified of decisions on claims, nominations and objections to a poll.
-    tells_decisions: bool,
-    /// Whether owners are notified of replies to issues and requests.
-    tells_replies: bool,
 }
 
 /// A page that can be saved as a local file and used offline.
@@ -97,8 +90,6 @@ async fn show_service(call: Call) -> Answer {
         codes_only: sender.coverage() == Coverage::CodesOnly,
         slip_has_link: sender.slip_has_link(),
         phone_change_notices: notices::daily_quota(sender.coverage()),
-        tells_decisions: sender.coverage().includes(Topic::Decision(Decision::ClaimConfirmed)),
-        tells_replies: sender.coverage().includes(Topic::Decision(Decision::IssueAnswered)),
     };
 
     Ok(HttpResponse::Ok().json(ServiceInfo {

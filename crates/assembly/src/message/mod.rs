@@ -1,5 +1,5 @@
 //! SMS messages to owners: the kinds of messages ([`kind`]), their texts ([`text`], [`template`],
-//! and `set` for the sets in which they are registered), which signatures carriers refuse
+//! and `set` for the list that an operator registers), which signatures carriers refuse
 //! (`signature`), which numbers take them ([`phone`]), quiet hours ([`quiet`]), how often a phone
 //! gets a code ([`turn`]), and how a failed delivery is repeated ([`delivery`]). A gateway above
 //! this layer sends them.

@@ -1,32 +1,25 @@
-//! The sets of templates that an operator can have registered, and the texts of the third and
-//! fourth set.
+//! The templates that an operator registers with the carriers.
 //!
-//! The third set follows the same carrier rules as the second ([`super::text`]). It matches the web
-//! app's wording and calls the convener 工作人员 (staff), since the convening body varies. A template
-//! name is never reused for different text, so gateways cannot confuse sets. The fourth set adds
-//! two [`Decision`]s, the [`Alert`]s and the [`StaffText`]s, and rewords the paper ballot message.
+//! They follow the carriers' rules ([`super::text`]), match the web app's wording, and call the
+//! convener 工作人员 (staff), since the convening body varies. Carriers approve a text word for word,
+//! so a changed text needs a new name.
 
 use yepiao_election::language;
 use zeroize::Zeroizing;
 
 use super::kind::Kind;
-use super::template::Template;
-use super::text::{COMMUNITY_PURPOSE, Category, Text, Values};
+use super::text::{Category, Text, Values};
 
 /// The templates that the operator has registered.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum TemplateSet {
-    First,
-    Second,
-    Third,
-    /// The third set for operators whose carrier does not approve or deliver a link. Only the
-    /// slip's message differs.
-    ThirdWithoutLink,
-    Fourth,
-    FourthWithoutLink,
+    WithLink,
+    /// For operators whose carrier does not approve or deliver a link. Only the slip's message
+    /// differs.
+    WithoutLink,
 }
 
-/// The outcome of an owner's submission. The first two sets have no templates for these.
+/// The outcome of an owner's submission.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Decision {
@@ -38,13 +31,13 @@ pub enum Decision {
     ObjectionAnswered,
     /// Somebody entered a consultation response on the owner's behalf.
     LineEntered,
-    /// An issue, comment or consultation objection has a new reply. Fourth set only.
+    /// An issue, comment or consultation objection has a new reply.
     IssueAnswered,
-    /// The staff have answered a request for a slip, for paper or for help. Only in the fourth set.
+    /// The staff have answered a request for a slip, for paper or for help.
     RequestAnswered,
 }
 
-/// A staff action that an owner should check. Only the fourth set has texts for these.
+/// A staff action that an owner should check.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Alert {
@@ -52,7 +45,7 @@ pub enum Alert {
     PhoneChanged,
 }
 
-/// A message to staff or the operator that is not tied to a community. Fourth set only.
+/// A message to staff or the operator that is not tied to a community.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum StaffText {
     /// A one-time `code` for signing in or changing the account's phone number.
@@ -83,8 +76,8 @@ pub struct Registration {
     /// The names of the variables, in the order of the text.
     pub variables: Vec<String>,
     pub is_code: bool,
-    /// Registration instructions in Chinese and English. The first set has none.
-    pub rule: Option<language::Text>,
+    /// Registration instructions in Chinese and English.
+    pub rule: language::Text,
 }
 
 const VOTING_CODE: Text = Text::new(
@@ -127,19 +120,13 @@ const BALLOT_VOID: Text = Text::new(
     Category::Notice,
     "您的电子选票已被工作人员作废，不再计票，您可以重新投票。如果您不知道原因，请马上联系居委会。",
 );
-pub const PAPER_RECORDED: Text = Text::new(
-    "paper_recorded",
-    Category::Notice,
-    "已收到您的纸质选票，以它为准，之前投过的电子选票不再计票。如果您没有交过纸质选票，请马上联系居委会。",
-);
-/// Replaces [`PAPER_RECORDED`], which owners misread as saying that someone had voted by phone in
-/// their name.
 const PAPER_ACCEPTED: Text = Text::new(
     "paper_accepted",
     Category::Notice,
     "已收到您的纸质选票，计票时以它为准。如果您没有交过纸质选票，请马上联系居委会。",
 );
-const VOTING_OPEN: Text = Text::new(
+/// 催票: the reminder to vote.
+pub const VOTING_OPEN: Text = Text::new(
     "voting_open",
     Category::Notice,
     "业主大会正在投票，请在截止前用投票通知单或纸质选票投票。投不投、怎么投由您决定；已经投过的不用再投。",
@@ -147,15 +134,22 @@ const VOTING_OPEN: Text = Text::new(
 const PHONE_REACHED: Text =
     Text::new("phone_reached", Category::Notice, "您的手机可以收到业主大会的短信通知，不用回复。");
 
-/// The `purpose` values that the flows use for voting codes.
-const VOTING_PURPOSES: [&str; 2] = ["业主大会投票", "打开您的电子选票"];
+/// The templates of sets 1 to 3 that set 4 lacks. A settings file may still list their ids.
+const RETIRED_TEMPLATES: &str = "code trial slip_sent slip_voided ballot_received ballot_voided \
+    paper_received vote_reminder code_vote code_slip code_nomination code_consent code_record \
+    code_estate slip_number slip_cancelled vote_received vote_cancelled paper_vote_received \
+    phone_confirmed paper_recorded";
 
 const NUMBER_RULE: language::Text = [
     "报为“通知”：变量只有一个，是不超过 6 位的数字；没有链接",
     "register as 通知 (notice): one variable of up to 6 digits, no link",
 ];
 
-/// A template's Chinese title. Templates in the first two sets use their name instead.
+pub fn is_retired_template(name: &str) -> bool {
+    RETIRED_TEMPLATES.split(' ').any(|retired| retired == name)
+}
+
+/// A template's Chinese title, or its name if it has none.
 pub fn template_title(name: &str) -> &str {
     match name {
         "otp_vote" => "投票验证码",
@@ -166,7 +160,7 @@ pub fn template_title(name: &str) -> &str {
         "slip_void" => "通知单作废",
         "ballot_recorded" => "收到电子选票",
         "ballot_void" => "电子选票作废",
-        "paper_recorded" | "paper_accepted" => "收到纸质选票",
+        "paper_accepted" => "收到纸质选票",
         "voting_open" => "提醒投票",
         "phone_reached" => "测试通知",
         "claim_confirmed" => "登记已确认",
@@ -184,6 +178,36 @@ pub fn template_title(name: &str) -> &str {
     }
 }
 
+impl CodeUse {
+    /// The `purpose` that is queued with the code.
+    pub const fn purpose(self) -> &'static str {
+        match self {
+            Self::Voting => "业主大会投票",
+            Self::Nomination => "候选人自荐",
+            Self::Community => "业主签名、表决或提意见",
+        }
+    }
+
+    /// Reads a queued code's `purpose`. A stored queue can also hold finer ones.
+    fn from_purpose(purpose: &str) -> Self {
+        if purpose == Self::Voting.purpose() || purpose == "打开您的电子选票" {
+            Self::Voting
+        } else if purpose == Self::Community.purpose() {
+            Self::Community
+        } else {
+            Self::Nomination
+        }
+    }
+
+    pub const fn text(self) -> Text {
+        match self {
+            Self::Voting => VOTING_CODE,
+            Self::Nomination => OWNER_CODE,
+            Self::Community => COMMUNITY_CODE,
+        }
+    }
+}
+
 impl Decision {
     const ALL: [Self; 8] = [
         Self::ClaimConfirmed,
@@ -195,10 +219,6 @@ impl Decision {
         Self::IssueAnswered,
         Self::RequestAnswered,
     ];
-
-    pub const fn is_in_third_set(self) -> bool {
-        !matches!(self, Self::IssueAnswered | Self::RequestAnswered)
-    }
 
     pub const fn text(self) -> Text {
         match self {
@@ -287,153 +307,70 @@ impl StaffText {
 }
 
 impl TemplateSet {
-    /// The accepted values of `--sms-templates`.
-    pub const WORDS: [&'static str; 6] = ["1", "2", "3", "3-no-link", "4", "4-no-link"];
-
+    /// Reads `--sms-templates`. A settings file may still name one of sets 1 to 3. It gets set 4,
+    /// so that an upgrade does not stop the service.
     pub fn parse(word: &str) -> Option<Self> {
-        let sets = [
-            Self::First,
-            Self::Second,
-            Self::Third,
-            Self::ThirdWithoutLink,
-            Self::Fourth,
-            Self::FourthWithoutLink,
-        ];
-        Self::WORDS.into_iter().zip(sets).find_map(|(name, set)| (name == word).then_some(set))
+        match word {
+            "" | "4" | "3" | "2" | "1" => Some(Self::WithLink),
+            "4-no-link" | "3-no-link" => Some(Self::WithoutLink),
+            _ => None,
+        }
     }
 
-    /// Whether it has the texts of the third set.
-    pub const fn includes_third(self) -> bool {
-        !matches!(self, Self::First | Self::Second)
-    }
-
-    /// Whether this is the fourth set, with or without the link.
-    pub const fn is_fourth(self) -> bool {
-        matches!(self, Self::Fourth | Self::FourthWithoutLink)
-    }
-
-    pub const fn includes_decision(self, decision: Decision) -> bool {
-        if decision.is_in_third_set() { self.includes_third() } else { self.is_fourth() }
-    }
-
-    /// Whether the message with a slip's serial says where to enter it.
-    pub const fn has_link(self) -> bool {
-        !matches!(self, Self::ThirdWithoutLink | Self::FourthWithoutLink)
+    /// The value of `--sms-templates`.
+    pub const fn word(self) -> &'static str {
+        match self {
+            Self::WithLink => "4",
+            Self::WithoutLink => "4-no-link",
+        }
     }
 
     /// Every template that the service can send with this set. `host` is the service's address
     /// without `https://`.
     pub fn registrations(self, signature: &str, host: &str) -> Vec<Registration> {
-        let register = |name, words: String, is_code, rule| Registration {
-            name,
-            variables: variables(&words),
-            words,
-            is_code,
-            rule,
-        };
-        let register_text = |text: Text| {
-            let rule = if text == Decision::ObjectionAnswered.text() {
-                NUMBER_RULE
-            } else {
-                text.category.rule()
-            };
-            register(
-                text.name,
-                text.words(signature, host),
-                text.category == Category::Code,
-                Some(rule),
-            )
+        let register = |text: Text| {
+            let words = text.words(signature, host);
+            let has_number = text == Decision::ObjectionAnswered.text();
+            Registration {
+                name: text.name,
+                variables: variables(&words),
+                words,
+                is_code: text.category == Category::Code,
+                rule: if has_number { NUMBER_RULE } else { text.category.rule() },
+            }
         };
 
-        match self {
-            Self::First => Kind::ALL
-                .into_iter()
-                .map(|kind| {
-                    register(kind.word(), kind.words(signature, host), kind == Kind::Code, None)
-                })
-                .chain([register_text(Text::REMINDER)])
-                .collect(),
-            Self::Second => Text::ALL
-                .into_iter()
-                .chain([Text::RECORD_CODE, Text::REMINDER, Text::COMMUNITY_CODE])
-                .map(register_text)
-                .collect(),
-            Self::Third | Self::ThirdWithoutLink | Self::Fourth | Self::FourthWithoutLink => [
-                VOTING_CODE,
-                OWNER_CODE,
-                COMMUNITY_CODE,
-                self.slip(),
-                SLIP_VOID,
-                BALLOT_RECORDED,
-                BALLOT_VOID,
-                self.paper(),
-                VOTING_OPEN,
-                PHONE_REACHED,
-            ]
+        let texts = [
+            VOTING_CODE,
+            OWNER_CODE,
+            COMMUNITY_CODE,
+            self.slip(),
+            SLIP_VOID,
+            BALLOT_RECORDED,
+            BALLOT_VOID,
+            PAPER_ACCEPTED,
+            VOTING_OPEN,
+            PHONE_REACHED,
+        ];
+        texts
             .into_iter()
-            .chain(
-                Decision::ALL
-                    .into_iter()
-                    .filter(|decision| self.includes_decision(*decision))
-                    .map(Decision::text),
-            )
-            .chain(Alert::ALL.into_iter().filter(|_| self.is_fourth()).map(Alert::text))
-            .chain(StaffText::ALL.into_iter().filter(|_| self.is_fourth()).map(StaffText::text))
-            .map(register_text)
-            .collect(),
-        }
+            .chain(Decision::ALL.map(Decision::text))
+            .chain(Alert::ALL.map(Alert::text))
+            .chain(StaffText::ALL.map(StaffText::text))
+            .map(register)
+            .collect()
     }
 
     const fn slip(self) -> Text {
-        if self.has_link() { SLIP_WITH_LINK } else { SLIP_WITHOUT_LINK }
-    }
-
-    const fn paper(self) -> Text {
-        if self.is_fourth() { PAPER_ACCEPTED } else { PAPER_RECORDED }
-    }
-
-    /// The reminder to vote.
-    pub const fn reminder(self) -> Text {
-        if self.includes_third() { VOTING_OPEN } else { Text::REMINDER }
-    }
-
-    /// The names of the templates that carry the codes of this use.
-    pub fn code_templates(self, code_use: CodeUse) -> &'static [&'static str] {
-        match (self, code_use) {
-            (Self::First, _) => &["code"],
-            (Self::Second, CodeUse::Voting) => &["code_vote", "code_slip"],
-            (Self::Second, CodeUse::Nomination) => {
-                &["code_nomination", "code_consent", "code_record"]
-            }
-            (Self::Second, CodeUse::Community) => &[Text::COMMUNITY_CODE.name],
-            (_, CodeUse::Voting) => &[VOTING_CODE.name],
-            (_, CodeUse::Nomination) => &[OWNER_CODE.name],
-            (_, CodeUse::Community) => &[COMMUNITY_CODE.name],
+        match self {
+            Self::WithLink => SLIP_WITH_LINK,
+            Self::WithoutLink => SLIP_WITHOUT_LINK,
         }
     }
 
-    /// The name, template and values of a message that was queued with `values`. `None` if these do
-    /// not fit the kind.
-    pub fn select(
-        self,
-        kind: Kind,
-        values: &Values,
-        signature: &str,
-        host: &str,
-    ) -> Option<(&'static str, Template, Values)> {
-        let (text, values) = match self {
-            Self::First => {
-                return Some((kind.word(), kind.template(signature, host).ok()?, values.clone()));
-            }
-            Self::Second => Text::of(kind, values)?,
-            Self::Third | Self::ThirdWithoutLink | Self::Fourth | Self::FourthWithoutLink => {
-                self.select_third(kind, values)?
-            }
-        };
-        Some((text.name, text.template(signature, host).ok()?, values))
-    }
-
-    fn select_third(self, kind: Kind, values: &Values) -> Option<(Text, Values)> {
+    /// The text and its values for a message that was queued with `values`. `None` if these do not
+    /// fit the kind.
+    pub fn select(self, kind: Kind, values: &Values) -> Option<(Text, Values)> {
         let value = |name: &str| values.get(name).map(|value| value.as_str());
         let halves = || {
             value("serial")?
@@ -442,18 +379,14 @@ impl TemplateSet {
         };
 
         let (text, pairs) = match kind {
-            Kind::Code if VOTING_PURPOSES.contains(&value("purpose")?) => {
-                (VOTING_CODE, vec![("code", value("code")?)])
+            Kind::Code => {
+                (CodeUse::from_purpose(value("purpose")?).text(), vec![("code", value("code")?)])
             }
-            Kind::Code if value("purpose")? == COMMUNITY_PURPOSE => {
-                (COMMUNITY_CODE, vec![("code", value("code")?)])
-            }
-            Kind::Code => (OWNER_CODE, vec![("code", value("code")?)]),
             Kind::SlipSent => (self.slip(), halves()?),
             Kind::SlipVoided => (SLIP_VOID, halves()?),
             Kind::BallotReceived => (BALLOT_RECORDED, Vec::new()),
             Kind::BallotVoided => (BALLOT_VOID, Vec::new()),
-            Kind::PaperReceived => (self.paper(), Vec::new()),
+            Kind::PaperReceived => (PAPER_ACCEPTED, Vec::new()),
             Kind::Trial => (PHONE_REACHED, Vec::new()),
         };
 
@@ -475,21 +408,16 @@ pub fn variables(words: &str) -> Vec<String> {
 
 #[cfg(test)]
 mod tests {
-    use std::collections::BTreeSet;
-
     use super::*;
+    use crate::message::template::Template;
 
     const SIGNATURE: &str = "长春市朝阳区湖光社区居委";
     const HOST: &str = "vote.example.cn";
+    const SETS: [TemplateSet; 2] = [TemplateSet::WithLink, TemplateSet::WithoutLink];
 
     #[test]
-    fn newer_template_sets_meet_carrier_rules_and_omit_the_convener() {
-        for set in [
-            TemplateSet::Third,
-            TemplateSet::ThirdWithoutLink,
-            TemplateSet::Fourth,
-            TemplateSet::FourthWithoutLink,
-        ] {
+    fn templates_meet_carrier_rules_and_omit_the_convener() {
+        for set in SETS {
             for Registration { name, words, variables, is_code, .. } in
                 set.registrations(SIGNATURE, HOST)
             {
@@ -503,6 +431,7 @@ mod tests {
                     "{words}"
                 );
                 assert_eq!(words.contains(HOST), name == "slip_with_link", "{words}");
+                assert!(!is_retired_template(name), "{name} has meant another text");
                 for word in ["筹备组", "业委会", "业主委员会", "票单", "纸质票", "测试", "}{"]
                 {
                     assert!(!words.contains(word), "{words}");
@@ -510,86 +439,41 @@ mod tests {
             }
         }
 
-        assert!(
-            TemplateSet::ThirdWithoutLink
-                .registrations(SIGNATURE, HOST)
-                .iter()
-                .all(|template| !template.words.contains(HOST))
-        );
+        let linkless = TemplateSet::WithoutLink.registrations(SIGNATURE, HOST);
+        assert!(linkless.iter().all(|template| !template.words.contains(HOST)));
     }
 
     #[test]
-    fn template_set_4_extends_set_3_and_replaces_one_template() {
-        for (third, fourth) in [
-            (TemplateSet::Third, TemplateSet::Fourth),
-            (TemplateSet::ThirdWithoutLink, TemplateSet::FourthWithoutLink),
-        ] {
-            let third = third.registrations(SIGNATURE, HOST);
-            let fourth = fourth.registrations(SIGNATURE, HOST);
-            let subtract = |all: &[Registration], others: &[Registration]| -> Vec<&str> {
-                all.iter()
-                    .filter(|template| !others.contains(template))
-                    .map(|template| template.name)
-                    .collect()
-            };
+    fn every_stored_message_gets_a_registered_template() {
+        let code = |purpose| vec![("code", "402917"), ("purpose", purpose)];
+        let serial = || vec![("serial", "K7P4-92XD")];
+        let messages = [
+            (Kind::Code, code("业主大会投票"), "otp_vote"),
+            (Kind::Code, code("打开您的电子选票"), "otp_vote"),
+            (Kind::Code, code("候选人自荐"), "otp_owner"),
+            (Kind::Code, code("同意被推荐"), "otp_owner"),
+            (Kind::Code, code("下载选举档案"), "otp_owner"),
+            (Kind::Code, code("业主签名、表决或提意见"), "otp_estate"),
+            (Kind::SlipSent, serial(), "slip_with"),
+            (Kind::SlipVoided, serial(), "slip_void"),
+            (Kind::BallotReceived, vec![], "ballot_recorded"),
+            (Kind::BallotVoided, vec![], "ballot_void"),
+            (Kind::PaperReceived, vec![], "paper_accepted"),
+            (Kind::Trial, vec![], "phone_reached"),
+        ];
 
-            assert_eq!(subtract(&third, &fourth), ["paper_recorded"]);
-            let added = subtract(&fourth, &third);
-            let expected = [
-                "paper_accepted",
-                "issue_answered",
-                "request_answered",
-                "phone_changed",
-                "otp_staff",
-                "reset_link_made",
-                "service_trouble",
-            ];
-            assert_eq!((third.len(), added), (16, expected.to_vec()));
-        }
-    }
-
-    #[test]
-    fn a_template_name_has_the_same_text_in_every_set() {
-        let sets = TemplateSet::WORDS.map(|word| TemplateSet::parse(word).unwrap());
-        let all: Vec<Registration> =
-            sets.into_iter().flat_map(|set| set.registrations(SIGNATURE, HOST)).collect();
-        let names: BTreeSet<&str> = all.iter().map(|template| template.name).collect();
-        let texts: BTreeSet<(&str, &str)> =
-            all.iter().map(|template| (template.name, template.words.as_str())).collect();
-        assert_eq!(names.len(), texts.len());
-    }
-
-    #[test]
-    fn messages_only_use_templates_from_the_selected_set() {
-        for set in TemplateSet::WORDS.map(|word| TemplateSet::parse(word).unwrap()) {
-            let names: Vec<&str> =
-                set.registrations(SIGNATURE, HOST).iter().map(|template| template.name).collect();
-            for kind in Kind::ALL {
-                let pairs: &[(&str, &str)] = match kind {
-                    Kind::Code => &[("code", "402917"), ("purpose", "业主大会投票")],
-                    Kind::SlipSent | Kind::SlipVoided => &[("serial", "K7P4-92XD")],
-                    Kind::Trial
-                    | Kind::BallotReceived
-                    | Kind::BallotVoided
-                    | Kind::PaperReceived => &[],
-                };
+        for set in SETS {
+            let registered = set.registrations(SIGNATURE, HOST);
+            for (kind, pairs, expected) in &messages {
                 let values: Values = pairs
                     .iter()
                     .map(|(name, value)| ((*name).to_owned(), Zeroizing::new((*value).to_owned())))
                     .collect();
-                let (name, template, values) = set.select(kind, &values, SIGNATURE, HOST).unwrap();
-                assert!(
-                    names.contains(&name) && template.render(&values).is_ok(),
-                    "{set:?} {kind:?}"
-                );
-            }
+                let (text, values) = set.select(*kind, &values).unwrap();
 
-            assert!(names.contains(&set.reminder().name));
-            for code_use in [CodeUse::Voting, CodeUse::Nomination, CodeUse::Community] {
-                assert!(
-                    set.code_templates(code_use).iter().all(|name| names.contains(name)),
-                    "{set:?} {code_use:?}"
-                );
+                assert!(text.name.starts_with(expected), "{text:?}");
+                assert!(registered.iter().any(|template| template.name == text.name), "{text:?}");
+                text.template(SIGNATURE, HOST).unwrap().render(&values).unwrap();
             }
         }
     }

@@ -17,8 +17,8 @@ use yepiao_assembly::message::delivery::{Delivery, Failure};
 use yepiao_assembly::message::kind::Kind;
 use yepiao_assembly::message::phone::takes_sms;
 use yepiao_assembly::message::quiet;
-use yepiao_assembly::message::set::Decision;
-use yepiao_assembly::message::text::{Text, Values};
+use yepiao_assembly::message::set::{Decision, TemplateSet};
+use yepiao_assembly::message::text::Values;
 use yepiao_assembly::spelling::phone_search::find_mobile;
 use yepiao_store::accounts::{account, community};
 use yepiao_store::base::stored_bytes;
@@ -63,17 +63,13 @@ const fn budget_share(topic: Topic) -> Share {
     }
 }
 
-/// The kinds of message that the configured provider and templates support. Others are not queued.
+/// The kinds of message that the configured provider supports. Others are not queued.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Coverage {
     /// No provider is configured.
     Nothing,
     /// The provider sends nothing but one-time codes.
     CodesOnly,
-    /// Codes and notices are supported, but no templates are registered for decisions.
-    Notices,
-    /// The decisions in template set 3 are also supported, but alerts are not.
-    Decisions,
     Everything,
 }
 
@@ -87,12 +83,6 @@ impl Coverage {
         match self {
             Self::Nothing => false,
             Self::CodesOnly => matches!(topic, Topic::Standard(Kind::Code)),
-            Self::Notices => !matches!(topic, Topic::Decision(_) | Topic::Alert(_)),
-            Self::Decisions => match topic {
-                Topic::Decision(decision) => decision.is_in_third_set(),
-                Topic::Alert(_) => false,
-                Topic::Standard(_) | Topic::Reminder => true,
-            },
             Self::Everything => true,
         }
     }
@@ -154,7 +144,7 @@ pub fn queue(
     new: &NewMessage<'_>,
 ) -> Result<MessageId> {
     // API clients may ask for a message before a provider is configured. It waits until it expires.
-    let coverage = if ctx.sms.is_available() { ctx.sms } else { Coverage::Notices };
+    let coverage = if ctx.sms.is_available() { ctx.sms } else { Coverage::Everything };
 
     queue_covered(ctx, community_id, std::slice::from_ref(new), coverage)?
         .pop()
@@ -185,7 +175,7 @@ pub(crate) fn notify_of_decision(
     Ok(())
 }
 
-/// Queues those messages that the provider and the templates cover, and returns their ids. Those
+/// Queues those messages that the provider covers, and returns their ids. Those
 /// that cannot be sent for another reason are stored as failed.
 pub(crate) fn queue_all(
     ctx: &mut Context<'_>,
@@ -229,7 +219,7 @@ pub(crate) fn queue_unlisted(
     queue_from_share(ctx, &community, new, Share::Petitions)
 }
 
-/// Queues a message charged to the given allocation, if the provider and templates support it.
+/// Queues a message charged to the given allocation, if the provider supports it.
 pub(super) fn queue_from_share(
     ctx: &mut Context<'_>,
     community: &community::Community,
@@ -325,13 +315,11 @@ fn seal_message(
         .collect();
 
     let [signature, host] = SAMPLE_SIGNATURE_AND_HOST;
-    let template = match new.kind {
-        Topic::Standard(kind) => kind.template(signature, host),
-        Topic::Reminder => Text::REMINDER.template(signature, host),
-        Topic::Decision(decision) => decision.text().template(signature, host),
-        Topic::Alert(alert) => alert.text().template(signature, host),
-    };
-    template.and_then(|template| template.render(&values)).map_err(|_| Failure::Refused)?;
+    let (text, text_values) =
+        new.kind.select_text(TemplateSet::WithLink, &values).ok_or(Failure::Refused)?;
+    text.template(signature, host)
+        .and_then(|template| template.render(&text_values))
+        .map_err(|_| Failure::Refused)?;
 
     let log_and_refuse = |error: InternalError| {
         tracing::error!(%error, "a message cannot be sealed");

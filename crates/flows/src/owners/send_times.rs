@@ -1,4 +1,4 @@
-//! The released rules for when to send a message, with typed times.
+//! The rules for when to send a message, with typed times.
 
 use yepiao_assembly::message::quiet::{self, Purpose};
 use yepiao_assembly::message::turn;

@@ -4,8 +4,8 @@
 use yepiao_assembly::message::delivery::Failure;
 use yepiao_assembly::message::kind::Kind;
 use yepiao_assembly::message::quiet;
-use yepiao_assembly::message::set::{Alert, Decision};
-use yepiao_assembly::message::text::Text;
+use yepiao_assembly::message::set::{Alert, Decision, TemplateSet, VOTING_OPEN};
+use yepiao_assembly::message::text::{Text, Values};
 
 use crate::base::prelude::*;
 use crate::base::schema::messages::{self, dsl};
@@ -19,14 +19,13 @@ column_enum! {
     pub enum MessageStatus { Waiting, Sending, Accepted, Delivered, Failed }
 }
 
-/// What a message is about. [`Kind`] is public API and cannot get new variants, so new topics are
-/// added to this enum.
+/// What a message is about.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
 pub enum Topic {
-    /// A reminder to vote ([`Text::REMINDER`]).
+    /// A reminder to vote.
     #[serde(rename = "vote_reminder")]
     Reminder,
-    /// A standard message, for which every template set has a text.
+    /// A code, a test, or news about a slip or ballot.
     #[serde(untagged)]
     Standard(Kind),
     /// A decision on something that the recipient submitted.
@@ -48,6 +47,17 @@ impl Topic {
         match self {
             Self::Standard(kind) => kind.purpose(),
             Self::Reminder | Self::Decision(_) | Self::Alert(_) => quiet::Purpose::Notice,
+        }
+    }
+
+    /// The text and its values for a message that was queued with `values`. `None` if these do not
+    /// fit the topic.
+    pub fn select_text(self, set: TemplateSet, values: &Values) -> Option<(Text, Values)> {
+        match self {
+            Self::Standard(kind) => set.select(kind, values),
+            Self::Reminder => Some((VOTING_OPEN, values.clone())),
+            Self::Decision(decision) => Some((decision.text(), values.clone())),
+            Self::Alert(alert) => Some((alert.text(), values.clone())),
         }
     }
 }
@@ -76,7 +86,7 @@ impl TextEnum for Topic {
     fn as_str(self) -> &'static str {
         match self {
             Self::Standard(kind) => kind.word(),
-            Self::Reminder => Text::REMINDER.name,
+            Self::Reminder => "vote_reminder",
             Self::Decision(decision) => decision.text().name,
             Self::Alert(alert) => alert.text().name,
         }

@@ -89,7 +89,7 @@ pub(super) fn command(lang: Language) -> Command {
             answer("sms-signature", "TEXT", "短信签名", "the SMS signature (sender name)"),
             answer(
                 "sms-templates",
-                "1|2|3|4|3-no-link|4-no-link",
+                "4|4-no-link",
                 "用第几套短信模板；新设置的是 4-no-link",
                 "the SMS template set (4-no-link for new installations)",
             ),

@@ -103,8 +103,7 @@ fn ask_provider_settings(
 ) -> Result<(), CommandError> {
     let lang = dialogue.lang;
     if previous_provider != Some(provider) {
-        // A new provider needs newly registered templates, so use the newest set. Carriers often
-        // block links, so the link is kept only if its template already has an ID.
+        // Carriers often block links, so the link is kept only if its template already has an ID.
         let has_link_template =
             dialogue.flag("sms-template-ids").is_some_and(|ids| ids.contains("slip_with_link"));
         let set = if has_link_template { "4" } else { "4-no-link" };
@@ -134,6 +133,10 @@ fn ask_provider_settings(
             );
         }
     }
+
+    // Replaces a retired set in the saved settings.
+    let set = find_template_set(dialogue, &plan.settings)?;
+    plan.settings.set("YEPIAO_SMS_TEMPLATES", set.word());
 
     if provider != Provider::Webhook {
         // Both Alibaba products use the same keys. Never keep the keys when the company changes, so
@@ -347,12 +350,9 @@ fn find_template_set(
     dialogue: &Dialogue<'_>,
     settings: &SettingsFile,
 ) -> Result<TemplateSet, CommandError> {
-    TemplateSet::parse(settings.get_or("YEPIAO_SMS_TEMPLATES", "1")).ok_or_else(|| {
-        CommandError(format!(
-            "--sms-templates: {}{}",
-            dialogue.lang.pick("请选其中一个：", "choose one of: "),
-            TemplateSet::WORDS.join(", ")
-        ))
+    TemplateSet::parse(settings.get("YEPIAO_SMS_TEMPLATES")).ok_or_else(|| {
+        let advice = dialogue.lang.pick("请选其中一个：", "choose one of: ");
+        CommandError(format!("--sms-templates: {advice}4, 4-no-link"))
     })
 }
 
@@ -417,7 +417,7 @@ fn ask_template_ids(
         .registrations(plan.settings.get("YEPIAO_SMS_SIGNATURE"), &plan.domain.to_string());
     let mut ids = Vec::new();
     for (number, template) in (1..=templates.len()).zip(&templates) {
-        let rule = template.rule.map_or("", |rule| dialogue.pick(rule));
+        let rule = dialogue.pick(template.rule);
         // The text is not wrapped, so that it can be copied.
         let text = provider.format_template(&template.words);
         let title = dialogue.pick([template_title(template.name), template.name]);
@@ -446,12 +446,12 @@ fn open_sender(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<SmsSender, C
         plan.settings.get("YEPIAO_PUBLIC_URL"),
     );
     let mut sender = sender.map_err(|fault| describe_start_fault(&fault, dialogue.lang))?;
-    sender.set_templates(find_template_set(dialogue, &plan.settings)?);
 
     let settings = ProviderSettings {
         provider: value("YEPIAO_SMS_PROVIDER"),
         endpoint: value("YEPIAO_SMS_ENDPOINT"),
         ca_file: value("YEPIAO_SMS_CA_FILE"),
+        templates: value("YEPIAO_SMS_TEMPLATES"),
         template_ids: value("YEPIAO_SMS_TEMPLATE_IDS"),
         app_id: value("YEPIAO_SMS_APP_ID"),
         region: value("YEPIAO_SMS_REGION"),

@@ -101,7 +101,7 @@ async function nextCode(origin: string): Promise<() => Promise<string>> {
     // A connection that the service closed meanwhile is opened again.
     const asked = await fetch(`${origin}/api/test-outbox`).catch(() => fetch(`${origin}/api/test-outbox`));
     const messages = (await asked.json()) as { id: string; template: string; text: string }[];
-    return messages.filter(({ template, text }) => template === 'code' && text.includes('业主大会投票')).pop();
+    return messages.filter(({ template }) => template === 'otp_vote').pop();
   };
   let last = (await newestCode())?.id;
   return async () => {

@@ -160,7 +160,7 @@ test('weak passwords are refused or flagged, and a new browser needs a code once
   browser,
   startProgram,
 }) => {
-  const program = await startProgram({ options: ['--sms-templates', '4'] });
+  const program = await startProgram();
   const login = 'admin';
   const phone = '13804312345';
   const weak = 'a123456789';

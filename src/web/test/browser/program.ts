@@ -157,7 +157,7 @@ export class Program {
 
   async #codesTo(phone: string): Promise<string[]> {
     const kept: { phone: string; template: string; text: string }[] = await this.ok('GET', '/api/test-outbox');
-    return kept.filter((own) => own.phone === phone && own.template === 'code').map(({ text }) => /\d{6}/.exec(text)?.[0] ?? '');
+    return kept.filter((own) => own.phone === phone && own.template.startsWith('otp_')).map(({ text }) => /\d{6}/.exec(text)?.[0] ?? '');
   }
 
   /** How many codes went to a phone. */
@@ -183,8 +183,8 @@ export class Program {
   async serial(phone: string): Promise<string> {
     for (let turn = 0; turn < 600; turn += 1) {
       const kept: { phone: string; template: string; text: string }[] = await this.ok('GET', '/api/test-outbox');
-      const sent = kept.filter((own) => own.phone === phone && own.template === 'slip_sent').pop();
-      if (sent) return /[0-9A-Z]{4}-[0-9A-Z]{4}/.exec(sent.text)?.[0] ?? '';
+      const sent = kept.filter((own) => own.phone === phone && own.template === 'slip_with_link').pop();
+      if (sent) return /前四位 (\w{4})，后四位 (\w{4})/.exec(sent.text)?.slice(1).join('-') ?? '';
       await new Promise((resolve) => setTimeout(resolve, 50));
     }
     throw new Error(`no slip came to ${phone}`);

@@ -175,7 +175,7 @@ impl<'s> Voting<'s> {
     ) -> String {
         let server = self.open.server;
         let phone = owner.phone;
-        let slips = |instance: &Server| received_messages(instance, phone, "slip_sent");
+        let slips = |instance: &Server| received_messages(instance, phone, "slip_with_link");
         let before = [server, beside].map(|instance| slips(instance).len());
         send_sms_slip(&self.open.poll.chair, &self.open.poll.path, self.voter(owner).number)
             .ok(202);

@@ -5,6 +5,7 @@ use serde_json::json;
 use super::owners::request_check;
 use super::resource::Resource;
 use super::{Errand, WHILE_BALLOTS_ARE_OUT, errand};
+use crate::builders::sms_slips::read_serial;
 use crate::simulation::client::Actor::{Chair, Member, OtherTeller, Visitor};
 use crate::simulation::client::Stage::Voting;
 use crate::simulation::client::{items, text};
@@ -87,9 +88,8 @@ fn read_sent_serial(scene: &Scene<'_>) -> Option<String> {
     scene.client.run_jobs(&json!({}));
 
     let outbox = scene.client.get(Visitor, "/api/test-outbox").body;
-    let message = items(&outbox).iter().rfind(|message| message["template"] == "slip_sent")?;
-    let (_, rest) = text(&message["text"]).split_once("编号是 ")?;
-    rest.split('。').next().map(str::to_owned)
+    let message = items(&outbox).iter().rfind(|message| message["template"] == "slip_with_link")?;
+    Some(read_serial(text(&message["text"])))
 }
 
 /// The bystander gets as far as the ballot, but does not cast it.

@@ -16,7 +16,6 @@ fn other_messages_are_refused_when_the_provider_only_sends_codes() {
         ["--sms-endpoint", &endpoint],
         ["--sms-template-ids", "code=100001"],
         ["--sms-signature", "速通互联验证码"],
-        ["--sms-templates", "3"],
     ];
     let server = server.restarted_with(flags.as_flattened());
 

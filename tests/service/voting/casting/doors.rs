@@ -332,7 +332,7 @@ fn reminders_go_to_owners_who_asked_and_to_non_voters_in_a_chosen_stairwell(serv
     assert_eq!((open.turnout(), count_reminders(&open)), (1, 0));
 
     wait_days(&mut open, server, 8);
-    is_told_of(server, &phone(2), "vote_reminder");
+    is_told_of(server, &phone(2), "voting_open");
     assert_eq!(count_reminders(&open), 2, "the list would show that one of the two has voted");
 
     let remind = |building| {
@@ -343,7 +343,7 @@ fn reminders_go_to_owners_who_asked_and_to_non_voters_in_a_chosen_stairwell(serv
     remind("1").ok(202);
     remind("1").problem(409, "stair_reminded");
     remind("9").problem(404, "not_found");
-    is_told_of(server, &phone(4), "vote_reminder");
+    is_told_of(server, &phone(4), "voting_open");
     assert_eq!(count_reminders(&open), 4);
 }
 

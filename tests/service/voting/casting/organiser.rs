@@ -23,7 +23,7 @@ fn a_phone_number_corrected_during_voting_gets_no_voting_code(server: &Server) {
     // The notification goes only to the owner's original number.
     let teller = open.poll.appoints("teller");
     open.cast(&open.token(&teller, with_phone), &open.ballot(with_phone, 0, 1), None).ok(201);
-    is_told_of(server, "13804310000", "ballot_received");
+    is_told_of(server, "13804310000", "ballot_recorded");
     assert!(codes(server, STAFF_PHONE).is_empty());
     let outbox = server.get("/api/test-outbox").ok(200);
     assert!(
@@ -33,7 +33,7 @@ fn a_phone_number_corrected_during_voting_gets_no_voting_code(server: &Server) {
 
     // A voter who had no number when the roll was frozen is notified at the new one.
     open.cast(&open.token(&teller, without_phone), &open.ballot(without_phone, 0, 1), None).ok(201);
-    is_told_of(server, STAFF_PHONE, "ballot_received");
+    is_told_of(server, STAFF_PHONE, "ballot_recorded");
 }
 
 fn voters_are_notified_when_their_ballot_is_voided(server: &Server) {
@@ -50,7 +50,7 @@ fn voters_are_notified_when_their_ballot_is_voided(server: &Server) {
     };
     void(&teller).problem(403, "forbidden");
     void(&open.poll.chair).ok(200);
-    is_told_of(server, "13804310000", "ballot_voided");
+    is_told_of(server, "13804310000", "ballot_void");
 
     // The public turnout reflects the voided ballot, and the voter can vote again.
     assert_eq!(open.turnout(), 0);

@@ -53,8 +53,8 @@ fn a_landline_does_not_block_notifications_to_mobile_numbers(server: &Server) {
     for voter in [landline, both, mobile] {
         open.cast(&open.token(&teller, voter), &open.ballot(voter, 0, 1), None).ok(201);
     }
-    is_told_of(server, "13804310002", "ballot_received");
-    is_told_of(server, "13804310004", "ballot_received");
+    is_told_of(server, "13804310002", "ballot_recorded");
+    is_told_of(server, "13804310004", "ballot_recorded");
     let chair = &open.poll.chair;
     let seen = failed_messages(chair, &open.poll.community, "ballot_received");
     assert_eq!((seen.len(), &seen[0]["because"]), (1, &json!("undeliverable")), "{seen:?}");
@@ -87,7 +87,7 @@ fn a_corrupted_phone_number_does_not_affect_other_voters(server: &Server) {
     for voter in [corrupted, intact] {
         open.cast(&open.token(&teller, voter), &open.ballot(voter, 0, 1), None).ok(201);
     }
-    is_told_of(server, "13804310002", "ballot_received");
+    is_told_of(server, "13804310002", "ballot_recorded");
 
     let chair = &open.poll.chair;
     assert_eq!(failed_messages(chair, &open.poll.community, "ballot_received").len(), 1);
@@ -135,7 +135,7 @@ fn codes_for_a_shared_phone_are_spaced_apart(server: &Server) {
     let seconds: i64 = refused.header("retry-after").unwrap().parse().unwrap();
     assert!((3000..3600).contains(&seconds), "{seconds}");
     assert!(body["detail"].as_str().unwrap().contains("分钟"), "{body}");
-    assert_eq!(received_messages(server, phone, "code").len(), 5);
+    assert_eq!(received_messages(server, phone, "otp_vote").len(), 5);
 }
 
 fn a_shared_phone_gets_one_reminder_and_identical_messages_a_minute_apart(server: &Server) {
@@ -169,20 +169,20 @@ fn a_shared_phone_gets_one_reminder_and_identical_messages_a_minute_apart(server
         message["state"] == "waiting"
             && message["at"].as_str().unwrap().parse::<jiff::Timestamp>().unwrap() > server.now()
     };
-    next_message(server, "ballot_received", 0);
+    next_message(server, "ballot_recorded", 0);
     wait_for("the second message is sent or put off", || {
-        received_messages(server, PHONE, "ballot_received").len() == 2
+        received_messages(server, PHONE, "ballot_recorded").len() == 2
             || queued("ballot_received").iter().any(is_deferred)
     });
     server.wait(63);
-    next_message(server, "ballot_received", 1);
+    next_message(server, "ballot_recorded", 1);
 
     let outbox = server.get("/api/test-outbox").ok(200);
     let sent = outbox
         .as_array()
         .unwrap()
         .iter()
-        .filter(|message| message["template"] == "ballot_received");
+        .filter(|message| message["template"] == "ballot_recorded");
     let times: Vec<i64> = sent.map(|message| message["at"].as_i64().unwrap()).collect();
     assert!(times[1] - times[0] > 30_000, "{times:?}");
 }

@@ -233,7 +233,7 @@ fn an_owner_whose_id_number_is_not_on_the_roll_gets_the_slip_on_paper(server: &S
                 && title.contains("纸质选票"),
             "{title}"
         );
-        assert!(received_messages(server, phone, "slip_sent").is_empty());
+        assert!(received_messages(server, phone, "slip_with_link").is_empty());
 
         // After the rejected request, the printed slip still works and can be replaced.
         open.begin(voter).ok(201);

@@ -2,8 +2,8 @@
 
 use crate::builders::sms::reports;
 use crate::builders::sms_slips::{
-    PHONE, asks, count_stored_secrets, next_message, next_serial, obtain_code, release_credential,
-    start_released_session,
+    PHONE, asks, count_stored_secrets, next_message, next_serial, obtain_code, read_serial,
+    release_credential, start_released_session,
 };
 use crate::builders::{
     Voter, advance_to_noon, agenda, find_voter_by_room, last_four, received_messages, roll,
@@ -69,18 +69,13 @@ fn the_recipient_of_an_sms_slip_is_notified_when_it_is_voided(server: &Server) {
     next_serial(server, 0);
     send_sms_slip(&chair, &open.poll.path, remote_voter).ok(202);
     let second = next_serial(server, 1);
-    assert!(received_messages(server, PHONE, "slip_voided").is_empty());
+    assert!(received_messages(server, PHONE, "slip_void").is_empty());
 
     // Replacing an SMS slip with a printed one notifies the owner.
     replace_with_printed_slip(&open, &chair, remote_voter);
-    let text = next_message(server, "slip_voided", 0);
-    assert!(
-        text.contains(&second)
-            && text.contains("已作废")
-            && text.contains("筹备组")
-            && text.contains("居委会"),
-        "{text}"
-    );
+    let text = next_message(server, "slip_void", 0);
+    assert_eq!(read_serial(&text), second);
+    assert!(text.contains("已作废") && text.contains("工作人员"), "{text}");
     assert!(text.encode_utf16().count() <= 70 && !text.contains("http"), "one message: {text}");
     asks(server, &second).problem(410, "slip_void");
 
@@ -88,12 +83,12 @@ fn the_recipient_of_an_sms_slip_is_notified_when_it_is_voided(server: &Server) {
     send_sms_slip(&chair, &open.poll.path, remote_voter).ok(202);
     let third = next_serial(server, 2);
     void_slip(&open, &chair, remote_voter);
-    assert!(next_message(server, "slip_voided", 1).contains(&third));
+    assert_eq!(read_serial(&next_message(server, "slip_void", 1)), third);
 
     // The notification about the second slip is not repeated.
     assert_eq!(
         (
-            received_messages(server, PHONE, "slip_voided").len(),
+            received_messages(server, PHONE, "slip_void").len(),
             list_messages(&open, &chair, "slip_voided").len()
         ),
         (2, 2)
@@ -131,11 +126,11 @@ fn voiding_a_slip_at_night_sends_nothing_until_morning_and_drops_the_queued_slip
     );
 
     advance_to_noon(server, &chair);
-    assert!(next_message(server, "slip_voided", 0).contains(&first));
+    assert_eq!(read_serial(&next_message(server, "slip_void", 0)), first);
     assert_eq!(
         (
-            received_messages(server, PHONE, "slip_sent").len(),
-            received_messages(server, PHONE, "slip_voided").len()
+            received_messages(server, PHONE, "slip_with_link").len(),
+            received_messages(server, PHONE, "slip_void").len()
         ),
         (1, 1)
     );
@@ -176,7 +171,7 @@ fn a_slip_whose_message_failed_is_marked_as_not_sent(server: &Server) {
 
     // The cancellation names the first slip, which is the one the voter received.
     replace_with_printed_slip(&open, &chair, remote_voter);
-    assert!(next_message(server, "slip_voided", 0).contains(&first));
+    assert_eq!(read_serial(&next_message(server, "slip_void", 0)), first);
     assert_eq!((state(), stair()), (json!("waiting"), [0, 0]));
 }
 
@@ -211,7 +206,7 @@ fn cancelling_a_poll_drops_its_queued_sms_slips(server: &Server) {
 
     let chair = advance_to_noon(server, &chair);
     wait_for_round(&[server], &[Job::Sms]);
-    assert!(received_messages(server, PHONE, "slip_sent").is_empty());
+    assert!(received_messages(server, PHONE, "slip_with_link").is_empty());
     assert_eq!(list_messages(&open, &chair, "slip_sent")[0]["because"], "expired");
     assert_eq!((count_stored_secrets(server), count_sensitive_rows(server)), (0, [0; 4]));
 }

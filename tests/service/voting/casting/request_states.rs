@@ -310,7 +310,7 @@ stories!(
 
 #[test]
 fn the_owner_is_notified_by_sms_when_a_request_is_handled() {
-    let server = Server::spawn_with(None, &["--sms-templates", "4"]);
+    let server = Server::spawn(None);
     let mut open = Open::new(&server, 2);
     open.poll.chair = advance_to_noon(&server, &open.poll.chair);
     assert_eq!(

@@ -51,7 +51,7 @@ fn vote(server: &Server, voter: &Voter, choices: &str, receipt: &Path) -> (Optio
     let mut input = child.stdin.take().unwrap();
     // Enter the link and choices now, and the code once it arrives.
     input.write_all(format!("{}\n{choices}\n", voter.link).as_bytes()).unwrap();
-    let messages = wait_for_messages(server, "code", 1);
+    let messages = wait_for_messages(server, "otp_vote", 1);
     let text = messages[0]["text"].as_str().unwrap().to_owned();
     let code = text.split(|c: char| !c.is_ascii_digit()).find(|digits| digits.len() == 6).unwrap();
     // The process may have exited already, which its exit code will show.
@@ -268,9 +268,12 @@ fn a_command_line_voter_gets_a_receipt_and_an_sms_confirmation() {
     open.keeps(&promise);
     assert_receipt_verification(&server, &open, &receipt);
 
-    let received = wait_for_messages(&server, "ballot_received", 1);
+    let received = wait_for_messages(&server, "ballot_recorded", 1);
     assert_eq!(received.len(), 1);
-    assert!(received[0]["text"].as_str().unwrap().contains("已收到您的电子选票"), "{received:?}");
+    assert!(
+        received[0]["text"].as_str().unwrap().contains("已收到您在业主大会投出的电子选票"),
+        "{received:?}"
+    );
 }
 
 /// Starts a proxy that drops the response to the first ballot, and returns its URL.

@@ -4,7 +4,6 @@ use yepiao_assembly::message::set::StaffText;
 use yepiao_assembly::message::signature;
 use yepiao_election::language::Text;
 use yepiao_flows::Error;
-use yepiao_flows::owners::phone_changes::notices;
 use yepiao_flows::owners::{sending, sms_health, sms_holds, sms_signature};
 use yepiao_store::accounts::second_factor;
 use yepiao_store::{Connection, TimeDelta};
@@ -70,33 +69,12 @@ pub(super) fn check(setup: &Setup<'_>, sender: &Result<&SmsSender, String>) -> V
         Way::Webhook => check_provider(setup, sender),
     };
 
-    // A codes-only account has no custom templates or signature to check.
+    findings
+        .extend(sender.check_templates().into_iter().map(|finding| describe(TEMPLATES, finding)));
+
+    // A codes-only account has no signature of its own.
     if sender.is_codes_only() {
         return findings;
-    }
-
-    if sender.uses_first_templates() {
-        findings.push(TEMPLATES.note(
-            [
-                "用的是第一版的模板。它不发工作人员的验证码、重设密码提醒和系统故障提醒。",
-                "these are the templates of the first release. They have no code for staff, notice of a reset link or alert. ",
-            ],
-            [
-                "还没有报备的话，请报 yepiao admin sms-templates 的第 4 套",
-                "If none is registered yet, register set 4 of yepiao admin sms-templates",
-            ],
-        ).in_english("Template set 1 is in use. It has no staff sign-in codes, password reset notices or alerts"));
-    } else if notices::daily_quota(sender.coverage()) == 0 {
-        findings.push(TEMPLATES.note(
-            [
-                "用这套模板，手机号被更改时不通知业主，也不发工作人员的验证码、重设密码提醒和系统故障提醒。",
-                "with this set no owner is told of a changed phone number, and no code for staff, notice of a reset link or alert is sent. ",
-            ],
-            [
-                "请补报 yepiao admin sms-templates --sms-templates 4 多出来的模板，再改用第 4 套",
-                "Register the extra templates listed by yepiao admin sms-templates --sms-templates 4, then switch to set 4",
-            ],
-        ).in_english("This template set has no phone change notices, staff sign-in codes, password reset notices or alerts"));
     }
 
     let subject = Subject(Topic::Messages, ["短信签名", "message signature"]);
@@ -109,10 +87,8 @@ pub(super) fn check(setup: &Setup<'_>, sender: &Result<&SmsSender, String>) -> V
 
 /// Checks the settings of a built-in provider, and asks it about the account if that is allowed.
 fn check_provider(setup: &Setup<'_>, sender: &SmsSender) -> Vec<Finding> {
-    // Missing template ids are the only possible failure at this point.
     let describe_setting = |finding: SmsFinding| match finding.level {
-        SmsLevel::Bad => describe(TEMPLATES, finding),
-        SmsLevel::Note => describe(SUBJECT, finding),
+        SmsLevel::Bad | SmsLevel::Note => describe(SUBJECT, finding),
         SmsLevel::Good => {
             let [_, route] = &finding.words;
             let sentence = format!("Messages are sent {route}");

@@ -5,11 +5,9 @@
 //! messages are on hold.
 
 use rand_core::Rng as _;
-use yepiao_assembly::message::kind::Kind;
 use yepiao_assembly::message::phone::takes_sms;
-use yepiao_assembly::message::set::{StaffText, template_title};
-use yepiao_assembly::message::template::Template;
-use yepiao_assembly::message::text::Values;
+use yepiao_assembly::message::set::{CodeUse, StaffText, template_title};
+use yepiao_assembly::message::text::{Text, Values};
 use yepiao_flows::base::fields;
 use yepiao_flows::owners::codes;
 use yepiao_flows::owners::sending::SendOutcome;
@@ -45,15 +43,6 @@ impl SmsSender {
                     "this SMS account sends only codes, and not {name}. That needs an organisation's account"
                 ),
             ))
-        } else if !self.is_codes_only() && !self.templates.is_fourth() {
-            Err(SmsError::new(
-                format!(
-                    "现在用的这套短信模板里没有“{title}”。请补报第 4 套多出来的模板，再改用这一套（--sms-templates 4）"
-                ),
-                format!(
-                    "the set of templates in use has no {name}. Register the extra templates in set 4, then switch to it (--sms-templates 4)"
-                ),
-            ))
         } else {
             self.provider_gateway.as_deref().map_or(Ok(()), |provider| provider.check_has_id(name))
         }
@@ -70,29 +59,14 @@ impl SmsSender {
         now: Timestamp,
     ) -> Result<(), SmsError> {
         self.check_can_send(text)?;
-
-        let values: Values = code
-            .into_iter()
-            .map(|code| ("code".to_owned(), Zeroizing::new(code.to_owned())))
-            .collect();
-        let template = text.text().template(&self.signature, &self.host).map_err(to_fault)?;
-        self.send_now("staff", phone, text.text().name, &template, &values, now)
+        self.send_now("staff", phone, text.text(), code, now)
     }
 
     /// Sends a made-up code and returns it. It uses the template of the voting code, because that
     /// one matters most and every provider has it. It blocks until the provider has answered.
     pub(crate) fn send_test(&self, phone: &str, now: Timestamp) -> Result<String, SmsError> {
         let code = codes::generate_code(&mut transaction::system_rng().map_err(to_fault)?);
-        let values = [
-            ("code".to_owned(), code.clone()),
-            ("purpose".to_owned(), Zeroizing::new("业主大会投票".to_owned())),
-        ];
-        let selected =
-            self.templates.select(Kind::Code, &values.into(), &self.signature, &self.host);
-        let (name, template, values) =
-            selected.ok_or_else(|| SmsError(NOT_SET_UP.map(String::from)))?;
-
-        self.send_now("test", phone, name, &template, &values, now)?;
+        self.send_now("test", phone, CodeUse::Voting.text(), Some(code.as_str()), now)?;
         Ok(code.as_str().to_owned())
     }
 
@@ -100,9 +74,8 @@ impl SmsSender {
         &self,
         id_prefix: &str,
         phone: &str,
-        name: &'static str,
-        template: &Template,
-        values: &Values,
+        text: Text,
+        code: Option<&str>,
         now: Timestamp,
     ) -> Result<(), SmsError> {
         let phone = fields::phone(phone.trim())
@@ -120,13 +93,18 @@ impl SmsSender {
 
         let id =
             format!("{id_prefix}-{:016x}", transaction::system_rng().map_err(to_fault)?.next_u64());
-        let text = template.render(values).map_err(to_fault)?;
+        let values: Values = code
+            .into_iter()
+            .map(|code| ("code".to_owned(), Zeroizing::new(code.to_owned())))
+            .collect();
+        let template = text.template(&self.signature, &self.host).map_err(to_fault)?;
+        let rendered = template.render(&values).map_err(to_fault)?;
         let message = GatewayMessage {
             id: &id,
-            template: name,
+            template: text.name,
             phone: &phone,
-            values,
-            text: text.text(),
+            values: &values,
+            text: rendered.text(),
             now,
         };
 

@@ -44,13 +44,12 @@ pub use provider::{Provider, ProviderSettings, SmsLevel};
 pub use stamp_authority::StampAuthority;
 use ureq::tls::RootCerts;
 use webhook::Webhook;
-use yepiao_assembly::message::kind::Kind;
 use yepiao_assembly::message::set::{CodeUse, Registration, TemplateSet};
-use yepiao_assembly::message::template::Rendered;
-use yepiao_assembly::message::text::{Text, Values};
+use yepiao_assembly::message::template::{Rendered, Template};
+use yepiao_assembly::message::text::Values;
 use yepiao_election::language;
 use yepiao_flows::base::secrets::{Secrets, SmsKeys};
-use yepiao_flows::owners::messages::{Coverage, Topic};
+use yepiao_flows::owners::messages::Coverage;
 use yepiao_flows::owners::sending::{OutgoingMessage, SendOutcome, SendResult};
 use yepiao_flows::owners::sms_health::Outage;
 use yepiao_store::Timestamp;
@@ -83,50 +82,10 @@ impl Default for Sms {
     }
 }
 
-/// The set of SMS templates to use. The sets use different template names, so a gateway cannot
-/// confuse them.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum SmsTemplates {
-    /// The templates of the first release ([`Sms::templates`]). Operators may have registered them
-    /// with their carrier.
-    First,
-    /// The templates that meet the carriers' current approval rules ([`Sms::reviewed_templates`]).
-    Second,
-}
-
-impl From<SmsTemplates> for TemplateSet {
-    fn from(templates: SmsTemplates) -> Self {
-        match templates {
-            SmsTemplates::First => Self::First,
-            SmsTemplates::Second => Self::Second,
-        }
-    }
-}
-
 impl Sms {
     /// Returns a set's templates in the form in which they are submitted for review.
     pub fn registrations(&self, set: TemplateSet, public_url: &str) -> Vec<Registration> {
         set.registrations(&self.signature, host(public_url))
-    }
-
-    /// Returns the templates that carriers now approve, each with its name, text and carrier rule
-    /// (in Chinese and English).
-    pub fn reviewed_templates(
-        &self,
-        public_url: &str,
-    ) -> Vec<(&'static str, String, [&'static str; 2])> {
-        let host = host(public_url);
-        Text::ALL
-            .into_iter()
-            .chain([Text::RECORD_CODE, Text::REMINDER, Text::COMMUNITY_CODE])
-            .map(|text| (text.name, text.words(&self.signature, host), text.category.rule()))
-            .collect()
-    }
-
-    /// Returns the name and text of each template of the first release.
-    pub fn templates(&self, public_url: &str) -> Vec<(&'static str, String)> {
-        let host = host(public_url);
-        Kind::ALL.iter().map(|kind| (kind.word(), kind.words(&self.signature, host))).collect()
     }
 
     /// Checks these settings with the given keys. Returns how messages would be sent.
@@ -216,6 +175,8 @@ pub struct SmsSender {
     signature: String,
     host: String,
     templates: TemplateSet,
+    /// Whether the settings name one of sets 1 to 3, which [`TemplateSet::parse`] replaces.
+    names_retired_set: bool,
     /// How many calls may run at once.
     calls: usize,
 }
@@ -234,14 +195,9 @@ pub fn host(public_url: &str) -> &str {
 impl SmsSender {
     /// Checks the settings and creates the gateway.
     pub fn new(settings: &Sms, secrets: &Secrets, public_url: &str) -> Result<Self, StartFault> {
-        let host = host(public_url);
-        for kind in Kind::ALL {
-            kind.template(&settings.signature, host)
-                .map_err(|fault| StartFault::Sms(fault.to_string()))?;
-        }
-        for text in Text::ALL {
-            text.template(&settings.signature, host)
-                .map_err(|fault| StartFault::Sms(fault.to_string()))?;
+        for Registration { words, .. } in settings.registrations(TemplateSet::WithLink, public_url)
+        {
+            Template::parse(&words).map_err(|fault| StartFault::Sms(fault.to_string()))?;
         }
 
         let signature_keys = secrets.gateway.as_ref().map(SignatureKeys::new);
@@ -262,7 +218,7 @@ impl SmsSender {
         };
 
         let signature = settings.signature.clone();
-        let host = host.to_owned();
+        let host = host(public_url).to_owned();
         Ok(Self {
             mode,
             gateway,
@@ -274,7 +230,8 @@ impl SmsSender {
             signature_keys,
             signature,
             host,
-            templates: TemplateSet::First,
+            templates: TemplateSet::WithLink,
+            names_retired_set: false,
             calls: DEFAULT_CALLS,
         })
     }
@@ -297,39 +254,24 @@ impl SmsSender {
         }
     }
 
-    pub const fn set_templates(&mut self, templates: TemplateSet) {
-        self.templates = templates;
-    }
-
-    /// Which messages the provider and the registered templates can carry.
+    /// Which messages the provider can carry.
     pub fn coverage(&self) -> Coverage {
         if self.gateway.is_none() {
             Coverage::Nothing
         } else if self.is_codes_only() {
             Coverage::CodesOnly
-        } else if self.templates.is_fourth() {
-            Coverage::Everything
-        } else if self.templates.includes_third() {
-            Coverage::Decisions
         } else {
-            Coverage::Notices
+            Coverage::Everything
         }
     }
 
     /// Whether codes for this purpose are unavailable, because of the settings or an outage.
     pub fn are_codes_unavailable(&self, code_use: CodeUse, outage: &Outage) -> bool {
-        let is_id_missing = |name: &str| {
-            self.provider_gateway
-                .as_deref()
-                .is_some_and(|provider| provider.check_has_id(name).is_err())
-        };
-
+        let name = code_use.text().name;
+        let provider = self.provider_gateway.as_deref();
         self.gateway.is_none()
-            || self
-                .templates
-                .code_templates(code_use)
-                .iter()
-                .any(|name| outage.stops(name) || is_id_missing(name))
+            || outage.stops(name)
+            || provider.is_some_and(|provider| provider.check_has_id(name).is_err())
     }
 
     /// The SMS signature, which recipients see as the sender's name.
@@ -339,7 +281,7 @@ impl SmsSender {
 
     /// Whether the message with a slip's serial says where to enter it.
     pub fn slip_has_link(&self) -> bool {
-        self.templates.has_link()
+        self.templates == TemplateSet::WithLink
     }
 
     /// The name of the company that receives phone numbers and messages, in Chinese and English.
@@ -358,10 +300,6 @@ impl SmsSender {
     /// The in-memory outbox, which exists only in the demo and in tests.
     pub const fn outbox(&self) -> Option<&Outbox> {
         self.outbox.as_ref()
-    }
-
-    pub(crate) fn uses_first_templates(&self) -> bool {
-        self.templates == TemplateSet::First
     }
 
     /// Whether a report carries the gateway's valid and recent signature.
@@ -391,29 +329,9 @@ impl SmsSender {
 
     /// Returns the name of the message's template, the template's values, and the complete text.
     fn render(&self, message: &OutgoingMessage) -> Option<(&'static str, Values, Rendered)> {
-        let as_queued = |text: Text| {
-            Some((
-                text.name,
-                text.template(&self.signature, &self.host).ok()?,
-                message.values.clone(),
-            ))
-        };
-
-        let (name, template, values) = match message.kind {
-            Topic::Standard(kind) => {
-                self.templates.select(kind, &message.values, &self.signature, &self.host)?
-            }
-            Topic::Reminder => as_queued(self.templates.reminder())?,
-            Topic::Decision(decision) if self.templates.includes_decision(decision) => {
-                as_queued(decision.text())?
-            }
-            Topic::Alert(alert) if self.templates.is_fourth() => as_queued(alert.text())?,
-            // The message was queued before the operator switched back to an older template set.
-            Topic::Decision(_) | Topic::Alert(_) => return None,
-        };
-
-        let rendered = template.render(&values).ok()?;
-        Some((name, values, rendered))
+        let (text, values) = message.kind.select_text(self.templates, &message.values)?;
+        let rendered = text.template(&self.signature, &self.host).ok()?.render(&values).ok()?;
+        Some((text.name, values, rendered))
     }
 }
 

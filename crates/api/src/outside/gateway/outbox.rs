@@ -29,7 +29,7 @@ impl TestMessage {
         self.text
             .split(|c: char| !c.is_ascii_digit())
             .find(|digits| digits.len() == 6)
-            .filter(|_| self.template == "code")
+            .filter(|_| self.template.starts_with("otp_"))
     }
 }
 

@@ -12,7 +12,6 @@ use std::time::Duration;
 
 use chacha20::ChaCha20Rng;
 use tokio::sync::Semaphore;
-use yepiao_assembly::message::set::TemplateSet;
 use yepiao_election::rules::HolidayTable;
 use yepiao_flows::Context;
 use yepiao_flows::accounts::password::HashCost;
@@ -27,7 +26,7 @@ use crate::background::backups::BackupFolder;
 use crate::background::checks::report_cache::ReportCache;
 use crate::background::on_demand::OnDemandJobs;
 use crate::http::cors::AllowedOrigins;
-use crate::outside::gateway::{ProviderSettings, SmsError, SmsSender, SmsTemplates};
+use crate::outside::gateway::{ProviderSettings, SmsError, SmsSender};
 use crate::outside::identity::IdentityService;
 use crate::render::page_files::PageFiles;
 use crate::render::site::Site;
@@ -102,19 +101,7 @@ pub struct Service {
 }
 
 impl Service {
-    /// Sets the SMS templates. The default is [`SmsTemplates::First`].
-    #[must_use]
-    pub fn with_sms_templates(self, templates: SmsTemplates) -> Self {
-        self.with_template_set(templates.into())
-    }
-
-    /// Like [`Self::with_sms_templates`], but also accepts the newer template sets.
-    pub const fn with_template_set(mut self, set: TemplateSet) -> Self {
-        self.sms.set_templates(set);
-        self
-    }
-
-    /// Sets the SMS provider. The templates have to be set first.
+    /// Sets the SMS provider and its templates.
     pub fn with_sms_provider(mut self, settings: &ProviderSettings) -> Result<Self, SmsError> {
         self.sms.set_provider(settings)?;
         Ok(self)

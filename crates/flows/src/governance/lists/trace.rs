@@ -30,8 +30,8 @@ pub(crate) fn log_action(
 
 const LINE_ENTERED: Topic = Topic::Decision(Decision::LineEntered);
 
-/// Whether the SMS about an entered response can be sent now. Its text exists only from template
-/// set 3 on, which the SMS provider may not have approved yet.
+/// Whether the SMS about an entered response can be sent now. The SMS provider may not have
+/// approved its template yet.
 pub fn can_notify_owners(ctx: &mut Context<'_>) -> Result<bool> {
     Ok(ctx.sms.includes(LINE_ENTERED)
         && !sms_holds::list(ctx.conn, ctx.now)?.iter().any(|hold| hold.covers(LINE_ENTERED)))

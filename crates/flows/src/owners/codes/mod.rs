@@ -36,7 +36,7 @@ use rand_core::Rng as _;
 use subtle::ConstantTimeEq as _;
 use yepiao_assembly::message::kind::Kind;
 use yepiao_assembly::message::phone::takes_sms;
-use yepiao_assembly::message::text::COMMUNITY_PURPOSE;
+use yepiao_assembly::message::set::CodeUse;
 use yepiao_assembly::message::turn::KEPT;
 use yepiao_election::serial::typed_characters;
 use yepiao_store::accounts::community::{self, Community};
@@ -103,15 +103,12 @@ const fn uses_current_roll_number(purpose: Purpose) -> bool {
     matches!(purpose, Purpose::SelfNomination | Purpose::Consent | Purpose::Record | Purpose::Owner)
 }
 
-/// The name of this purpose, as shown in the SMS.
-const fn display_name(purpose: Purpose) -> &'static str {
+/// Selects the code's template.
+const fn code_use(purpose: Purpose) -> CodeUse {
     match purpose {
-        Purpose::SelfNomination => "候选人自荐",
-        Purpose::Consent => "同意被推荐",
-        Purpose::Cast => "业主大会投票",
-        Purpose::Release => "打开您的电子选票",
-        Purpose::Record => "下载选举档案",
-        Purpose::Owner | Purpose::Petition => COMMUNITY_PURPOSE,
+        Purpose::Cast | Purpose::Release => CodeUse::Voting,
+        Purpose::SelfNomination | Purpose::Consent | Purpose::Record => CodeUse::Nomination,
+        Purpose::Owner | Purpose::Petition => CodeUse::Community,
     }
 }
 
@@ -560,7 +557,7 @@ fn generate_and_send_code(
 ) -> Result<Zeroizing<String>, Error> {
     let code = generate_code(ctx.rng);
     if let Some((phone, send_at)) = recipient {
-        let values = [("purpose", display_name(scope.purpose)), ("code", code.as_str())];
+        let values = [("purpose", code_use(scope.purpose).purpose()), ("code", code.as_str())];
         let new = NewMessage {
             values: &values,
             not_before: send_at,

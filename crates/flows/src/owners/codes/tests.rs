@@ -4,7 +4,7 @@
 use std::sync::LazyLock;
 
 use rand_core::SeedableRng as _;
-use yepiao_assembly::message::text::Text;
+use yepiao_assembly::message::set::TemplateSet;
 use yepiao_store::accounts::community::{self, Community};
 use yepiao_store::ids::CommunityId;
 use yepiao_store::{self as store, Connection, TimeDelta, Timestamp};
@@ -392,7 +392,7 @@ fn requesting_a_code_by_name_does_not_reveal_other_messages_to_the_phone() {
 }
 
 #[test]
-fn each_purpose_selects_its_own_sms_template() {
+fn each_purpose_selects_its_sms_template() {
     let mut names = Vec::new();
     for purpose in [
         Purpose::SelfNomination,
@@ -402,15 +402,15 @@ fn each_purpose_selects_its_own_sms_template() {
         Purpose::Record,
         Purpose::Owner,
     ] {
-        let values = [("purpose", display_name(purpose)), ("code", "402917")];
+        let values = [("purpose", code_use(purpose).purpose()), ("code", "402917")];
         let values =
             values.map(|(name, value)| (name.to_owned(), Zeroizing::new(value.to_owned()))).into();
-        names.push(Text::of(Kind::Code, &values).unwrap().0.name);
+        names.push(TemplateSet::WithLink.select(Kind::Code, &values).unwrap().0.name);
     }
 
     assert_eq!(
         names,
-        ["code_nomination", "code_consent", "code_vote", "code_slip", "code_record", "code_estate"]
+        ["otp_owner", "otp_owner", "otp_vote", "otp_vote", "otp_owner", "otp_estate"]
     );
 }
 

@@ -18,7 +18,7 @@ import ProblemNote from '../parts/ProblemNote.vue';
 import TextField from '../parts/TextField.vue';
 import { useQuery, type Schema } from '../query.ts';
 import { describePaperSecrecy, PAPER_MAY_SHOW } from '../secrecy.ts';
-import { isNotifiedBySms } from '../sms-promise.ts';
+import { sendsNotices } from '../service.ts';
 import { isForPaper, isPending, isRemote, type OwnRequest, type Way } from './request.ts';
 import RequestCard from './RequestCard.vue';
 import { saveTicket, loadSavedRequests, type SavedRequest } from './tickets.ts';
@@ -166,7 +166,7 @@ async function askAgain(): Promise<void> {
         :most="24"
         :wrong="wrong['phone']"
       />
-      <p v-if="isNotifiedBySms('request') && !phone.trim().startsWith('+')" class="small">
+      <p v-if="sendsNotices() && !phone.trim().startsWith('+')" class="small">
         {{ t(REQUEST_TEXTS.toldBySms) }}
       </p>
     </template>

@@ -13,7 +13,7 @@ import { useSession } from '../../base/identity/session.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
-import { isNotifiedBySms } from '../../base/sms-promise.ts';
+import { sendsNotices } from '../../base/service.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import '../../public/claims/claims.css';
 import { attachPhotos, cleanPhone, fileClaim, requestCode, requestPass } from '../../public/claims/claims.ts';
@@ -168,7 +168,7 @@ const fileWithoutCode = (): Promise<void> => send(() => submitRequest(key));
         </div>
       </fieldset>
       <p class="small">
-        {{ t(TEXTS.checkedBy) }}<b v-if="dueDay">{{ t(TEXTS.due(dueDay)) }}</b>{{ t(isNotifiedBySms('claim') ? TEXTS.bySms : TEXTS.withoutSms) }}
+        {{ t(TEXTS.checkedBy) }}<b v-if="dueDay">{{ t(TEXTS.due(dueDay)) }}</b>{{ t(sendsNotices() ? TEXTS.bySms : TEXTS.withoutSms) }}
       </p>
       <RunningVoteNote :community="community" />
       <p v-if="!isEditing" class="claim-links small">

@@ -9,7 +9,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import TakenDownNote from '../../base/parts/TakenDownNote.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
-import { isNotifiedBySms } from '../../base/sms-promise.ts';
+import { sendsNotices } from '../../base/service.ts';
 import { formatIssueNumber, formatReplyAuthor, type PersonalDetail, type Party } from '../../community/issues/issue.ts';
 import { PARTIES, PERSONAL_DETAILS, TEXTS as PUBLIC } from '../../community/issues/words.ts';
 import { bilingual, t } from '../../i18n/index.ts';
@@ -286,7 +286,7 @@ function quoteResolution(resolution: string): void {
         <FormProblem :problem="problem" />
         <p class="hint">
           {{ t(TEXTS.publishedAtOnce) }}
-          {{ t(isNotifiedBySms('issue') ? TEXTS.raiserIsTold : TEXTS.raiserIsNotTold) }}
+          {{ t(sendsNotices() ? TEXTS.raiserIsTold : TEXTS.raiserIsNotTold) }}
         </p>
       </form>
     </div>

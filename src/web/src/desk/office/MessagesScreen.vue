@@ -2,7 +2,7 @@
 /** Messages (短信): shows the delivery status of SMS messages without revealing their recipients. */
 import { Send } from 'lucide';
 import { useForm } from '../../base/form.ts';
-import { hasSms, sendsNotices, service } from '../../base/service.ts';
+import { hasSms, sendsNotices } from '../../base/service.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import OutageNote from '../../base/parts/OutageNote.vue';
@@ -51,7 +51,6 @@ const sendTestMessage = (): Promise<void> =>
   <OutageNote :when="['signature_unfiled']">{{ t(TEXTS.signatureUnfiled) }}</OutageNote>
   <p v-if="!hasSms()" class="panel">{{ t(TEXTS.noSms) }}</p>
   <CodesOnlyNote :instead="TEXTS.lostMessages" />
-  <p v-if="service.sms?.phone_change_notices === 0 && sendsNotices()" class="panel">{{ t(TEXTS.noPhoneNotices) }}</p>
   <p class="soft">{{ t(TEXTS.noNumbers) }}</p>
   <p v-if="problem?.code === 'no_phone'" class="panel warn" role="alert">{{ problem.message }}</p>
   <FormProblem v-else :problem="problem" />

@@ -63,10 +63,6 @@ export const TEXTS = {
     '短信签名在有的运营商那里还没有报备好。请告诉系统管理员；报备要 5 到 10 个工作日，赶不上投票的话，请多安排当面确认和纸质选票。',
     'The SMS sender name is not registered with all carriers. Tell the operator. Registration takes 5 to 10 working days. If that is too late, plan for in-person checks and paper ballots.',
   ),
-  noPhoneNotices: bilingual(
-    '工作人员更改业主的手机号时，本网站不会发短信通知原来的号码；答复问题和申请，也不发短信。要通知，请系统管理员申请第 4 套短信模板。',
-    'This site sends no SMS when staff change an owner’s phone number or reply to an issue or request. To enable these messages, the operator must register SMS template set 4.',
-  ),
   noNumbers: bilingual(
     '这里只看得到发没发到，看不到号码和内容。验证码不列在这里，免得看出谁在投票。',
     'This page shows whether messages were delivered. It does not show phone numbers or message contents. Verification codes are not listed, because they could reveal who is voting.',

@@ -5,8 +5,7 @@ import { fetchJson } from '../../base/api.ts';
 import { useHead } from '../../base/frame.ts';
 import TourOnward from '../../base/parts/TourOnward.vue';
 import { useQuery } from '../../base/query.ts';
-import { service } from '../../base/service.ts';
-import { isNotifiedBySms } from '../../base/sms-promise.ts';
+import { sendsNotices, service } from '../../base/service.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { linkToKept, withSecret, type Kept } from '../parts/kept.ts';
 import ReceiptCode from '../parts/ReceiptCode.vue';
@@ -68,7 +67,7 @@ useHead(() => ({ title: CLAIM_TEXTS.title, isEnd: true }));
     <ol class="sent-trail">
       <li>
         <b>{{ t(TEXTS.review) }}</b>
-        <p v-if="sent.getsSms">{{ t(isNotifiedBySms('claim') ? STEP_TEXTS.toldBySms : CLAIM_TEXTS.later) }}</p>
+        <p v-if="sent.getsSms">{{ t(sendsNotices() ? STEP_TEXTS.toldBySms : CLAIM_TEXTS.later) }}</p>
       </li>
       <li><b>{{ t(TEXTS.roll) }}</b></li>
     </ol>

@@ -8,8 +8,7 @@ import { toAddress } from '../../base/identity/identity.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery } from '../../base/query.ts';
-import { hasSms, service } from '../../base/service.ts';
-import { isNotifiedBySms } from '../../base/sms-promise.ts';
+import { hasSms, sendsNotices, service } from '../../base/service.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { dropSecondTap } from '../../vote/taps.ts';
 import FormReceipt from '../parts/FormReceipt.vue';
@@ -118,7 +117,7 @@ const withdraw = (): Promise<void> =>
         <p
           v-if="
             value.state === 'open' &&
-            isNotifiedBySms('claim') &&
+            sendsNotices() &&
             (value.is_phone_change || !(receiptScope || eraseLink))
           "
           class="small"

@@ -4,8 +4,7 @@ import { computed } from 'vue';
 import { useHead } from '../../base/frame.ts';
 import HelperPart from '../../base/HelperPart.vue';
 import TourOnward from '../../base/parts/TourOnward.vue';
-import { service } from '../../base/service.ts';
-import { isNotifiedBySms } from '../../base/sms-promise.ts';
+import { sendsNotices, service } from '../../base/service.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { linkToKept, type Kept } from '../parts/kept.ts';
 import ReceiptCode from '../parts/ReceiptCode.vue';
@@ -61,7 +60,7 @@ useHead(() => ({ title: TEXTS.title, isEnd: true }));
       </li>
       <li v-else>
         <b>{{ t(TEXTS.review) }}</b>
-        <p>{{ t(isNotifiedBySms('nomination') ? STEP_TEXTS.toldBySms : NOMINATION_TEXTS.later) }}</p>
+        <p>{{ t(sendsNotices() ? STEP_TEXTS.toldBySms : NOMINATION_TEXTS.later) }}</p>
       </li>
       <li><b>{{ t(TEXTS.publish) }}</b></li>
     </ol>

@@ -7,8 +7,7 @@ import { useForm } from '../../base/form.ts';
 import HelperPart from '../../base/HelperPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import type { Schema } from '../../base/query.ts';
-import { hasSms } from '../../base/service.ts';
-import { isNotifiedBySms } from '../../base/sms-promise.ts';
+import { hasSms, sendsNotices } from '../../base/service.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { dropSecondTap } from '../../vote/taps.ts';
 import { REMOVALS } from '../candidates/dropped.ts';
@@ -94,7 +93,7 @@ const withdraw = (): Promise<void> =>
     </p>
     <p v-if="own.stays_on_ballot">{{ t(TEXTS.stays) }}</p>
     <p v-if="own.standing === 'in_review' && own.id_checks_needed === 0" class="small">
-      {{ isNotifiedBySms('nomination') ? t(TEXTS.toldBySms) : '' }}
+      {{ sendsNotices() ? t(TEXTS.toldBySms) : '' }}
       {{ t(TEXTS.later) }}
     </p>
     <p v-if="!hasReceipt" class="small soft">

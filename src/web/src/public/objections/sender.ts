@@ -3,7 +3,7 @@ import { computed, reactive, ref } from 'vue';
 import { room } from '../../base/figures.ts';
 import { loadIdentity } from '../../base/identity/identity.ts';
 import { useSession, type SignedInOwner } from '../../base/identity/session.ts';
-import { isNotifiedBySms } from '../../base/sms-promise.ts';
+import { sendsNotices } from '../../base/service.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { readMobile } from './phone.ts';
 import { emptyStatement, readStatement, type Statement } from './statement.ts';
@@ -64,7 +64,7 @@ export function describeWhatFollows(
 ): Bilingual {
   const hasMobile = owner !== undefined || readMobile(contact) !== undefined;
   const sms =
-    hasMobile && isNotifiedBySms(subject)
+    hasMobile && sendsNotices()
       ? bilingual('有了答复，会发短信告诉您。', 'You will get an SMS when there is an answer.')
       : bilingual('答复不会另外通知，请过几天再来看。', 'You will not be notified, so check back in a few days.');
 

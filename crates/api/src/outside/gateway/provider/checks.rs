@@ -10,7 +10,7 @@ use yepiao_store::Timestamp;
 use crate::outside::gateway::provider::{
     ErrorClass, Provider, ProviderError, ProviderGateway, RegisteredTemplate, SignatureStatus,
 };
-use crate::outside::gateway::{GatewayMessage, SmsError, SmsSender};
+use crate::outside::gateway::{GatewayMessage, SmsError, SmsSender, Way};
 
 /// The severity of a finding.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -196,7 +196,26 @@ impl SmsSender {
             ];
             findings.push(SmsFinding { level: SmsLevel::Note, words: words.map(String::from) });
         }
+        findings
+    }
 
+    /// Says which templates the operator has yet to register, without using the network.
+    pub fn check_templates(&self) -> Vec<SmsFinding> {
+        let mut findings = Vec::new();
+        if self.names_retired_set && self.mode == Way::Webhook && !self.is_codes_only() {
+            let set = self.templates.word();
+            let words = [
+                format!(
+                    "设置里写的那套短信模板已经停用，现在按第 4 套发送，其中没有报备的模板发不出去。请运行 yepiao admin sms-templates，补报列出的模板，再把 --sms-templates 改成 {set}"
+                ),
+                format!(
+                    "the template set in the settings no longer exists, so set 4 is used, and its unapproved templates cannot be sent. Register those that yepiao admin sms-templates lists, then set --sms-templates to {set}"
+                ),
+            ];
+            findings.push(SmsFinding { level: SmsLevel::Bad, words });
+        }
+
+        let Some(gateway) = self.provider_gateway.as_deref() else { return findings };
         let list_missing = |may_refuse: bool| -> Vec<&str> {
             let missing = gateway.templates.iter().filter(|(_, template)| template.id.is_none());
             missing

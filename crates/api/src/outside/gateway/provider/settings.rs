@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use yepiao_assembly::message::set;
+use yepiao_assembly::message::set::{self, TemplateSet};
 use yepiao_election::language::Text;
 use yepiao_flows::base::secrets::SmsKeys;
 
@@ -118,6 +118,8 @@ pub struct ProviderSettings {
     pub endpoint: String,
     /// The path of a PEM file with the only authorities that are trusted.
     pub ca_file: String,
+    /// The set of templates.
+    pub templates: String,
     /// The provider's template ids, in the form `name=id,name=id`.
     pub template_ids: String,
     /// Tencent's `SmsSdkAppId`.
@@ -138,6 +140,15 @@ impl ProviderSettings {
                 format!(
                     "--sms-calls has to be a whole number from 1 to {MAX_CALLS}; the default is {DEFAULT_CALLS}"
                 ),
+            )
+        })
+    }
+
+    pub fn parse_templates(&self) -> Result<TemplateSet, SmsError> {
+        TemplateSet::parse(&self.templates).ok_or_else(|| {
+            SmsError::new(
+                "--sms-templates 要写 4 或 4-no-link",
+                "--sms-templates must be 4 or 4-no-link",
             )
         })
     }
@@ -187,7 +198,7 @@ fn parse_template_ids<'t>(
             ));
         };
 
-        if !names.contains(&name) {
+        if !names.contains(&name) && !set::is_retired_template(name) {
             let names = names.join(", ");
             return Err(fault(
                 format!("现在用的这套模板（--sms-templates）里没有 {name}，只有：{names}"),
@@ -215,10 +226,12 @@ fn parse_template_ids<'t>(
 }
 
 impl SmsSender {
-    /// Checks a provider's settings and sends through it from now on. Call it after the set of
-    /// templates is chosen.
+    /// Checks a provider's settings and sends through it from now on.
     pub fn set_provider(&mut self, settings: &ProviderSettings) -> Result<(), SmsError> {
         let provider = settings.parse_provider()?;
+        self.templates = settings.parse_templates()?;
+        self.names_retired_set =
+            !["", self.templates.word()].contains(&settings.templates.as_str());
         self.calls = settings.parse_calls()?;
         let agent = http::build_agent(http::read_authorities(&settings.ca_file)?);
 
@@ -310,12 +323,8 @@ impl SmsSender {
     ) -> Result<BTreeMap<&'static str, RegisteredTemplate>, SmsError> {
         let templates = self.templates.registrations(&self.signature, &self.host);
         let mut names: Vec<&str> = templates.iter().map(|template| template.name).collect();
-        if provider.is_codes_only() && !names.contains(&SHARED_CODE_TEMPLATE) {
+        if provider.is_codes_only() {
             names.insert(0, SHARED_CODE_TEMPLATE);
-        }
-        // An operator who upgrades from the third set only needs to add ids.
-        if self.templates.is_fourth() {
-            names.push(set::PAPER_RECORDED.name);
         }
 
         let ids = parse_template_ids(ids, provider, &names)?;
@@ -327,16 +336,7 @@ impl SmsSender {
             let id = ids.get(name).or(shared_id).map(|id| (*id).to_owned());
             (name, RegisteredTemplate { id, variables })
         };
-        let mut registered: BTreeMap<_, _> = templates.map(register).collect();
-
-        // The shared template also carries staff codes, for which the older sets have no text.
-        if let Some(&id) = shared_id {
-            let template =
-                RegisteredTemplate { id: Some(id.to_owned()), variables: vec!["code".to_owned()] };
-            registered.entry(set::StaffText::Code.text().name).or_insert(template);
-        }
-
-        Ok(registered)
+        Ok(templates.map(register).collect())
     }
 }
 
