@@ -166,7 +166,7 @@ fn usage_counts_only_sent_messages_and_shows_petitions_only_in_the_total(server:
         request_code_by_phone(server, &community, 1).ok(202);
     }
     request_code_by_phone(server, &community, 2).ok(202);
-    request_code_by_phone(server, &community, 3).problem(429, "code_too_soon");
+    request_code_by_phone(server, &community, 3).problem(429, "petition_codes_spent");
     request_code_by_phone(server, &other, 3).ok(202);
     send_trial(&chair, &community).ok(202);
     wait_for_total(&operator, 4);
@@ -195,7 +195,7 @@ fn usage_counts_only_sent_messages_and_shows_petitions_only_in_the_total(server:
 
     // The service-wide limit covers all communities. Both limits reset the next day.
     set_limit(&operator, "sms_per_day", None, Some(600));
-    request_code_by_phone(server, &other, 4).problem(429, "code_too_soon");
+    request_code_by_phone(server, &other, 4).problem(429, "petition_codes_spent");
     server.wait(24 * 3600);
     request_code_by_phone(server, &community, 4).ok(202);
     next_code(server, &typed_phone(4), 0);

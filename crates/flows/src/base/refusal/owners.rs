@@ -249,14 +249,13 @@ refusal_table! {
              to have it raised, or try again tomorrow"
         ]
     ),
-    /// Today's quota of codes for manually entered numbers is used up. For compatibility, the
-    /// error code is the same as for [`Self::CodeTooSoon`].
+    /// Today's quota of codes for manually entered numbers is used up.
     TypedCodesSpent {
         /// When the next day begins.
         until: Timestamp,
     } => (
         429,
-        "code_too_soon",
+        "petition_codes_spent",
         [
             "今天联名的验证码已经发完，这一条没有发出。请明天再试，或者请发起人当面登记您的签名",
             "No more petition codes can be sent today. Try again tomorrow, or sign in person with the initiator"
