@@ -104,6 +104,7 @@ pub const MIGRATIONS: &[(i64, &str, &str)] = &[
     (105, "place-revisions", include_str!("0105-place-revisions.sql")),
     (106, "events", include_str!("0106-events.sql")),
     (107, "synced-versions", include_str!("0107-synced-versions.sql")),
+    (112, "public-sms-results", include_str!("0112-public-sms-results.sql")),
 ];
 
 #[cfg(test)]

@@ -9,7 +9,7 @@ use crate::builders::sms::{reports, show_state};
 use crate::builders::tasks::list_tasks;
 use crate::prelude::*;
 use crate::support::cluster::Database;
-use crate::support::database::count_rows;
+use crate::support::database::{alter, count_rows};
 use crate::support::gateway::{Gateway, Reply};
 
 /// Creates a community without a roll, where petitioners enter their own phone numbers.
@@ -225,6 +225,66 @@ fn codes_are_sent_to_the_gateway_concurrently(fixture: &Community<'_>, gateway: 
     assert_eq!(fixture.read_metric("yepiao_messages_total"), 12);
 }
 
+/// Starts a service as a process, with an owner 王伟 in flat 101 who can ask for a code.
+fn start_with_owner(gateway: &Gateway) -> (Server, String) {
+    let server = Server::spawn_with(None, &["--sms-url", &gateway.url]);
+    let roll = "楼栋,单元,房号,业主姓名,建筑面积,手机号\n1,1,101,王伟,90,13900000101\n";
+    let path = Election::nominating_on(&server, roll).public("nominations/code");
+    (server, path)
+}
+
+/// Returns what a visitor who asks for a code for flat 101 is told about an outage.
+fn ask_by_name(server: &Server, path: &str, name: &str) -> Value {
+    let unit = json!({ "building": "1", "stair": "1", "room": "101" });
+    server.post(path, &json!({ "unit": unit, "name": name })).ok(202)["sms_unavailable"].clone()
+}
+
+#[test]
+fn a_failing_code_does_not_reveal_that_its_owner_is_on_the_roll() {
+    let gateway = Gateway::new();
+    let (server, path) = start_with_owner(&gateway);
+    let before = show_state(&server);
+
+    gateway.answers([502; 9].map(Reply::Status));
+    ask_by_name(&server, &path, "王伟");
+    for attempts in 1..=4 {
+        let is_recorded = format!("messages WHERE state = 'waiting' AND failures >= {attempts}");
+        wait_for(&is_recorded, || count_rows(&server, &is_recorded) == 1);
+        server.wait(30);
+    }
+
+    assert_eq!(show_state(&server), before);
+    assert_eq!(ask_by_name(&server, &path, "无此人"), Value::Null);
+}
+
+fn hold_all_messages(server: &Server) {
+    let columns = "template, topic, reason, code, since, retry_at";
+    let hold = "'', NULL, 'balance', '', 0, 9000000000000";
+    alter(server, &format!("INSERT INTO sms_holds ({columns}) VALUES ({hold})"));
+}
+
+#[test]
+fn a_hold_does_not_reveal_that_an_owner_is_on_the_roll() {
+    let gateway = Gateway::new();
+    let (server, path) = start_with_owner(&gateway);
+    let before = show_state(&server);
+
+    hold_all_messages(&server);
+    assert_eq!(ask_by_name(&server, &path, "王伟"), Value::Null);
+    assert_eq!((count_rows(&server, "messages"), show_state(&server)), (1, before));
+
+    set_up(&server).ask_for_codes(0..1);
+    assert_eq!(ask_by_name(&server, &path, "无此人"), "outage");
+}
+
+fn a_hold_becomes_public_once_a_typed_number_waits(fixture: &Community<'_>, _: &Gateway) {
+    hold_all_messages(fixture.server);
+    assert_eq!(fixture.outage_warnings(), (false, true));
+
+    fixture.ask_for_codes(0..1);
+    assert_eq!(fixture.outage_warnings(), (true, true));
+}
+
 /// Runs each test with its own gateway on both database engines.
 macro_rules! outage_tests {
     ($($name:ident),+ $(,)?) => {$(
@@ -256,6 +316,7 @@ outage_tests!(
     late_failure_reports_for_earlier_messages_do_not_count_as_an_outage,
     a_code_is_tried_twice_a_minute_while_the_gateway_is_down,
     codes_are_sent_to_the_gateway_concurrently,
+    a_hold_becomes_public_once_a_typed_number_waits,
 );
 
 #[test]

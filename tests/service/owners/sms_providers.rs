@@ -613,12 +613,12 @@ fn doctor_reports_failed_messages_with_the_provider_error_code(fixture: &SmsServ
         line.starts_with("BAD") && line.contains("refused 8 of the last 8 messages (isv.NEW_RULE)"),
         "{line}"
     );
-    assert_eq!(show_state(server)["nomination_codes_out"], true);
-    assert_eq!(election.request_code("101", "无此人").ok(202)["sms_unavailable"], "outage");
+    assert!(list_tasks(&election.chair).contains(&"sms_out".to_owned()));
+    assert_eq!(show_state(server)["nomination_codes_out"], false, "the codes were private");
 
     fixture.mock.script(&json!({ "refuse": null, "report": "failed", "reason": "MK:0012" }));
     fixture.send_test().ok();
-    assert_eq!(show_state(server)["nomination_codes_out"], false);
+    assert!(!list_tasks(&election.chair).contains(&"sms_out".to_owned()));
     assert_eq!(election.request_code("102", "无此人").ok(202).get("sms_unavailable"), None);
     server.wait(120);
     ask_all();
@@ -627,7 +627,8 @@ fn doctor_reports_failed_messages_with_the_provider_error_code(fixture: &SmsServ
     wait_for("the reports", || fixture.count("messages WHERE because = 'undeliverable'") == 8);
     let line = find_line();
     assert!(line.starts_with("BAD") && line.contains("were not delivered (MK:0012)"), "{line}");
-    assert_eq!(show_state(server)["nomination_codes_out"], true);
+    assert!(list_tasks(&election.chair).contains(&"sms_out".to_owned()));
+    assert_eq!(show_state(server)["nomination_codes_out"], false, "the codes were private");
 }
 
 provider_tests!(

@@ -38,7 +38,7 @@ pub(crate) fn routes(router: &mut Router) {
 fn show_sms_state(call: Call) -> PendingAnswer {
     let service = call.shared_service();
     call.query_anonymous(move |ctx| {
-        let outage = sms_health::read_outage(ctx)?;
+        let outage = sms_health::read_outage(ctx, sms_health::Audience::Public)?;
         let is_affected = |code_use| service.sms().are_codes_unavailable(code_use, &outage);
         let state = SmsState {
             voting_codes_out: is_affected(CodeUse::Voting),

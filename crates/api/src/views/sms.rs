@@ -26,7 +26,11 @@ impl SmsUnavailable {
             return Ok(Some(Self::NoProvider));
         }
 
-        let outage = call.query_anonymous_value(|ctx| Ok(sms_health::read_outage(ctx)?)).await?;
+        let outage = call
+            .query_anonymous_value(|ctx| {
+                Ok(sms_health::read_outage(ctx, sms_health::Audience::Public)?)
+            })
+            .await?;
         Ok(sms.are_codes_unavailable(code_use, &outage).then_some(Self::Outage))
     }
 }

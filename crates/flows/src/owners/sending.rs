@@ -268,6 +268,7 @@ pub fn record_result(
         code: result.code.clone(),
         phone_tag: sms_health::tag_phone(ctx, &message.phone),
         concerns_number: result.outcome == SendOutcome::NumberRefused,
+        is_public: sms_health::is_public(ctx, &message.id)?,
     };
     Ok(sms_result::add(ctx.conn, &stored)?)
 }
@@ -341,6 +342,7 @@ pub fn record_delivery_report(
         phone_tag: sms_result::find_phone_tag(ctx.conn, id)?.unwrap_or_default(),
         // A petitioner may have entered a number that does not exist.
         concerns_number: row.unlisted && !is_delivered,
+        is_public: sms_health::is_public(ctx, id)?,
     };
     Ok(sms_result::add(ctx.conn, &stored)?)
 }

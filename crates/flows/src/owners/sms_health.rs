@@ -1,13 +1,19 @@
 //! Assesses SMS delivery from the latest results across all communities.
 //!
 //! The operator sees every problem with its error code. Owners and staff only see whether there is
-//! an outage. That status must not reveal anything about a person, and visitors must not be able to
-//! trigger it. It therefore ignores failures specific to one number and persists until a message
-//! gets through, so requesting someone's code cannot toggle it.
+//! an outage. Visitors must not be able to trigger that status, so it ignores failures specific to
+//! one number.
+//!
+//! The public status must not reveal who is on the roll. A code for a person whom a visitor names
+//! is sent only if that person is on it, so what happens to such a code never changes that status.
 
 use std::collections::BTreeSet;
 
+use yepiao_assembly::message::set::CodeUse;
 use yepiao_election::language::Text;
+use yepiao_store::ids::MessageId;
+use yepiao_store::owners::message_payer;
+use yepiao_store::owners::sms_count::Share;
 use yepiao_store::owners::sms_result::{self, Leg, LegOutcome, SmsResult};
 use yepiao_store::{Connection, StoreError, TimeDelta, Timestamp};
 
@@ -19,6 +25,12 @@ use crate::{Context, Result};
 const WINDOW: i64 = 20;
 /// How long a result is retained. This matches the longest time that a message can be queued.
 const RETENTION: TimeDelta = TimeDelta::days(3);
+/// How long a result counts for the public status. It is short, because the codes that get through
+/// after an outage may all be private ones.
+const PUBLIC_RETENTION: TimeDelta = TimeDelta::hours(1);
+/// The shares whose messages are sent without looking up a name that a visitor gave.
+const PUBLIC_SHARES: [Share; 4] =
+    [Share::VotingCodes, Share::Warnings, Share::Notices, Share::TypedCodes];
 /// Minimum number of failures needed to report a problem.
 const MIN_FAILURES: usize = 5;
 /// Minimum number of affected phones for an outage. With fewer, the phones may be at fault.
@@ -169,16 +181,65 @@ impl SmsHealth {
 
 /// Reads the state with three small queries, regardless of the number of communities and messages.
 pub fn read(conn: &mut Connection, now: Timestamp) -> Result<SmsHealth, StoreError> {
-    let cutoff = now - RETENTION;
+    read_for(conn, now, Audience::Staff)
+}
+
+fn read_for(
+    conn: &mut Connection,
+    now: Timestamp,
+    audience: Audience,
+) -> Result<SmsHealth, StoreError> {
+    let only_public = audience == Audience::Public;
+    let cutoff = now - if only_public { PUBLIC_RETENTION } else { RETENTION };
+    let holds = sms_holds::list(conn, now)?;
     Ok(SmsHealth {
-        holds: sms_holds::list(conn, now)?,
-        attempts: sms_result::list_latest(conn, Leg::Sending, cutoff, WINDOW)?,
-        reports: sms_result::list_latest(conn, Leg::Delivery, cutoff, WINDOW)?,
+        holds: if only_public { keep_public_holds(conn, holds, now)? } else { holds },
+        attempts: sms_result::list_latest(conn, Leg::Sending, cutoff, WINDOW, only_public)?,
+        reports: sms_result::list_latest(conn, Leg::Delivery, cutoff, WINDOW, only_public)?,
         now,
     })
 }
 
-/// The public status of one-time code delivery.
+/// Keeps the holds for which a public message is waiting. That message would have caused the hold
+/// by itself, so showing it says nothing about the message that did.
+fn keep_public_holds(
+    conn: &mut Connection,
+    holds: Vec<Hold>,
+    now: Timestamp,
+) -> Result<Vec<Hold>, StoreError> {
+    let mut public_holds = Vec::new();
+    for hold in holds {
+        let shares: &[Share] = if hold.covers_all() {
+            &PUBLIC_SHARES
+        } else if hold.template == CodeUse::Voting.text().name {
+            &[Share::VotingCodes]
+        } else if hold.template == CodeUse::Community.text().name {
+            &[Share::TypedCodes]
+        } else {
+            continue;
+        };
+
+        if message_payer::has_due(conn, shares, now + sms_holds::RETRY)? {
+            public_holds.push(hold);
+        }
+    }
+    Ok(public_holds)
+}
+
+/// Whether anybody may know that this message was sent.
+pub(crate) fn is_public(ctx: &mut Context<'_>, message: &MessageId) -> Result<bool> {
+    let (_, share) = message_payer::find(ctx.conn, message)?;
+    Ok(PUBLIC_SHARES.contains(&share))
+}
+
+/// Who is shown the status.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Audience {
+    Staff,
+    Public,
+}
+
+/// The status of one-time code delivery.
 pub struct Outage {
     is_general: bool,
     /// The templates of codes that the provider refuses.
@@ -197,7 +258,7 @@ impl Outage {
     }
 }
 
-pub fn read_outage(ctx: &mut Context<'_>) -> Result<Outage> {
+pub fn read_outage(ctx: &mut Context<'_>, audience: Audience) -> Result<Outage> {
     // A provider that has been removed may have left faults behind.
     if !ctx.sms.is_available() {
         return Ok(Outage {
@@ -207,7 +268,7 @@ pub fn read_outage(ctx: &mut Context<'_>) -> Result<Outage> {
         });
     }
 
-    let health = read(ctx.conn, ctx.now)?;
+    let health = read_for(ctx.conn, ctx.now, audience)?;
     let faults = sms_signature::list_faults(ctx.conn)?;
     // If only one of the three carriers is affected, most owners still get their codes.
     let is_general = faults.iter().filter(|fault| fault.needs_action()).count() > 1

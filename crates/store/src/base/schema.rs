@@ -905,6 +905,7 @@ diesel::table! {
         id -> Text,
         urgent -> Bool,
         state -> Text,
+        at -> BigInt,
         expires_at -> BigInt,
         share -> Text,
         payer_id -> Text,
@@ -931,6 +932,7 @@ diesel::table! {
         code -> Text,
         phone_tag -> Text,
         concerns_number -> Bool,
+        is_public -> Bool,
     }
 }
 

@@ -28,6 +28,16 @@ pub fn find(conn: &mut Connection, id: &MessageId) -> Result<(CommunityId, Share
     Ok(message_payers::table.find(id).select((dsl::payer_id, dsl::share)).first(conn)?)
 }
 
+/// Whether one of these shares has a message that is being sent, or is due by `due_by`.
+pub fn has_due(conn: &mut Connection, shares: &[Share], due_by: Timestamp) -> Result<bool> {
+    let rows = message_payers::table
+        .filter(dsl::state.eq_any([MessageStatus::Waiting, MessageStatus::Sending]))
+        .filter(dsl::urgent.eq_any([true, false]))
+        .filter(dsl::at.le(due_by))
+        .filter(dsl::share.eq_any(shares.iter().copied()));
+    Ok(rows.select(dsl::id).first::<MessageId>(conn).optional()?.is_some())
+}
+
 /// Counts a share's unexpired messages in the given states, for one community or for all. Queued
 /// notices are excluded, because codes are sent first.
 pub fn count_unsent(

@@ -37,6 +37,8 @@ pub struct SmsResult {
     pub phone_tag: String,
     /// Whether a failure may be due to the number alone, which a visitor can choose.
     pub concerns_number: bool,
+    /// Whether anybody may know that the message was sent.
+    pub is_public: bool,
 }
 
 pub fn add(conn: &mut Connection, result: &SmsResult) -> Result<()> {
@@ -54,9 +56,11 @@ pub fn list_latest(
     leg: Leg,
     cutoff: Timestamp,
     limit: i64,
+    only_public: bool,
 ) -> Result<Vec<SmsResult>> {
     let rows =
         sms_results::table.filter(sms_results::leg.eq(leg)).filter(sms_results::at.gt(cutoff));
+    let rows = rows.filter(sms_results::is_public.eq_any([true, only_public]));
     Ok(rows.order(sms_results::at.desc()).limit(limit).select(SmsResult::as_select()).load(conn)?)
 }
 

@@ -199,7 +199,7 @@ pub fn list(
     communities: Vec<Community>,
 ) -> Result<Vec<CommunityBacklogs>> {
     let mut result = Vec::new();
-    let outage = sms_health::read_outage(ctx)?;
+    let outage = sms_health::read_outage(ctx, sms_health::Audience::Staff)?;
     for community in communities {
         let access = access::authorize(ctx, caller, &community.id, Permission::See)?;
         result.push(load_community_backlogs(ctx, &access, community, &outage, WorkScope::Own)?);

@@ -109,7 +109,7 @@ pub fn load(
 ) -> Result<CommunityTasks> {
     let sees_all_tasks = access.has_permission(Permission::SeeTerm);
     let community = communities::get(ctx, access)?;
-    let outage = sms_health::read_outage(ctx)?;
+    let outage = sms_health::read_outage(ctx, sms_health::Audience::Staff)?;
     let today = communities::local_date(&community, ctx.now)?;
     let backlogs = backlogs::load_community_backlogs(
         ctx,
