@@ -21,9 +21,6 @@ use crate::cli::text::Chinese as _;
 /// audited as an archive.
 const MAGIC: &[u8; 9] = b"BELENIOS\0";
 
-/// The first bytes of PNG, JPEG and WebP files.
-const PICTURE_PREFIXES: [&[u8]; 3] = [b"\x89PNG", b"\xff\xd8\xff", b"RIFF"];
-
 /// Why a file cannot be used.
 #[derive(Debug)]
 pub(in crate::cli) enum FileError {
@@ -70,8 +67,7 @@ pub(in crate::cli) enum FileError {
 impl FileError {
     /// Explains why `bytes` could not be parsed as a receipt or checkpoint.
     pub(super) fn from_note_fault(fault: NoteFault, bytes: &[u8]) -> Self {
-        let is_picture = PICTURE_PREFIXES.into_iter().any(|prefix| bytes.starts_with(prefix));
-        if is_picture { Self::Picture } else { Self::NoNote(fault) }
+        if infer::is_image(bytes) { Self::Picture } else { Self::NoNote(fault) }
     }
 
     /// A one-line message with the file name, the location, the problem and what to do.

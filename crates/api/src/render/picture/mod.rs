@@ -14,7 +14,7 @@ use image::{
     DynamicImage, ImageDecoder as _, ImageError, ImageFormat, ImageReader, Limits, Rgb, RgbImage,
     Rgba,
 };
-use yepiao_flows::base::files::{ImageEncoder, MediaType, PictureError};
+use yepiao_flows::base::files::{ImageEncoder, PictureError};
 use yepiao_flows::base::limits::MAX_PICTURE_PIXELS;
 
 /// Maximum width or height in pixels. No phone camera produces more.
@@ -29,18 +29,11 @@ const JPEG_QUALITY: u8 = 85;
 pub struct PictureEncoder;
 
 impl ImageEncoder for PictureEncoder {
-    fn redraw(
-        &self,
-        media: MediaType,
-        bytes: &[u8],
-        max_side: u32,
-    ) -> Result<Vec<u8>, PictureError> {
-        let format = match media {
-            MediaType::Jpeg => ImageFormat::Jpeg,
-            MediaType::Png => ImageFormat::Png,
-            MediaType::Webp => ImageFormat::WebP,
-            MediaType::Pdf => return Err(PictureError::Unreadable),
-        };
+    fn redraw(&self, bytes: &[u8], max_side: u32) -> Result<Vec<u8>, PictureError> {
+        // Cargo.toml enables only JPEG, PNG and WebP.
+        let format = image::guess_format(bytes).ok().filter(ImageFormat::reading_enabled);
+        let format = format.ok_or(PictureError::OtherFormat)?;
+
         reencode(format, bytes, max_side).map_err(|error| match error {
             ImageError::Limits(_) => PictureError::TooLarge,
             _ => PictureError::Unreadable,

@@ -67,12 +67,12 @@ fn contains(bytes: &[u8], needle: &[u8]) -> bool {
 }
 
 fn redraw(bytes: &[u8], max_side: u32) -> RgbImage {
-    let output = PictureEncoder.redraw(MediaType::detect(bytes).unwrap(), bytes, max_side).unwrap();
+    let output = PictureEncoder.redraw(bytes, max_side).unwrap();
     image::load_from_memory_with_format(&output, ImageFormat::Jpeg).unwrap().to_rgb8()
 }
 
 fn redraw_error(bytes: &[u8]) -> PictureError {
-    PictureEncoder.redraw(MediaType::detect(bytes).unwrap(), bytes, 1200).unwrap_err()
+    PictureEncoder.redraw(bytes, 1200).unwrap_err()
 }
 
 fn is_red(picture: &RgbImage, x: u32, y: u32) -> bool {
@@ -89,7 +89,7 @@ fn metadata_is_removed_and_the_photo_is_rotated_upright() {
             && contains(&photo, b"Exif")
     );
 
-    let output = PictureEncoder.redraw(MediaType::Jpeg, &photo, 1200).unwrap();
+    let output = PictureEncoder.redraw(&photo, 1200).unwrap();
     for needle in [b"GPS:43.8868".as_slice(), b"SECRET-DEVICE", b"Exif", b"http://ns.adobe.com"] {
         assert!(!contains(&output, needle), "{:?}", String::from_utf8_lossy(needle));
     }
@@ -104,12 +104,12 @@ fn metadata_is_removed_and_the_photo_is_rotated_upright() {
 fn an_embedded_file_is_removed() {
     let mut polyglot = jpeg(&two_colours(80, 40));
     polyglot.extend(b"PK\x03\x04 <script>alert(1)</script>");
-    let output = PictureEncoder.redraw(MediaType::Jpeg, &polyglot, 1200).unwrap();
+    let output = PictureEncoder.redraw(&polyglot, 1200).unwrap();
     assert!(!contains(&output, b"PK\x03\x04") && !contains(&output, b"<script>"));
 
     let mut polyglot = png(&two_colours(80, 40).into());
     polyglot.extend(b"<?php ?>");
-    assert!(!contains(&PictureEncoder.redraw(MediaType::Png, &polyglot, 1200).unwrap(), b"<?php"));
+    assert!(!contains(&PictureEncoder.redraw(&polyglot, 1200).unwrap(), b"<?php"));
 }
 
 #[test]
@@ -195,9 +195,7 @@ fn a_corrupt_picture_is_refused_as_unreadable() {
         for index in 0..picture.len() {
             let mut corrupted = picture.clone();
             corrupted[index] ^= 0x55;
-            if let Some(media) = MediaType::detect(&corrupted) {
-                let _ = PictureEncoder.redraw(media, &corrupted, 64);
-            }
+            let _ = PictureEncoder.redraw(&corrupted, 64);
         }
     }
 }

@@ -23,9 +23,6 @@ use self::grid::Budget;
 use self::parts::Package;
 use super::sheet::{Book, Bound, ImportRefusal, MAX_FILE};
 
-/// The signature of an Office compound file: `.xls`, `.et` or an encrypted `.xlsx`.
-const COMPOUND: &[u8] = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1";
-
 /// Prefixes that identify HTML. Exporters often write only a fragment of a page.
 const HTML_STARTS: [&str; 10] =
     ["<html", "<!doctype", "<!--", "<?xml", "<head", "<meta", "<style", "<body", "<div", "<table"];
@@ -40,7 +37,8 @@ pub fn read(bytes: &[u8]) -> Result<Book, ImportRefusal> {
         return Err(ImportRefusal::TooLarge(Bound::File));
     }
 
-    if bytes.starts_with(COMPOUND) {
+    // `is_msi` matches every compound file, such as `.xls`, `.et` or an encrypted `.xlsx`.
+    if infer::archive::is_msi(bytes) {
         // Names of streams are in UTF-16.
         let name: Vec<u8> = "EncryptedPackage".encode_utf16().flat_map(u16::to_le_bytes).collect();
         return if contains(bytes, &name) {
@@ -50,7 +48,7 @@ pub fn read(bytes: &[u8]) -> Result<Book, ImportRefusal> {
         };
     }
 
-    if bytes.starts_with(b"PK") {
+    if infer::archive::is_zip(bytes) {
         let mut budget = Budget::default();
         let (package, unread) = parts::select(bytes, &mut budget)?;
         return match package {
@@ -64,7 +62,7 @@ pub fn read(bytes: &[u8]) -> Result<Book, ImportRefusal> {
         return Err(ImportRefusal::OldWorkbook);
     }
     // A PDF can be valid text.
-    if bytes.starts_with(b"%PDF-") {
+    if infer::archive::is_pdf(bytes) {
         return Err(ImportRefusal::Unknown);
     }
 

@@ -6,10 +6,8 @@
 //! embedded files and malformed data. PDF files are stored unchanged.
 
 mod advice;
-mod media;
 pub mod room;
 
-pub use media::MediaType;
 use ring::digest::{SHA256, digest};
 use yepiao_store::Timestamp;
 use yepiao_store::base::file::{self, File, OwnerKind, StoredMediaType};
@@ -123,6 +121,8 @@ impl Kind {
 /// Why a picture could not be re-encoded.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum PictureError {
+    /// The file is not a JPEG, PNG or WebP picture.
+    OtherFormat,
     /// The file is damaged, or its content does not match its magic bytes.
     Unreadable,
     /// Decoding the file would need too much memory.
@@ -134,12 +134,7 @@ pub trait ImageEncoder {
     /// Returns the picture as an upright JPEG without metadata. Its longer side is at most
     /// `max_side_px`. If the aspect ratio exceeds 2:1, the total size is limited to
     /// `2 * max_side_px²` pixels instead, so that the picture stays legible.
-    fn redraw(
-        &self,
-        media: MediaType,
-        bytes: &[u8],
-        max_side_px: u32,
-    ) -> Result<Vec<u8>, PictureError>;
+    fn redraw(&self, bytes: &[u8], max_side_px: u32) -> Result<Vec<u8>, PictureError>;
 }
 
 /// A checked file that may be stored. Only [`sanitise`] creates one.
@@ -168,17 +163,7 @@ pub fn sanitise(
     kind: Kind,
     bytes: &[u8],
 ) -> Result<SanitisedFile, Refusal> {
-    let Some(media) =
-        MediaType::detect(bytes).filter(|media| *media != MediaType::Pdf || kind.accepts_pdf())
-    else {
-        return Err(if kind == Kind::Annex {
-            advice::refuse_attachment(bytes)
-        } else {
-            Refusal::FileKind
-        });
-    };
-
-    if media == MediaType::Pdf {
+    if kind.accepts_pdf() && is_whole_pdf(bytes) {
         return Ok(SanitisedFile {
             kind,
             media: StoredMediaType::Pdf,
@@ -186,11 +171,23 @@ pub fn sanitise(
         });
     }
 
-    let jpeg = encoder.redraw(media, bytes, kind.max_side_px()).map_err(|fault| match fault {
+    let jpeg = encoder.redraw(bytes, kind.max_side_px()).map_err(|fault| match fault {
+        PictureError::OtherFormat if kind == Kind::Annex => advice::refuse_attachment(bytes),
+        PictureError::OtherFormat => Refusal::FileKind,
         PictureError::Unreadable => Refusal::FileUnreadable,
         PictureError::TooLarge => Refusal::PictureTooLarge,
     })?;
     Ok(SanitisedFile { kind, media: StoredMediaType::Jpeg, bytes: Zeroizing::new(jpeg) })
+}
+
+/// Whether a file is a PDF with nothing before or after it, so that it cannot also be a file of
+/// another type. Trailing NUL bytes (copiers add them as padding, and PDF treats them as white
+/// space) and 0x1A (the DOS end-of-file marker) are ignored.
+pub fn is_whole_pdf(bytes: &[u8]) -> bool {
+    let last =
+        bytes.iter().rposition(|byte| !(byte.is_ascii_whitespace() || matches!(byte, 0 | 0x1a)));
+    let content = last.and_then(|last| bytes.get(..=last)).unwrap_or_default();
+    content.starts_with(b"%PDF-") && content.ends_with(b"%%EOF")
 }
 
 /// Stores a file, with an optional expiry time. The caller must have locked or just created the
@@ -296,4 +293,23 @@ pub(crate) fn set_expiry(
     at: Option<Timestamp>,
 ) -> Result<()> {
     Ok(file::set_expiry(ctx.conn, kind.owner_kind(), owner, at)?)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_pdf_must_fill_the_whole_file() {
+        for (bytes, expected) in [
+            (b"%PDF-1.7\n1 0 obj\n%%EOF\n".as_slice(), true),
+            (b"%PDF-1.7\n%%EOF\r\n\0\0\0\0", true),
+            (b"%PDF-1.7\n%%EOF\n\0PK\x03\x04\0", false),
+            (b"%PDF-1.7\n%%EOF\nPK\x03\x04", false),
+            (b"PK\x03\x04%PDF-1.7\n%%EOF", false),
+            (b"", false),
+        ] {
+            assert_eq!(is_whole_pdf(bytes), expected, "{:?}", String::from_utf8_lossy(bytes));
+        }
+    }
 }
