@@ -25,6 +25,13 @@ impl Service {
         self.0.start(listen_address, ROUTES)
     }
 
+    /// Sets the path of the `yepiao` binary, which the service runs to read uploaded PDFs.
+    #[must_use]
+    pub fn with_program(mut self, program: std::path::PathBuf) -> Self {
+        self.0.program = program;
+        self
+    }
+
     /// Sets the memory limit for the caches, in bytes. Their temporary files may use eight times as
     /// much disk space. The default is 256 MiB.
     #[must_use]

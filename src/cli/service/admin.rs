@@ -124,6 +124,7 @@ pub(super) fn command(lang: Language) -> Command {
         .subcommand(resume)
         .subcommand(clock)
         .subcommand(erase::command(lang))
+        .subcommand(super::strip_pdf::command())
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
@@ -132,6 +133,9 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
         let (provider, set) = sms::parse_provider_and_set(matches, lang)?;
         print(&format_templates(matches, provider, set, lang), lang)?;
         return Ok(Exit::Good);
+    }
+    if name == "strip-pdf" {
+        return super::strip_pdf::run();
     }
     if name == "alert-test" {
         return super::alerts::run_test(matches, lang);

@@ -25,6 +25,7 @@ mod setup;
 mod shell;
 mod simulation;
 mod sms;
+mod strip_pdf;
 mod time_stamps;
 
 use clap::{ArgMatches, Command};

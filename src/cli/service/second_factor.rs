@@ -82,19 +82,11 @@ pub(super) fn run(
 /// Notifies the account's owner by SMS that a reset link was issued. The link is valid even if the
 /// SMS cannot be sent.
 pub(super) fn notify_of_reset_link(service: Service, matches: &ArgMatches, lang: Language) {
-    if let Ok(service) = connect_sms(service, matches, lang)
+    if let Ok(service) = sms::connect_provider(service, matches, lang)
         && let Ok(account) = find_account(&service, matches, lang)
     {
         service.notify_of_reset_link(&account);
     }
-}
-
-fn connect_sms(
-    service: Service,
-    matches: &ArgMatches,
-    lang: Language,
-) -> Result<Service, CommandError> {
-    sms::connect_provider(service, matches, lang)
 }
 
 fn find_account(
@@ -117,8 +109,11 @@ fn find_account(
 fn switch(service: Service, matches: &ArgMatches, lang: Language) -> Result<String, CommandError> {
     let turns_on = matches.get_one::<String>("state").map(|state| state == "on");
     // Disabling sign-in codes must work even if the SMS settings are broken.
-    let service =
-        if turns_on == Some(false) { service } else { connect_sms(service, matches, lang)? };
+    let service = if turns_on == Some(false) {
+        service
+    } else {
+        sms::connect_provider(service, matches, lang)?
+    };
     let obstacle = service
         .sms()
         .check_can_send(StaffText::Code)

@@ -794,7 +794,8 @@ fn settings(database: &str, rates: Rates, gateway: Option<&str>) -> Settings {
 }
 
 fn start(service: Service) -> (Running, String) {
-    let running = service.start("127.0.0.1:0").unwrap();
+    let running =
+        service.with_program(env!("CARGO_BIN_EXE_yepiao").into()).start("127.0.0.1:0").unwrap();
     let url = format!("http://{}", running.address());
     (running, url)
 }

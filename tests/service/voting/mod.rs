@@ -1,5 +1,6 @@
 //! Tests of a poll, from its draft to the filed result.
 
+mod annex_pdfs;
 mod annexes;
 mod boxes;
 mod candidate_order;

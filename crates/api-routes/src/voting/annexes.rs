@@ -55,10 +55,10 @@ struct AnnexFile {
 
 /// Upload an attachment.
 ///
-/// Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. PDFs are stored unchanged, and images are
-/// converted to JPEG without metadata. Any poll, consultation or notice board entry in the
-/// community can then refer to the file by `sha256` and `bytes`. Unreferenced files are deleted
-/// after 7 days.
+/// Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. PDFs lose their document properties and the
+/// names of their authors, unless they are digitally signed. Images are converted to JPEG without
+/// metadata. Any poll, consultation or notice board entry in the community can then refer to the
+/// stored file by the returned `sha256` and `bytes`. Unreferenced files are deleted after 7 days.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/annexes",

@@ -2,6 +2,7 @@
 
 pub(super) mod page_files;
 pub mod pages;
+pub(super) mod pdf;
 pub mod picture;
 pub mod print;
 pub mod qr;

@@ -175,8 +175,8 @@ pub(crate) fn notify_of_decision(
     Ok(())
 }
 
-/// Queues those messages that the provider covers, and returns their ids. Those
-/// that cannot be sent for another reason are stored as failed.
+/// Queues those messages that the provider covers, and returns their ids. Those that cannot be
+/// sent for another reason are stored as failed.
 pub(crate) fn queue_all(
     ctx: &mut Context<'_>,
     community_id: &CommunityId,

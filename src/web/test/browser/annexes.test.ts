@@ -56,7 +56,7 @@ test('attachments go from the chair’s upload to an owner’s phone', async ({ 
       expect.stringMatching(/又一份\.pdf.*已经添加过/),
       expect.stringMatching(/扫描件\.pdf.*11\.0 MB.*分成几份/),
     ]);
-    await question.getByText('PDF 按原样公开').waitFor();
+    await question.getByText('PDF 的正文和批注都会公开').waitFor();
     await inspect(page, 'annexes');
 
     const saving = page.waitForEvent('download');

@@ -4,11 +4,13 @@ use std::time::Duration;
 
 use actix_web::web::{self, Bytes};
 use yepiao_election::language::Text;
+use yepiao_flows::Refusal;
 use yepiao_flows::base::files;
 
 use crate::Result;
 use crate::http::call::Call;
 use crate::http::problem::{Code, Problem};
+use crate::render::pdf;
 use crate::render::picture::PictureEncoder;
 use crate::state::uploads::{Upload, Uploader};
 
@@ -110,8 +112,25 @@ impl Call {
         let Ok(_permit) = self.service.image_permits().acquire().await else {
             return Err(self.problem(Code::Busy.into()));
         };
+
+        // Other PDFs are evidence that only staff see, so they stay as they were given.
+        let is_public_pdf = kind == files::Kind::Annex && files::is_whole_pdf(&bytes);
+        let bytes = if is_public_pdf { self.strip_pdf(bytes).await? } else { bytes };
+
         let result =
             self.run_computation(move || files::sanitise(&PictureEncoder, kind, &bytes)).await?;
         result.map_err(|refusal| self.problem(refusal.into()))
+    }
+
+    async fn strip_pdf(&self, bytes: Bytes) -> Result<Bytes, Problem> {
+        let program = self.service.program.clone();
+        match self.run_computation(move || pdf::strip(&program, &bytes)).await? {
+            Ok(Some(stripped)) => Ok(stripped.into()),
+            Ok(None) => Err(self.problem(Refusal::AnnexDamaged.into())),
+            Err(error) => {
+                tracing::error!(%error, "the process that reads a PDF could not be run");
+                Err(self.problem(Code::Internal.into()))
+            }
+        }
     }
 }

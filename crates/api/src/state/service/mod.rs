@@ -96,6 +96,8 @@ pub struct Service {
     allowed_origins: AllowedOrigins,
     public_url: String,
     proxy_count: u8,
+    /// The `yepiao` binary, which reads PDFs in a process of its own.
+    pub program: PathBuf,
     pub workers: usize,
     pub(crate) handles_signals: bool,
 }

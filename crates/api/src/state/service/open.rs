@@ -188,6 +188,7 @@ impl Service {
             tour: None,
             shortcut: None,
             guide: None,
+            program: std::env::current_exe().unwrap_or_else(|_| "yepiao".into()),
             allowed_origins: AllowedOrigins::default(),
             public_url: settings.public_url,
             proxy_count: settings.proxies,

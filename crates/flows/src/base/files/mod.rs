@@ -3,7 +3,8 @@
 //! Every file belongs to one object in the community, which determines who may see it. Files are
 //! sealed by the vault, and their size and number per object are limited. Images are always
 //! re-encoded ([`ImageEncoder`]) before they are stored, which removes the location, the author,
-//! embedded files and malformed data. PDF files are stored unchanged.
+//! embedded files and malformed data. PDF files are stored as they are given, so the API layer
+//! first removes the author from those that will be published.
 
 mod advice;
 pub mod room;

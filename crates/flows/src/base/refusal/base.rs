@@ -104,13 +104,13 @@ refusal_table! {
             "This is a HEIC photo, which many phones cannot open. Upload a screenshot of it, or send it to yourself in WeChat (not as the full image) and upload that copy"
         ]
     ),
-    /// The attachment is a PDF that is truncated or surrounded by other data.
+    /// The attachment is a PDF that is damaged, needs a password or is surrounded by other data.
     AnnexDamaged => (
         415,
         "annex_damaged",
         [
-            "这份 PDF 不完整，或者夹带了别的内容。请重新下载或导出；也可以用浏览器打开它，点“打印”→“另存为 PDF”，再上传新文件",
-            "This PDF is incomplete or contains extra data. Download or export it again, or open it in a browser, choose Print → Save as PDF, and upload the new file"
+            "这份 PDF 不完整、设了密码，或者夹带了别的内容。请重新下载或导出，不要设密码；也可以用浏览器打开它，点“打印”→“另存为 PDF”，再上传新文件",
+            "This PDF is incomplete, needs a password or contains extra data. Download it again, export it without a password, or open it in a browser, choose Print → Save as PDF, and upload the new file"
         ]
     ),
     /// The attachment is empty.

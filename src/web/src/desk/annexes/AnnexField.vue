@@ -40,8 +40,8 @@ const TEXTS = {
   sending: bilingual('附件正在上传，请稍候。', 'Uploading the attachment. Please wait.'),
   twice: bilingual('这份文件已经添加过了。', 'This file is already attached.'),
   published: bilingual(
-    '会议公告发布后，任何人都能打开附件，不能再更换或撤下。PDF 按原样公开，包括批注和作者信息；请先下载查看，确认没有身份证号、手机号等个人信息。',
-    'Once the meeting is announced, the attachments are public and cannot be changed or withdrawn. PDFs keep their comments and author details, so download each one and check that it contains no ID numbers, phone numbers or other personal data.',
+    '会议公告发布后，任何人都能打开附件，不能再更换或撤下。PDF 的正文和批注都会公开；请先下载查看，确认没有身份证号、手机号等个人信息。',
+    'Once the meeting is announced, the attachments are public and cannot be changed or withdrawn. PDFs keep their comments, so download each one and check that it contains no ID numbers, phone numbers or other personal data.',
   ),
 };
 

@@ -90,8 +90,8 @@ export const TEXTS = {
       `The accounts for ${en} are also due, but are not covered here. Choose an earlier start date, or post them separately.`,
     ),
   filesPublic: bilingual(
-    '发布后任何人都能打开附件。PDF 按原样公开，包括批注和作者信息；请先下载查看，确认没有身份证号、手机号、银行账号等个人信息。',
-    'Once posted, the files are public. PDFs keep their comments and author details, so download each one and check that it contains no ID numbers, phone numbers, bank accounts or other personal data.',
+    '发布后任何人都能打开附件。PDF 的正文和批注都会公开；请先下载查看，确认没有身份证号、手机号、银行账号等个人信息。',
+    'Once posted, the files are public. PDFs keep their comments, so download each one and check that it contains no ID numbers, phone numbers, bank accounts or other personal data.',
   ),
   correctionNote: (number: number): Bilingual =>
     bilingual(
