@@ -1,8 +1,6 @@
 //! Runs the REST service inside another program.
 
-pub use yepiao_api::{
-    Keys, Rates, Running, Settings, Sms, SmsTemplates, StartFault, Time, Way, check_identity,
-};
+pub use yepiao_api::{Keys, Rates, Running, Settings, Sms, StartFault, Time, Way, check_identity};
 use yepiao_api_routes::ROUTES;
 pub use yepiao_api_routes::openapi;
 use yepiao_flows::voting::log::continuity::Replication;
@@ -27,10 +25,11 @@ impl Service {
         self.0.start(listen_address, ROUTES)
     }
 
-    /// Sets the SMS templates. The default is [`SmsTemplates::First`].
+    /// Sets the path of the `yepiao` binary, which the service runs to read uploaded PDFs.
     #[must_use]
-    pub fn with_sms_templates(self, templates: SmsTemplates) -> Self {
-        Self(self.0.with_sms_templates(templates))
+    pub fn with_program(mut self, program: std::path::PathBuf) -> Self {
+        self.0.program = program;
+        self
     }
 
     /// Sets the memory limit for the caches, in bytes. Their temporary files may use eight times as

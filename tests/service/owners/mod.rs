@@ -21,3 +21,4 @@ mod rolls_kept;
 mod sign_in;
 mod sms_outages;
 mod sms_providers;
+mod sms_templates;

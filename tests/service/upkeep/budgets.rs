@@ -166,7 +166,7 @@ fn usage_counts_only_sent_messages_and_shows_petitions_only_in_the_total(server:
         request_code_by_phone(server, &community, 1).ok(202);
     }
     request_code_by_phone(server, &community, 2).ok(202);
-    request_code_by_phone(server, &community, 3).problem(429, "code_too_soon");
+    request_code_by_phone(server, &community, 3).problem(429, "petition_codes_spent");
     request_code_by_phone(server, &other, 3).ok(202);
     send_trial(&chair, &community).ok(202);
     wait_for_total(&operator, 4);
@@ -195,7 +195,7 @@ fn usage_counts_only_sent_messages_and_shows_petitions_only_in_the_total(server:
 
     // The service-wide limit covers all communities. Both limits reset the next day.
     set_limit(&operator, "sms_per_day", None, Some(600));
-    request_code_by_phone(server, &other, 4).problem(429, "code_too_soon");
+    request_code_by_phone(server, &other, 4).problem(429, "petition_codes_spent");
     server.wait(24 * 3600);
     request_code_by_phone(server, &community, 4).ok(202);
     next_code(server, &typed_phone(4), 0);
@@ -603,20 +603,12 @@ fn a_nearly_full_disk_accepts_a_tally_sheet_but_refuses_a_roll_restore(server: &
 #[test]
 fn an_unsent_staff_code_does_not_count_towards_the_quota() {
     let gateway = Gateway::new();
-    let server = Server::spawn_with(None, &["--sms-url", &gateway.url, "--sms-templates", "4"]);
+    let server = Server::spawn_with(None, &["--sms-url", &gateway.url]);
     let operator = server.operator();
     // Queue spare failures, because an operator alert may consume one.
     gateway.answers([422; 10].map(Reply::Status));
     let chair = operator.add_staff(&operator.create_community("湖光小区"), "chair");
-    assert_eq!(
-        crate::support::operator::admin(
-            &server,
-            &["second-factor", "on", "--sms-templates", "4"],
-            ""
-        )
-        .0,
-        0
-    );
+    assert_eq!(crate::support::operator::admin(&server, &["second-factor", "on"], "").0, 0);
 
     chair.post("/api/v1/me/codes", &json!({})).problem(409, "staff_code_not_sent");
     let parts = operator.get(USAGE).ok(200)["today"].clone();

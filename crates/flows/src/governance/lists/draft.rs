@@ -12,13 +12,12 @@ use yepiao_store::governance::named_list::{self, StoredListState};
 use yepiao_store::ids::CommunityId;
 
 use crate::accounts::audit::Action;
-use crate::accounts::committee;
 use crate::base::fields;
 use crate::base::limits::MAX_UNFINISHED_LISTS;
 use crate::governance::lists::voters::Electorate;
 use crate::governance::lists::{self, NamedList, trace};
 use crate::owners::rolls;
-use crate::voting::annexes;
+use crate::voting::{annexes, polls};
 use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 
 const MAX_TITLE_LEN: usize = 100;
