@@ -407,6 +407,31 @@ fn the_published_answer_does_not_identify_the_objector(server: &Server) {
     stage.answers(1, "\"1\"", &answer("某户面积", "已核对")).ok(200);
 }
 
+fn an_answer_to_many_objections_identifies_none_of_the_objectors(server: &Server) {
+    let stage = Stage::new(server, &[matter("是否续聘")]);
+    stage.publishes(ROLL);
+    for number in 1..=20 {
+        stage.objects("roll", &format!("业主{number}")).ok(201);
+        server.wait(600);
+    }
+    stage.objects("roll", "陈国华").ok(201);
+
+    let chair = server.sign_in(&stage.chair.login, PASSWORD);
+    let answer = |last: u32, text: &str| {
+        let answer = json!({ "decision": "rejected", "summary": "某户面积", "answer": text });
+        let body = json!({ "numbers": Vec::from_iter(1..=last), "answer": answer });
+        chair.post(&format!("{}/objection-answers", stage.poll), &body)
+    };
+
+    let refused = answer(21, "陈国华说的面积已核对");
+    assert_refused(&refused, "/answer");
+    assert!(refused.text.contains("第 21 号异议"), "{}", refused.text);
+    assert_refused(&answer(21, "已致电 139 0431 7788"), "/answer");
+    assert!(!stage.public("/objections").text.contains("已核对"));
+
+    assert_eq!(answer(21, "面积已核对").ok(200)["numbers"][20], 21);
+}
+
 fn a_comment_cannot_be_published_with_details_that_identify_its_author(server: &Server) {
     let community = ListCommunity::with_roll(server, &roll());
     let list = community
@@ -535,6 +560,7 @@ stories!(
     household_search_excludes_addresses_that_conflict_with_the_query,
     details_withheld_by_an_issues_author_are_neither_shown_nor_published,
     the_published_answer_does_not_identify_the_objector,
+    an_answer_to_many_objections_identifies_none_of_the_objectors,
     a_comment_cannot_be_published_with_details_that_identify_its_author,
     the_lift_installation_form_suggests_only_unambiguous_values,
     a_pasted_agenda_is_numbered_once,

@@ -12,6 +12,7 @@
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::message::set::Decision;
 use yepiao_assembly::roll_import::typed;
+use yepiao_assembly::spelling::mention::Person;
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::weight::Weight;
 use yepiao_store::TextEnum;
@@ -32,7 +33,8 @@ use crate::voting::findings;
 use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::voting::rulings::oversight;
 use crate::{
-    CommunityAccess, Context, Error, FieldError, OptionExt, Refusal, Result, StorageLocation,
+    CommunityAccess, Context, Error, FieldError, InvalidField, OptionExt, Refusal, Result,
+    StorageLocation,
 };
 
 /// The column that stores the objector's encrypted name and contact data.
@@ -343,9 +345,44 @@ fn notify_objector(
     }
 }
 
-/// Bulk answers to more objections than this skip the anonymity check. Otherwise a spammer could
-/// use common words as names and cause every answer to be rejected.
-const MAX_CHECKED_OBJECTORS: usize = 20;
+/// Rejects a bulk answer that would reveal any of its objectors. A spammer can use common words as
+/// names, so the error lists the objections that need other wording.
+fn check_bulk_answer_is_anonymous(
+    ctx: &Context<'_>,
+    objections: &[Objection],
+    answer: &Answer,
+) -> Result<()> {
+    // A summary may contain nobody's phone number, so answering separately would not help.
+    statement::check_summary(&Person::default(), "summary", &answer.summary)?;
+
+    let mut faults = Vec::new();
+    let mut numbers = Vec::new();
+    for objection in objections {
+        match check_answer_is_anonymous(ctx, objection, answer) {
+            Err(Error::InvalidFields(found)) => {
+                faults = found;
+                numbers.push(objection.number.to_string());
+            }
+            other => other?,
+        }
+    }
+    if numbers.is_empty() {
+        return Ok(());
+    }
+
+    let messages = [
+        format!(
+            "答复里有第 {} 号异议提出人的姓名、房号或电话。请改写，或者把这几条另行答复",
+            numbers.join("、")
+        ),
+        format!(
+            "The text contains the name, flat or phone number given in these objections: {}. Reword it, or answer them separately",
+            numbers.join(", ")
+        ),
+    ];
+    faults.push(InvalidField { pointer: "/numbers".to_owned(), code: "personal_data", messages });
+    Err(Error::InvalidFields(faults))
+}
 
 /// Gives the same answer to all of these objections that are still unanswered, and returns their
 /// numbers. `disputed` is stored only for those submitted after the announcement.
@@ -362,6 +399,7 @@ pub fn answer_many(
     }
 
     let mut answered = Vec::new();
+    let mut rows = Vec::new();
     for &number in numbers {
         let unknown_error = Refusal::Field { field: "numbers", reason: FieldError::Unknown };
         let row = objection::by_number(ctx.conn, &poll.row.id, number)?.ok_or(unknown_error)?;
@@ -370,12 +408,15 @@ pub fn answer_many(
                 disputed: template.disputed.filter(|_| is_after_announcement(&row)),
                 ..template.clone()
             };
-            let row = save_answer(ctx, access, poll, number, row.version, &adjusted_answer)?;
-            if numbers.len() <= MAX_CHECKED_OBJECTORS {
-                check_answer_is_anonymous(ctx, &row, template)?;
-            }
+            save_answer(ctx, access, poll, number, row.version, &adjusted_answer)?;
             answered.push(number);
         }
+        rows.push(row);
+    }
+
+    // Saving has validated the text lengths. A failure rolls the answers back.
+    if !answered.is_empty() {
+        check_bulk_answer_is_anonymous(ctx, &rows, template)?;
     }
 
     oversight::review_rejections(ctx, poll, &access.caller().account, &answered)?;
