@@ -44,6 +44,10 @@ impl Raised {
         request.raw("application/octet-stream", &photo(width, 40)).send()
     }
 
+    pub(crate) fn approve(&self, person: &Person<'_>, reply: u32) -> Answer {
+        person.post(&format!("{}/approvals", self.path), &json!({ "reply": reply }))
+    }
+
     pub(crate) fn look(&self, person: &Person<'_>) -> Answer {
         person.request("POST", &format!("{}/look", self.path)).send()
     }

@@ -105,6 +105,7 @@ fn an_issue_is_tracked_from_submission_to_its_closing_reply(server: &Server) {
 
     company = server.sign_in(&company.login, PASSWORD);
     issue.reply(&company, &json!({ "text": "已修好", "closes": true })).ok(200);
+    issue.approve(&chair, 3).ok(204);
     for answer in [
         issue.look(&company),
         company.get(&picture),

@@ -7,6 +7,7 @@ mod board_log;
 mod five_years;
 mod follow_ups;
 mod hand_over;
+mod held_replies;
 mod issues;
 mod list_caveats;
 mod list_ends;

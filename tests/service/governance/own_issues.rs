@@ -146,6 +146,7 @@ fn an_owner_reads_and_adds_to_their_own_issues(server: &Server) {
         owner.list("issues")[0]["reply"],
         json!({ "party": "property_company", "relayed": false, "text": "已补漏" })
     );
+    assert_eq!(owner.list("issues")[0]["held_replies"], json!([{ "reply": 1, "text": "已补漏" }]));
     owner.post(&additions, &more).problem(409, "statement_closed");
 }
 

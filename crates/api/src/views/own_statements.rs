@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_flows::governance::issues::approval::HeldReplies;
 use yepiao_flows::governance::issues::own::OwnIssue;
 use yepiao_flows::owners::raisers::Addition;
 use yepiao_flows::voting::own_objections::OwnObjection;
@@ -37,6 +38,22 @@ pub struct OwnIssueView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     reply: Option<LatestIssueReply>,
+    /// The replies that are not public yet.
+    held_replies: Vec<HeldReply>,
+}
+
+/// A reply from the property company that staff have not approved yet.
+#[derive(Serialize, ToSchema)]
+pub struct HeldReply {
+    /// Its position among the issue's replies, from 1.
+    reply: i64,
+    text: String,
+}
+
+impl HeldReply {
+    pub fn list(held: HeldReplies) -> Vec<Self> {
+        held.into_iter().map(|(reply, text)| Self { reply, text }).collect()
+    }
 }
 
 /// The latest reply to an issue.
@@ -49,14 +66,15 @@ struct LatestIssueReply {
 }
 
 impl From<OwnIssue> for OwnIssueView {
-    fn from(OwnIssue { progress, statement }: OwnIssue) -> Self {
-        let reply = progress.replies.into_iter().rev().find_map(|reply| {
+    fn from(OwnIssue { progress, statement, held_replies }: OwnIssue) -> Self {
+        let readable = (1_i64..).zip(progress.replies).filter_map(|(position, reply)| {
             Some(LatestIssueReply {
                 party: reply.party,
                 relayed: reply.is_relayed,
-                text: reply.text?,
+                text: reply.text.or_else(|| held_replies.get(&position).cloned())?,
             })
         });
+        let reply = readable.last();
 
         let row = progress.row;
         Self {
@@ -70,6 +88,7 @@ impl From<OwnIssue> for OwnIssueView {
             signed_in: statement.person.sign_in.is_some(),
             text: statement.text,
             reply,
+            held_replies: HeldReply::list(held_replies),
         }
     }
 }

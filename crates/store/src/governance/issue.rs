@@ -1,12 +1,18 @@
 //! A community's issues (议事厅), and the objections to its named lists.
 
+use diesel::IntoSql as _;
 use diesel::dsl::{count_star, max, min};
+use diesel::sql_types::Bool;
 
 use crate::base::prelude::*;
 use crate::base::schema::{files, issues};
 use crate::ids::{CommunityId, IssueId, NamedListId};
 use crate::upkeep::task::Backlog;
 use crate::{Connection, Result, StoredDate, Timestamp, column_enum, load_where_in, plus_one};
+
+/// Matches the `handling` of an issue with a reply that awaits approval. A reply's text cannot
+/// match, because its quotation marks are escaped.
+const HELD_PATTERN: &str = "%\"held\":%";
 
 column_enum! {
     pub enum IssueState {
@@ -50,7 +56,8 @@ pub struct Issue {
     pub at: Timestamp,
     /// The reporter's masked name, such as `王**`.
     pub masked_name: String,
-    /// The reporter's name, room and contact, as encrypted JSON.
+    /// The reporter's name, room and contact, and any replies that await approval, as encrypted
+    /// JSON.
     pub person: String,
     /// The reporter's text, encrypted.
     pub text: String,
@@ -122,19 +129,22 @@ pub fn by_number(
     Ok(row.select(Issue::as_select()).first(conn).optional()?)
 }
 
-/// Up to `limit` issues in one of these states with a number below `before`, newest first.
+/// Up to `limit` issues in one of these states with a number below `before`, newest first. With
+/// `adds_held`, an issue is listed in any state if a reply to it awaits approval.
 pub fn page(
     conn: &mut Connection,
     community: &CommunityId,
     scope: IssueScope<'_>,
     states: &[IssueState],
+    adds_held: bool,
     before: i64,
     limit: i64,
 ) -> Result<Vec<Issue>> {
     let states: Vec<&str> = states.iter().map(|state| state.as_str()).collect();
+    let is_held = adds_held.into_sql::<Bool>().and(issues::handling.like(HELD_PATTERN));
     let rows = issues::table
         .filter(issues::community_id.eq(community))
-        .filter(issues::state.eq_any(states))
+        .filter(issues::state.eq_any(states).or(is_held))
         .filter(issues::number.lt(before))
         .order(issues::number.desc())
         .limit(limit)
@@ -187,6 +197,12 @@ pub fn load_overdue_backlog(
                 .or(issues::state.eq(IssueState::Open).and(issues::list_id.is_null())),
         );
     Ok(rows.select((count_star(), min(issues::at))).first(conn)?)
+}
+
+/// Counts the issues that have a reply which awaits approval.
+pub fn count_with_held_replies(conn: &mut Connection, community: &CommunityId) -> Result<i64> {
+    let rows = issues::table.filter(issues::community_id.eq(community));
+    Ok(rows.filter(issues::handling.like(HELD_PATTERN)).count().get_result(conn)?)
 }
 
 /// The newest issues with this masked name that staff have not accepted yet.
@@ -257,6 +273,11 @@ pub fn count_withdrawn(
         issues::table.filter(issues::community_id.eq(community)).filter(issues::list_id.eq(list));
     // No reply can match, because its quotation marks are escaped.
     Ok(rows.filter(issues::handling.like("%\"withdrawn\":%")).count().get_result(conn)?)
+}
+
+pub fn set_person(conn: &mut Connection, id: &IssueId, person: &str) -> Result<()> {
+    diesel::update(issues::table.find(id)).set(issues::person.eq(person)).execute(conn)?;
+    Ok(())
 }
 
 pub fn set_secret_digest(conn: &mut Connection, id: &IssueId, digest: &str) -> Result<()> {

@@ -215,8 +215,24 @@ for (const engine of ENGINES) {
     await company.page.getByLabel('进展或答复').fill('已修好，住户已验收。');
     await company.page.getByLabel('办结这个问题').check();
     await inspectPhone(company.page, 'company-dialog');
-    await company.page.getByRole('button', { name: '保存并公开' }).click();
+    await company.page.getByRole('button', { name: '提交答复' }).click();
     await company.page.getByText('没有在办的问题').waitFor();
+
+    // The owner withheld her name, so only she can read the reply until the chair approves it.
+    const early = await owner.context.newPage();
+    await early.goto(`${program.url}${estate.page}#/issues/1`);
+    await early.getByText('已修好，住户已验收。').waitFor();
+    await early.getByText('这条答复还没有公开').waitFor();
+    await early.close();
+
+    const peopleUrl = chair.page.url();
+    await chair.page.reload();
+    await goTo(chair.page, '小区事务', '议事厅');
+    await chair.page.getByRole('listitem').filter({ hasText: '答复等待审核' }).getByRole('button').click();
+    await dialog.getByText('已修好，住户已验收。').waitFor();
+    await dialog.getByRole('button', { name: '同意公开' }).click();
+    await dialog.getByText('这条答复还没有公开').waitFor({ state: 'detached' });
+    await chair.page.goto(peopleUrl);
 
     // The owner scans the stairwell's QR code again, which opens a new tab.
     const again = await owner.context.newPage();

@@ -41,6 +41,13 @@ pub(super) const TABLE: &[RouteCase] = &[
     },
     RouteCase {
         method: "POST",
+        path: "/api/v1/communities/{community}/issues/{issue}/approvals",
+        who: Roles(HANDLERS),
+        body: |_| json!({ "reply": 1 }),
+        status: 204,
+    },
+    RouteCase {
+        method: "POST",
         path: "/api/v1/communities/{community}/issues/{issue}/replies",
         who: Roles(HANDLERS),
         body: |_| json!({ "text": "周五上门查看" }),

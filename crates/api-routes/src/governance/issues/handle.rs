@@ -6,6 +6,7 @@ use utoipa::ToSchema;
 use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::views::law::DueDay;
+use yepiao_api::views::own_statements::HeldReply;
 use yepiao_api::{
     Access, Answer, Body, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer,
     QueryParams, Result, Rfc3339, Router, StaffCall, add_routes, parse_cursor_key, to_rfc3339,
@@ -56,7 +57,8 @@ struct IssueQuery {
     /// The id of a consultation. If given, only the objections to that consultation are returned.
     #[param(value_type = Option<String>)]
     list: Option<NamedListId>,
-    /// `true` lists only closed issues, `false` only the others.
+    /// `true` lists only closed issues. `false` lists the others, and for staff also those with a
+    /// reply that awaits approval.
     closed: Option<bool>,
     /// The `next` value from the previous page. Omit it for the first page.
     #[param(max_length = 4000)]
@@ -110,6 +112,8 @@ struct IssueDetails {
     shares: Vec<ReporterDetail>,
     /// The ids of the photos.
     photos: Vec<String>,
+    /// The replies that await approval.
+    held_replies: Vec<HeldReply>,
     /// The deadline that applies if the issue disputes information which the property company has
     /// disclosed. Missing unless local law sets such a deadline.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -146,7 +150,7 @@ struct IssueAssignment {
     _withdrawn_at: IgnoredField,
 }
 
-/// A progress report or the final answer. It is published immediately.
+/// A progress report or the final answer.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewIssueReply {
@@ -268,7 +272,7 @@ fn show_issue(call: StaffCall<IssueAccess>, path: PathParams<IssuePath>) -> Pend
 )]
 fn look_at_issue(call: StaffCall<IssueAccess>, path: PathParams<IssuePath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
-        let handle::IssueDetails { statement, shares, photos, disclosure_due } =
+        let handle::IssueDetails { statement, shares, photos, held_replies, disclosure_due } =
             handle::load_details_and_log_access(ctx, access, parse_number(&path.issue)?)?;
 
         let details = IssueDetails {
@@ -279,6 +283,7 @@ fn look_at_issue(call: StaffCall<IssueAccess>, path: PathParams<IssuePath>) -> P
             signed_in: statement.person.sign_in.is_some(),
             shares,
             photos: photos.into_iter().map(|photo| photo.id.into()).collect(),
+            held_replies: HeldReply::list(held_replies),
             disclosure_due: disclosure_due.map(|due| DueDay::new(due.value, &due)),
         };
         reply::json(200, &details)
@@ -357,6 +362,9 @@ fn assign_issue(
 
 /// Publish a progress report or the answer to an issue.
 ///
+/// A reply from the property company awaits approval, unless the reporter shared all of `name`,
+/// `room` and `contact`. The reporter can read it at once.
+///
 /// If staff reply to a closed issue without `closes`, the issue is reopened, unless it was
 /// withdrawn. The reporter is notified by SMS if a suitable template is registered.
 #[utoipa::path(
@@ -367,7 +375,7 @@ fn assign_issue(
     request_body = NewIssueReply,
     responses((
         status = 200,
-        description = "Published",
+        description = "Stored",
         body = StaffIssue,
         headers(("ETag" = String))
     ))

@@ -3,6 +3,7 @@
 //! [`public`] serves visitors, [`own`] serves reporters, and [`handle`] serves staff and the
 //! property company. [`company`] lists and removes the company's accounts.
 
+mod approval;
 mod company;
 mod handle;
 mod own;
@@ -10,6 +11,7 @@ mod public;
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_api::views::own_statements::HeldReply;
 use yepiao_api::views::take_downs::TakeDownMark;
 use yepiao_api::{Page, Rfc3339, Router, to_rfc3339};
 use yepiao_assembly::relay::Enterer;
@@ -23,6 +25,7 @@ pub(crate) fn routes(router: &mut Router) {
     public::routes(router);
     own::routes(router);
     handle::routes(router);
+    approval::routes(router);
     company::routes(router);
 }
 
@@ -85,6 +88,10 @@ struct PublicIssue {
     past_first_due: bool,
     /// Progress reports and answers, oldest first.
     replies: Vec<IssueReply>,
+    /// The texts of the replies that await approval. Present only if you send the issue's secret.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    held_replies: Vec<HeldReply>,
     /// The meetings, named lists and polls that resulted from the issue.
     links: Vec<IssueLink>,
 }
@@ -105,7 +112,11 @@ struct IssueReply {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     taken_down: Option<TakeDownMark>,
-    /// Missing if staff took the text down.
+    /// Present and true until staff approve this reply from the property company, or take it down.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    awaits_approval: bool,
+    /// Missing if staff took the text down, or have not approved it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     text: Option<String>,
@@ -158,19 +169,21 @@ impl From<IssueProgress> for PublicIssue {
             withdrawn_at,
             take_downs,
             replies,
+            held_positions,
             links,
             ..
         } = progress;
 
         let find_mark = |part: i64| take_downs.get(&part).map(TakeDownMark::from);
         let to_reply =
-            |(position, PublishedReply { at, party, is_relayed, relayed_by, text, closes })| {
+            |(position, PublishedReply { at, party, is_relayed, relayed_by, text, closes, .. })| {
                 IssueReply {
                     at: to_rfc3339(at),
                     party,
                     relayed: is_relayed,
                     relayed_by: is_relayed.then(|| relayed_by.unwrap_or(Enterer::Staff)),
                     taken_down: find_mark(position),
+                    awaits_approval: held_positions.contains(&position),
                     text,
                     closes,
                 }
@@ -190,6 +203,7 @@ impl From<IssueProgress> for PublicIssue {
             overdue: is_overdue,
             past_first_due: is_past_first_due,
             replies: (1_i64..).zip(replies).map(to_reply).collect(),
+            held_replies: Vec::new(),
             links: links
                 .into_iter()
                 .map(|(Link { kind, id }, LinkTarget { stage, entry })| IssueLink {

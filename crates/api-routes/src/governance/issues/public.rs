@@ -7,6 +7,7 @@ use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::state::limits::Submission;
 use yepiao_api::state::uploads::Uploader;
+use yepiao_api::views::own_statements::HeldReply;
 use yepiao_api::{
     Answer, Body, Call, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, Public,
     QueryParams, Router, add_routes, parse_cursor_key,
@@ -15,7 +16,7 @@ use yepiao_flows::accounts::communities;
 use yepiao_flows::base::files::Kind;
 use yepiao_flows::base::statement::Statement;
 use yepiao_flows::governance::issues::raise::{self, IssueInput};
-use yepiao_flows::governance::issues::{self, links};
+use yepiao_flows::governance::issues::{self, approval, links};
 use yepiao_flows::owners::raisers;
 use yepiao_store::ids::NamedListId;
 use zeroize::Zeroizing;
@@ -78,7 +79,8 @@ struct IssueBody {
 struct RaisedIssue {
     /// The issue's number. Replies are published under it.
     number: i64,
-    /// Send it in the `Yepiao-Secret` header to add photos. It cannot be shown again.
+    /// Send it in the `Yepiao-Secret` header to add photos, and to read replies that are not public
+    /// yet. It cannot be shown again.
     #[schema(value_type = String)]
     secret: Zeroizing<String>,
 }
@@ -147,13 +149,23 @@ fn list_public_issues(
     get,
     path = "/api/v1/public/communities/{community}/issues/{issue}",
     tag = "issues",
-    params(IssuePath),
+    params(
+        IssuePath,
+        (
+            "Yepiao-Secret" = Option<String>,
+            Header,
+            nullable = false,
+            description = "The issue's secret, to read the replies that await approval"
+        )
+    ),
     responses((status = 200, description = "The issue", body = PublicIssue))
 )]
 fn show_public_issue(call: Call, path: PathParams<IssuePath>) -> PendingAnswer {
+    let secret = call.secret();
     call.query_anonymous(move |ctx| {
         let row = issues::find_public_issue(ctx, &path.community, parse_number(&path.issue)?)?;
-        reply::json(200, &PublicIssue::from(issues::load_progress(ctx, row)?))
+        let held_replies = HeldReply::list(approval::open_for_reporter(ctx, &row, &secret)?);
+        reply::json(200, &PublicIssue { held_replies, ..issues::load_progress(ctx, row)?.into() })
     })
 }
 

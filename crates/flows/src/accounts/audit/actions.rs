@@ -768,6 +768,7 @@ actions! {
         /// An issue's summary, responsible party or due date was set or changed.
         IssueAssigned => ("issue.assigned", ["受理问题，定下由谁办理", "Issue assigned"]),
         IssueAnswered => ("issue.answered", ["答复问题", "Issue answered"]),
+        IssueReplyApproved => ("issue.reply_approved", ["同意公开物业的答复", "Reply approved"]),
         IssueReplyTakenDown => ("issue.reply_taken_down", ["撤下一条答复", "Reply taken down"]),
         /// An issue led to a meeting, a named list or a poll.
         IssueLinked => (

@@ -181,6 +181,14 @@ refusal_table! {
             "This issue is closed. Ask the committee to reopen it"
         ]
     ),
+    ReplyNamesReporter => (
+        409,
+        "reply_names_reporter",
+        [
+            "这条答复里有提出人的姓名、房号或电话，不能公开。请撤下它，去掉这些，再代物业写一条",
+            "This reply contains the reporter's name, flat or phone number. Take it down, and enter it for the company without them"
+        ]
+    ),
     /// The author can no longer add to this issue or objection, or withdraw it.
     StatementClosed => (
         409,

@@ -14,7 +14,7 @@ use yepiao_store::base::file::File;
 use yepiao_store::governance::issue::{self, Issue, IssueState, Party};
 use yepiao_store::ids::FileId;
 use yepiao_store::owners::code::{self, RateLimit};
-use yepiao_store::{StoredDate, TimeDelta};
+use yepiao_store::{StoredDate, TextEnum as _, TimeDelta};
 use zeroize::Zeroizing;
 
 use crate::accounts::access::IssueAccess;
@@ -24,8 +24,8 @@ use crate::base::files::{self, Kind, Owner};
 use crate::base::statement::{self, MAX_SUMMARY_LEN, MAX_TEXT_LEN, Statement};
 use crate::base::{expiry, fields, law};
 use crate::governance::issues::{
-    HandlingRecord, PublishedReply, ReporterDetail, company, decrypt_statement, find_first_due,
-    find_issue, load_today,
+    HandlingRecord, PublishedReply, ReporterDetail, approval, company, decrypt_statement,
+    find_first_due, find_issue, load_today,
 };
 use crate::governance::take_downs;
 use crate::owners::messages::Topic;
@@ -45,6 +45,7 @@ pub struct IssueDetails {
     pub statement: Statement,
     pub shares: Vec<ReporterDetail>,
     pub photos: Vec<File>,
+    pub held_replies: approval::HeldReplies,
     /// The deadline that applies if the issue disputes information which the property company has
     /// disclosed.
     pub disclosure_due: Option<Ruled<Date>>,
@@ -127,6 +128,7 @@ pub fn load_details_and_log_access(
         statement,
         shares,
         photos,
+        held_replies: approval::open_held(ctx, &row)?,
         disclosure_due: find_disclosure_deadline(ctx, &row)?,
     })
 }
@@ -232,8 +234,9 @@ fn notify_reporter(ctx: &mut Context<'_>, row: &Issue, statement: &Statement) ->
     Ok(())
 }
 
-/// Publishes a reply to a locked issue, and tells the reporter. If staff reply to a closed issue
-/// without `closes`, the issue is reopened, unless it was withdrawn.
+/// Adds a reply to a locked issue, and tells the reporter. It is public at once, unless it needs
+/// [`approval`]. If staff reply to a closed issue without `closes`, the issue is reopened, unless it
+/// was withdrawn.
 pub fn add_reply(
     ctx: &mut Context<'_>,
     access: &IssueAccess,
@@ -278,16 +281,21 @@ pub fn add_reply(
     };
 
     let is_relayed = relayed_by.is_some();
-    let text = Some(text);
+    let needs_approval = access.is_company()
+        && !ReporterDetail::ALL.iter().all(|detail| handling_record.shares.contains(detail));
     handling_record.replies.push(PublishedReply {
         at: ctx.now,
         party,
         is_relayed,
         relayed_by,
-        text,
+        text: None,
+        needs_approval,
         closes: input.closes,
     });
     row.handling = handling_record.to_json()?;
+    let position = i64::try_from(handling_record.replies.len())?;
+    approval::replace_text(ctx, &mut row, position, Some(text))?;
+
     row.state = if input.closes || handling_record.withdrawn_at.is_some() {
         IssueState::Closed
     } else {
@@ -312,16 +320,8 @@ pub(in crate::governance) fn remove_reply_text(
     mut row: Issue,
     position: i64,
 ) -> Result<Option<String>> {
-    let mut handling_record = HandlingRecord::parse(&row)?;
-    let index = usize::try_from(position).ok().and_then(|position| position.checked_sub(1));
-    let text = index
-        .and_then(|index| handling_record.replies.get_mut(index))
-        .ok_or(Error::NotFound)?
-        .text
-        .take();
-
+    let text = approval::replace_text(ctx, &mut row, position, None)?;
     if text.is_some() {
-        row.handling = handling_record.to_json()?;
         save_and_log(ctx, access, row, Action::IssueReplyTakenDown, &[("reply", position.into())])?;
     }
     Ok(text)

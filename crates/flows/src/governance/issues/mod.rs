@@ -10,6 +10,7 @@
 //! Unlike a poll's objections, issues are published without a surname. A surname and, say, the
 //! location of a leak would identify the reporter.
 
+pub mod approval;
 pub mod company;
 pub mod handle;
 pub mod links;
@@ -57,8 +58,11 @@ pub struct PublishedReply {
     /// The role of the staff member who entered the reply. Older replies do not record it.
     #[serde(default)]
     pub relayed_by: Option<Enterer>,
-    /// `None` if staff took the text down.
+    /// `None` if staff took the text down, or have not approved it.
     pub text: Option<String>,
+    /// Whether the text must stay out of public view until staff give their [`approval`].
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub needs_approval: bool,
     /// Whether this reply closed the issue.
     pub closes: bool,
 }
@@ -70,6 +74,10 @@ pub struct HandlingRecord {
     pub shares: Vec<ReporterDetail>,
     /// The published replies, oldest first.
     pub replies: Vec<PublishedReply>,
+    /// The positions of the replies that await approval. [`issue::count_with_held_replies`] depends
+    /// on this field's serialized name.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub held: Vec<i64>,
     pub links: Vec<links::Link>,
     /// The deadline that the issue had when it was raised. It is recorded when the issue is
     /// accepted.
@@ -92,6 +100,12 @@ impl HandlingRecord {
     fn to_json(&self) -> Result<String> {
         Ok(column::to_json(HANDLING_COLUMN, self)?)
     }
+
+    /// `position` counts from 1.
+    fn find_reply(&mut self, position: i64) -> Result<&mut PublishedReply> {
+        let index = usize::try_from(position).ok().and_then(|position| position.checked_sub(1));
+        index.and_then(|index| self.replies.get_mut(index)).ok_or(Error::NotFound)
+    }
 }
 
 /// An issue with its replies and links. The reporter's details and text stay encrypted.
@@ -107,6 +121,8 @@ pub struct IssueProgress {
     /// The take-downs, keyed by reply position. Key 0 refers to the summary.
     pub take_downs: HashMap<i64, Mark>,
     pub replies: Vec<PublishedReply>,
+    /// The positions of the replies that await approval.
+    pub held_positions: Vec<i64>,
     pub links: Vec<(links::Link, links::LinkTarget)>,
 }
 
@@ -187,6 +203,7 @@ pub fn list_public_page(
         community,
         public_scope(list),
         &[IssueState::Open, IssueState::Closed],
+        false,
         before,
         limit,
     )?)
@@ -212,8 +229,10 @@ pub fn list_staff_page(
         is_closed.is_none_or(|is_closed| is_closed == (*state == IssueState::Closed))
     };
     let states: Vec<IssueState> = IssueState::ALL.iter().copied().filter(is_wanted).collect();
+    // A reply can close an issue, but staff still have to approve it.
+    let adds_held = is_closed == Some(false) && !access.is_company();
 
-    let rows = issue::page(ctx.conn, access.community(), scope, &states, before, limit)?;
+    let rows = issue::page(ctx.conn, access.community(), scope, &states, adds_held, before, limit)?;
     Ok((rows, count_in_scope(ctx, access.community(), scope)?))
 }
 
@@ -258,7 +277,7 @@ pub fn is_withdrawn(row: &Issue) -> bool {
 }
 
 pub fn load_progress(ctx: &mut Context<'_>, row: Issue) -> Result<IssueProgress> {
-    let HandlingRecord { replies, links, first_due, added_at, withdrawn_at, .. } =
+    let HandlingRecord { replies, held, links, first_due, added_at, withdrawn_at, .. } =
         HandlingRecord::parse(&row)?;
     let due = Date::from(row.due);
     let first_due =
@@ -291,6 +310,7 @@ pub fn load_progress(ctx: &mut Context<'_>, row: Issue) -> Result<IssueProgress>
         withdrawn_at,
         take_downs,
         replies,
+        held_positions: held,
         links,
     })
 }
@@ -309,8 +329,16 @@ pub(crate) fn load_backlogs(
     ])
 }
 
-/// Erases the reporter's details, text and photos. The published summary and replies are kept.
+/// Erases the reporter's details, text and photos, and any held replies. What was published is
+/// kept.
 pub(crate) fn erase_personal_data(ctx: &mut Context<'_>, id: &IssueId) -> Result<()> {
+    for mut row in issue::list_by_ids(ctx.conn, &[id])? {
+        let mut handling_record = HandlingRecord::parse(&row)?;
+        handling_record.held.clear();
+        row.handling = handling_record.to_json()?;
+        issue::save(ctx.conn, &row)?;
+    }
+
     let [person, text] = Statement::erased().seal(ctx, storage_locations(id))?;
     issue::erase(ctx.conn, id, &person, &text)?;
     raiser::delete(ctx.conn, id)?;
@@ -326,13 +354,7 @@ pub(super) fn restore_reply_text(
     text: String,
 ) -> Result<()> {
     let mut row = issue::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?;
-    let mut handling_record = HandlingRecord::parse(&row)?;
-    let index = usize::try_from(position).ok().and_then(|position| position.checked_sub(1));
-    let reply =
-        index.and_then(|index| handling_record.replies.get_mut(index)).ok_or(Error::NotFound)?;
-    reply.text = Some(text);
-
-    row.handling = handling_record.to_json()?;
+    approval::replace_text(ctx, &mut row, position, Some(text))?;
     issue::save(ctx.conn, &row)?;
     Ok(())
 }

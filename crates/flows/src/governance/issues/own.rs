@@ -11,7 +11,7 @@ use crate::accounts::audit::{self, Action};
 use crate::base::expiry;
 use crate::base::statement::Statement;
 use crate::governance::issues::{
-    HandlingRecord, IssueProgress, decrypt_statement, find_public_issue, load_progress,
+    HandlingRecord, IssueProgress, approval, decrypt_statement, find_public_issue, load_progress,
     storage_locations,
 };
 use crate::owners::pass::Owner;
@@ -22,6 +22,7 @@ use crate::{Context, FieldError, Refusal, Result};
 pub struct OwnIssue {
     pub progress: IssueProgress,
     pub statement: Statement,
+    pub held_replies: approval::HeldReplies,
 }
 
 /// The owner's issues and objections to lists, newest first.
@@ -37,7 +38,8 @@ pub fn list_own(
 
     let open = |row| {
         let statement = decrypt_statement(ctx, &row)?;
-        Ok(OwnIssue { progress: load_progress(ctx, row)?, statement })
+        let held_replies = approval::open_held(ctx, &row)?;
+        Ok(OwnIssue { progress: load_progress(ctx, row)?, statement, held_replies })
     };
     rows.into_iter().map(open).collect()
 }

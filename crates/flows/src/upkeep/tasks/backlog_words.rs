@@ -157,6 +157,23 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
                 screen: Screen::Community("issues"),
             },
         ),
+        BacklogKind::IssueReplies => task(
+            Area::Issue,
+            OVERSEERS,
+            Stakes::High,
+            Wording {
+                title: [
+                    "{} 个问题有物业的答复等待审核",
+                    "Issues with a company reply to approve: {}",
+                ],
+                hint: [
+                    "看过里面没有业主的姓名、房号、电话，再公开",
+                    "Check that it names no owner, flat or phone number before you publish it",
+                ],
+                button: ["去审核", "Review"],
+                screen: Screen::Community("issues"),
+            },
+        ),
         BacklogKind::TermProposals => task(
             Area::Term,
             &[Role::Chair, Role::Supervisor],

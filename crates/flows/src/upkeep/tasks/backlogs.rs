@@ -9,7 +9,7 @@ use yepiao_assembly::plan::Stage;
 use yepiao_store::accounts::community::Community;
 use yepiao_store::accounts::membership;
 use yepiao_store::base::cursor::TimeCursor;
-use yepiao_store::governance::named_list;
+use yepiao_store::governance::{issue, named_list};
 use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::upkeep::{erasure, task};
 use yepiao_store::voting::{paper, poll, restoration, slip_delivery};
@@ -56,6 +56,8 @@ text_enum! {
         IssuesOpen,
         /// Some new or open issues are past their reply deadline.
         IssuesOverdue,
+        /// Issues have a reply from the property company that staff must approve or take down.
+        IssueReplies,
         /// A committee member is no longer on the roll. Staff must confirm whether the member has
         /// sold their flat.
         MembersInDoubt,
@@ -313,6 +315,8 @@ fn count_community_backlogs(
         tasks.add(BacklogKind::IssuesOverdue, overdue_issues);
         tasks.add(BacklogKind::IssuesNew, new_issues);
         tasks.add(BacklogKind::IssuesOpen, open_issues);
+        let held_count = issue::count_with_held_replies(ctx.conn, community)?;
+        tasks.add(BacklogKind::IssueReplies, (held_count, None));
     }
 
     let may_edit_term = access.has_permission(Permission::KeepTerm);

@@ -56,7 +56,7 @@ async function createIssue(): Promise<Schema<'RaisedIssue'>> {
 
   clearDraft();
   // Do not store a signed-in owner's issue, since the phone may be borrowed. They can find it by signing in.
-  if (!sender.owner) rememberMyIssue(community, created.number);
+  if (!sender.owner) rememberMyIssue(community, created.number, created.secret);
   createdIssue.value = created;
 
   // Move the focus, because the submit button is about to disappear.

@@ -13,15 +13,19 @@ import { t } from '../../i18n/index.ts';
 import { linkTo } from '../../public/place.ts';
 import { formatIssueNumber, formatReplyAuthor } from './issue.ts';
 import MeetingNotice from './MeetingNotice.vue';
+import { findMySecret } from './my-issues.ts';
 import { loadOwnIssues } from './own.ts';
 import OwnWords from './OwnWords.vue';
+import ReplyText from './ReplyText.vue';
 import StateTag from './StateTag.vue';
 import { LINK_LABELS, OWN, PARTIES, STAGES, TEXTS } from './words.ts';
 
 const { community, number } = defineProps<{ community: string; number: string }>();
-const issueQuery = useQuery(() =>
-  orNone(fetchJson(`communities/${community}/issues/${encodeURIComponent(number)}`, { fresh: true })),
-);
+const issueQuery = useQuery(() => {
+  const secret = findMySecret(community, Number(number));
+  const headers: Record<string, string> = secret ? { 'Yepiao-Secret': secret } : {};
+  return orNone(fetchJson(`communities/${community}/issues/${encodeURIComponent(number)}`, { fresh: true, headers }));
+});
 const session = useSession(community);
 const ownQuery = useQuery(async () => (await loadOwnIssues(community)).find((own) => own.number === Number(number)));
 
@@ -62,9 +66,11 @@ const linkUrl = ({ kind, id, entry = '' }: Schema<'IssueLink'>): string =>
         <ol class="history">
           <li v-for="(reply, index) in issue.replies" :key="index">
             <b>{{ t(formatReplyAuthor(reply)) }}</b> <span class="soft small">{{ t(day(reply.at)) }}</span>
-            <p v-if="reply.text" class="text" lang="zh-CN">{{ reply.text }}</p>
-            <TakenDownNote v-if="reply.taken_down" :mark="reply.taken_down" />
-            <p v-else-if="!reply.text" class="soft">{{ t(TEXTS.takenDown) }}</p>
+            <ReplyText
+              :reply="reply"
+              :position="index + 1"
+              :held="issue.held_replies ?? ownQuery.value?.held_replies"
+            />
           </li>
         </ol>
       </section>

@@ -70,6 +70,10 @@ export const TEXTS = {
   raisedOn: bilingual('提出时间', 'Raised on'),
   progress: bilingual('进展和答复', 'Progress and answer'),
   takenDown: bilingual('这一条已由工作人员撤下。', 'Staff have taken this down.'),
+  awaitsApproval: bilingual(
+    '这条答复还没有公开，要等工作人员审核。',
+    'This reply will be public once staff have approved it.',
+  ),
   noObjections: bilingual('还没有人提出异议', 'Nobody has objected so far'),
   objectionNote: bilingual(
     '受影响的人都可以提，不住在这个范围里也可以。异议和结果分开记，不改变结果。',

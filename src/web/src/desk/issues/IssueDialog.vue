@@ -6,11 +6,11 @@ import { useForm } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
-import TakenDownNote from '../../base/parts/TakenDownNote.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { isNotifiedBySms } from '../../base/sms-promise.ts';
 import { formatIssueNumber, formatReplyAuthor, type PersonalDetail, type Party } from '../../community/issues/issue.ts';
+import ReplyText from '../../community/issues/ReplyText.vue';
 import { PARTIES, PERSONAL_DETAILS, TEXTS as PUBLIC } from '../../community/issues/words.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { W as FORM } from '../../public/objections/words.ts';
@@ -51,6 +51,31 @@ const reloadIssue = async (): Promise<void> =>
     api.GET('/api/v1/communities/{community}/issues/{issue}', { params: { path } }),
   ));
 const close = (): void => emit('close', currentIssue.value !== issue);
+
+const approval = useForm();
+const approve = (reply: number): Promise<void> =>
+  approval.send(async () => {
+    await read(
+      api.POST('/api/v1/communities/{community}/issues/{issue}/approvals', { params: { path }, body: { reply } }),
+    );
+    await reloadIssue();
+  });
+
+async function showTakeDown(): Promise<void> {
+  approval.clear();
+  await reloadIssue();
+  // Undoing a take-down can bring back a reply that awaits approval, and its text comes with the details.
+  if (currentIssue.value.replies.some((reply) => reply.awaits_approval)) await details.again();
+}
+
+/** Whether the user's reply will wait for approval, because the reporter withheld a detail from the company. */
+const needsApproval = computed(
+  () => isCompany && (details.value?.shares.length ?? 0) < Object.keys(PERSONAL_DETAILS).length,
+);
+const submitLabel = computed(() => {
+  if (needsApproval.value) return TEXTS.sendReply;
+  return currentIssue.value.state === 'new' ? TEXTS.takeUpAndPublish : TEXTS.saveAndPublish;
+});
 
 function writeNews(): News | undefined {
   const { number, summary = '', replies } = currentIssue.value;
@@ -205,21 +230,29 @@ function quoteResolution(resolution: string): void {
             <li v-for="(reply, index) in currentIssue.replies" :key="index">
               <div class="grow">
                 <strong>{{ t(formatReplyAuthor(reply)) }}</strong> <small>{{ t(day(reply.at)) }}</small>
-                <div v-if="reply.text" class="text" lang="zh-CN">{{ reply.text }}</div>
-                <TakenDownNote v-if="reply.taken_down" :mark="reply.taken_down" />
-                <p v-else-if="!reply.text">{{ t(PUBLIC.takenDown) }}</p>
+                <ReplyText :reply="reply" :position="index + 1" :held="details.value?.held_replies" />
               </div>
+              <button
+                v-if="reply.awaits_approval && !isCompany"
+                type="button"
+                class="small-button"
+                :disabled="approval.sending.value || !details.value"
+                @click="approve(index + 1)"
+              >
+                {{ t(TEXTS.approveReply) }}
+              </button>
               <TakeDownButton
-                v-if="(reply.text || reply.taken_down) && !isCompany"
+                v-if="(reply.text || reply.taken_down || reply.awaits_approval) && !isCompany"
                 :id="String(issue.number)"
                 subject="issue"
                 :number="index + 1"
                 :name="reply.text"
                 :mark="reply.taken_down"
-                @done="reloadIssue"
+                @done="showTakeDown"
               />
             </li>
           </ol>
+          <FormProblem :problem="approval.problem.value" />
           <p v-if="isChairOrMember"><NewsButton :write="writeNews" /></p>
         </template>
         <IssueFollowUps
@@ -285,14 +318,14 @@ function quoteResolution(resolution: string): void {
         </p>
         <FormProblem :problem="problem" />
         <p class="hint">
-          {{ t(TEXTS.publishedAtOnce) }}
+          {{ t(needsApproval ? TEXTS.publishedAfterApproval : TEXTS.publishedAtOnce) }}
           {{ t(isNotifiedBySms('issue') ? TEXTS.raiserIsTold : TEXTS.raiserIsNotTold) }}
         </p>
       </form>
     </div>
     <div v-if="canHandle" class="actions">
       <button type="submit" :form="formId" class="button main" :disabled="sending || !details.value">
-        {{ t(currentIssue.state === 'new' ? TEXTS.takeUpAndPublish : TEXTS.saveAndPublish) }}
+        {{ t(submitLabel) }}
       </button>
       <button type="button" class="button" @click="close">{{ t(DESK_TEXTS.cancel) }}</button>
     </div>

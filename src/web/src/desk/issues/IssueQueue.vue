@@ -44,12 +44,8 @@ async function close(isChanged: boolean): Promise<void> {
   await loadWork();
 }
 async function showDone({ number }: Issue): Promise<void> {
-  tell(
-    bilingual(
-      `${formatIssueNumber(number).zh}：${TEXTS.issuePublished.zh}`,
-      `${formatIssueNumber(number).en}: ${TEXTS.issuePublished.en}`,
-    ),
-  );
+  const outcome = isCompany ? TEXTS.replySent : TEXTS.issuePublished;
+  tell(bilingual(`${formatIssueNumber(number).zh}：${outcome.zh}`, `${formatIssueNumber(number).en}: ${outcome.en}`));
   await close(true);
 }
 
@@ -90,6 +86,9 @@ const describeIssue = ({ number, name, party, due, first_due: firstDue, state }:
             <small :class="{ apart: issue.summary }">{{ describeIssue(issue) }}</small>
           </div>
           <span v-if="hasNewAddition(issue)" class="tag warn">{{ t(OBJECTION.addedTo) }}</span>
+          <span v-if="issue.replies.some((reply) => reply.awaits_approval)" class="tag warn">
+            {{ t(TEXTS.replyAwaitsApproval) }}
+          </span>
           <StateTag :issue="issue" />
           <button type="button" class="small-button" @click="selectedIssue = issue">
             {{ t({ new: TEXTS.readAndTakeUp, open: TEXTS.readAndAnswer, closed: TEXTS.viewIssue }[issue.state]) }}

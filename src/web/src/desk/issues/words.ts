@@ -60,6 +60,14 @@ export const TEXTS = {
     '保存以后，马上出现在小区主页上。',
     'Your update appears on the community page as soon as you save it.',
   ),
+  publishedAfterApproval: bilingual(
+    '提出人马上能看到。工作人员审核以后，才出现在小区主页上。',
+    'The reporter can read your reply at once. It appears on the community page after staff approve it.',
+  ),
+  sendReply: bilingual('提交答复', 'Send the reply'),
+  approveReply: bilingual('同意公开', 'Approve and publish'),
+  replyAwaitsApproval: bilingual('答复等待审核', 'reply awaits approval'),
+  replySent: bilingual('答复已经提交。', 'your reply was sent.'),
   issuePublished: bilingual('已经公开。', 'published.'),
   editConflict: bilingual(
     '别人刚刚办理过这一条，上面已经是最新的进展。您写的还在，请核对后再保存一次。',

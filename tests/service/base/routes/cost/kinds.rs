@@ -186,7 +186,7 @@ pub(super) const CONSTANT: &[(&str, &str)] = &[
         "claims_request_claimant_code claims_create_claimant_pass
          claims_look claims_reject claims_withdraw units_look imports_discard imports_forget_word
          issues_assign_issue issues_link_issue issues_look_at_issue issues_reply_to_issue issues_take_down_issue_reply
-         issues_add_to_issue issues_list_own_issues public_add_to_objection public_list_own_objections
+         issues_add_to_issue issues_approve_issue_reply issues_list_own_issues public_add_to_objection public_list_own_objections
          lists_delete_list lists_answer_comment objections_answer_one objections_answer_many objections_look
          notices_show notices_change notices_discard notices_postings notices_post notices_read_taken_down_text
          notices_read_text_to_put_back notices_drop_place notices_restore_place
