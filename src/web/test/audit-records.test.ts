@@ -38,7 +38,7 @@ it.each([
   ['record-disclosed', '"verdict":"carried"'],
   ['record-supplemented', '"verdict":'],
   ['record-corrected', '未形成有效决定'],
-  ['record-annulled', '未形成有效决定'],
+  ['record-annulled', '"sentences":[]'],
   ['record-formation', '"verdict":"too_few_elected"'],
 ])('%s gets the same report from both verifiers', async (name, sentence) => {
   const report = await audit(name);

@@ -1,5 +1,6 @@
 /** Tests the one-sentence summary of a result. */
 import { describe, expect, it } from 'vitest';
+import { itemInForce } from '../src/audit/outcome/standing.ts';
 import type { Schema } from '../src/base/query.ts';
 import { drawn } from '../src/public/candidates/draw.ts';
 import { listCurrentItems } from '../src/public/result/current.ts';
@@ -137,5 +138,24 @@ describe('the ranking', () => {
   it('orders tied candidates by the drawing of lots', () => {
     const lot = { order: ['丁', '乙'], settled: [{ seats: ['丁'], alternates: [], nothing: ['乙'] }] };
     expect(ranks(lot).slice(1, 3)).toEqual(['2 丁 drawn', '2 乙 notElected']);
+  });
+});
+
+it('lists nobody as elected in an annulled election', () => {
+  const reading = { verdict: 'complete', elected: [0], alternates: [1] };
+  const item = {
+    type: 'committee',
+    elected: [{ position: 0, name: '甲' }],
+    alternates: [{ position: 1, name: '乙' }],
+    readings: { by_rule: reading, otherwise: reading },
+    sentences: [{ zh: '甲当选。', en: '甲 is elected.' }],
+  };
+  const nobody = { elected: [], alternates: [] };
+
+  expect(itemInForce(item, false)).toEqual(item);
+  expect(itemInForce(item, true)).toMatchObject({
+    ...nobody,
+    readings: { by_rule: nobody, otherwise: nobody },
+    sentences: [],
   });
 });

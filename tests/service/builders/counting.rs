@@ -148,7 +148,12 @@ impl Open<'_> {
         );
 
         let expected = counted.decision.unwrap();
-        assert_eq!(result["certified"]["items"], serde_json::to_value(&expected.items).unwrap());
+        let annulled = result["annulled"].as_array().unwrap();
+        let in_force: Vec<_> = (0_u64..)
+            .zip(&expected.items)
+            .map(|(position, item)| item.clone().in_force(annulled.contains(&position.into())))
+            .collect();
+        assert_eq!(result["certified"]["items"], serde_json::to_value(in_force).unwrap());
         assert_eq!(
             result["certified"]["participation"],
             serde_json::to_value(expected.participation).unwrap()

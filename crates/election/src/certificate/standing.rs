@@ -71,3 +71,40 @@ impl<'a> ItemStanding<'a> {
         Self { status, winners }
     }
 }
+
+impl DecisionItem {
+    /// Returns the item as reports show it, without any outcome that has no effect. An annulled item
+    /// keeps only its figures and how they compare with the majorities.
+    #[must_use]
+    pub fn in_force(mut self, is_annulled: bool) -> Self {
+        if is_annulled {
+            self.sentences_mut().clear();
+        }
+
+        match &mut self {
+            Self::Committee(result) if is_annulled => {
+                result.elected.clear();
+                result.alternates.clear();
+                for reading in [&mut result.readings.by_rule, &mut result.readings.otherwise] {
+                    reading.elected.clear();
+                    reading.alternates.clear();
+                }
+            }
+            Self::Committee(result)
+                if result.readings.by_rule.verdict == CommitteeVerdict::TooFewElected =>
+            {
+                result.elected.clear();
+            }
+            Self::Choice(result) if is_annulled => {
+                result.winner = None;
+                result.run_off.clear();
+                for reading in [&mut result.readings.by_rule, &mut result.readings.otherwise] {
+                    reading.winner = None;
+                    reading.run_off.clear();
+                }
+            }
+            Self::Committee(_) | Self::Choice(_) | Self::Matter(_) => {}
+        }
+        self
+    }
+}

@@ -44,10 +44,10 @@ pub(in crate::cli::verify) const DESCRIPTION: &str = r#"JSON (--json) for a reco
   items         null, or the outcome of each item, as in the certificate:
                 totals by channel, readings, elected, sentences {zh, en}.
                 Do not rely on these unless the verdict is "valid".
-                They follow any recount. An annulled item keeps its figures
-                and elected, so read status ("annulled" or the verdict) and
-                winners: [{position, name}], which is empty if the item was
-                annulled or no committee was formed. If status is "tied",
+                They follow any recount. Each also has status ("annulled" or
+                the verdict) and winners: [{position, name}]. Nobody is listed
+                as elected if the item was annulled or no committee was
+                formed. An annulled item has no sentences. If status is "tied",
                 winners is incomplete: the record has no draw or re-vote
   annulled      only if there are any: the annulled items, counted from 0
   rulings       only if there are any: [{remedy: {type: "recount" | "annul" |
@@ -134,7 +134,7 @@ struct Object<'r> {
 #[derive(Serialize)]
 struct ItemObject<'r> {
     #[serde(flatten)]
-    signed: &'r DecisionItem,
+    item: DecisionItem,
     #[serde(flatten)]
     standing: ItemStanding<'r>,
 }
@@ -336,11 +336,15 @@ pub(super) fn object(given: &Given<'_>, checked: &Checked) -> String {
 
 fn list_items(checked: &Checked) -> Option<Vec<ItemObject<'_>>> {
     let annulled = checked.record.annulled();
-    let to_object = |(position, signed)| ItemObject {
-        signed,
-        standing: ItemStanding::of(signed, annulled.contains(&position)),
-    };
-    Some(checked.record.decision.as_ref()?.items.iter().enumerate().map(to_object).collect())
+    let items = checked.record.decision.as_ref()?.items.iter().enumerate();
+    let objects = items.map(|(position, signed)| {
+        let is_annulled = annulled.contains(&position);
+        ItemObject {
+            item: signed.clone().in_force(is_annulled),
+            standing: ItemStanding::of(signed, is_annulled),
+        }
+    });
+    Some(objects.collect())
 }
 
 fn ruling_object(ruling: &Ruling) -> RulingObject<'_> {

@@ -6,7 +6,7 @@ import type { ArchiveReport } from './archive/report.ts';
 import { isValid } from './archive/report.ts';
 import { ciphertextsOf } from '../crypto/election.ts';
 import { writeDisclosure } from './disclosure/json.ts';
-import { standingOf } from './outcome/standing.ts';
+import { itemInForce, standingOf, type SignedItem } from './outcome/standing.ts';
 import { writeWeight } from './outcome/weight.ts';
 import { writeParticipation } from './record/annex.ts';
 import { itemJson } from './record/certificate.ts';
@@ -159,7 +159,8 @@ function listLeaders(item: ItemResult): readonly number[] {
   return winner === undefined ? [] : [winner];
 }
 
-function writeItem(item: ItemResult): ReturnType<typeof itemJson> {
+function writeItem(item: ItemResult): object {
   const leaders = listLeaders(item).map((position) => ({ position, name: item.options[position]?.name ?? '' }));
-  return { ...itemJson(item), ...standingOf(item.readings.byRule.verdict, leaders, item.isAnnulled === true) };
+  const isAnnulled = item.isAnnulled === true;
+  return { ...itemInForce(itemJson(item) as unknown as SignedItem, isAnnulled), ...standingOf(item.readings.byRule.verdict, leaders, isAnnulled) };
 }

@@ -31,7 +31,17 @@ impl Run<'_> {
 
         let certified = &result["certified"];
         let signed = self.read_certificate();
-        ViewsAgree.compare("the certificate differs", &signed["items"], &certified["items"]);
+        for (position, item) in items(&certified["items"]).iter().enumerate() {
+            let signed = &signed["items"][position];
+            let is_unformed = item["readings"]["by_rule"]["verdict"] == "too_few_elected";
+            if is_annulled(&result, position) || is_unformed {
+                ViewsAgree.compare("the figures differ", &signed["options"], &item["options"]);
+                let has_winner = !items(&item["elected"]).is_empty() || !item["winner"].is_null();
+                ViewsAgree.require(!has_winner, "a void result names a winner", item.to_string());
+            } else {
+                ViewsAgree.compare("the certificate differs", signed, item);
+            }
+        }
 
         let report = self.verify_record();
         ViewsAgree.compare(
@@ -83,11 +93,9 @@ impl Run<'_> {
             ViewsAgree.require(is_alike, "only one view warns", details);
         }
 
-        // Older releases have only `elected`, which programs then take for the winners.
         let item = &report["items"][0];
         if result["certified"]["items"][0]["type"] == "committee" {
-            let named: BTreeSet<_> =
-                self.recognise_all(item.get("winners").unwrap_or(&item["elected"]));
+            let named: BTreeSet<_> = self.recognise_all(&item["winners"]);
             let is_right = named == self.list_winners(result) || named == self.list_seated(result);
             ViewsAgree.require(is_right, "verify names other winners", format!("{named:?}"));
         } else if let Some(winners) = item.get("winners").filter(|_| !is_annulled(result, 0)) {

@@ -22,12 +22,19 @@ fn assert_standing(open: &Open<'_>, status: &str, winners: usize) {
     let file = open.server.folder().join("record.zip");
     let report = program(&["verify", "--json", file.to_str().unwrap()]).ok();
     let report: Value = serde_json::from_str(&report).unwrap();
-    let elected = report["items"][0]["elected"].as_array().unwrap();
-    assert!(!elected.is_empty());
+    let result = open.public_result();
 
-    for view in [&report, &open.public_result()] {
+    for (view, item) in
+        [(&report, &report["items"][0]), (&result, &result["certified"]["items"][0])]
+    {
         assert_eq!(view["items"][0]["status"], status);
-        assert_eq!(view["items"][0]["winners"], json!(elected[..winners]));
+        assert_eq!(view["items"][0]["winners"].as_array().unwrap().len(), winners);
+        assert_eq!(item["elected"], view["items"][0]["winners"]);
+
+        if status == "annulled" {
+            assert_eq!(item["readings"]["by_rule"]["elected"], json!([]));
+            assert!(!item.to_string().contains("当选"), "{item}");
+        }
     }
 }
 

@@ -73,11 +73,12 @@ fn a_disqualified_candidates_seat_goes_to_the_next_in_line(server: &Server) {
     // and 丁一 would tie with 钱八 for the last seat.
     let result = open.result();
     let committee = &result["certified"]["items"][0];
-    let mut elected: Vec<&str> = committee["elected"]
+    let mut elected: Vec<&str> = committee["readings"]["by_rule"]["elected"]
         .as_array()
         .unwrap()
         .iter()
-        .map(|one| one["name"].as_str().unwrap())
+        .map(|position| usize::try_from(position.as_u64().unwrap()).unwrap())
+        .map(|position| committee["options"][position]["name"].as_str().unwrap())
         .collect();
     elected.sort_unstable();
     let mut expected = ["张三", "李四", "王小明", "钱八"];

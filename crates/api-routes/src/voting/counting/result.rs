@@ -21,12 +21,12 @@ use yepiao_assembly::caveat::Caveat;
 use yepiao_assembly::course::Phase;
 use yepiao_election::certificate::{Candidate, Decision, ItemStanding, Verdict};
 use yepiao_election::outcome::{CommitteeVerdict, Majority, MatterVerdict, Subject};
-use yepiao_flows::Context;
 use yepiao_flows::voting::counting::{self, CertifiedResult};
 use yepiao_flows::voting::disclosure::{caveats, second_tally};
 use yepiao_flows::voting::polls::signed_result::{ItemTotals, parse_payload};
 use yepiao_flows::voting::rulings::{self, Awaited};
 use yepiao_flows::voting::{basis, disclosure, headline, ties};
+use yepiao_flows::{Context, Error, ResultExt as _};
 use yepiao_store::ids::PollId;
 
 use crate::voting::counting::EditionQuery;
@@ -158,7 +158,8 @@ fn list_drawn(
     Ok(results.into_iter().flat_map(|result| result.seats).filter_map(find_candidate).collect())
 }
 
-/// The content of the signed certificate.
+/// The content of the signed certificate, without any outcome that has no effect. An annulled item
+/// lists nobody as elected, and has no `winner`, `run_off` or `sentences`.
 #[derive(Deserialize, Serialize, ToSchema)]
 struct Certificate {
     /// The election's fingerprint φ.
@@ -182,6 +183,13 @@ struct Certificate {
     participation: Participation,
     /// The result of each question, in ballot order.
     items: Vec<ItemResult>,
+}
+
+impl Certificate {
+    fn new(decision: &Decision) -> Result<Self, Error> {
+        let view = serde_json::to_value(decision).and_then(serde_json::from_value);
+        Ok(view.or_internal("a certificate that does not fit its view")?)
+    }
 }
 
 /// The size and root hash of a log.
@@ -396,8 +404,9 @@ struct CommitteeResult {
     /// Votes in favour of each candidate, in the published order.
     options: Vec<OptionVotes>,
     readings: CommitteeOutcomes,
-    /// Candidates with enough votes no matter how ties are resolved, ordered by rank. They are
-    /// listed even if nobody takes a seat, so read `winners` in the result's `items` instead.
+    /// Candidates with enough votes no matter how ties are resolved, ordered by rank. Empty if
+    /// the item was annulled or no committee was formed. `winners` in the result's `items` also has
+    /// those who won a seat by lot.
     elected: Vec<RankedCandidate>,
     /// Candidates who become alternates no matter how ties are resolved, ordered by rank.
     alternates: Vec<RankedCandidate>,
@@ -466,9 +475,10 @@ impl PollResult {
         let second_tally =
             if superseded_by.is_none() { second_tally::load(ctx, &poll)? } else { None };
 
-        let decision: Decision = parse_payload(&certificate)?;
+        let mut decision: Decision = parse_payload(&certificate)?;
         let mut items = Vec::new();
-        for (item, totals) in decision.items.iter().zip(&result.items) {
+        for (item, totals) in decision.items.iter_mut().zip(&result.items) {
+            *item = item.clone().in_force(totals.is_annulled());
             let standing = ItemStanding::of(item, totals.is_annulled());
             // A draw belongs to the result that is in force.
             let drawn = if standing.status == Verdict::Tied && superseded_by.is_none() {
@@ -494,7 +504,7 @@ impl PollResult {
             superseded_by: superseded_by.map(|digest| digest.to_string()),
             undermined_by: basis::find_lost(ctx, &poll)?.map(|lost| lost.poll.into()),
             items,
-            certified: parse_payload(&certificate)?,
+            certified: Certificate::new(&decision)?,
             headline_warning: headline::describe_warning(ctx, &poll, &disclosure)?.map(Into::into),
             disclosure: disclosure.into(),
             place_warning: Caveat::explain_all(&caveats).map(Into::into),

@@ -3,7 +3,7 @@ import { bytes } from '../../base/api.ts';
 import { hex, textOf } from '../../crypto/bytes.ts';
 import { digest } from '../../crypto/hash.ts';
 import { jwsPayload } from '../../crypto/jws.ts';
-import { standingOf } from '../../audit/outcome/standing.ts';
+import { itemInForce, standingOf, type SignedItem } from '../../audit/outcome/standing.ts';
 import { readOpening } from '../../audit/record/opening.ts';
 import { listItemsBeforeDraw } from './current.ts';
 import type { Result } from './shape.ts';
@@ -33,7 +33,8 @@ export async function certificateSays(poll: string, result: Result): Promise<boo
   const path = (rest: string): string => `polls/${encodeURIComponent(poll)}/${rest}`;
   const [opening, certificate] = await Promise.all([bytes(path('opening/opening.json')), bytes(path('certificate.jws'), { fresh: true })]);
   const payload = textOf(jwsPayload('certificate', readOpening(opening).keys.certificate, certificate)) ?? '';
-  const signed = JSON.parse(payload) as { annulled?: number[] };
+  const signed = JSON.parse(payload) as { items: SignedItem[]; annulled?: number[] };
+  const items = signed.items.map((item, index) => itemInForce(item, signed.annulled?.includes(index) === true));
   if (!hasCertifiedWinners(result)) return false;
-  return hex(digest(certificate)) === result.certificate_digest && standsIn(result.certified, signed) && standsIn(result.annulled, signed.annulled ?? []);
+  return hex(digest(certificate)) === result.certificate_digest && standsIn(result.certified, { ...signed, items }) && standsIn(result.annulled, signed.annulled ?? []);
 }
