@@ -140,7 +140,44 @@ fn an_unfinished_recount_does_not_replace_the_first_count(server: &Server) {
     }
 
     let minutes = read("sheets/minutes").text;
-    assert!(minutes.contains("重新计票还没有完成") && !minutes.contains("轮一致"), "{minutes}");
+    assert!(
+        minutes.contains("重新计票还没有完成") && !minutes.contains("以这一次为准"),
+        "{minutes}"
+    );
+}
+
+fn the_minutes_and_the_opening_record_name_the_tellers_of_both_counts(server: &Server) {
+    let (desk, right) = publish_miscount(server);
+    let open = &desk.open;
+    let chair = &open.poll.chair;
+    let papers = format!("{}/papers", open.poll.path);
+    let read_tellers = || {
+        let tellers = chair.get(&papers).ok(200)["tellers"].take();
+        [0, 1].map(|index| tellers[index]["name"].as_str().unwrap().to_owned()).join("、")
+    };
+    let first = read_tellers();
+
+    open.rule(desk.tellers.each_ref(), &recount());
+    open.enter_totals(chair, &right).ok(200);
+    chair.post(&format!("{papers}/begin-anew"), &json!({ "reason": "敲错了一个数" })).ok(200);
+    open.count_papers([chair, &desk.tellers[0]], &right);
+    let second = read_tellers();
+    assert_ne!(first, second);
+
+    for sheet in ["minutes", "boxes"] {
+        let html = chair.get(&format!("{}/sheets/{sheet}", open.poll.path)).text;
+        let text: String =
+            html.split('<').filter_map(|part| Some(part.split_once('>')?.1)).collect();
+        let places = [
+            format!("，{first}计票，第 1 轮一致").as_str(),
+            "决定重新计票。",
+            "退回了录入的合计。原因：敲错了一个数",
+            format!("，{second}重新计票").as_str(),
+        ]
+        .map(|words| text.find(words));
+        assert!(places[0].is_some() && places.is_sorted(), "{places:?}: {text}");
+        assert!(!text.contains("要求重新计票"), "{text}");
+    }
 }
 
 fn the_result_notice_waits_for_a_recount(server: &Server) {
@@ -173,6 +210,7 @@ stories!(
     the_result_notice_waits_for_a_recount,
     the_report_on_a_paper_poll_does_not_suspect_slips_or_the_operator,
     an_unfinished_recount_does_not_replace_the_first_count,
+    the_minutes_and_the_opening_record_name_the_tellers_of_both_counts,
     an_admitted_miscount_is_recounted_and_both_tallies_stay_readable,
     an_abandoned_recount_restores_the_first_count_and_a_disputed_one_allows_annulment,
     broken_seals_allow_annulment_without_a_recount,

@@ -1,6 +1,7 @@
 //! Filing a result (备案): the checklist, the minutes, and the communication between staff and the
 //! filing office.
 
+pub mod counts;
 pub mod figures;
 pub mod remarks;
 mod revisions;

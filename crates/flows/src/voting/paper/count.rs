@@ -201,7 +201,7 @@ fn finish_round(
 
 /// The method of a round, or `None` before its first totals. A count is independent only if every
 /// teller says so, so that one of them cannot make it look more reliable than it is.
-pub(super) fn find_method(tallies: &[paper::Tally]) -> Option<CountMethod> {
+pub(crate) fn find_method(tallies: &[paper::Tally]) -> Option<CountMethod> {
     let read_aloud = tallies.iter().find(|tally| tally.method == CountMethod::ReadAloud);
     read_aloud.or(tallies.first()).map(|tally| tally.method)
 }

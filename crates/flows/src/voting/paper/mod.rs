@@ -40,6 +40,7 @@ mod state;
 
 pub use addenda::find_box_acceptance;
 pub(crate) use addenda::list_addenda;
+pub(crate) use count::find_method;
 pub use count::{
     CountRestart, CountStep, Tally, find_own_step, list_areas, restart_count, submit_tally,
 };

@@ -203,6 +203,15 @@ pub(crate) fn find_count_under_review(ctx: &mut Context<'_>, poll: &Poll) -> Res
     Ok(recount.and_then(|ruling| ruling.first_count))
 }
 
+/// Lists the rulings that began a recount and still apply, each with the count that it replaces.
+pub(crate) fn list_recounts(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<(Ruling, Count)>> {
+    let rulings = list(ctx, poll)?.into_iter();
+    let recounts = rulings.filter(|ruling| ruling.is_confirmed(RulingKind::Recount));
+    Ok(recounts
+        .filter_map(|ruling| ruling.first_count.clone().map(|count| (ruling, count)))
+        .collect())
+}
+
 /// Returns when the item at this position was first annulled, even if that was revoked later.
 pub(crate) fn find_annulment_time(
     ctx: &mut Context<'_>,

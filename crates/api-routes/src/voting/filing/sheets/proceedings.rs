@@ -10,6 +10,7 @@ use yepiao_election::disclosure::Returned;
 use yepiao_election::language::Text;
 use yepiao_election::paper::Serials;
 use yepiao_election::weight::exact_sum;
+use yepiao_flows::voting::filing::counts::{self, CountEvent};
 use yepiao_flows::voting::filing::remarks::list_remarks;
 use yepiao_flows::voting::filing::{self, figures};
 use yepiao_flows::voting::mandates::{self, Mandate, Terms};
@@ -303,29 +304,34 @@ fn add_paper_count(
         ));
     }
 
-    for restart in &state.restarts {
-        report.add_text(format!(
-            "{}，{}要求重新计票：{}",
-            source.format_time(restart.at),
-            restart.by,
-            restart.reason
-        ));
+    for (at, event) in counts::list_events(ctx, source.poll)? {
+        report.add_text(format!("{}，{}", source.format_time(at), describe_count_event(event)));
     }
     if state.is_recount {
         report.add_text("重新计票还没有完成，票数仍是原来的。");
-    } else if let ([first, second], Some(method)) = (state.tellers.as_slice(), state.method) {
-        report.add_text(format!(
-            "{}、{}计票，第 {} 轮一致。{}",
-            first.name,
-            second.name,
-            state.round,
-            describe_method(method)
-        ));
-        if source.poll.find_required_tellers().is_some() {
-            report.add_text("如果还有别的业主参加计票，见计票单上的签字。");
-        }
+    } else if state.tellers.len() == 2 && source.poll.find_required_tellers().is_some() {
+        report.add_text("如果还有别的业主参加计票，见计票单上的签字。");
     }
     Ok(())
+}
+
+fn describe_count_event(event: CountEvent) -> String {
+    match event {
+        CountEvent::Restarted(restart) => {
+            format!("{}在封存计票单以前退回了录入的合计。原因：{}", restart.by, restart.reason)
+        }
+        CountEvent::Counted { tellers, round, method } => {
+            format!("{}计票，第 {round} 轮一致。{}", tellers.join("、"), describe_method(method))
+        }
+        CountEvent::RecountOrdered { by, reason, witnesses } => format!(
+            "{}决定重新计票。查看封条的见证人：{}。理由：{reason}",
+            by.join("、"),
+            witnesses.join("、")
+        ),
+        CountEvent::Recounted { tellers, method } => {
+            format!("{}重新计票，票数以这一次为准。{}", tellers.join("、"), describe_method(method))
+        }
+    }
 }
 
 /// Builds the report on the opening of the ballot boxes (开箱记录).
