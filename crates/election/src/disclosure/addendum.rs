@@ -145,15 +145,15 @@ impl Addendum {
             Self::LinkedAccounts { names, count: 0, .. } => {
                 let [names_zh, names_en] = join_names(names);
                 [
-                    format!("{names_zh}的账号没有经同事当面确认。"),
-                    format!("No colleague confirmed who uses these accounts: {names_en}."),
+                    format!("{names_zh}的账号有过操作，当时还没有经同事当面确认。"),
+                    format!("These accounts were used at a time when no colleague had confirmed them: {names_en}."),
                 ]
             }
             Self::LinkedAccounts { names, count, .. } => {
                 let [names_zh, names_en] = join_names(names);
                 [
-                    format!("{names_zh}的账号没有经同事当面确认，有 {count} 张选票不能排除只由一人经手。"),
-                    format!("No colleague confirmed who uses these accounts: {names_en}. Ballots that one person could have handled alone: {count}."),
+                    format!("{names_zh}的账号有过操作，当时还没有经同事当面确认，有 {count} 张选票不能排除只由一人经手。"),
+                    format!("These accounts were used at a time when no colleague had confirmed them: {names_en}. Ballots that one person could have handled alone: {count}."),
                 ]
             }
             Self::ReplacementCounted { count, .. } => [

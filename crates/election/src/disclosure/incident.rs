@@ -32,9 +32,10 @@ pub struct Incident {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum IncidentKind {
-    /// Accounts were invited after the meeting notice, and nobody confirmed who uses them.
+    /// Accounts were invited after the meeting notice, and were used while unconfirmed. They may
+    /// have been confirmed later.
     StaffInvited,
-    /// Somebody else reset these passwords, and nobody confirmed who uses the accounts.
+    /// Somebody else reset these passwords, and the accounts were used while unconfirmed.
     StaffReset,
     /// The owners of this many flats changed after the roll was locked.
     OwnersChanged,
@@ -150,12 +151,12 @@ impl Incident {
 
         match self.kind {
             IncidentKind::StaffInvited => [
-                format!("{names_zh}的账号是会议公告发出后才邀请的，没有其他工作人员当面确认，不能排除由邀请人操作。"),
-                format!("These accounts were invited after the meeting notice, and no colleague confirmed who uses them, so the inviter could have used them: {names_en}."),
+                format!("{names_zh}的账号是会议公告发出后才邀请的，有的操作是在没有同事当面确认时做的，不能排除由邀请人操作。"),
+                format!("These accounts were invited after the meeting notice, and were used at a time when no colleague had confirmed them, so the inviter could have used them: {names_en}."),
             ],
             IncidentKind::StaffReset => [
-                format!("{names_zh}的密码由他人重置过，已经公告，但没有其他工作人员当面确认，不能排除由重置的人操作。"),
-                format!("Somebody else reset the passwords of these accounts. This was announced, but no colleague confirmed who uses them, so that person could have used them: {names_en}."),
+                format!("{names_zh}的密码由他人重置过，已经公告，但有的操作是在没有同事当面确认时做的，不能排除由重置的人操作。"),
+                format!("Somebody else reset the passwords of these accounts. This was announced, but they were used at a time when no colleague had confirmed them, so that person could have used them: {names_en}."),
             ],
             IncidentKind::OwnersChanged => [
                 format!("有 {count} 套房屋在名册锁定后变更了业主，都经两人核准。"),

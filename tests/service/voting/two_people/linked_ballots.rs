@@ -76,6 +76,24 @@ fn only_the_check_that_opened_a_ballot_is_held_against_it(server: &Server) {
     assert_linked(&desk.open, &[SUBSTITUTE], 1, "note");
 }
 
+fn the_result_does_not_deny_a_confirmation_that_came_after_the_first_act(server: &Server) {
+    let mut desk = open_with_substitute(server, 3);
+    let open = &desk.open;
+    let [substitute, colleague] = &desk.tellers;
+    let serial = hand_out(open, substitute, 0);
+    confirm(colleague, &open.poll.path, "invitation", substitute).ok(200);
+    receive(open, colleague, &serial).ok(200);
+
+    desk.closes();
+    count_in_favour(&desk, 1);
+    let notice = publish(&mut desk.open);
+    let minutes = desk.open.poll.chair.get(&format!("{}/sheets/minutes", desk.open.poll.path)).text;
+    for text in [notice, minutes, read_disclosure(&desk.open).to_string()] {
+        assert!(text.contains("的账号有过操作，当时还没有经同事当面确认。"), "{text}");
+        assert!(!text.contains("没有其他工作人员当面确认"), "{text}");
+    }
+}
+
 fn only_papers_that_no_independent_teller_handled_are_weighed(server: &Server) {
     let mut desk = open_with_substitute(server, 9);
     let open = &desk.open;
@@ -147,6 +165,7 @@ stories!(
     decisive_ballots_from_a_late_account_get_a_warning_and_become_final,
     only_the_check_that_opened_a_ballot_is_held_against_it,
     only_papers_that_no_independent_teller_handled_are_weighed,
+    the_result_does_not_deny_a_confirmation_that_came_after_the_first_act,
     a_count_by_two_linked_accounts_puts_every_paper_in_doubt,
     boxes_and_later_entries_are_weighed_if_linked_accounts_vouch_for_them,
 );

@@ -18,12 +18,12 @@ function summarize(addendum: Addendum, { noun, measure, singular, capitalized }:
     case 'linked_accounts':
       return count === 0
         ? bilingual(
-            `${names.zh}的账号没有经同事当面确认。`,
-            `No colleague confirmed who uses these accounts: ${names.en}.`,
+            `${names.zh}的账号有过操作，当时还没有经同事当面确认。`,
+            `These accounts were used at a time when no colleague had confirmed them: ${names.en}.`,
           )
         : bilingual(
-            `${names.zh}的账号没有经同事当面确认，有 ${count} 张选票不能排除只由一人经手。`,
-            `No colleague confirmed who uses these accounts: ${names.en}. Ballots that one person could have handled alone: ${count}.`,
+            `${names.zh}的账号有过操作，当时还没有经同事当面确认，有 ${count} 张选票不能排除只由一人经手。`,
+            `These accounts were used at a time when no colleague had confirmed them: ${names.en}. Ballots that one person could have handled alone: ${count}.`,
           );
     case 'replacement_counted':
       return bilingual(

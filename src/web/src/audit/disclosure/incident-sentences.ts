@@ -15,12 +15,12 @@ export function summarizeIncident(
 
   const sentences: Record<Incident['kind'], Bilingual> = {
     staff_invited: bilingual(
-      `${names.zh}的账号是会议公告发出后才邀请的，没有其他工作人员当面确认，不能排除由邀请人操作。`,
-      `These accounts were invited after the meeting notice, and no colleague confirmed who uses them, so the inviter could have used them: ${names.en}.`,
+      `${names.zh}的账号是会议公告发出后才邀请的，有的操作是在没有同事当面确认时做的，不能排除由邀请人操作。`,
+      `These accounts were invited after the meeting notice, and were used at a time when no colleague had confirmed them, so the inviter could have used them: ${names.en}.`,
     ),
     staff_reset: bilingual(
-      `${names.zh}的密码由他人重置过，已经公告，但没有其他工作人员当面确认，不能排除由重置的人操作。`,
-      `Somebody else reset the passwords of these accounts. This was announced, but no colleague confirmed who uses them, so that person could have used them: ${names.en}.`,
+      `${names.zh}的密码由他人重置过，已经公告，但有的操作是在没有同事当面确认时做的，不能排除由重置的人操作。`,
+      `Somebody else reset the passwords of these accounts. This was announced, but they were used at a time when no colleague had confirmed them, so that person could have used them: ${names.en}.`,
     ),
     owners_changed: bilingual(
       `有 ${count} 套房屋在名册锁定后变更了业主，都经两人核准。`,
