@@ -5,7 +5,7 @@ use yepiao::crypto::hash::Digest;
 
 use crate::builders::drafts::ROLL;
 use crate::builders::notices::frozen;
-use crate::builders::{ListCommunity, Stage, attach, pdf, wait_days};
+use crate::builders::{ListCommunity, Stage, attach, pdf, read_list, wait_days};
 use crate::prelude::*;
 use crate::support::values::text;
 
@@ -165,6 +165,43 @@ fn accounts_must_balance_and_start_from_the_previous_closing_balance(server: &Se
     assert_eq!((&last["entry"], &last["accounts"]["closing"]), (&second["id"], &json!(1_620_100)));
 }
 
+fn a_corrected_balance_is_flagged_until_every_later_period_follows_it(server: &Server) {
+    let stage = Stage::new(server, &[matter("是否续聘")]);
+    let details = attach(&stage.chair, &stage.community, "明细", &pdf("明细"));
+    let post_month = |month: u32, opening: i64, spent: i64, corrects: &Value| {
+        let last_day = if month == 4 { 30 } else { 31 };
+        let entry = json!({
+            "kind": "accounts",
+            "title": "公共收益",
+            "period": { "from": format!("2025-0{month}-01"), "until": format!("2025-0{month}-{last_day}") },
+            "annexes": [details],
+            "accounts": { "opening": opening, "income": 0, "spent": spent, "closing": opening - spent },
+            "corrects": corrects
+        });
+        post(&stage, &entry).ok(201)["id"].take()
+    };
+    let assert_flagged = |entry: &Value| {
+        let card = server.get(&to_public(&stage.community)).ok(200)["last_accounts"].take();
+        assert_eq!(card["mismatched_entry"], *entry);
+
+        let list = read_list(&stage.chair, &stage.community);
+        let mut tasks = list["tasks"].as_array().unwrap().iter();
+        let task = tasks.find(|task| task["kind"] == "correct_accounts" && task["mine"] == true);
+        let expected = entry.as_str().map(|id| format!("board/{id}/correct"));
+        assert_eq!(task.map(|task| text(&task["screen"])), expected.as_deref());
+    };
+
+    let [march, april, may] = [3, 4, 5].map(|month| post_month(month, 900, 0, &Value::Null));
+    assert_flagged(&Value::Null);
+
+    post_month(3, 900, 100, &march);
+    assert_flagged(&april);
+    post_month(4, 800, 0, &april);
+    assert_flagged(&may);
+    post_month(5, 800, 0, &may);
+    assert_flagged(&Value::Null);
+}
+
 fn accounts_can_show_a_deficit_and_the_attachment_has_only_one_file_extension(server: &Server) {
     let stage = Stage::new(server, &[matter("是否续聘")]);
     let details = attach(&stage.chair, &stage.community, "details.PDF", &pdf("明细"));
@@ -281,6 +318,7 @@ stories!(
     form_defaults_include_the_accounting_period_that_is_due,
     the_community_page_lists_polls_and_notices_newest_first,
     accounts_must_balance_and_start_from_the_previous_closing_balance,
+    a_corrected_balance_is_flagged_until_every_later_period_follows_it,
     accounts_can_show_a_deficit_and_the_attachment_has_only_one_file_extension,
     taking_down_an_entry_leaves_other_attachments_available,
 );

@@ -238,6 +238,11 @@ pub(super) struct LastAccounts {
     accounts: BoardAccounts,
     /// Whether the entry is a correction whose figures differ from the original.
     changed: bool,
+    /// The id of the earliest entry whose opening balance differs from the previous period's
+    /// closing balance. Until it is corrected, the balances in `accounts` may be wrong.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    mismatched_entry: Option<String>,
 }
 
 impl LastAccounts {
@@ -250,11 +255,13 @@ impl LastAccounts {
         };
         let posted = board::load_entry(ctx, community, &entry)?;
         let changed = board::find_first_figures(ctx, &posted)?.is_some();
+        let mismatched = board::find_mismatched_accounts(ctx, community)?;
         Ok(Some(Self {
             entry: entry.into(),
             period: period.into(),
             accounts: accounts.into(),
             changed,
+            mismatched_entry: mismatched.map(|accounts| accounts.entry.into()),
         }))
     }
 }

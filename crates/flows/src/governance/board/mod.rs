@@ -199,16 +199,52 @@ pub fn find_mismatched_closing_balance(
         return Ok(None);
     };
 
-    let posted = list_financial_accounts(ctx, &entry.row.community_id)?.into_iter();
+    let community = &entry.row.community_id;
+    let posted = list_financial_accounts(ctx, community)?;
+    compare_opening_balance(ctx, community, &posted, period, accounts.opening)
+}
+
+fn compare_opening_balance(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    posted: &[(BoardEntryId, (Window, Accounts))],
+    period: Window,
+    opening: i64,
+) -> Result<Option<i64>> {
     let previous = posted
+        .iter()
         .filter(|(_, (other, _))| other.until < period.from)
         .max_by_key(|(_, (other, _))| other.until);
     let Some((id, (before, Accounts { closing, .. }))) = previous else { return Ok(None) };
 
     let is_continued = before.until.tomorrow().ok() == Some(period.from)
-        || board::by_id(ctx.conn, &entry.row.community_id, &id)?
-            .is_some_and(|row| row.corrects.is_some());
-    Ok((is_continued && closing != accounts.opening).then_some(closing))
+        || board::by_id(ctx.conn, community, id)?.is_some_and(|row| row.corrects.is_some());
+    Ok((is_continued && *closing != opening).then_some(*closing))
+}
+
+/// Accounts that do not start from the previous period's closing balance.
+pub struct MismatchedAccounts {
+    pub entry: BoardEntryId,
+    pub period: Window,
+    pub previous_closing: i64,
+}
+
+/// Finds the earliest such accounts. Every later balance builds on theirs, so it is in doubt too.
+pub fn find_mismatched_accounts(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+) -> Result<Option<MismatchedAccounts>> {
+    let mut posted = list_financial_accounts(ctx, community)?;
+    posted.sort_by_key(|(_, (period, _))| period.from);
+
+    for (entry, (period, accounts)) in &posted {
+        let closing = compare_opening_balance(ctx, community, &posted, *period, accounts.opening)?;
+        if let Some(previous_closing) = closing {
+            let entry = entry.clone();
+            return Ok(Some(MismatchedAccounts { entry, period: *period, previous_closing }));
+        }
+    }
+    Ok(None)
 }
 
 /// Returns the originally posted figures if this entry corrects them, directly or through other

@@ -2,7 +2,9 @@
 //! in other modules.
 
 use jiff::civil::Date;
+use yepiao_assembly::board::Balance;
 use yepiao_assembly::course::Phase;
+use yepiao_assembly::notice::draft::spoken;
 use yepiao_election::language::Text;
 use yepiao_store::TextEnum as _;
 use yepiao_store::accounts::community::Community;
@@ -12,11 +14,12 @@ use yepiao_store::upkeep::task::Cancellation;
 
 use crate::accounts::roles::Role;
 use crate::accounts::{committee, communities};
+use crate::governance::board::{self, MismatchedAccounts};
 use crate::owners::claims;
 use crate::upkeep::tasks::backlog_words::{UNDONE_BY_RESTORE, describe_backlog};
 use crate::upkeep::tasks::backlogs::{Backlog, BacklogKind, CommunityBacklogs};
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
-use crate::upkeep::tasks::task::{Area, CHAIR, Screen, Stakes, Task, Template, Wording};
+use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, Task, Template, Wording};
 use crate::upkeep::tasks::{cancellations, days, place};
 use crate::{CommunityAccess, Context, Permission, Result};
 
@@ -33,6 +36,25 @@ const REHEARSE: Template = Template {
         ],
         button: ["去彩排", "Rehearse"],
         screen: Screen::Community("rehearsal"),
+    },
+};
+
+const CORRECT_ACCOUNTS: Template = Template {
+    kind: TaskKind::Todo(Todo::CorrectAccounts),
+    area: Area::Board,
+    roles: GROUP,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: [
+            "更正公共收益的账目：期初余额应是 {} 元",
+            "Correct the accounts: the opening balance should be {} yuan",
+        ],
+        hint: [
+            "和上一期现在的期末余额对不上。更正以前，小区主页会提醒业主余额可能有误",
+            "It differs from the previous period's closing balance. Until you correct it, the community page warns that the balance may be wrong",
+        ],
+        button: ["去更正", "Correct"],
+        screen: Screen::Community("board/ID/correct"),
     },
 };
 
@@ -95,6 +117,11 @@ pub(super) fn list_community_tasks(
         tasks.extend(place::find_task(community).map(|task| Task { is_mine: true, ..task }));
     }
 
+    if access.has_permission(Permission::SeeTerm) {
+        let mismatched = board::find_mismatched_accounts(ctx, &community.id)?;
+        tasks.extend(mismatched.map(|found| describe_mismatch(&found).offer_to(access.roles())));
+    }
+
     if access.has_permission(Permission::HandleIssues) {
         let issues = overview::count_issues(ctx.conn, &[&community.id])?;
         tasks.extend(
@@ -102,6 +129,13 @@ pub(super) fn list_community_tasks(
         );
     }
     Ok(tasks)
+}
+
+fn describe_mismatch(accounts: &MismatchedAccounts) -> Task {
+    let balance = Balance(accounts.previous_closing).to_string();
+    let about = format!("{}至{}", spoken(accounts.period.from), spoken(accounts.period.until));
+    let task = CORRECT_ACCOUNTS.build().with_words([balance.as_str(); 2]);
+    Task { about: Some(about), ..task.with_subject(&accounts.entry) }
 }
 
 fn build_backlog_task(

@@ -76,6 +76,7 @@ pub enum Todo {
     CorrectTerm,
     TermEnded,
     InviteCaretaker,
+    CorrectAccounts,
     CheckPlace,
     Rehearsal,
     ListEnding,

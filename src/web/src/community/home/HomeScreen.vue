@@ -64,6 +64,11 @@ const TEXTS = {
     '这一期的数字更正过，最初公布的见明细。',
     'These figures were corrected. See Details for the originals.',
   ),
+  mismatched: bilingual(
+    '下面的余额可能有误：有一期的期初余额和上一期的期末余额对不上，还没有更正。',
+    'These balances may be wrong. One period does not start from the previous closing balance, and has not been corrected yet.',
+  ),
+  seeMismatch: bilingual('看那一期', 'See that period'),
   details: bilingual('看明细', 'Details'),
   reason: bilingual('看原因', 'See why'),
   filesTakenDown: bilingual('这一期公告的附件已经撤下。', 'The attachments to these accounts were taken down.'),
@@ -126,6 +131,10 @@ const TEXTS = {
     </div>
     <p v-if="accountsTakeDown.value" class="panel warn">
       {{ t(accountsTakeDown.value === 'files' ? TEXTS.filesTakenDown : TEXTS.textTakenDown) }}
+    </p>
+    <p v-if="community.last_accounts.mismatched_entry" class="panel warn">
+      {{ t(TEXTS.mismatched) }}
+      <a :href="linkTo('board', community.last_accounts.mismatched_entry)">{{ t(TEXTS.seeMismatch) }}</a>
     </p>
     <AccountsTable :period="community.last_accounts.period" :accounts="community.last_accounts.accounts" />
     <p v-if="community.last_accounts.changed" class="small soft">{{ t(TEXTS.changed) }}</p>
