@@ -15,6 +15,7 @@ inline_schemas!(
     governance::issues::links::LinkKind,
     governance::issues::links::LinkStage,
     governance::petitions::PetitionState,
+    upkeep::overview::CommitteeProblem,
     upkeep::tasks::BacklogKind,
     voting::casting::estimate::Coverage,
     voting::casting::request_states::RequestState,

@@ -47,3 +47,12 @@ it('reports a quorum only when both the voter count and the floor area reach two
     describeRow({ poll: { ...POLL, took_part: { people, area } } }).tag.zh;
   expect([tagOf(6, 600), tagOf(6, 599), tagOf(5, 600)]).toEqual(['已到三分之二', '正常', '正常']);
 });
+
+it('flags a committee with too few members, and links to the new election', () => {
+  const tasks = ['file_change', 'elect_anew'].map((kind) => createTask(kind, { mine: false }));
+  expect(describeRow({ tasks, committee_problem: 'too_few_members' })).toMatchObject({
+    tone: 'warn',
+    tag: { zh: '委员人数不足' },
+    line: { task: { kind: 'elect_anew' } },
+  });
+});

@@ -1,8 +1,8 @@
 //! Tests of subdistrict and district offices, covering their staff's access, their independence
 //! from chairs, and their community lists.
 
-use crate::builders::offices::{assign, create, invite, text};
-use crate::builders::terms::day;
+use crate::builders::offices::{assign, create, invite, supervise, text};
+use crate::builders::terms::{TermCommunity, day, file};
 use crate::builders::{OVERLAPPING, Raised, wait_days};
 use crate::prelude::*;
 use crate::support::database::alter;
@@ -340,7 +340,27 @@ fn the_overview_shows_which_communities_need_help_and_every_list_is_paginated(se
     );
 }
 
+fn a_committee_that_has_lost_most_of_its_members_needs_attention(server: &Server) {
+    let (community, chair) = crate::builders::create_community(server);
+    chair.import_roll(&community, file(&[]).as_bytes());
+    let members = ["张三", "李四", "王五", "赵六", "孙七"];
+    let committee = TermCommunity::new(server, &chair, &community, &members, &[], 900);
+    let office = supervise(server, &community);
+    let staff = server.sign_in(&office.login, PASSWORD);
+    let list_flagged =
+        || staff.get(&format!("{}?state=attention", office.overview)).ok(200)["items"].take();
+
+    for name in &members[3..] {
+        committee.record(&staff, "resigned", name).ok(200);
+    }
+    assert_eq!(list_flagged(), json!([]));
+
+    committee.record(&staff, "resigned", members[2]).ok(200);
+    assert_eq!(list_flagged()[0]["committee_problem"], "too_few_members");
+}
+
 stories!(
+    a_committee_that_has_lost_most_of_its_members_needs_attention,
     office_staff_are_invited_once_for_all_communities_and_chairs_cannot_manage_them,
     the_overview_shows_which_communities_need_help_and_every_list_is_paginated
 );

@@ -14,7 +14,7 @@ use yepiao_election::language::Text;
 use yepiao_flows::accounts::access::OfficeAccess;
 use yepiao_flows::accounts::offices;
 use yepiao_flows::upkeep::overview::{
-    self, ChairState, CommunityOverview, Deadline, DeadlineKind, PollOverview,
+    self, ChairState, CommitteeProblem, CommunityOverview, Deadline, DeadlineKind, PollOverview,
 };
 use yepiao_flows::upkeep::tasks::label_duty;
 use yepiao_flows::voting::casting::turnout::Turnout;
@@ -78,6 +78,10 @@ struct OverviewRow {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = Date)]
     term_ends_on: Option<String>,
+    /// Why the committee cannot work normally, if so. The community then needs attention.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    committee_problem: Option<CommitteeProblem>,
     /// The community's main tasks, most urgent first. They cover legal duties, anything that blocks
     /// a poll's opening or result, objections, issues, and a missing chair or roll. For the full
     /// list, use `GET /api/v1/communities/{community}/tasks`.
@@ -247,6 +251,7 @@ impl From<CommunityOverview> for OverviewRow {
             objections: row.objection_count,
             objected_poll: row.poll_with_objections.map(String::from),
             term_ends_on: row.term_ends_on.map(|day| day.to_string()),
+            committee_problem: row.committee_problem,
             tasks: row.tasks.into_iter().map(|task| CommunityTask::new(task, row.today)).collect(),
         }
     }
@@ -310,10 +315,16 @@ fn office_action_cell(row: &CommunityOverview) -> Cell {
     }
 }
 
-const fn missing_setup_cell(row: &CommunityOverview) -> Cell {
-    match (row.chair, row.owners) {
-        (ChairState::Invited, _) => Cell::Label(["负责人还没加入", "chair has not joined"]),
-        (ChairState::Joined, None) => Cell::Label(["还没有名册", "no roll yet"]),
+const fn community_action_cell(row: &CommunityOverview) -> Cell {
+    match (row.chair, row.owners, row.committee_problem) {
+        (_, _, Some(CommitteeProblem::OutOfOffice)) => {
+            Cell::Label(["业委会已不在任", "committee out of office"])
+        }
+        (_, _, Some(CommitteeProblem::TooFewMembers)) => {
+            Cell::Label(["委员人数不足", "too few committee members"])
+        }
+        (ChairState::Invited, ..) => Cell::Label(["负责人还没加入", "chair has not joined"]),
+        (ChairState::Joined, None, _) => Cell::Label(["还没有名册", "no roll yet"]),
         _ => Cell::Empty,
     }
 }
@@ -357,7 +368,7 @@ impl ListRow for CommunityOverview {
         Column(["最早逾期的事", "Longest overdue"], |row| describe_overdue(row).0),
         Column(["原定期限", "Was due on"], |row| describe_overdue(row).1),
         Column(["等街道处理", "Waiting for the office"], office_action_cell),
-        Column(["等小区处理", "Waiting for the community"], missing_setup_cell),
+        Column(["等小区处理", "Waiting for the community"], community_action_cell),
         Column(["待答复的异议", "Unanswered objections"], |row| {
             Cell::Number(row.objection_count)
         }),

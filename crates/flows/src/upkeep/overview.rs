@@ -10,20 +10,21 @@ use std::hash::Hash;
 
 use jiff::civil::Date;
 use yepiao_assembly::course::Phase;
-use yepiao_assembly::duties::Duty;
+use yepiao_assembly::duties::{Duty, Law};
+use yepiao_assembly::term::Term;
 use yepiao_assembly::term::proposal::{Proposal, Side};
 use yepiao_store::accounts::community::{self, Community, Filter};
 use yepiao_store::accounts::office;
 use yepiao_store::ids::{AccountId, CommunityId, OfficeId, PollId};
 use yepiao_store::upkeep::overview::{self, Preparations};
 use yepiao_store::voting::log::TurnoutRow;
-use yepiao_store::{TimeDelta, Timestamp};
+use yepiao_store::{TimeDelta, Timestamp, text_enum};
 
 use crate::accounts::access::OfficeAccess;
 use crate::accounts::committee::StoredTerm;
 use crate::accounts::roles::Role;
 use crate::accounts::{communities, community_search};
-use crate::base::column;
+use crate::base::{column, law};
 use crate::governance::duties::{self, CommunityOverviewData};
 use crate::owners::rolls;
 use crate::upkeep::tasks::{self, Area, CommunityFacts, Task, Urgency};
@@ -80,6 +81,15 @@ pub enum ChairState {
     Joined,
 }
 
+text_enum! {
+    /// Why a community's committee cannot work normally.
+    pub enum CommitteeProblem {
+        /// Its term has ended, or its election was annulled.
+        OutOfOffice,
+        TooFewMembers,
+    }
+}
+
 pub struct CommunityOverview {
     pub id: CommunityId,
     pub name: String,
@@ -101,6 +111,7 @@ pub struct CommunityOverview {
     /// All deadlines, earliest first.
     pub deadlines: Vec<Deadline>,
     pub term_ends_on: Option<Date>,
+    pub committee_problem: Option<CommitteeProblem>,
     /// Today's date in the community's time zone.
     pub today: Date,
     /// Most urgent first.
@@ -171,6 +182,7 @@ impl CommunityOverview {
         self.is_overdue()
             || self.needs_office_action()
             || self.objection_count > 0
+            || self.committee_problem.is_some()
             || is_stalled
             || !is_set_up
     }
@@ -314,6 +326,7 @@ fn load_batch(
     for ((community, data), open_duties) in with_data.into_iter().zip(&all_duties) {
         let id = &community.id;
         let today = communities::local_date(community, ctx.now)?;
+        let law = law::of_community(community)?;
 
         let mut sorted_polls: Vec<&Poll> = data.polls.iter().collect();
         sorted_polls.sort_by_key(|poll| poll.phase() == Phase::Open);
@@ -391,12 +404,24 @@ fn load_batch(
                 .cloned(),
             deadlines: list_deadlines(&facts, &tasks, &proposals, ctx.now)?,
             term_ends_on: data.term.as_ref().map(|stored_term| stored_term.term.ends_on),
+            committee_problem: data
+                .term
+                .as_ref()
+                .and_then(|stored_term| find_committee_problem(&stored_term.term, law, today)),
             today,
             tasks,
         });
     }
 
     Ok(rows)
+}
+
+fn find_committee_problem(term: &Term, law: &Law, today: Date) -> Option<CommitteeProblem> {
+    if term.has_ended(today) {
+        Some(CommitteeProblem::OutOfOffice)
+    } else {
+        term.lacks_members(law).then_some(CommitteeProblem::TooFewMembers)
+    }
 }
 
 fn to_poll_overview(poll: &Poll, turnouts: &[TurnoutRow]) -> Result<PollOverview> {

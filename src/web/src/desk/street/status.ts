@@ -32,7 +32,14 @@ const ATTENTION_LABELS: Readonly<Record<string, Bilingual>> = {
   roll_missing: bilingual('还没有名册', 'no roll yet'),
 };
 
-export function describeStatus({ community, tasks, poll, chair_invited: isChairInvited }: CommunityRow): Status {
+const COMMITTEE_LABELS: Readonly<Record<NonNullable<CommunityRow['committee_problem']>, Bilingual>> = {
+  out_of_office: bilingual('业委会已不在任', 'committee out of office'),
+  too_few_members: bilingual('委员人数不足', 'too few committee members'),
+};
+const ELECTION_TASKS: readonly string[] = ['elect_anew', 'elect_again', 'fill_seat', 'begin_renewal'];
+
+export function describeStatus(row: CommunityRow): Status {
+  const { community, tasks, poll, chair_invited: isChairInvited, committee_problem: committeeProblem } = row;
   const lines = tasks.map((task) => toTaskLine(task, community));
   const urgent = lines.filter(({ tone }) => tone === 'bad');
   // As on the Today screen, the office's own tasks take priority.
@@ -45,6 +52,11 @@ export function describeStatus({ community, tasks, poll, chair_invited: isChairI
 
   const ownTask = lines.find(({ task }) => task.mine && !(task.kind === 'chair_missing' && isChairInvited));
   if (ownTask) return { tone: 'warn', icon: Clock, tag: bilingual('等您办理', 'waiting for you'), line: ownTask };
+
+  if (committeeProblem) {
+    const line = lines.find(({ task }) => ELECTION_TASKS.includes(task.kind)) ?? lines[0];
+    return { tone: 'warn', icon: CircleAlert, tag: COMMITTEE_LABELS[committeeProblem], line };
+  }
 
   for (const line of lines) {
     const tag = ATTENTION_LABELS[line.task.kind];
