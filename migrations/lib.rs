@@ -105,8 +105,8 @@ pub const MIGRATIONS: &[(i64, &str, &str)] = &[
     (106, "events", include_str!("0106-events.sql")),
     (107, "synced-versions", include_str!("0107-synced-versions.sql")),
     (108, "pending-scans", include_str!("0108-pending-scans.sql")),
-    (114, "first-meetings", include_str!("0114-first-meetings.sql")),
     (112, "public-sms-results", include_str!("0112-public-sms-results.sql")),
+    (114, "first-meetings", include_str!("0114-first-meetings.sql")),
 ];
 
 #[cfg(test)]

@@ -16,6 +16,7 @@ enum_schemas!(
     governance::issues::links::LinkStage,
     governance::petitions::PetitionState,
     upkeep::tasks::Area as "TaskArea",
+    upkeep::overview::CommitteeProblem,
     upkeep::tasks::BacklogKind,
     upkeep::tasks::Urgency as "TaskUrgency",
     voting::casting::estimate::Coverage,
