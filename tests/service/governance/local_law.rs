@@ -199,7 +199,7 @@ impl LocalCommunity<'_> {
             .chair
             .post(
                 &self.path("polls"),
-                &json!({ "title": "业主大会", "items": [matter("是否续聘")] }),
+                &json!({ "title": "业主大会", "items": [matter("是否续聘")], "paper_only": false }),
             )
             .ok(201);
         self.path(&format!("polls/{}", id(&poll)))

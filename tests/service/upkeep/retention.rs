@@ -49,9 +49,8 @@ fn cancelled_poll(server: &Server) -> Open<'_> {
     open
 }
 
-/// Whether the erasure of a poll is announced, once the retention job has run.
-fn is_poll_due<'s>(server: &'s Server, chair: &mut Person<'s>, community: &str) -> bool {
-    wait_for_timer(server, chair, community);
+/// Whether the erasure of a poll is announced.
+fn is_poll_due(chair: &Person<'_>, community: &str) -> bool {
     let retention = chair.get(&format!("/api/v1/communities/{community}/retention")).ok(200);
     retention["upcoming"].as_array().unwrap().iter().any(|one| one["kind"] == "poll")
 }
@@ -65,9 +64,11 @@ fn polls_in_changchun_and_jinan_are_kept_for_five_years(server: &Server) {
         chair.put(&path, &chair.get(&path).etag(), &details).ok(200);
 
         wait_days(server, &mut chair, 3 * 365 - 45);
-        assert!(!is_poll_due(server, &mut chair, &community), "{place}");
-        wait_days(server, &mut chair, 2 * 365 - 30);
-        assert!(is_poll_due(server, &mut chair, &community), "{place}");
+        wait_for_timer(server, &mut chair, &community);
+        assert!(!is_poll_due(&chair, &community), "{place}");
+
+        wait_days(server, &mut chair, 2 * 365);
+        wait_for("the poll's erasure is announced", || is_poll_due(&chair, &community));
     }
 }
 

@@ -93,7 +93,7 @@ test('only a Latin name can be moved, and only moving it needs a reason', async 
   await close();
 });
 
-test('an unsupported place stays selected and is named before the first step', async ({ browser, program }) => {
+test('an unsupported place stays selected and blocks the first step', async ({ browser, program }) => {
   const stage = await Stage.new(program, [], [MISCLASSIFIED], 'national');
   await stage.importRoll();
   const { page, close } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/settings`);
@@ -106,7 +106,7 @@ test('an unsupported place stays selected and is named before the first step', a
   await expect(place).toHaveValue('sichuan');
 
   await page.goto(`${program.url}/desk#/c/${stage.community}/p/${stage.poll}`);
-  await page.getByRole('button', { name: '公布业主名册' }).click();
-  await page.locator('.checks .found').getByText('当地领了票就算参加表决').waitFor();
+  await page.getByText('这个小区用的不是当地的规定，不能正式表决').first().waitFor();
+  await expect(page.getByRole('button', { name: '公布业主名册', exact: true })).toBeHidden();
   await close();
 });

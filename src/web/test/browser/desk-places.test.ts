@@ -47,7 +47,7 @@ test('the address suggests the place, and the form says what is allowed there', 
     await expect(place).toHaveValue('national');
 
     await pressButton(page, '改选深圳市（广东省）');
-    await expect(advice).toContainText('请不要用它正式表决');
+    await expect(advice).toContainText('不能正式表决');
     await inspect(page, 'place-shenzhen');
   });
 

@@ -47,7 +47,7 @@ async function createPollWithSlips(
   const item = { type: 'matter', subject: 'raising_of_fund', title: '是否续筹维修资金' };
   const polls = `/api/v1/communities/${community}/polls`;
   const { id } = await chair.ok<Schema<'Poll'>>('POST', polls, {
-    body: { title: '业主大会会议', text: '请表决。', items: [item] },
+    body: { title: '业主大会会议', text: '请表决。', items: [item], paper_only: false },
   });
   const calendar = {
     utc_offset_minutes: 480,

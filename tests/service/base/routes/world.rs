@@ -232,10 +232,14 @@ impl<'s> World<'s> {
         if template.contains("{issue}") {
             return issue_routes::Issues::ETAG;
         }
+        // Saving the community's rules, which comes earlier, increases its version.
+        if template == "/api/v1/communities/{community}" {
+            return "\"3\"";
+        }
         // Assigning the community to its office increased its version.
         if template.contains("{decision}")
-            || template == "/api/v1/communities/{community}"
             || template == "/api/v1/communities/{community}/rules"
+            || template.ends_with("/members/{member}")
             || [
                 "/freeze",
                 "/extend",
